@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, VecDeque};
 use iris_types::limits::{BUSY_RETRY_AFTER_MS, CORE_RETRY_MS};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Request, RequestId};
-use iris_types::{ErrorCode, Monotonic, Refusal, Timestamp, UserId};
+use iris_types::{Epoch, ErrorCode, Monotonic, Refusal, Timestamp, UserId, VnodeId};
 
 use crate::frame::hello::Hello;
 use crate::frame::to_core::{FromEdge, read_message};
 use crate::frame::to_edge::Writer;
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
-use crate::{ToCore, ToEdge};
+use crate::{Routed, ToCore, ToEdge};
 
 /// Request id in the answer to a login.
 const LOGIN: RequestId = RequestId(0);
@@ -24,15 +24,31 @@ pub struct CoreEnd {
     vnodes: VnodeCount,
     connection: PeerConnection,
     writer: Writer,
-    /// Sessions of the edge. The value is `true` once the login was accepted.
-    sessions: BTreeMap<ConnectionId, (UserId, bool)>,
+    /// Vnodes that the core serves, as the edge is told.
+    serving: BTreeMap<VnodeId, Epoch>,
+    sessions: BTreeMap<ConnectionId, Session>,
     /// Messages for the core.
-    received: Vec<ToCore>,
+    received: Vec<Routed>,
     /// Messages for which the core had no room, and which nobody else repeats.
-    kept: Vec<ToCore>,
+    kept: Vec<Routed>,
     /// Time at which the core is asked again to take `kept`.
     retry_at: Option<Monotonic>,
     to_edge: VecDeque<ToEdge>,
+}
+
+/// A session of the edge that the core knows.
+#[derive(Debug)]
+struct Session {
+    user: UserId,
+    /// Vnode of the user, and its epoch when the session began.
+    home: (VnodeId, Epoch),
+    is_accepted: bool,
+}
+
+impl Session {
+    fn detach(&self, session: ConnectionId) -> Routed {
+        Routed { epoch: self.home.1, message: ToCore::Detach { session, user: self.user.clone() } }
+    }
 }
 
 impl CoreEnd {
@@ -45,6 +61,7 @@ impl CoreEnd {
             vnodes,
             connection: PeerConnection::new(&hello, now),
             writer: Writer::default(),
+            serving: BTreeMap::new(),
             sessions: BTreeMap::new(),
             received: Vec::new(),
             kept: Vec::new(),
@@ -64,17 +81,20 @@ impl CoreEnd {
     /// # Errors
     /// [`LinkError`] if the connection has to be closed.
     pub fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
-        let Self { edge, vnodes, connection, sessions, received, to_edge, .. } = self;
+        let Self { edge, vnodes, connection, serving, sessions, received, to_edge, .. } = self;
         connection.receive(bytes, now, |incoming| {
             let Incoming::Message { kind, payload } = incoming else { return Ok(()) }; // The greeting is kept.
             match read_message(kind, payload, *edge)? {
                 FromEdge::Refused { session, id, code } => to_edge.push_back(refusal(session, id, code)),
-                FromEdge::Message { vnode, message } => {
-                    if message.home(*vnodes) != vnode {
+                FromEdge::Message { vnode, routed } => {
+                    if routed.message.home(*vnodes) != vnode {
                         return Err(LinkError::Placement);
                     }
-                    note_session(sessions, &message);
-                    received.push(message);
+                    // Otherwise the edge has not got the latest list yet. It sends the message again when it has.
+                    if serving.get(&vnode) == Some(&routed.epoch) {
+                        note_session(sessions, vnode, &routed);
+                        received.push(routed);
+                    }
                 }
             }
             Ok(())
@@ -83,7 +103,7 @@ impl CoreEnd {
 
     /// Moves the messages for the core to `messages`. The caller passes those that the core does not take to
     /// [`Self::refuse`].
-    pub fn take_messages(&mut self, messages: &mut Vec<ToCore>) {
+    pub fn take_messages(&mut self, messages: &mut Vec<Routed>) {
         self.retry_at = None;
         messages.append(&mut self.kept);
         messages.append(&mut self.received);
@@ -91,9 +111,9 @@ impl CoreEnd {
 
     /// Handles messages for which the core had no room. Requests and logins get the refusal `busy`, as from an edge in
     /// the core's process. Acknowledgements are kept, and the edge gets no new credit until the core has taken them.
-    pub fn refuse(&mut self, messages: Vec<ToCore>, now: Monotonic) {
+    pub fn refuse(&mut self, messages: Vec<Routed>, now: Monotonic) {
         for message in messages {
-            match &message {
+            match &message.message {
                 ToCore::Attach { session, .. } => {
                     self.to_edge.push_back(refusal(*session, LOGIN, ErrorCode::Busy));
                 }
@@ -118,9 +138,16 @@ impl CoreEnd {
         self.to_edge.is_empty()
     }
 
-    /// Takes messages for the edge, in their order.
+    /// Takes messages for the edge, in their order. The caller then calls [`Self::take_messages`].
     pub fn send(&mut self, messages: &mut Vec<ToEdge>) {
-        self.to_edge.extend(messages.drain(..));
+        for message in messages.drain(..) {
+            if let ToEdge::Serving(list) = &message {
+                self.note_serving(list.iter().copied().collect());
+            }
+            if !matches!(message, ToEdge::VnodesRestarted(_) | ToEdge::RegisterSessions(_)) {
+                self.to_edge.push_back(message);
+            }
+        }
     }
 
     /// Moves output for the edge to `out`. Returns `true` if more output waits, because this was as much as is written
@@ -157,15 +184,30 @@ impl CoreEnd {
 
     /// Ends the use of the network connection. Returns the messages that end all sessions of the edge.
     #[must_use]
-    pub fn end(self) -> Vec<ToCore> {
-        let ended = self.sessions.into_iter();
-        ended.map(|(session, (user, _))| ToCore::Detach { session, user }).collect()
+    pub fn end(self) -> Vec<Routed> {
+        let unsent = self.kept.into_iter().chain(self.received);
+        let ended = unsent.filter(|routed| matches!(routed.message, ToCore::Detach { .. }));
+        ended.chain(self.sessions.iter().map(|(id, session)| session.detach(*id))).collect()
+    }
+
+    /// Forgets the sessions of vnodes that the core begins to serve, because the edge registers them again. If the epoch is
+    /// the same as before, the core may still know them, and their ends did not reach it meanwhile. So they are ended.
+    fn note_serving(&mut self, serving: BTreeMap<VnodeId, Epoch>) {
+        self.sessions.retain(|id, session| {
+            let (vnode, epoch) = session.home;
+            let new = serving.get(&vnode).filter(|new| self.serving.get(&vnode) != Some(new));
+            if new == Some(&epoch) {
+                self.received.push(session.detach(*id));
+            }
+            new.is_none()
+        });
+        self.serving = serving;
     }
 
     /// Removes a session whose login is refused. The edge does not say that it ends.
     fn note_login(&mut self, message: &ToEdge) {
         if let ToEdge::Answer { session, id: LOGIN, answer } = message
-            && let Some((_, is_accepted)) = self.sessions.get_mut(session)
+            && let Some(Session { is_accepted, .. }) = self.sessions.get_mut(session)
         {
             match answer {
                 Answer::Attached(_) => *is_accepted = true,
@@ -178,13 +220,14 @@ impl CoreEnd {
 }
 
 /// Updates the sessions of the edge after a message from it.
-fn note_session(sessions: &mut BTreeMap<ConnectionId, (UserId, bool)>, message: &ToCore) {
-    match message {
+fn note_session(sessions: &mut BTreeMap<ConnectionId, Session>, vnode: VnodeId, routed: &Routed) {
+    let home = (vnode, routed.epoch);
+    match &routed.message {
         ToCore::Attach { session, login } => {
-            sessions.insert(*session, (login.user.clone(), false));
+            sessions.insert(*session, Session { user: login.user.clone(), home, is_accepted: false });
         }
         ToCore::Register { session, registration } => {
-            sessions.insert(*session, (registration.user.clone(), true));
+            sessions.insert(*session, Session { user: registration.user.clone(), home, is_accepted: true });
         }
         ToCore::Detach { session, .. } => {
             sessions.remove(session);

@@ -5,20 +5,25 @@
 //! `iris-peer`.
 //!
 //! - [`link`]: messages between edge and core.
+//! - [`Routes`]: the owner of each vnode as an edge knows it, and the requests that have no answer yet.
 //! - [`EdgeEnd`], [`CoreEnd`]: the two ends of a link between processes.
+//! - [`BetweenCores`]: a connection between two cores.
 //! - [`frame`]: messages as bytes.
 //! - [`EdgeQueue`]: messages that wait for an edge, as few as possible.
 
+mod between_cores;
 mod core_end;
 mod edge_end;
 mod edge_queue;
 pub mod frame;
 pub mod link;
-mod outgoing;
 mod peer_connection;
+mod routes;
 
+pub use between_cores::BetweenCores;
 pub use core_end::CoreEnd;
 pub use edge_end::EdgeEnd;
 pub use edge_queue::EdgeQueue;
-pub use link::{CoreLink, EdgeLink, RestartedVnodes, ToCore, ToEdge};
+pub use link::{CoreLink, EdgeLink, LinkedCore, RestartedVnodes, Routed, ToCore, ToEdge};
 pub use peer_connection::LinkError;
+pub use routes::{LinkId, Routes};

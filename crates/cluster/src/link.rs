@@ -1,11 +1,12 @@
 //! Messages between edge and core.
 
+use std::borrow::Borrow;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
-use iris_types::{DeviceId, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
+use iris_types::{DeviceId, Epoch, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
 
 /// Message from an edge to a worker: the one that holds the vnode which [`ToCore::home`] returns.
 #[derive(Clone, Debug)]
@@ -59,6 +60,20 @@ impl ToCore {
     }
 }
 
+/// Message from an edge in another process, with the epoch of its vnode as the edge knows it. A core drops it silently
+/// unless it serves the vnode under exactly this epoch. The edge repairs that at the next [`ToEdge::Serving`].
+#[derive(Clone, Debug)]
+pub struct Routed {
+    pub epoch: Epoch,
+    pub message: ToCore,
+}
+
+impl Borrow<ToCore> for Routed {
+    fn borrow(&self) -> &ToCore {
+        &self.message
+    }
+}
+
 /// Message from a worker to an event loop. The event loop drops it if the session has ended.
 #[derive(Clone, Debug)]
 pub enum ToEdge {
@@ -96,11 +111,19 @@ pub enum ToEdge {
         code: ErrorCode,
     },
     /// The worker that holds these vnodes has restarted. Each event loop closes the sessions of their users, and all
-    /// sessions that wait for an answer, so that the clients reconnect and repeat their requests.
+    /// sessions that wait for an answer, so that the clients reconnect and repeat their requests. It is not
+    /// sent to edges in other processes: they see new epochs.
     VnodesRestarted(Arc<RestartedVnodes>),
-    /// The core does not know the sessions of this edge, because one of them has restarted or the link was lost. Each
-    /// event loop calls [`CoreLink::register`] with its logged-in connections, which stay open.
-    RegisterSessions,
+    /// The owners of these vnodes do not know the sessions of this edge, because they are new or the link was lost. Each
+    /// event loop calls [`CoreLink::register`] with the logged-in connections of their users, which stay open. This
+    /// message comes from [`crate::Routes`], never from a core.
+    RegisterSessions(Arc<RestartedVnodes>),
+    /// All vnodes that the sending core serves now, with their epochs. A core sends the list to edges in other processes
+    /// when they link, and whenever it changes. Once it lists a vnode anew, it must not answer requests that it has got
+    /// for the vnode before.
+    Serving(Arc<[(VnodeId, Epoch)]>),
+    /// Advertised addresses of all cores that are members now. An edge in another process links to each of them.
+    Cores(Arc<[String]>),
 }
 
 impl ToEdge {
@@ -114,12 +137,12 @@ impl ToEdge {
             | Self::Presence { session, .. }
             | Self::Typing { session, .. }
             | Self::Close { session, .. } => Some(*session),
-            Self::VnodesRestarted(_) | Self::RegisterSessions => None,
+            Self::VnodesRestarted(_) | Self::RegisterSessions(_) | Self::Serving(_) | Self::Cores(_) => None,
         }
     }
 }
 
-/// Vnodes whose worker has restarted. The worker has lost their sessions and all unanswered requests.
+/// Vnodes whose worker has restarted, or that have a new owner. Their sessions and unanswered requests are lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RestartedVnodes {
     pub vnodes: BTreeSet<VnodeId>,
@@ -146,6 +169,20 @@ pub trait CoreLink: Send + Sync {
     fn register(&self, _event_loop: u16, mut sessions: Vec<ToCore>) {
         self.submit(&mut sessions);
     }
+}
+
+/// A core to which edges in other processes link.
+pub trait LinkedCore: Send + Sync {
+    /// Adds an edge, to which the workers send through `link`, beginning with the latest [`ToEdge::Serving`] and
+    /// [`ToEdge::Cores`]. Returns its number for [`ConnectionId::edge`].
+    fn connect_edge(&self, link: Arc<dyn EdgeLink>) -> u32;
+
+    /// Removes an edge whose link is lost. The caller still has to submit a [`ToCore::Detach`] for each of its sessions.
+    fn disconnect_edge(&self, edge: u32);
+
+    /// Takes messages as [`CoreLink::submit`] does. Those for which the core has no room stay in `batch`, but never a
+    /// [`ToCore::Detach`] or [`ToCore::Register`].
+    fn submit_routed(&self, batch: &mut Vec<Routed>);
 }
 
 /// Sends messages from the core to one event loop.

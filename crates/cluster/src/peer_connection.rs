@@ -25,7 +25,9 @@ pub enum LinkError {
     Version { lowest: u8, highest: u8 },
     #[error("the other end sends something else before its greeting, or greets twice")]
     Greeting,
-    #[error("edge and core do not place users in the same vnodes: do they have the same version?")]
+    #[error(
+        "edge and core do not place users in the same vnodes: do they have the same version? Was worker.vnodes changed?"
+    )]
     Placement,
     #[error("no sign of life from the other end")]
     Silent,

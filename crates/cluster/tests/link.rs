@@ -5,11 +5,13 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_cluster::frame::hello::{Hello, VERSIONS};
+use iris_cluster::frame::to_edge::Writer;
 use iris_cluster::frame::{kind, put_frame};
-use iris_cluster::{CoreEnd, EdgeEnd, LinkError, RestartedVnodes, ToCore, ToEdge};
+use iris_cluster::{
+    BetweenCores, CoreEnd, EdgeEnd, LinkError, LinkId, RestartedVnodes, Routed, Routes, ToCore, ToEdge,
+};
 use iris_types::limits::{
-    HELD_REQUEST_MS_MAX, LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS, LINK_LOSS_MS_MAX, LINK_SILENCE_MS_MAX,
-    LINK_WINDOW_BYTES,
+    CORE_MESSAGE_BYTES_MAX, LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS, LINK_SILENCE_MS_MAX, LINK_WINDOW_BYTES,
 };
 use iris_types::placement::VnodeCount;
 use iris_types::request::{
@@ -17,8 +19,9 @@ use iris_types::request::{
     TokenInfo,
 };
 use iris_types::{
-    Body, BodyKind, ConversationId, DeviceId, ErrorCode, InboxEntry, InboxItem, InboxMessage, MessageId,
-    Monotonic, Offset, Presence, PresenceState, PresenceTarget, Seq, Timestamp, Typing, UserId,
+    Body, BodyKind, ConversationId, DeviceId, Epoch, ErrorCode, InboxEntry, InboxItem, InboxMessage,
+    MessageId, Monotonic, Offset, Presence, PresenceState, PresenceTarget, Seq, Timestamp, Typing, UserId,
+    VnodeId,
 };
 
 const CLOCK: Timestamp = Timestamp(1_800_000_000_000);
@@ -72,57 +75,66 @@ fn registration(slot: u32) -> ToCore {
     ToCore::Register { session: session(slot), registration }
 }
 
+const LINK: LinkId = LinkId(1);
+
+fn serving(epoch: u64) -> ToEdge {
+    ToEdge::Serving(vnodes().all().map(|vnode| (vnode, Epoch(epoch))).collect())
+}
+
+fn contents(routed: Vec<Routed>) -> Vec<ToCore> {
+    routed.into_iter().map(|routed| routed.message).collect()
+}
+
 /// An edge with one event loop, and a core.
 struct Pair {
+    routes: Routes,
     edge: EdgeEnd,
     core: Option<CoreEnd>,
     now: Monotonic,
-    /// Messages that the core has got, as text.
-    to_core: Vec<ToCore>,
+    to_core: Vec<Routed>,
     to_edge: Vec<ToEdge>,
 }
 
 impl Pair {
-    /// Returns both ends without a connection.
-    fn new() -> Self {
-        let (now, edge) = (Monotonic(1_000), EdgeEnd::new([1; 16], 1));
-        Self { edge, core: None, now, to_core: Vec::new(), to_edge: Vec::new() }
-    }
-
     /// Returns both ends with an open link.
     fn open() -> Self {
-        let mut pair = Self::new();
+        let now = Monotonic(1_000);
+        let (routes, edge) = (Routes::new(vnodes(), 1), EdgeEnd::new([1; 16], 1, CLOCK, now));
+        let mut pair = Self { routes, edge, core: None, now, to_core: Vec::new(), to_edge: Vec::new() };
         pair.connect();
         pair.register(Vec::new());
         pair
     }
 
     fn connect(&mut self) {
-        self.edge.connected(CLOCK, self.now);
+        self.edge = EdgeEnd::new([1; 16], 1, CLOCK, self.now);
         self.core = Some(CoreEnd::new([2; 16], EDGE, vnodes(), CLOCK, self.now));
+        self.tell(serving(1));
+        assert!(matches!(self.to_edge.pop(), Some(ToEdge::RegisterSessions(_))));
+    }
+
+    fn tell(&mut self, message: ToEdge) {
+        self.core.as_mut().unwrap().send(&mut vec![message]);
         self.run();
-        assert!(matches!(self.to_edge.pop(), Some(ToEdge::RegisterSessions)));
     }
 
     fn register(&mut self, sessions: Vec<ToCore>) {
-        assert!(!self.edge.is_open());
-        self.edge.register(0, sessions);
+        self.routes.register(0, sessions);
         self.run();
-        assert!(self.edge.is_open());
     }
 
     /// Loses the connection. Returns the messages that end the edge's sessions in the core.
     fn cut(&mut self) -> Vec<ToCore> {
-        self.edge.disconnected(self.now);
-        self.core.take().unwrap().end()
+        self.routes.link_lost(LINK, self.now);
+        contents(self.core.take().unwrap().end())
     }
 
     /// Passes all bytes to the other end, until neither has any.
     fn run(&mut self) {
         let core = self.core.as_mut().unwrap();
         loop {
-            let (mut up, mut down) = (Vec::new(), Vec::new());
-            self.edge.transmit(&mut up, self.now);
+            let (mut up, mut down, mut received) = (Vec::new(), Vec::new(), Vec::new());
+            self.edge.transmit(&mut up, self.now, || self.routes.next(LINK));
             core.transmit(&mut down, self.now);
             if up.is_empty() && down.is_empty() {
                 return;
@@ -131,15 +143,25 @@ impl Pair {
             for piece in up.chunks(1_021) {
                 core.receive(piece, self.now).unwrap();
             }
-            self.edge.receive(&down, self.now).unwrap();
+            self.edge.receive(&down, self.now, &mut received).unwrap();
+            received.into_iter().for_each(|message| self.routes.receive(LINK, message, self.now));
             core.take_messages(&mut self.to_core);
-            self.edge.take_messages(&mut self.to_edge);
+            self.routes.take_messages(&mut self.to_edge);
         }
+    }
+
+    /// Sends messages from the core to the edge's end. Returns the bytes on the way, and what has arrived.
+    fn carry(&mut self, mut messages: Vec<ToEdge>) -> (usize, Vec<ToEdge>) {
+        let (core, mut bytes) = (self.core.as_mut().unwrap(), Vec::new());
+        core.send(&mut messages);
+        core.transmit(&mut bytes, self.now);
+        self.edge.receive(&bytes, self.now, &mut messages).unwrap();
+        (bytes.len(), messages)
     }
 
     fn submit(&mut self, messages: Vec<ToCore>) -> usize {
         let mut batch = messages;
-        self.edge.submit(&mut batch, self.now);
+        self.routes.submit(&mut batch, self.now);
         batch.len()
     }
 
@@ -149,7 +171,7 @@ impl Pair {
             ToCore::Request { id, .. } => Some(id.0),
             _ => None,
         };
-        std::mem::take(&mut self.to_core).into_iter().filter_map(id).collect()
+        contents(std::mem::take(&mut self.to_core)).into_iter().filter_map(id).collect()
     }
 
     fn answer(&mut self, slot: u32, id: u32) {
@@ -173,7 +195,7 @@ fn every_message_to_the_core_arrives_unchanged_with_its_edge() {
     let sent = format!("{messages:?}").replace("edge: 0", "edge: 7");
     assert_eq!(pair.submit(messages), 0);
     pair.run();
-    assert_eq!(format!("{:?}", pair.to_core), sent);
+    assert_eq!(format!("{:?}", contents(pair.to_core.clone())), sent);
     let ended = format!("{:?}", pair.cut());
     let alice = ToCore::Detach { session: ConnectionId { edge: EDGE, ..session(3) }, user: user("alice") };
     assert_eq!(ended, format!("{:?}", [alice]));
@@ -209,13 +231,12 @@ fn every_message_to_the_edge_arrives_unchanged() {
         ToEdge::Presence { session, presence: Presence { user: user("bob"), state: PresenceState::Online } },
         ToEdge::Typing { session, typing: Arc::new(typing) },
         ToEdge::Close { session, code: ErrorCode::Replaced },
-        ToEdge::VnodesRestarted(Arc::new(RestartedVnodes { vnodes, count: self::vnodes() })),
-        ToEdge::RegisterSessions,
+        serving(7),
+        ToEdge::Cores(["one:1".to_owned(), "[::1]:2".to_owned()].into()),
     ];
-    let sent = format!("{messages:?}");
-    pair.core.as_mut().unwrap().send(&mut messages.clone());
-    pair.run();
-    assert_eq!(format!("{:?}", pair.to_edge), sent);
+    assert_eq!(format!("{:?}", pair.carry(messages.clone()).1), format!("{messages:?}"));
+    let restarted = Arc::new(RestartedVnodes { vnodes, count: self::vnodes() });
+    assert_eq!(pair.carry(vec![ToEdge::VnodesRestarted(restarted)]).0, 0, "new epochs say that");
 }
 
 #[test]
@@ -224,16 +245,11 @@ fn large_body_is_sent_once_to_many_connections() {
     let body = |byte| Body::new(BodyKind(9), Bytes::from(vec![byte; 32_768])).unwrap();
     let (first, second) = (body(1), body(2));
     let bodies = [&first, &first, &second, &first, &first];
-    let mut messages: Vec<ToEdge> = bodies.iter().zip(1..).map(|(body, slot)| push(slot, 1, body)).collect();
+    let messages: Vec<ToEdge> = bodies.iter().zip(1..).map(|(body, slot)| push(slot, 1, body)).collect();
     let sent = format!("{messages:?}");
-    let core = pair.core.as_mut().unwrap();
-    core.send(&mut messages);
-    let mut bytes = Vec::new();
-    core.transmit(&mut bytes, pair.now);
-    assert!((3 * 32_768..3 * 32_768 + 1_000).contains(&bytes.len()), "{}", bytes.len());
-    pair.edge.receive(&bytes, pair.now).unwrap();
-    pair.edge.take_messages(&mut pair.to_edge);
-    assert_eq!(format!("{:?}", pair.to_edge), sent);
+    let (bytes, arrived) = pair.carry(messages);
+    assert!((3 * 32_768..3 * 32_768 + 1_000).contains(&bytes), "{bytes}");
+    assert_eq!(format!("{arrived:?}"), sent);
     let got = |message: &ToEdge| match message {
         ToEdge::Push { entry, .. } => match &entry.item {
             InboxItem::Message(message) => message.body.clone(),
@@ -241,7 +257,7 @@ fn large_body_is_sent_once_to_many_connections() {
         },
         other => panic!("{other:?}"),
     };
-    assert!(pair.to_edge.iter().map(got).eq(bodies.into_iter().cloned()));
+    assert!(arrived.iter().map(got).eq(bodies.into_iter().cloned()));
 }
 
 #[test]
@@ -265,29 +281,51 @@ fn requests_without_an_answer_follow_the_registrations_on_the_next_link() {
     pair.run();
     assert!(pair.to_core.is_empty(), "the core does not know the sessions yet");
     pair.register(vec![registration(1)]);
-    assert!(matches!(pair.to_core[0], ToCore::Register { .. }));
+    assert!(matches!(pair.to_core[0].message, ToCore::Register { .. }));
     assert_eq!(pair.asked(), [1, 3, 4, 6]);
 }
 
 #[test]
-fn held_requests_are_refused_and_clients_disconnected_in_the_end() {
+fn messages_with_another_epoch_do_not_reach_the_core() {
     let mut pair = Pair::open();
-    pair.cut();
-    let lost = pair.now;
     pair.submit(vec![request(1, 1, Request::ListDevices)]);
-    assert_eq!(pair.edge.deadline(), Some(lost.plus_millis(HELD_REQUEST_MS_MAX)));
-    pair.edge.handle_deadline(lost.plus_millis(HELD_REQUEST_MS_MAX)).unwrap();
-    pair.edge.take_messages(&mut pair.to_edge);
-    let [ToEdge::Answer { answer: Answer::Refused { refusal, .. }, .. }] = &pair.to_edge[..] else {
-        panic!("{:?}", pair.to_edge)
+    pair.tell(serving(2));
+    assert_eq!(pair.asked(), [0; 0], "the request and the list have crossed");
+    pair.register(Vec::new());
+    assert_eq!(pair.to_core[0].epoch, Epoch(2));
+    assert_eq!(pair.asked(), [1]);
+}
+
+#[test]
+fn sessions_are_ended_when_the_core_serves_the_same_epoch_again() {
+    let mut pair = Pair::open();
+    pair.submit(vec![registration(1)]);
+    pair.run();
+    pair.tell(ToEdge::Serving([].into()));
+    pair.submit(vec![ToCore::Detach { session: session(1), user: user("alice") }]);
+    pair.tell(serving(1));
+    let got = contents(std::mem::take(&mut pair.to_core));
+    assert!(matches!(got[..], [ToCore::Register { .. }, ToCore::Detach { .. }]), "{got:?}");
+    assert!(pair.cut().is_empty());
+}
+
+#[test]
+fn messages_between_cores_arrive_whole_and_in_order() {
+    let now = Monotonic(0);
+    let [mut one, mut other] = [1, 2].map(|process| BetweenCores::new([process; 16], CLOCK, now));
+    let lengths = [0, 1, CORE_MESSAGE_BYTES_MAX, 300_000, CORE_MESSAGE_BYTES_MAX, CORE_MESSAGE_BYTES_MAX, 5];
+    let sent: Vec<Vec<u8>> = lengths.into_iter().zip(1..).map(|(length, byte)| vec![byte; length]).collect();
+    let (mut waiting, mut got) = (sent.clone().into_iter(), Vec::new());
+    let mut exchange = |next: &mut dyn FnMut() -> Option<Vec<u8>>| {
+        let (mut there, mut back) = (Vec::new(), Vec::new());
+        one.transmit(&mut there, now, next);
+        let received = other.receive(&there, now, |message| got.push(message));
+        other.transmit(&mut back, now, || None);
+        one.receive(&back, now, drop).and(received)
     };
-    assert_eq!(refusal.code, ErrorCode::Unavailable);
-    pair.to_edge.clear();
-    assert_eq!(pair.edge.deadline(), Some(lost.plus_millis(LINK_LOSS_MS_MAX)));
-    pair.edge.handle_deadline(lost.plus_millis(LINK_LOSS_MS_MAX)).unwrap();
-    pair.edge.take_messages(&mut pair.to_edge);
-    let [ToEdge::VnodesRestarted(all)] = &pair.to_edge[..] else { panic!("{:?}", pair.to_edge) };
-    assert_eq!((all.vnodes.len(), pair.edge.deadline()), (8, None));
+    (0..=lengths.len()).for_each(|_| exchange(&mut || waiting.next()).unwrap());
+    assert!(exchange(&mut || Some(vec![0; CORE_MESSAGE_BYTES_MAX + 1])).is_err());
+    assert!(got == sent);
 }
 
 #[test]
@@ -305,7 +343,7 @@ fn core_that_processes_nothing_makes_the_edge_refuse_requests() {
     };
     let (mut sent, mut taken) = (Vec::new(), 0);
     while pair.submit(vec![send(taken + 1)]) == 0 {
-        pair.edge.transmit(&mut sent, pair.now);
+        pair.edge.transmit(&mut sent, pair.now, || pair.routes.next(LINK));
         taken += 1;
     }
     let window = LINK_WINDOW_BYTES / 32_768;
@@ -381,32 +419,23 @@ fn stranger_gets_nothing_but_a_greeting() {
     assert_eq!(then(kind::HELLO), Err(LinkError::Greeting));
     assert!(matches!(then(kind::PUSH), Err(LinkError::Frame(_))), "only cores send pushes");
     assert_eq!(then(200), Ok(()), "a later version may send it");
-    let mut edge = EdgeEnd::new([1; 16], 1);
-    edge.connected(CLOCK, now);
-    assert_eq!(
-        edge.receive(
-            &{
-                let mut out = Vec::new();
-                hello.encode(&mut out);
-                out
-            },
-            now
-        ),
-        Err(LinkError::Greeting),
-        "an edge is no core"
-    );
+    let (mut edge, mut greeting) = (EdgeEnd::new([1; 16], 1, CLOCK, now), Vec::new());
+    hello.encode(&mut greeting);
+    assert_eq!(edge.receive(&greeting, now, &mut Vec::new()), Err(LinkError::Greeting), "an edge is no core");
 }
 
 #[test]
-fn edge_with_another_placement_of_users_is_refused() {
-    let mut edge = EdgeEnd::new([1; 16], 1);
-    edge.connected(CLOCK, Monotonic(0));
-    let mut core = CoreEnd::new([2; 16], EDGE, vnodes(), CLOCK, Monotonic(0));
+fn ends_with_another_placement_of_users_refuse_each_other() {
+    let now = Monotonic(0);
+    let mut edge = EdgeEnd::new([1; 16], 1, CLOCK, now);
+    let mut core = CoreEnd::new([2; 16], EDGE, vnodes(), CLOCK, now);
     let (mut up, mut down) = (Vec::new(), Vec::new());
-    let other = VnodeCount::new(5_000).unwrap();
-    CoreEnd::new([2; 16], EDGE, other, CLOCK, Monotonic(0)).transmit(&mut down, Monotonic(0));
-    edge.receive(&down, Monotonic(0)).unwrap();
-    edge.register(0, vec![registration(1)]);
-    edge.transmit(&mut up, Monotonic(0));
-    assert_eq!(core.receive(&up, Monotonic(0)), Err(LinkError::Placement));
+    CoreEnd::new([2; 16], EDGE, VnodeCount::new(5_000).unwrap(), CLOCK, now).transmit(&mut down, now);
+    edge.receive(&down, now, &mut Vec::new()).unwrap();
+    let mut next = Some(Routed { epoch: Epoch(1), message: registration(1) });
+    edge.transmit(&mut up, now, || next.take());
+    assert_eq!(core.receive(&up, now), Err(LinkError::Placement));
+    down.clear();
+    Writer::default().put(&mut down, &ToEdge::Serving([(VnodeId(5_000), Epoch(1))].into()));
+    assert_eq!(edge.receive(&down, now, &mut Vec::new()), Err(LinkError::Placement));
 }

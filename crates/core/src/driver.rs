@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use iris_cluster::{RestartedVnodes, ToCore, ToEdge};
+use iris_cluster::{RestartedVnodes, Routed, ToCore, ToEdge};
 use iris_types::limits::INTAKE_PAUSE_MS_MAX;
 use iris_types::{ErrorCode, Monotonic, Timestamp};
 use iris_worker::{
@@ -45,6 +45,12 @@ pub(crate) enum Event {
 impl From<ToCore> for Event {
     fn from(item: ToCore) -> Self {
         Self::FromEdge(item)
+    }
+}
+
+impl From<Routed> for Event {
+    fn from(routed: Routed) -> Self {
+        Self::FromEdge(routed.message)
     }
 }
 
@@ -227,7 +233,9 @@ impl Driver {
         if catch_unwind(AssertUnwindSafe(|| worker.end_turn())).is_err() {
             worker.defect(PANIC);
         }
+        let mut has_started = false;
         for output in worker.take_outputs() {
+            has_started |= matches!(output, Output::Ready);
             match output {
                 Output::Call { id, call } => {
                     self.blocking_calls += usize::from(call.queue().hinders_restart());
@@ -275,12 +283,16 @@ impl Driver {
             }
         }
         self.outbox.deliver();
+        if has_started {
+            self.shared.edges.set_serving(self.index, self.worker.served_vnodes());
+        }
     }
 
     /// Restarts a worker that has stopped, once the calls for which a restart has to wait have finished. Clients are
     /// told to reconnect. Operators whose command is unanswered are told that its outcome is unknown.
     fn restart(&mut self) {
         if self.stopped.is_some() {
+            self.shared.edges.set_serving(self.index, Vec::new());
             self.blocking_calls -= self.shared.call_queues.withdraw(self.index);
         }
         // The worker is running, or the restart has to wait for a call.

@@ -6,11 +6,16 @@ use std::sync::{Arc, Mutex};
 
 use iris_cluster::{EdgeLink, ToEdge};
 use iris_types::request::ConnectionId;
+use iris_types::{Epoch, VnodeId};
+use iris_worker::WorkerIndex;
 
 use crate::lock;
 
 /// Links to one edge: one for each of its event loops, or a single one for all of them.
 type Links = Arc<[Arc<dyn EdgeLink>]>;
+
+/// Vnodes with their epochs, by the number of the worker that serves them.
+type Serving = BTreeMap<u16, Vec<(VnodeId, Epoch)>>;
 
 /// All edges that are linked to the core. Edges in other processes come and go while the workers run.
 pub(crate) struct Edges {
@@ -18,6 +23,9 @@ pub(crate) struct Edges {
     /// Number of changes of `links`, by which workers notice them.
     changes: AtomicU64,
     next: AtomicU32,
+    /// Vnodes that each worker serves. It is locked before `links`, and while edges are told, so that each edge gets all
+    /// lists in their order.
+    serving: Mutex<Serving>,
 }
 
 /// Messages that a worker has gathered for all edges since the last delivery.
@@ -41,15 +49,34 @@ impl Edges {
     /// edge.
     pub(crate) fn new(local: Vec<Arc<dyn EdgeLink>>) -> Self {
         let links = if local.is_empty() { BTreeMap::new() } else { BTreeMap::from([(0, local.into())]) };
-        Self { links: Mutex::new(links), changes: AtomicU64::new(1), next: AtomicU32::new(1) }
+        Self {
+            links: Mutex::new(links),
+            changes: AtomicU64::new(1),
+            next: AtomicU32::new(1),
+            serving: Mutex::default(),
+        }
     }
 
-    /// Adds an edge. Returns its number, which no other edge gets.
+    /// Adds an edge, and tells it which vnodes the core serves. Returns its number, which no other edge gets.
     pub(crate) fn connect(&self, link: Arc<dyn EdgeLink>) -> u32 {
         let number = self.next.fetch_add(1, Ordering::SeqCst);
-        lock(&self.links).insert(number, Arc::new([link]));
+        let serving = lock(&self.serving);
+        lock(&self.links).insert(number, Arc::new([Arc::clone(&link)]));
         self.changes.fetch_add(1, Ordering::SeqCst);
+        link.deliver(&mut vec![list_of(&serving)]);
         number
+    }
+
+    /// Records the vnodes that a worker serves. If they have changed, tells the edges in other processes.
+    pub(crate) fn set_serving(&self, worker: WorkerIndex, vnodes: Vec<(VnodeId, Epoch)>) {
+        let mut serving = lock(&self.serving);
+        if serving.get(&worker.0) != Some(&vnodes) {
+            serving.insert(worker.0, vnodes);
+            let list = list_of(&serving);
+            for link in lock(&self.links).range(1..).flat_map(|(_, links)| links.iter()) {
+                link.deliver(&mut vec![list.clone()]);
+            }
+        }
     }
 
     /// Removes an edge. Messages for its sessions are dropped from now on.
@@ -57,6 +84,10 @@ impl Edges {
         lock(&self.links).remove(&edge);
         self.changes.fetch_add(1, Ordering::SeqCst);
     }
+}
+
+fn list_of(serving: &Serving) -> ToEdge {
+    ToEdge::Serving(serving.values().flatten().copied().collect())
 }
 
 impl Outbox {
@@ -144,11 +175,15 @@ mod tests {
             {
                 outbox.push(session, message);
             }
-            outbox.push_to_all(&ToEdge::RegisterSessions);
+            outbox.push_to_all(&ToEdge::Cores(Arc::new([])));
             outbox.deliver();
             inboxes.iter().map(|inbox| std::mem::take(&mut *lock(&inbox.0)).len()).collect::<Vec<_>>()
         };
-        assert_eq!(deliver(&mut outbox), [2, 2, 3]);
+        assert_eq!(deliver(&mut outbox), [2, 2, 4], "the remote edge gets the list of vnodes first");
+        for _ in 0..2 {
+            edges.set_serving(WorkerIndex(0), vec![(VnodeId(1), Epoch(1))]);
+        }
+        assert_eq!(deliver(&mut outbox), [2, 2, 4], "and each change of it");
         edges.disconnect(remote);
         assert_eq!(deliver(&mut outbox), [2, 2, 0]);
         assert_ne!(edges.connect(link(2)), remote, "no number is given twice");

@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
 
-use iris_cluster::{CoreLink, EdgeLink, ToCore};
+use iris_cluster::{CoreLink, EdgeLink, LinkedCore, Routed, ToCore};
 use iris_store::Engine;
 use iris_types::placement::VnodeCount;
 use iris_types::request::TokenInfo;
@@ -132,17 +132,6 @@ impl Core {
         Ok(Arc::new(Self { router, shared, threads: Mutex::new(threads) }))
     }
 
-    /// Adds an edge in another process, to which the workers send through `link`. Returns its number for
-    /// [`iris_types::request::ConnectionId::edge`].
-    pub fn connect_edge(&self, link: Arc<dyn EdgeLink>) -> u32 {
-        self.shared.edges.connect(link)
-    }
-
-    /// Removes an edge whose link is lost. The caller still has to submit a [`ToCore::Detach`] for each of its sessions.
-    pub fn disconnect_edge(&self, edge: u32) {
-        self.shared.edges.disconnect(edge);
-    }
-
     /// Revokes all tokens that were issued to the user until now, and closes the connections that use them. Calls
     /// `reply` once the revocation is durable.
     pub fn revoke_user(&self, user: UserId, reply: AdminReply) {
@@ -216,6 +205,20 @@ impl Core {
 
 impl CoreLink for Core {
     fn submit(&self, batch: &mut Vec<ToCore>) {
+        self.router.submit(batch, &self.shared.mailboxes);
+    }
+}
+
+impl LinkedCore for Core {
+    fn connect_edge(&self, link: Arc<dyn EdgeLink>) -> u32 {
+        self.shared.edges.connect(link)
+    }
+
+    fn disconnect_edge(&self, edge: u32) {
+        self.shared.edges.disconnect(edge);
+    }
+
+    fn submit_routed(&self, batch: &mut Vec<Routed>) {
         self.router.submit(batch, &self.shared.mailboxes);
     }
 }

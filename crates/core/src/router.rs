@@ -1,5 +1,6 @@
 //! Finds the worker for each request.
 
+use std::borrow::Borrow;
 use std::sync::Arc;
 
 use iris_cluster::ToCore;
@@ -17,6 +18,11 @@ pub(crate) struct Router {
     pub(crate) placement: Placement,
 }
 
+/// A message from the edge in this process, or from one in another process.
+pub(crate) trait Message: Borrow<ToCore> + Clone + Into<Event> {}
+
+impl<M: Borrow<ToCore> + Clone + Into<Event>> Message for M {}
+
 impl Router {
     pub(crate) fn of_user(&self, user: &UserId) -> WorkerIndex {
         if self.placement.workers() == 1 {
@@ -27,15 +33,15 @@ impl Router {
 
     /// Sends messages to their workers, in order. Messages for which a worker has no room stay in `batch`. Begin and end
     /// of a known session are always accepted, because nobody would repeat them.
-    pub(crate) fn submit(&self, batch: &mut Vec<ToCore>, mailboxes: &[Arc<Mailbox<Event>>]) {
+    pub(crate) fn submit<M: Message>(&self, batch: &mut Vec<M>, mailboxes: &[Arc<Mailbox<Event>>]) {
         if let [only] = mailboxes {
             only.push_while_room(batch);
             put_always(batch, only);
             return;
         }
-        let mut parts: Vec<Vec<ToCore>> = mailboxes.iter().map(|_| Vec::new()).collect();
+        let mut parts: Vec<Vec<M>> = mailboxes.iter().map(|_| Vec::new()).collect();
         for item in batch.drain(..) {
-            if let Some(part) = parts.get_mut(usize::from(self.worker_of(&item).0)) {
+            if let Some(part) = parts.get_mut(usize::from(self.worker_of(item.borrow()).0)) {
                 part.push(item);
             }
         }
@@ -54,9 +60,9 @@ impl Router {
     }
 }
 
-fn put_always(rest: &mut Vec<ToCore>, mailbox: &Mailbox<Event>) {
+fn put_always<M: Message>(rest: &mut Vec<M>, mailbox: &Mailbox<Event>) {
     rest.retain(|item| {
-        let is_accepted = matches!(item, ToCore::Detach { .. } | ToCore::Register { .. });
+        let is_accepted = matches!(item.borrow(), ToCore::Detach { .. } | ToCore::Register { .. });
         // If the mailbox is closed, the worker has stopped and has no sessions.
         is_accepted.then(|| mailbox.push_always(item.clone().into())).is_none()
     });

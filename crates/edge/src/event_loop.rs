@@ -4,7 +4,7 @@ use std::io;
 use std::os::fd::{AsFd as _, OwnedFd};
 use std::sync::Arc;
 
-use iris_cluster::{CoreLink, ToCore, ToEdge};
+use iris_cluster::{CoreLink, RestartedVnodes, ToCore, ToEdge};
 use iris_types::limits::{HANDSHAKES_IN_FLIGHT_MAX, LINK_ITEMS_MAX};
 use iris_types::request::ConnectionId;
 use iris_types::{ErrorCode, Monotonic};
@@ -23,7 +23,6 @@ use crate::deadline_scan::DeadlineScan;
 use crate::handshake_queue::HandshakeQueue;
 use crate::inbox::EdgeInbox;
 use crate::loop_context::LoopContext;
-use crate::machine::EdgeMachine;
 use crate::pace::Turn;
 use crate::refusals::RefusalReason;
 use crate::slab::{Key, Slab};
@@ -314,8 +313,8 @@ impl EventLoop {
         let mut items = std::mem::take(&mut self.from_core);
         self.inbox.take(&mut items);
         for item in items.drain(..) {
-            if matches!(item, ToEdge::RegisterSessions) {
-                self.register_sessions();
+            if let ToEdge::RegisterSessions(vnodes) = &item {
+                self.register_sessions(vnodes);
                 continue;
             }
             let Some(session) = item.session() else {
@@ -331,11 +330,11 @@ impl EventLoop {
         self.from_core = items;
     }
 
-    /// Registers all sessions at a core that does not know them.
-    fn register_sessions(&mut self) {
+    /// Registers the sessions of the users of these vnodes at their new owners.
+    fn register_sessions(&mut self, vnodes: &RestartedVnodes) {
         let mut sessions = Vec::new();
         self.for_each(|connection, _| {
-            sessions.extend(connection.machine().and_then(EdgeMachine::register));
+            sessions.extend(connection.machine().and_then(|machine| machine.register(vnodes)));
         });
         self.core.register(self.context.event_loop, sessions);
     }

@@ -99,7 +99,9 @@ impl EdgeMachine {
             ToEdge::Close { code, .. } => self.connection.close(code),
             ToEdge::VnodesRestarted(restarted) => self.handle_restart(&restarted),
             // The event loop calls `register`.
-            ToEdge::RegisterSessions => {}
+            ToEdge::RegisterSessions(_) => {}
+            // These are for the links to the cores.
+            ToEdge::Serving(_) | ToEdge::Cores(_) => {}
         }
     }
 
@@ -137,10 +139,11 @@ impl EdgeMachine {
         }
     }
 
-    /// Returns the message that registers the session of a core which does not know it, `None` if no device is logged in.
-    /// The device is told to sync, because entries may have been committed meanwhile.
-    pub fn register(&mut self) -> Option<ToCore> {
-        let login = self.login.as_ref()?;
+    /// Returns the message that registers the session at the new owner of the user's vnode. `None` if no device is logged
+    /// in, or if the user is in none of `vnodes`. The device is told to sync, because entries may have been committed
+    /// meanwhile.
+    pub fn register(&mut self, vnodes: &RestartedVnodes) -> Option<ToCore> {
+        let login = self.login.as_ref().filter(|login| vnodes.include_home_of(&login.user))?;
         let logged_in_at = login.attached_at?;
         self.connection.resume();
         let registration = Registration {

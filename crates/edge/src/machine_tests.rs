@@ -138,9 +138,14 @@ fn registered_connection_stays_open_and_is_told_to_sync() {
     pair.run();
     let page = InboxPage { after: Offset(LAST), gap: None, entries: Vec::new(), last: Offset(LAST) };
     pair.answer(SYNC_REQUEST, Answer::InboxPage(page));
+    let count = iris_types::placement::VnodeCount::new(2).unwrap();
+    let home = count.of_user(&UserId::new("alice").unwrap());
+    let others = RestartedVnodes { vnodes: count.all().filter(|vnode| *vnode != home).collect(), count };
+    assert!(pair.server.register(&others).is_none(), "the user's vnode has the same owner");
+    let vnodes = RestartedVnodes { vnodes: [home].into(), count };
     let register = |pair: &mut Pair| {
         pair.heard.clear();
-        let message = pair.server.register();
+        let message = pair.server.register(&vnodes);
         pair.run();
         message
     };
@@ -155,7 +160,7 @@ fn registered_connection_stays_open_and_is_told_to_sync() {
     let refusal = Refusal::new(ErrorCode::Unavailable);
     let expected = ClientEvent::Refused { request: RequestId(9), refusal, server_time: Timestamp(0) };
     assert_eq!(pair.heard, [expected]);
-    assert!(Pair::new("good").server.register().is_none(), "not logged in yet");
+    assert!(Pair::new("good").server.register(&vnodes).is_none(), "not logged in yet");
 }
 
 #[test]

@@ -219,6 +219,13 @@ impl Worker {
         matches!(self.cx.phase, Phase::Starting)
     }
 
+    /// Returns the vnodes for which the worker takes requests, with their epochs.
+    #[must_use]
+    pub fn served_vnodes(&self) -> Vec<(iris_types::VnodeId, iris_types::Epoch)> {
+        let served = self.vnodes.walk().filter(|vnode| self.vnodes.accepts(vnode.id));
+        served.map(|vnode| (vnode.id, vnode.epoch)).collect()
+    }
+
     fn finish_drain(&mut self) {
         if matches!(self.cx.phase, Phase::Draining)
             && self.cx.due_acks.is_empty()

@@ -1,14 +1,14 @@
-//! Tests both ends of a link between edge and core. No input causes a panic or a large allocation, and each message that
-//! was read can be written and read again.
+//! Tests all ends of links between processes. No input causes a panic or a large allocation, and each message that was
+//! read can be written and read again.
 
 use iris_cluster::frame::hello::{Hello, VERSIONS};
 use iris_cluster::frame::to_core::{FromEdge, put_message, read_message};
 use iris_cluster::frame::to_edge::{MessageReader, Writer};
-use iris_cluster::frame::{Envelope, put_frame, split};
-use iris_cluster::{CoreEnd, EdgeEnd, ToCore, ToEdge};
+use iris_cluster::frame::{Envelope, kind, put_frame, split};
+use iris_cluster::{BetweenCores, CoreEnd, EdgeEnd, LinkId, Routed, Routes, ToCore, ToEdge};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId, TokenInfo};
-use iris_types::{DeviceId, ErrorCode, Monotonic, Offset, Timestamp, UserId, VnodeId};
+use iris_types::{DeviceId, Epoch, ErrorCode, Monotonic, Offset, Timestamp, UserId, VnodeId};
 
 const NOW: Monotonic = Monotonic(1_000);
 const EDGE: u32 = 1;
@@ -26,16 +26,23 @@ pub(crate) fn run(input: &[u8]) {
     read_to_edge(input);
     let mut greeting = Vec::new();
     HELLO.encode(&mut greeting);
-    let (mut out, mut edge) = (Vec::new(), EdgeEnd::new([2; 16], 1));
-    edge.connected(Timestamp(5), NOW);
-    assert_eq!(edge.receive(&greeting, NOW), Ok(()));
-    edge.register(0, Vec::new());
-    let _ = edge.receive(input, NOW);
-    edge.take_messages(&mut Vec::new());
-    edge.transmit(&mut out, NOW);
+    let (mut out, mut edge) = (Vec::new(), EdgeEnd::new([2; 16], 1, Timestamp(5), NOW));
+    let mut received = Vec::new();
+    assert_eq!(edge.receive(&greeting, NOW, &mut received), Ok(()));
+    let _ = edge.receive(input, NOW, &mut received);
+    let mut other = BetweenCores::new([4; 16], Timestamp(5), NOW);
+    assert_eq!(other.receive(&greeting, NOW, drop), Ok(()));
+    let _ = other.receive(input, NOW, drop);
     // One vnode, so that every message names the right one if it names the first.
     let Some(vnodes) = VnodeCount::new(1) else { unreachable!("a constant") };
+    let mut routes = Routes::new(vnodes, 1);
+    let mut messages = messages_to_core();
+    routes.submit(&mut messages, NOW);
+    received.into_iter().for_each(|message| routes.receive(LinkId(0), message, NOW));
+    routes.register(0, Vec::new());
+    edge.transmit(&mut out, NOW, || routes.next(LinkId(0)));
     let mut core = CoreEnd::new([3; 16], EDGE, vnodes, Timestamp(5), NOW);
+    core.send(&mut vec![serving()]);
     assert_eq!(core.receive(&greeting, NOW), Ok(()));
     let _ = core.receive(input, NOW);
     let mut messages = Vec::new();
@@ -48,11 +55,11 @@ pub(crate) fn run(input: &[u8]) {
 fn read_to_core(input: &[u8]) {
     let mut rest = input;
     while let Ok(Some(Envelope { kind, payload, rest: behind })) = split(rest) {
-        if let Ok(FromEdge::Message { vnode, message }) = read_message(kind, payload, EDGE) {
+        if let Ok(FromEdge::Message { vnode, routed: message }) = read_message(kind, payload, EDGE) {
             let mut out = Vec::new();
             put_message(&mut out, vnode, &message);
             let again = split(&out).ok().flatten().map(|frame| read_message(frame.kind, frame.payload, EDGE));
-            let Some(Ok(FromEdge::Message { message: again, .. })) = again else { panic!("{message:?}") };
+            let Some(Ok(FromEdge::Message { routed: again, .. })) = again else { panic!("{message:?}") };
             assert_eq!(format!("{again:?}"), format!("{message:?}"));
         }
         rest = behind;
@@ -74,7 +81,11 @@ fn read_to_edge(input: &[u8]) {
     }
 }
 
-pub(crate) fn seeds() -> Vec<Vec<u8>> {
+fn serving() -> ToEdge {
+    ToEdge::Serving([(VnodeId(0), Epoch(1))].into())
+}
+
+fn messages_to_core() -> Vec<ToCore> {
     let (Ok(user), Ok(device)) = (UserId::new("alice"), DeviceId::new("phone")) else { return Vec::new() };
     let session = ConnectionId { edge: 0, event_loop: 0, slot: 1, generation: 1 };
     let token = TokenInfo { id: [1; 16], issued_at: Timestamp(2), expires_at: Timestamp(3), is_bound: true };
@@ -96,18 +107,29 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
         let (user, device) = (user.clone(), device.clone());
         ToCore::Request { session, user, device, id: RequestId(id), request }
     }));
-    let mut seeds: Vec<Vec<u8>> = messages
-        .iter()
+    messages
+}
+
+pub(crate) fn seeds() -> Vec<Vec<u8>> {
+    let session = ConnectionId { edge: 0, event_loop: 0, slot: 1, generation: 1 };
+    let mut seeds: Vec<Vec<u8>> = messages_to_core()
+        .into_iter()
         .map(|message| {
             let mut out = Vec::new();
-            put_message(&mut out, VnodeId(0), message);
+            put_message(&mut out, VnodeId(0), &Routed { epoch: Epoch(1), message });
             out
         })
         .collect();
     let answer = ToEdge::Answer { session, id: RequestId(1), answer: Answer::Done };
+    let cores = ToEdge::Cores(["core.example.org:7450".to_owned()].into());
     let mut out = Vec::new();
-    for message in [answer, ToEdge::Close { session, code: ErrorCode::Busy }, ToEdge::RegisterSessions] {
+    for message in [serving(), cores, answer, ToEdge::Close { session, code: ErrorCode::Busy }] {
         Writer::default().put(&mut out, &message);
+    }
+    seeds.push(out);
+    let mut out = Vec::new();
+    for is_last in [0, 1] {
+        put_frame(&mut out, kind::MESSAGE_PART, |out| out.extend([is_last, 0, 0, 0, 2, 7, 7]));
     }
     seeds.push(out);
     // A frame of each kind whose payload consists of ascending bytes.

@@ -19,7 +19,7 @@ pub const VERSIONS: (u8, u8) = (1, 1);
 /// 18  8  clock of the process, Unix milliseconds
 /// 26  4  bytes of messages that this end accepts before it has processed any
 /// 30  2  event loops, 0 for a core
-/// 32  4  vnodes of the deployment, 0 for an edge
+/// 32  4  vnodes of the deployment, 0 for an edge and between cores
 /// 36     tagged fields
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

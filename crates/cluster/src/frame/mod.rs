@@ -1,4 +1,4 @@
-//! Frames between an edge and a core in different processes.
+//! Frames between processes: an edge and a core, or two cores.
 //!
 //! ```text
 //! 0  4  number of bytes that follow, at most 2 MiB
@@ -33,14 +33,17 @@ pub mod kind {
     pub const REQUEST: u8 = 7;
 
     // From a core, see [`super::to_edge`].
+    pub const SERVING: u8 = 2;
+    pub const CORES: u8 = 8;
     pub const ANSWER: u8 = 9;
     pub const CLOSE: u8 = 10;
     pub const PUSH: u8 = 11;
     pub const PRESENCE: u8 = 12;
     pub const TYPING: u8 = 13;
     pub const SYNC_NEEDED: u8 = 14;
-    pub const VNODES_RESTARTED: u8 = 15;
-    pub const REGISTER_SESSIONS: u8 = 16;
+
+    /// From one core to another, see [`crate::BetweenCores`].
+    pub const MESSAGE_PART: u8 = 18;
 
     /// Number of bytes (4) of messages that the sender has processed, so that the other end may send as many more.
     pub const CREDIT: u8 = 30;

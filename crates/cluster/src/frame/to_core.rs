@@ -1,22 +1,22 @@
 //! Messages from an edge to a core, byte by byte.
 //!
-//! Each names the vnode that has to process it. The core refuses a message whose vnode it computes otherwise, because
-//! then the two programs do not agree on the placement of users.
+//! Each names the vnode that has to process it, and its epoch. The core refuses a message whose vnode it computes
+//! otherwise, because then the two programs do not agree on the placement of users.
 
 use iris_protocol::wire::{Reader, put_name, put_u16, put_u32, put_u64};
 use iris_protocol::{DecodeError, relay};
 use iris_types::request::{ConnectionId, CursorCheck, Login, Registration, Request, RequestId, TokenInfo};
-use iris_types::{DeviceId, ErrorCode, VnodeId};
+use iris_types::{DeviceId, Epoch, ErrorCode, VnodeId};
 
 use super::{FrameError, kind, put_frame, put_session, read_session};
-use crate::ToCore;
+use crate::{Routed, ToCore};
 
 /// A message from an edge as the core's end of the link has read it.
 #[derive(Clone, Debug)]
 pub enum FromEdge {
     Message {
         vnode: VnodeId,
-        message: ToCore,
+        routed: Routed,
     },
     /// A request that breaks a rule, or that only a newer version knows. It gets a refusal.
     Refused {
@@ -30,13 +30,14 @@ pub enum FromEdge {
 ///
 /// ```text
 /// 0   2  vnode
-/// 2   10 connection: event loop (2), slot (4), generation (4)
+/// 2   8  epoch
+/// 10  10 connection: event loop (2), slot (4), generation (4)
 /// ```
 ///
 /// Attach goes on with:
 ///
 /// ```text
-/// 12  1  length of the user's name, u
+/// 20  1  length of the user's name, u
 ///     u  user
 ///     1  length of the device's name, d
 ///     d  device
@@ -60,7 +61,7 @@ pub enum FromEdge {
 ///     1  1: the edge itself has sent the entry at the cursor of this Sync
 ///     r  frame of the client protocol
 /// ```
-pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, message: &ToCore) {
+pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, Routed { epoch, message }: &Routed) {
     let kind = match message {
         ToCore::Attach { .. } => kind::ATTACH,
         ToCore::Register { .. } => kind::REGISTER,
@@ -69,6 +70,7 @@ pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, message: &ToCore) {
     };
     put_frame(out, kind, |out| {
         put_u16(out, vnode.0);
+        put_u64(out, epoch.0);
         put_session(out, message.session());
         match message {
             ToCore::Attach { login, .. } => {
@@ -114,7 +116,7 @@ pub fn read_message(kind: u8, payload: &[u8], edge: u32) -> Result<FromEdge, Fra
 
 fn read(kind: u8, payload: &[u8], edge: u32) -> Result<FromEdge, DecodeError> {
     let mut reader = Reader::new(payload);
-    let vnode = VnodeId(reader.u16()?);
+    let (vnode, epoch) = (VnodeId(reader.u16()?), Epoch(reader.u64()?));
     let session = read_session(&mut reader, edge)?;
     let user = reader.user()?;
     let message = match kind {
@@ -148,7 +150,7 @@ fn read(kind: u8, payload: &[u8], edge: u32) -> Result<FromEdge, DecodeError> {
         }
     };
     reader.finish()?;
-    Ok(FromEdge::Message { vnode, message })
+    Ok(FromEdge::Message { vnode, routed: Routed { epoch, message } })
 }
 
 fn put_token(out: &mut Vec<u8>, token: &TokenInfo) {

@@ -3,19 +3,17 @@
 //! A large message to a group is pushed to many connections of an edge. Its body is sent with the first of these pushes
 //! only. So writer and reader remember the body of the last push.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_protocol::wire::{Reader, put_u16, put_u32, put_u64};
+use iris_protocol::wire::{Reader, put_name, put_u16, put_u32, put_u64};
 use iris_protocol::{DecodeError, relay};
-use iris_types::limits::LINK_SHARED_BODY_BYTES;
-use iris_types::placement::VnodeCount;
+use iris_types::limits::{CORES_MAX, LINK_SHARED_BODY_BYTES};
 use iris_types::request::{ConnectionId, RequestId};
-use iris_types::{Body, BodyKind, ErrorCode, InboxEntry, InboxItem, VnodeId};
+use iris_types::{Body, BodyKind, Epoch, ErrorCode, InboxEntry, InboxItem, VnodeId};
 
 use super::{FrameError, kind, put_frame, put_session, read_session};
-use crate::{RestartedVnodes, ToEdge};
+use crate::ToEdge;
 
 /// Number of the edge in the addresses of its own connections.
 const OWN: u32 = 0;
@@ -36,7 +34,7 @@ pub struct MessageReader {
 }
 
 impl Writer {
-    /// Appends the frame of a message.
+    /// Appends the frame of a message. Appends nothing for messages that are only for an edge in the same process.
     ///
     /// Most frames begin with the address of a connection:
     ///
@@ -47,13 +45,14 @@ impl Writer {
     /// Then come in Answer: request id (4), answer. Push: 1 when the body is that of the push before (1), entry.
     /// SyncNeeded: offset (8). Presence and Typing: a frame of the client protocol. Close: error code (2).
     ///
-    /// VnodesRestarted has no address:
+    /// Serving has no address:
     ///
     /// ```text
-    /// 0  4  vnodes of the deployment
-    /// 4  4  number of restarted vnodes
-    /// 8  2  each of them
+    /// 0  4  number of vnodes
+    /// 4  10 each of them: vnode (2), epoch (8)
     /// ```
+    ///
+    /// Cores has a number of addresses (2), and for each its length (1) and its text.
     pub fn put(&mut self, out: &mut Vec<u8>, message: &ToEdge) {
         let kind = match message {
             ToEdge::Answer { .. } => kind::ANSWER,
@@ -62,8 +61,9 @@ impl Writer {
             ToEdge::Presence { .. } => kind::PRESENCE,
             ToEdge::Typing { .. } => kind::TYPING,
             ToEdge::Close { .. } => kind::CLOSE,
-            ToEdge::VnodesRestarted(_) => kind::VNODES_RESTARTED,
-            ToEdge::RegisterSessions => kind::REGISTER_SESSIONS,
+            ToEdge::Serving(_) => kind::SERVING,
+            ToEdge::Cores(_) => kind::CORES,
+            ToEdge::VnodesRestarted(_) | ToEdge::RegisterSessions(_) => return,
         };
         put_frame(out, kind, |out| {
             if let Some(session) = message.session() {
@@ -79,12 +79,15 @@ impl Writer {
                 ToEdge::Presence { presence, .. } => relay::put_presence(out, presence),
                 ToEdge::Typing { typing, .. } => relay::put_typing(out, typing),
                 ToEdge::Close { code, .. } => put_u16(out, *code as u16),
-                ToEdge::VnodesRestarted(restarted) => {
-                    put_u32(out, restarted.count.get());
-                    put_u32(out, restarted.vnodes.len() as u32);
-                    restarted.vnodes.iter().for_each(|vnode| put_u16(out, vnode.0));
+                ToEdge::Serving(vnodes) => {
+                    put_u32(out, vnodes.len() as u32);
+                    for (vnode, epoch) in vnodes.iter() {
+                        put_u16(out, vnode.0);
+                        put_u64(out, epoch.0);
+                    }
                 }
-                ToEdge::RegisterSessions => {}
+                ToEdge::Cores(addresses) => put_cores(out, addresses),
+                ToEdge::VnodesRestarted(_) | ToEdge::RegisterSessions(_) => {}
             }
         });
     }
@@ -112,7 +115,7 @@ impl MessageReader {
     /// # Errors
     /// [`FrameError`] if a core does not send this kind of frame, or if the layout is wrong.
     pub fn read(&mut self, kind: u8, payload: &[u8]) -> Result<ToEdge, FrameError> {
-        if !(kind::ANSWER..=kind::REGISTER_SESSIONS).contains(&kind) {
+        if !matches!(kind, kind::SERVING | kind::CORES | kind::ANSWER..=kind::SYNC_NEEDED) {
             return Err(FrameError::Kind(kind));
         }
         let mut reader = Reader::new(payload);
@@ -123,8 +126,8 @@ impl MessageReader {
 
     fn read_fields(&mut self, kind: u8, reader: &mut Reader<'_>) -> Result<ToEdge, DecodeError> {
         match kind {
-            kind::VNODES_RESTARTED => return read_restarted(reader),
-            kind::REGISTER_SESSIONS => return Ok(ToEdge::RegisterSessions),
+            kind::SERVING => return read_serving(reader),
+            kind::CORES => return read_cores(reader),
             _ => {}
         }
         let session = read_session(reader, OWN)?;
@@ -160,13 +163,26 @@ fn read_close(session: ConnectionId, reader: &mut Reader<'_>) -> Result<ToEdge, 
     Ok(ToEdge::Close { session, code })
 }
 
-fn read_restarted(reader: &mut Reader<'_>) -> Result<ToEdge, DecodeError> {
-    let count = VnodeCount::new(reader.u32()?).ok_or(DecodeError::Value)?;
-    let mut vnodes = BTreeSet::new();
+fn read_serving(reader: &mut Reader<'_>) -> Result<ToEdge, DecodeError> {
+    let mut vnodes = Vec::new();
     for _ in 0..reader.u32()? {
-        vnodes.insert(VnodeId(reader.u16()?));
+        vnodes.push((VnodeId(reader.u16()?), Epoch(reader.u64()?)));
     }
-    Ok(ToEdge::VnodesRestarted(Arc::new(RestartedVnodes { vnodes, count })))
+    Ok(ToEdge::Serving(vnodes.into()))
+}
+
+/// Appends the addresses of cores. One that is too long for the layout is left out: no configuration allows it.
+fn put_cores(out: &mut Vec<u8>, addresses: &[String]) {
+    let valid = || addresses.iter().filter(|address| u8::try_from(address.len()).is_ok()).take(CORES_MAX);
+    put_u16(out, valid().count() as u16);
+    valid().for_each(|address| put_name(out, address.as_bytes()));
+}
+
+fn read_cores(reader: &mut Reader<'_>) -> Result<ToEdge, DecodeError> {
+    let count =
+        Some(usize::from(reader.u16()?)).filter(|count| *count <= CORES_MAX).ok_or(DecodeError::Value)?;
+    let address = |_| str::from_utf8(reader.name()?).map(str::to_owned).map_err(|_| DecodeError::Value);
+    Ok(ToEdge::Cores((0..count).map(address).collect::<Result<_, _>>()?))
 }
 
 fn body_of(entry: &InboxEntry) -> Option<&Body> {

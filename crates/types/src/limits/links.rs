@@ -11,7 +11,7 @@ pub const CORE_RETRY_MS: u64 = 5;
 /// Milliseconds within which all edges register their connections at a core that has started. A little later, the
 /// presence of users is asked for again.
 pub const REGISTRATION_MS_MAX: u64 = 1_000;
-/// Bytes of a frame between two processes. The largest are lists of restarted vnodes, and pages of inboxes.
+/// Bytes of a frame between two processes. The largest are lists of vnodes, and pages of inboxes.
 pub const LINK_FRAME_BYTES_MAX: usize = 2 * 1_024 * 1_024;
 /// Bytes of messages that one end of a link may send before the other end has processed them.
 pub const LINK_WINDOW_BYTES: usize = 8 * 1_024 * 1_024;
@@ -30,9 +30,9 @@ pub const LINK_GREETING_MS_MAX: u64 = 3_000;
 /// Greatest pause in milliseconds before an edge connects to its core again. The pause is random, so that edges do not
 /// all come at once. A client's request waits for it.
 pub const LINK_RETRY_MS_MAX: u64 = 200;
-/// Milliseconds for which an edge keeps requests while it has no link to the core. Afterwards they are refused.
+/// Milliseconds for which an edge keeps requests for a vnode without an owner. Afterwards they are refused.
 pub const HELD_REQUEST_MS_MAX: u64 = 15_000;
-/// Milliseconds without a link to the core after which an edge closes the connections of its clients. A revocation could
+/// Milliseconds without an owner of a vnode after which an edge closes the connections of its users. A revocation could
 /// not reach them.
 pub const LINK_LOSS_MS_MAX: u64 = 20_000;
 /// Milliseconds for which a core keeps the sessions of an edge whose link is lost. If the edge comes back in time, no
@@ -42,3 +42,23 @@ pub const LOST_EDGE_MS_MAX: u64 = 5_000;
 pub const EDGES_MAX: usize = 64;
 /// Milliseconds by which the clocks of edge and core may differ without a warning in the log.
 pub const LINK_CLOCK_SKEW_MS_MAX: u64 = 1_000;
+/// Cores to which an edge or a core has connections.
+pub const CORES_MAX: usize = 256;
+/// Bytes of a message from one core to another.
+pub const CORE_MESSAGE_BYTES_MAX: usize = 4 * 1_024 * 1_024;
+/// Bytes of messages that wait for the connection to another core. Further ones are dropped: workers repeat them.
+pub const CORE_QUEUE_BYTES_MAX: usize = 32 * 1_024 * 1_024;
+/// Bytes that one end of a link reads at once.
+pub const LINK_READ_BYTES: usize = 64 * 1_024;
+/// TLS handshakes in flight at the listener of a core. A further one ends the oldest, so that strangers who stay silent
+/// keep nobody out.
+pub const LINK_HANDSHAKES_MAX: usize = 256;
+/// Milliseconds before the next attempt to connect, after the other end has refused the certificate or the greeting. An
+/// operator has to mend that.
+pub const LINK_REFUSED_RETRY_MS: u64 = 1_000;
+/// Milliseconds between two lines in the log of a core about connections that it has refused.
+pub const LINK_REFUSAL_LOG_MS: u64 = 10_000;
+/// Days for which the certificate of a node is valid, unless the operator asks for another time.
+pub const NODE_CERTIFICATE_DAYS: u16 = 90;
+/// Days for which the certificate authority of a cluster is valid.
+pub const AUTHORITY_DAYS: u16 = 7_300;

@@ -1,0 +1,293 @@
+//! The way from an edge to the cores that own the vnodes. It knows neither bytes nor sockets, and outlives links and cores.
+//!
+//! Each core lists the vnodes that it serves ([`ToEdge::Serving`]), and the edge follows the highest epoch. While a vnode
+//! has no owner, the clients stay connected and its requests are held for a while. When it gets one, the event loops
+//! register the sessions of its users there. Then its requests without an answer are sent again, before newer ones.
+
+mod outgoing;
+mod owners;
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use iris_protocol::server::ACKNOWLEDGE_REQUEST;
+use iris_types::placement::VnodeCount;
+use iris_types::request::{Answer, ConnectionId, RequestId, Sent};
+use iris_types::{ErrorCode, Monotonic, Timestamp, VnodeId};
+
+use self::outgoing::{Outgoing, Place, answer_id};
+pub use self::owners::LinkId;
+use self::owners::Owners;
+use crate::{RestartedVnodes, Routed, ToCore, ToEdge};
+
+/// Routes the messages between the event loops of an edge and many cores. See the documentation of the module.
+#[derive(Debug)]
+pub struct Routes {
+    vnodes: VnodeCount,
+    event_loops: u16,
+    owners: Owners,
+    sessions: BTreeMap<ConnectionId, Session>,
+    /// Vnodes with a new owner, about which the event loops were not asked yet.
+    unregistered: BTreeSet<VnodeId>,
+    /// The question to the event loops that not all have answered. There is only one at a time, because each makes
+    /// them look at all their connections.
+    round: Option<Round>,
+    /// Sessions that the cores do not know yet. They are sent before everything else.
+    registrations: BTreeMap<LinkId, VecDeque<(VnodeId, ToCore)>>,
+    outgoing: Outgoing,
+    /// Messages for the event loops.
+    to_edge: Vec<ToEdge>,
+}
+
+/// A connection that has logged in or is logging in.
+#[derive(Clone, Copy, Debug)]
+struct Session {
+    /// Vnode of its user.
+    home: VnodeId,
+    is_accepted: bool,
+}
+
+/// A [`ToEdge::RegisterSessions`] that the event loops are processing.
+#[derive(Debug)]
+struct Round {
+    asked: Arc<RestartedVnodes>,
+    /// Those of the vnodes whose owner has not changed again.
+    current: BTreeSet<VnodeId>,
+    /// Event loops that have not answered.
+    missing: BTreeSet<u16>,
+}
+
+impl Routes {
+    /// Returns the routes of an edge that knows no owner yet.
+    #[must_use]
+    pub fn new(vnodes: VnodeCount, event_loops: u16) -> Self {
+        Self {
+            vnodes,
+            event_loops,
+            owners: Owners::default(),
+            sessions: BTreeMap::new(),
+            unregistered: BTreeSet::new(),
+            round: None,
+            registrations: BTreeMap::new(),
+            outgoing: Outgoing::default(),
+            to_edge: Vec::new(),
+        }
+    }
+
+    #[must_use]
+    pub const fn vnodes(&self) -> VnodeCount {
+        self.vnodes
+    }
+
+    /// Returns the number of vnodes that have an owner.
+    #[must_use]
+    pub fn owned(&self) -> usize {
+        self.owners.count()
+    }
+
+    /// Returns `true` if there are no sessions, and no messages that wait for a link or an answer.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.sessions.is_empty()
+            && self.outgoing.is_empty()
+            && self.registrations.values().all(VecDeque::is_empty)
+    }
+
+    /// Takes messages of the event loops, in their order. Those for which there is no room stay in `batch`.
+    pub fn submit(&mut self, batch: &mut Vec<ToCore>, now: Monotonic) {
+        let mut refused = Vec::new();
+        for message in batch.drain(..) {
+            let vnode = message.home(self.vnodes);
+            let place = self.place(vnode, now);
+            let is_needless = matches!(place, Place::Held { .. }) && answer_id(&message).is_none();
+            match &message {
+                // Connections that have ended are never refused: nobody would repeat that.
+                ToCore::Detach { session, .. } => {
+                    self.sessions.remove(session);
+                    self.outgoing.end_session(*session);
+                }
+                _ if !is_needless && !self.outgoing.has_room(place) => {
+                    refused.push(message);
+                    continue;
+                }
+                ToCore::Attach { session, .. } => {
+                    self.sessions.insert(*session, Session { home: vnode, is_accepted: false });
+                }
+                ToCore::Register { .. } | ToCore::Request { .. } => {}
+            }
+            // The next owner gets acknowledgements with the registrations, and does not know connections that have ended.
+            // Typing notices would come too late.
+            if !is_needless {
+                self.outgoing.push(message, vnode, place);
+            }
+        }
+        batch.append(&mut refused);
+    }
+
+    /// Takes the sessions of an event loop that has got [`ToEdge::RegisterSessions`]. Each event loop has to call this
+    /// once for each such message, after it has submitted everything that its connections have sent before.
+    pub fn register(&mut self, event_loop: u16, sessions: Vec<ToCore>) {
+        let Some(round) = &mut self.round else { return }; // Nobody has asked.
+        self.outgoing.forget_syncs(event_loop, &round.asked.vnodes);
+        for message in sessions {
+            let vnode = message.home(self.vnodes);
+            if let Some(owner) = self.owners.of(vnode).filter(|_| round.current.contains(&vnode)) {
+                self.registrations.entry(owner.link).or_default().push_back((vnode, message));
+            }
+        }
+        round.missing.remove(&event_loop);
+        if let Some(Round { current, .. }) = self.round.take_if(|round| round.missing.is_empty()) {
+            current.iter().for_each(|vnode| self.owners.renew_lease(*vnode));
+            let opened = current.into_iter().filter_map(|vnode| Some((vnode, self.owners.of(vnode)?.link)));
+            self.outgoing.release(&opened.collect());
+            self.begin_round();
+        }
+    }
+
+    /// Processes a message from a core. [`ToEdge::Cores`] is ignored: it is for the caller, which opens the links.
+    pub fn receive(&mut self, link: LinkId, message: ToEdge, now: Monotonic) {
+        match &message {
+            ToEdge::Serving(list) => {
+                self.owners.set_list(link, Arc::clone(list));
+                self.choose_owners(now);
+            }
+            ToEdge::Answer { session, id, answer } => {
+                if self.outgoing.answered(link, *session, *id, answer) {
+                    self.note_answer(*session, *id, answer);
+                    self.to_edge.push(message);
+                } else if self.is_home_of(*session, link) {
+                    self.receive_unawaited(message);
+                }
+            }
+            // Messages of an earlier owner are dropped. The registration at the present one brings everything up to date.
+            _ if message.session().is_some_and(|session| self.is_home_of(session, link)) => {
+                self.to_edge.push(message);
+            }
+            _ => {}
+        }
+    }
+
+    /// Records that a link is lost. The vnodes of its core have no owner any more.
+    pub fn link_lost(&mut self, link: LinkId, now: Monotonic) {
+        self.owners.remove_list(link);
+        self.choose_owners(now);
+    }
+
+    /// Returns `true` if [`Self::next`] has a message for this link.
+    #[must_use]
+    pub fn has_next(&self, link: LinkId) -> bool {
+        self.outgoing.has_queued(link) || self.registrations.contains_key(&link)
+    }
+
+    /// Returns the next message for the core at this link, which the caller has to send.
+    pub fn next(&mut self, link: LinkId) -> Option<Routed> {
+        let registration = self.registrations.get_mut(&link).and_then(VecDeque::pop_front);
+        if registration.is_none() {
+            self.registrations.remove(&link);
+        }
+        let (vnode, message) = registration.or_else(|| self.outgoing.next(link))?;
+        Some(Routed { epoch: self.owners.of(vnode)?.epoch, message })
+    }
+
+    /// Moves the messages for the event loops to `messages`. Those without a session are for all of them.
+    pub fn take_messages(&mut self, messages: &mut Vec<ToEdge>) {
+        messages.append(&mut self.to_edge);
+    }
+
+    /// Returns the time at which [`Self::handle_deadline`] has to be called, `None` if there is no deadline.
+    #[must_use]
+    pub fn deadline(&self) -> Option<Monotonic> {
+        self.outgoing.expiry().into_iter().chain(self.owners.deadline()).min()
+    }
+
+    /// Refuses requests that were held for too long, and closes the connections that no revocation could reach for too
+    /// long.
+    pub fn handle_deadline(&mut self, now: Monotonic) {
+        while let Some((session, id)) = self.outgoing.expire(now) {
+            let answer =
+                Answer::Refused { refusal: ErrorCode::Unavailable.into(), server_time: Timestamp(0) };
+            self.note_answer(session, id, &answer);
+            self.to_edge.push(ToEdge::Answer { session, id, answer });
+        }
+        let ended = self.owners.end_leases(now);
+        if !ended.is_empty() {
+            let closed = self.sessions.iter().filter(|(_, one)| one.is_accepted && ended.contains(&one.home));
+            let code = ErrorCode::Unavailable;
+            self.to_edge.extend(closed.map(|(session, _)| ToEdge::Close { session: *session, code }));
+            self.choose_owners(now);
+        }
+    }
+
+    /// Returns the place of a new message for a vnode.
+    fn place(&self, vnode: VnodeId, now: Monotonic) -> Place {
+        let is_registering = self.unregistered.contains(&vnode)
+            || self.round.as_ref().is_some_and(|round| round.current.contains(&vnode));
+        match self.owners.of(vnode) {
+            None => Place::Held { since: now, sent_to: None },
+            Some(_) if is_registering => Place::Waiting,
+            Some(owner) => Place::Queued(owner.link),
+        }
+    }
+
+    /// Returns `true` if the connection is logged in, and the core at this link owns the vnode of its user.
+    fn is_home_of(&self, session: ConnectionId, link: LinkId) -> bool {
+        let session = self.sessions.get(&session).filter(|session| session.is_accepted);
+        session.and_then(|session| self.owners.of(session.home)).is_some_and(|owner| owner.link == link)
+    }
+
+    /// Processes an answer that no request awaits, from the owner of the user's vnode.
+    fn receive_unawaited(&mut self, message: ToEdge) {
+        match message {
+            // Acknowledgements are answered only if they are refused.
+            ToEdge::Answer { id: ACKNOWLEDGE_REQUEST, answer: Answer::Refused { .. }, .. } => {
+                self.to_edge.push(message);
+            }
+            // The answer stood for the push of the sender's own entry.
+            ToEdge::Answer { session, answer: Answer::Sent(Sent { offset: Some(offset), .. }), .. } => {
+                self.to_edge.push(ToEdge::SyncNeeded { session, offset });
+            }
+            _ => {}
+        }
+    }
+
+    /// Updates the session if this is the answer to its login. The event loop does not detach a refused one.
+    fn note_answer(&mut self, session: ConnectionId, id: RequestId, answer: &Answer) {
+        if id == ACKNOWLEDGE_REQUEST
+            && let Some(known) = self.sessions.get_mut(&session).filter(|known| !known.is_accepted)
+        {
+            known.is_accepted = matches!(answer, Answer::Attached(_));
+            if !known.is_accepted {
+                self.sessions.remove(&session);
+            }
+        }
+    }
+
+    fn choose_owners(&mut self, now: Monotonic) {
+        let changed = self.owners.choose(now);
+        if changed.is_empty() {
+            return;
+        }
+        self.outgoing.take_back(&changed, now);
+        self.registrations.retain(|_, queue| {
+            queue.retain(|(vnode, _)| !changed.contains_key(vnode));
+            !queue.is_empty()
+        });
+        if let Some(round) = &mut self.round {
+            round.current.retain(|vnode| !changed.contains_key(vnode));
+        }
+        self.unregistered.retain(|vnode| !changed.contains_key(vnode));
+        self.unregistered
+            .extend(changed.iter().filter(|(_, has_owner)| **has_owner).map(|(vnode, _)| *vnode));
+        self.begin_round();
+    }
+
+    /// Asks the event loops for the sessions of the vnodes with a new owner, unless they are still answering.
+    fn begin_round(&mut self) {
+        if self.round.is_none() && !self.unregistered.is_empty() {
+            let current = std::mem::take(&mut self.unregistered);
+            let asked = Arc::new(RestartedVnodes { vnodes: current.clone(), count: self.vnodes });
+            self.to_edge.push(ToEdge::RegisterSessions(Arc::clone(&asked)));
+            self.round = Some(Round { asked, current, missing: (0..self.event_loops).collect() });
+        }
+    }
+}

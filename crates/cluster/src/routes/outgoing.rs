@@ -1,0 +1,251 @@
+//! Messages of an edge that no core has processed yet: those that wait for a link, and requests without an answer.
+//!
+//! When a vnode gets a new owner, its requests without an answer are sent again, in their order. That is safe, because
+//! clients repeat requests as well, and the core recognises repeated messages and group changes by their ids.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST};
+use iris_types::limits::{HELD_REQUEST_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX, LINK_WINDOW_BYTES};
+use iris_types::request::{Answer, AnswerKind, ConnectionId, Request, RequestId};
+use iris_types::{Monotonic, VnodeId};
+
+use super::owners::LinkId;
+use crate::ToCore;
+
+/// Share of all room that vnodes without an owner may take: a half. The rest is for the other vnodes.
+const HELD_PARTS: usize = 2;
+
+/// Messages by their number, which is the order in which the edge has submitted them.
+#[derive(Debug, Default)]
+pub(super) struct Outgoing {
+    messages: BTreeMap<u64, Message>,
+    last: u64,
+    /// Messages whose answer is awaited. A connection may use an id for several at once.
+    unanswered: BTreeSet<(ConnectionId, RequestId, u64)>,
+    queued: BTreeSet<(LinkId, u64)>,
+    held: BTreeSet<(Monotonic, u64)>,
+    bytes: usize,
+    held_bytes: usize,
+    queued_bytes: BTreeMap<LinkId, usize>,
+}
+
+#[derive(Debug)]
+struct Message {
+    content: ToCore,
+    vnode: VnodeId,
+    bytes: usize,
+    place: Place,
+    /// Id of the awaited answer. `None` if there is no answer, or if the connection has ended.
+    answer: Option<RequestId>,
+}
+
+/// Progress of a message on its way to a core.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Place {
+    /// The vnode has no owner since that time. The former owner to which the message was sent may still answer.
+    Held {
+        since: Monotonic,
+        sent_to: Option<LinkId>,
+    },
+    /// The vnode has an owner, which does not know the sessions yet.
+    Waiting,
+    Queued(LinkId),
+    Sent(LinkId),
+}
+
+impl Place {
+    const fn sent_to(self) -> Option<LinkId> {
+        match self {
+            Self::Held { sent_to, .. } => sent_to,
+            Self::Sent(link) => Some(link),
+            Self::Waiting | Self::Queued(_) => None,
+        }
+    }
+}
+
+impl Outgoing {
+    /// Returns `true` if there is room for another message in this place. Few bytes wait for a link, so that clients
+    /// learn soon that its core is busy.
+    pub(super) fn has_room(&self, place: Place) -> bool {
+        let has_share = match place {
+            Place::Held { .. } => {
+                self.held.len() < LINK_ITEMS_MAX / HELD_PARTS && self.held_bytes < LINK_BYTES_MAX / HELD_PARTS
+            }
+            Place::Queued(link) => {
+                self.queued_bytes.get(&link).is_none_or(|bytes| *bytes < LINK_WINDOW_BYTES)
+            }
+            Place::Waiting | Place::Sent(_) => true,
+        };
+        has_share && self.messages.len() < LINK_ITEMS_MAX && self.bytes < LINK_BYTES_MAX
+    }
+
+    pub(super) fn push(&mut self, content: ToCore, vnode: VnodeId, place: Place) {
+        self.last += 1;
+        let heap = if let ToCore::Request { request, .. } = &content { request.heap_bytes() } else { 0 };
+        let (bytes, answer) = (size_of::<Message>() + heap, answer_id(&content));
+        self.insert(self.last, Message { content, vnode, bytes, place, answer });
+    }
+
+    pub(super) fn has_queued(&self, link: LinkId) -> bool {
+        self.queued_bytes.contains_key(&link)
+    }
+
+    /// Returns the next message for a link, with its vnode. A copy is kept until its answer arrives.
+    pub(super) fn next(&mut self, link: LinkId) -> Option<(VnodeId, ToCore)> {
+        let (_, number) = *self.queued.range((link, 0)..=(link, u64::MAX)).next()?;
+        let message = self.remove(number)?;
+        if message.answer.is_none() {
+            return Some((message.vnode, message.content));
+        }
+        let next = (message.vnode, message.content.clone());
+        self.insert(number, Message { place: Place::Sent(link), ..message });
+        Some(next)
+    }
+
+    /// Removes the request that a core has answered. Returns `false` if no such answer is awaited from this link.
+    pub(super) fn answered(
+        &mut self,
+        link: LinkId,
+        session: ConnectionId,
+        id: RequestId,
+        answer: &Answer,
+    ) -> bool {
+        let mut candidates = self.unanswered.range((session, id, 0)..=(session, id, u64::MAX));
+        let answered = candidates.find(|(.., number)| {
+            self.messages.get(number).is_some_and(|message| {
+                message.place.sent_to() == Some(link) && fits(&message.content, answer)
+            })
+        });
+        answered.copied().and_then(|(.., number)| self.remove(number)).is_some()
+    }
+
+    /// Forgets the requests of a closed connection. Those that are about to be sent are still sent, as if the connection
+    /// had ended a moment later.
+    pub(super) fn end_session(&mut self, session: ConnectionId) {
+        let all = (session, RequestId(0), 0)..=(session, RequestId(u32::MAX), u64::MAX);
+        let ended: Vec<u64> = self.unanswered.range(all).map(|(.., number)| *number).collect();
+        for number in ended {
+            if let Some(message) = self.remove(number)
+                && matches!(message.place, Place::Waiting | Place::Queued(_))
+            {
+                self.insert(number, Message { answer: None, ..message });
+            }
+        }
+    }
+
+    /// Forgets the pages of syncs that connections of an event loop have requested from these vnodes. The event loop has
+    /// told the devices to sync again.
+    pub(super) fn forget_syncs(&mut self, event_loop: u16, vnodes: &BTreeSet<VnodeId>) {
+        let syncs = self.numbers(|message| {
+            message.answer == Some(SYNC_REQUEST)
+                && message.content.session().event_loop == event_loop
+                && vnodes.contains(&message.vnode)
+        });
+        syncs.into_iter().for_each(|number| drop(self.remove(number)));
+    }
+
+    /// Takes back the messages of vnodes whose owner has changed. `changed` says for each of them if it has an owner now.
+    /// Messages without an answer are dropped: the registration of the sessions stands for them.
+    pub(super) fn take_back(&mut self, changed: &BTreeMap<VnodeId, bool>, now: Monotonic) {
+        for number in self.numbers(|message| changed.contains_key(&message.vnode)) {
+            if let Some(message) = self.remove(number).filter(|message| message.answer.is_some()) {
+                let held = Place::Held { since: now, sent_to: message.place.sent_to() };
+                let place = if changed.get(&message.vnode) == Some(&true) { Place::Waiting } else { held };
+                self.insert(number, Message { place, ..message });
+            }
+        }
+    }
+
+    /// Queues the waiting messages of vnodes whose owners know the sessions now.
+    pub(super) fn release(&mut self, opened: &BTreeMap<VnodeId, LinkId>) {
+        for number in self.numbers(|message| opened.contains_key(&message.vnode)) {
+            if let Some(message) = self.remove(number)
+                && let Some(link) = opened.get(&message.vnode)
+            {
+                self.insert(number, Message { place: Place::Queued(*link), ..message });
+            }
+        }
+    }
+
+    /// Returns the time at which the oldest message has been held for too long.
+    pub(super) fn expiry(&self) -> Option<Monotonic> {
+        self.held.first().map(|(since, _)| since.plus_millis(HELD_REQUEST_MS_MAX))
+    }
+
+    /// Removes a request that was held for too long. Returns its connection and id, `None` if there is none.
+    pub(super) fn expire(&mut self, now: Monotonic) -> Option<(ConnectionId, RequestId)> {
+        self.expiry().filter(|at| *at <= now)?;
+        let message = self.remove(self.held.first()?.1)?;
+        Some((message.content.session(), message.answer?))
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.messages.is_empty() && self.bytes == 0
+    }
+
+    fn numbers(&self, is_wanted: impl Fn(&Message) -> bool) -> Vec<u64> {
+        self.messages.iter().filter(|(_, message)| is_wanted(message)).map(|(number, _)| *number).collect()
+    }
+
+    /// Adds a message to all indexes and counters. Only this function and [`Self::remove`] change them.
+    fn insert(&mut self, number: u64, message: Message) {
+        self.unanswered.extend(message.answer.map(|id| (message.content.session(), id, number)));
+        self.bytes += message.bytes;
+        match message.place {
+            Place::Held { since, .. } => {
+                self.held.insert((since, number));
+                self.held_bytes += message.bytes;
+            }
+            Place::Queued(link) => {
+                self.queued.insert((link, number));
+                *self.queued_bytes.entry(link).or_default() += message.bytes;
+            }
+            Place::Waiting | Place::Sent(_) => {}
+        }
+        self.messages.insert(number, message);
+    }
+
+    fn remove(&mut self, number: u64) -> Option<Message> {
+        let message = self.messages.remove(&number)?;
+        if let Some(id) = message.answer {
+            self.unanswered.remove(&(message.content.session(), id, number));
+        }
+        self.bytes -= message.bytes;
+        match message.place {
+            Place::Held { since, .. } => {
+                self.held.remove(&(since, number));
+                self.held_bytes -= message.bytes;
+            }
+            Place::Queued(link) => {
+                self.queued.remove(&(link, number));
+                let bytes = self.queued_bytes.entry(link).or_default();
+                *bytes -= message.bytes;
+                if *bytes == 0 {
+                    self.queued_bytes.remove(&link);
+                }
+            }
+            Place::Waiting | Place::Sent(_) => {}
+        }
+        Some(message)
+    }
+}
+
+/// Returns the id of the answer to a message, `None` if it does not always get one.
+pub(super) fn answer_id(message: &ToCore) -> Option<RequestId> {
+    match message {
+        ToCore::Attach { .. } => Some(ACKNOWLEDGE_REQUEST),
+        ToCore::Request { id, request, .. } if request.properties().answer != AnswerKind::None => Some(*id),
+        ToCore::Request { .. } | ToCore::Register { .. } | ToCore::Detach { .. } => None,
+    }
+}
+
+/// Returns `false` if the answer is a page of the inbox, and not the one that was requested. All pages have one id.
+fn fits(message: &ToCore, answer: &Answer) -> bool {
+    match (message, answer) {
+        (ToCore::Request { request: Request::ReadInbox { after, .. }, .. }, Answer::InboxPage(page)) => {
+            page.after == *after
+        }
+        _ => true,
+    }
+}
