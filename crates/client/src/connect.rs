@@ -1,8 +1,9 @@
-//! Opens a TLS connection to the server, and gets a token for it.
+//! Opens a TLS connection to one of the servers, and gets a token for it.
 
 use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -14,6 +15,7 @@ use rustls_pki_types::{CertificateDer, ServerName};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 
+use crate::clock::random_seed;
 use crate::race::{Progress, race};
 use crate::transport::Transport;
 use crate::{ConnectError, Options, TokenError, TokenSource, Trust};
@@ -21,11 +23,19 @@ use crate::{ConnectError, Options, TokenError, TokenSource, Trust};
 /// Opens connections with options that were checked.
 #[derive(Clone)]
 pub(crate) struct Connector {
-    server: String,
-    name: ServerName<'static>,
+    /// The servers in a random order, so that clients spread over them.
+    servers: Arc<[Server]>,
+    /// Place in `servers` of the one to try first. It follows the last one that was used, because that one has failed.
+    first: Arc<AtomicUsize>,
     tls: TlsConnector,
     token: TokenSource,
     user: UserId,
+}
+
+/// One of the servers in [`Options::server`].
+struct Server {
+    address: String,
+    name: ServerName<'static>,
 }
 
 impl Connector {
@@ -36,9 +46,14 @@ impl Connector {
                 .with_protocol_versions(&[&rustls::version::TLS13])?
                 .with_root_certificates(roots(&options.trust)?)
                 .with_no_client_auth();
+        let server =
+            |address: &str| server_name(address).map(|name| Server { address: address.to_owned(), name });
+        let mut servers =
+            options.server.split(',').map(str::trim).map(server).collect::<Result<Vec<_>, _>>()?;
+        servers.sort_by_cached_key(|_| random_seed().ok());
         Ok(Self {
-            server: options.server.clone(),
-            name: server_name(&options.server)?,
+            servers: servers.into(),
+            first: Arc::default(),
             tls: TlsConnector::from(Arc::new(tls)),
             token: options.token.clone(),
             user: options.user.clone(),
@@ -59,33 +74,57 @@ impl Connector {
         asked.await.map_err(|error| TokenError::Provider(error.to_string()))?
     }
 
-    /// Opens a connection to one of the server's addresses. Each address has its own time limit, so that one that does
-    /// not answer takes no time from the others. The operating system limits the time of the name lookup.
+    /// Opens a connection to one of the servers' addresses. Each address has its own time limit, so that one that does
+    /// not answer takes no time from the others. The operating system limits the time of the name lookups.
     async fn open(&self) -> Result<Transport, ConnectError> {
-        let unreachable = |error| ConnectError::Unreachable { server: self.server.clone(), error };
-        let addresses = tokio::net::lookup_host(&self.server).await.map_err(unreachable)?.collect();
-        let opened = race(addresses, |address, progress| async move {
+        let (mut addresses, mut failure) = (Vec::new(), None);
+        let servers = self.servers.iter().enumerate().cycle().skip(self.first.load(Ordering::Relaxed));
+        for (place, server) in servers.take(self.servers.len()) {
+            match tokio::net::lookup_host(&server.address).await {
+                Ok(found) => addresses.extend(found.map(|address| (address, (place, server)))),
+                Err(error) => failure = Some(server.unreachable(error)),
+            }
+        }
+        let opened = race(addresses, |address, (place, server), progress| async move {
             let after_ms = HANDSHAKE_MS_MAX;
-            let opened =
-                tokio::time::timeout(Duration::from_millis(after_ms), self.secure(address, &progress));
-            let too_late = |_| ConnectError::TimedOut { server: self.server.clone(), after_ms };
-            opened.await.map_err(too_late)?
+            let opened = tokio::time::timeout(
+                Duration::from_millis(after_ms),
+                self.secure(server, address, &progress),
+            );
+            let too_late = |_| ConnectError::TimedOut { server: server.address.clone(), after_ms };
+            let transport = opened.await.map_err(too_late)??;
+            self.first.store(place + 1, Ordering::Relaxed);
+            Ok(transport)
         });
-        opened.await.unwrap_or_else(|| Err(unreachable(io::ErrorKind::AddrNotAvailable.into())))
+        let no_address = || {
+            let server = self.servers.iter().map(|server| &*server.address).collect::<Vec<_>>().join(",");
+            ConnectError::Unreachable { server, error: io::ErrorKind::AddrNotAvailable.into() }
+        };
+        opened.await.unwrap_or_else(|| Err(failure.unwrap_or_else(no_address)))
     }
 
-    async fn secure(&self, address: SocketAddr, progress: &Progress) -> Result<Transport, ConnectError> {
+    async fn secure(
+        &self,
+        server: &Server,
+        address: SocketAddr,
+        progress: &Progress,
+    ) -> Result<Transport, ConnectError> {
         let stream = TcpStream::connect(address).await.and_then(|stream| {
             stream.set_nodelay(true)?;
             Ok(stream)
         });
-        let stream =
-            stream.map_err(|error| ConnectError::Unreachable { server: self.server.clone(), error })?;
+        let stream = stream.map_err(|error| server.unreachable(error))?;
         progress.answered();
-        let secured = self.tls.connect(self.name.clone(), stream).await;
+        let secured = self.tls.connect(server.name.clone(), stream).await;
         secured
             .map(Transport::new)
-            .map_err(|error| ConnectError::Handshake { server: self.server.clone(), error })
+            .map_err(|error| ConnectError::Handshake { server: server.address.clone(), error })
+    }
+}
+
+impl Server {
+    fn unreachable(&self, error: io::Error) -> ConnectError {
+        ConnectError::Unreachable { server: self.address.clone(), error }
     }
 }
 

@@ -11,7 +11,8 @@ use crate::TokenSource;
 #[derive(Clone, Debug)]
 pub struct Options {
     /// Address of the server: `HOST:PORT` or `ADDRESS:PORT`, with an IPv6 address in brackets. The certificate of the
-    /// server must contain the host or address.
+    /// server must contain the host or address. Several servers are separated by commas: the client takes any that
+    /// answers, and the next one when its connection ends.
     pub server: String,
     pub trust: Trust,
     pub token: TokenSource,

@@ -23,19 +23,19 @@ impl Progress {
 
 /// Tries to open a connection to the addresses, one after another. Starts the next attempt when the previous one has
 /// failed or takes too long. Returns the first open connection, or the last error. Returns `None` if there are no
-/// addresses.
-pub(crate) async fn race<T, E, F: Future<Output = Result<T, E>>>(
-    addresses: Vec<SocketAddr>,
-    open: impl Fn(SocketAddr, Progress) -> F,
+/// addresses. Each address comes with the server that has it.
+pub(crate) async fn race<S, T, E, F: Future<Output = Result<T, E>>>(
+    addresses: Vec<(SocketAddr, S)>,
+    open: impl Fn(SocketAddr, S, Progress) -> F,
 ) -> Option<Result<T, E>> {
     let mut waiting = interleaved(addresses).into_iter();
     let mut running: Vec<Pin<Box<F>>> = Vec::new();
     let mut failure = None;
     let mut progress = Progress::default();
     loop {
-        if let Some(address) = waiting.next() {
+        if let Some((address, server)) = waiting.next() {
             progress = Progress::default();
-            running.push(Box::pin(open(address, progress.clone())));
+            running.push(Box::pin(open(address, server, progress.clone())));
         }
         if running.is_empty() {
             return failure.map(Err);
@@ -77,10 +77,10 @@ async fn next_ended<F: Future>(running: &mut Vec<Pin<Box<F>>>) -> F::Output {
 
 /// Sorts the addresses so that IPv6 and IPv4 alternate, because one of the two may not work at all. The first address
 /// stays the first.
-fn interleaved(addresses: Vec<SocketAddr>) -> Vec<SocketAddr> {
-    let starts_with = addresses.first().is_some_and(SocketAddr::is_ipv6);
+fn interleaved<S>(addresses: Vec<(SocketAddr, S)>) -> Vec<(SocketAddr, S)> {
+    let starts_with = addresses.first().is_some_and(|(address, _)| address.is_ipv6());
     let (first, second): (Vec<_>, Vec<_>) =
-        addresses.into_iter().partition(|address| address.is_ipv6() == starts_with);
+        addresses.into_iter().partition(|(address, _)| address.is_ipv6() == starts_with);
     let (mut first, mut second) = (first.into_iter(), second.into_iter());
     let mut order = Vec::with_capacity(first.len() + second.len());
     while first.len() + second.len() > 0 {
@@ -99,8 +99,8 @@ mod tests {
 
     use super::*;
 
-    fn addresses(hosts: &[&str]) -> Vec<SocketAddr> {
-        hosts.iter().map(|host| SocketAddr::new(host.parse().unwrap(), 1)).collect()
+    fn addresses(hosts: &[&str]) -> Vec<(SocketAddr, ())> {
+        hosts.iter().map(|host| (SocketAddr::new(host.parse().unwrap(), 1), ())).collect()
     }
 
     #[test]
@@ -116,7 +116,7 @@ mod tests {
             [(false, CONNECT_ATTEMPT_DELAY_MS), (true, SECURE_ATTEMPT_DELAY_MS)]
         {
             let begun = start.elapsed();
-            let opened = race(addresses(&["::1", "127.0.0.1"]), async |address, progress| {
+            let opened = race(addresses(&["::1", "127.0.0.1"]), async |address, (), progress| {
                 if address.is_ipv6() {
                     if silence_in_handshake {
                         progress.answered();
@@ -125,7 +125,7 @@ mod tests {
                 }
                 Ok::<_, ()>(address)
             });
-            assert_eq!(opened.await, Some(Ok(addresses(&["127.0.0.1"])[0])));
+            assert_eq!(opened.await, Some(Ok(addresses(&["127.0.0.1"])[0].0)));
             assert_eq!((start.elapsed() - begun).as_millis(), u128::from(at_most_ms));
         }
     }
@@ -134,13 +134,13 @@ mod tests {
     async fn failed_attempt_starts_the_next_one_at_once() {
         let start = Instant::now();
         let tried = RefCell::new(Vec::new());
-        let opened = race(addresses(&["::1", "::2"]), async |address, _| {
-            tried.borrow_mut().push(address);
+        let opened = race(addresses(&["::1", "::2"]), async |address, (), _| {
+            tried.borrow_mut().push((address, ()));
             Err::<(), _>(address)
         });
-        assert_eq!(opened.await, Some(Err(addresses(&["::2"])[0])));
+        assert_eq!(opened.await, Some(Err(addresses(&["::2"])[0].0)));
         assert_eq!(tried.into_inner(), addresses(&["::1", "::2"]));
         assert!(start.elapsed().is_zero());
-        assert_eq!(race(Vec::new(), async |_, _| Ok::<(), ()>(())).await, None);
+        assert_eq!(race(Vec::new(), async |_, (), _| Ok::<(), ()>(())).await, None);
     }
 }
