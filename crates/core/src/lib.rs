@@ -132,6 +132,12 @@ impl Core {
         Ok(Arc::new(Self { router, shared, threads: Mutex::new(threads) }))
     }
 
+    /// Returns the number of vnodes in the whole deployment.
+    #[must_use]
+    pub const fn vnodes(&self) -> VnodeCount {
+        self.router.vnodes
+    }
+
     /// Revokes all tokens that were issued to the user until now, and closes the connections that use them. Calls
     /// `reply` once the revocation is durable.
     pub fn revoke_user(&self, user: UserId, reply: AdminReply) {

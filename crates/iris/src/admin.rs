@@ -12,7 +12,7 @@ use iris_types::{DeviceId, UserId};
 use serde::{Deserialize, Serialize};
 
 use crate::cli::{Admin, Dev, ServerSelection};
-use crate::config::Config;
+use crate::config::{Config, OF_AN_EDGE};
 use crate::dev::default_configuration;
 use crate::socket;
 
@@ -62,6 +62,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
             run_request(server, &revocation(user.as_ref(), device.as_ref(), token.as_deref())?)
         }
         Admin::Import { from, server } => crate::import::run(from, server),
+        Admin::Certs(command) => crate::certs::run(command),
         Admin::Schema => Ok(iris_console::print(format_args!("{}", iris_store_postgres::SCHEMA))?),
         Admin::Quarantine { file, accept_loss, server } => {
             crate::doctor::quarantine(&server.data()?, file, *accept_loss)
@@ -128,7 +129,13 @@ impl ServerSelection {
     /// Returns the path of the server's administration socket.
     pub(crate) fn socket(&self) -> Result<PathBuf> {
         Ok(match &self.config {
-            Some(file) => Config::read(file)?.admin.socket,
+            Some(file) => {
+                let config = Config::read(file)?;
+                if config.storage.is_absent() {
+                    bail!("{OF_AN_EDGE}");
+                }
+                config.admin.socket
+            }
             None => DevFiles::new(&self.dir)?.socket(),
         })
     }

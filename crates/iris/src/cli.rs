@@ -6,7 +6,10 @@ use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
 use iris_bench::options::Scenario;
+use iris_types::limits::NODE_CERTIFICATE_DAYS;
 use iris_types::{DeviceId, UserId};
+
+use crate::config::Role;
 
 /// Self-hosted messaging: durable, ordered, exactly once
 #[derive(Debug, Parser)]
@@ -93,6 +96,9 @@ pub(crate) struct Serve {
     /// Configuration file
     #[arg(long, required_unless_present = "print_config")]
     pub(crate) config: Option<PathBuf>,
+    /// Parts of the server that this process runs. `edge` and `core` need the section [cluster]
+    #[arg(long, value_enum, default_value_t)]
+    pub(crate) role: Role,
     /// Print a commented configuration with every key and its default
     #[arg(long)]
     pub(crate) print_config: bool,
@@ -112,7 +118,7 @@ pub(crate) struct Chat {
     /// Directory of a server that was started with `iris dev`
     #[arg(long, default_value = "iris-dev", conflicts_with = "server")]
     pub(crate) dir: PathBuf,
-    /// Address of a server that was not started with `iris dev`, as HOST:PORT
+    /// Address of a server that was not started with `iris dev`, as HOST:PORT. Several are separated by commas
     #[arg(long, requires = "token_file", requires = "ca")]
     pub(crate) server: Option<String>,
     /// PEM file with the certificates to trust
@@ -202,6 +208,9 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Make and renew the certificates with which the nodes of a cluster know each other
+    #[command(subcommand)]
+    Certs(Certs),
     /// Print the tables of the database as SQL, for a server that must not create them itself
     Schema,
     /// Move a damaged file of a stopped server aside, so that the server can start without it. Prints what is lost
@@ -215,6 +224,48 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+}
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum Certs {
+    /// Make the certificate authority of a new cluster
+    Init {
+        #[command(flatten)]
+        authority: AuthoritySelection,
+    },
+    /// Make key and certificate of a node
+    Issue {
+        /// Name of the node, as in its configuration
+        #[arg(long)]
+        node: String,
+        /// Role that the node may have
+        #[arg(long, value_enum)]
+        role: Role,
+        /// Days for which the certificate is valid
+        #[arg(long, default_value_t = NODE_CERTIFICATE_DAYS, value_parser = clap::value_parser!(u16).range(1..))]
+        days: u16,
+        #[command(flatten)]
+        authority: AuthoritySelection,
+    },
+    /// Make new certificates with the same keys and roles. A running node reads its own at SIGHUP
+    Renew {
+        /// Name of the node [default: all nodes]
+        #[arg(long)]
+        node: Option<String>,
+        /// Days for which the certificates are valid
+        #[arg(long, default_value_t = NODE_CERTIFICATE_DAYS, value_parser = clap::value_parser!(u16).range(1..))]
+        days: u16,
+        #[command(flatten)]
+        authority: AuthoritySelection,
+    },
+}
+
+/// Selects the certificate authority that a command is about.
+#[derive(Debug, Args)]
+pub(crate) struct AuthoritySelection {
+    /// Directory of the authority, and of the certificates that it has issued
+    #[arg(long, default_value = "iris-certs")]
+    pub(crate) dir: PathBuf,
 }
 
 #[derive(Debug, Args)]

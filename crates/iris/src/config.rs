@@ -1,5 +1,6 @@
 //! The server's configuration: reads `iris.toml` and checks every key.
 
+mod cluster;
 mod storage;
 
 use std::net::SocketAddr;
@@ -10,7 +11,8 @@ use iris_worker::Rate;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
-pub(crate) use storage::{IN_A_DATABASE, Postgres, Storage};
+pub(crate) use cluster::{Cluster, NODE_NAME_RULE, Role};
+pub(crate) use storage::{IN_A_DATABASE, OF_AN_EDGE, Postgres, Storage};
 
 /// The configuration that `iris serve --print-config` prints. It contains every key with its default and an
 /// explanation.
@@ -24,19 +26,27 @@ const WEB_PORT_DISTANCE: u16 = 1_000;
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Config {
+    /// Parts of the server that this process runs. The command line says that, see [`Self::with_role`].
+    #[serde(skip)]
+    pub(crate) role: Role,
+    #[serde(default)]
     pub(crate) server: Server,
     /// Settings of the listener for browsers. `None` if the server does not serve browsers.
     pub(crate) web: Option<Web>,
     #[serde(default)]
     pub(crate) proxies: Proxies,
-    pub(crate) tls: Tls,
+    /// Certificate for clients. Only a core may be without one.
+    pub(crate) tls: Option<Tls>,
     pub(crate) tokens: Tokens,
+    #[serde(default)]
     pub(crate) storage: Storage,
     pub(crate) admin: Admin,
     #[serde(default)]
     pub(crate) limits: Limits,
     #[serde(default)]
     pub(crate) worker: Worker,
+    /// `None` if this process is the whole server.
+    pub(crate) cluster: Option<Cluster>,
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
@@ -48,6 +58,12 @@ pub(crate) struct Server {
     pub(crate) event_loops: usize,
     #[serde(default = "both_versions")]
     pub(crate) protocol_versions: Vec<u8>,
+}
+
+impl Default for Server {
+    fn default() -> Self {
+        Self { listen: ([0, 0, 0, 0], 7_443).into(), event_loops: 0, protocol_versions: both_versions() }
+    }
 }
 
 /// The listener for browsers. It uses HTTPS with the certificate in [`Tls`].
@@ -95,6 +111,8 @@ pub(crate) struct Tokens {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Admin {
     pub(crate) listen: SocketAddr,
+    /// An edge does not use it.
+    #[serde(default = "admin_socket")]
     pub(crate) socket: PathBuf,
 }
 
@@ -197,6 +215,10 @@ fn networks<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Network>, 
     texts.iter().map(|text| text.parse().map_err(D::Error::custom)).collect()
 }
 
+fn admin_socket() -> PathBuf {
+    "admin.sock".into()
+}
+
 fn both_versions() -> Vec<u8> {
     vec![1, 2]
 }
@@ -281,7 +303,17 @@ impl Config {
         if let Some(origin) = origins.into_iter().find(|origin| !is_origin(origin)) {
             return Err(("origins", format!("`{origin}` is not https://HOST or https://HOST:PORT")));
         }
-        self.storage.check()?;
+        match &self.cluster {
+            Some(cluster) => cluster.check()?,
+            None if self.tls.is_none() => return Err(("[tls]", "the section is missing".to_owned())),
+            None if self.storage.is_absent() => {
+                return Err(("[storage]", "the section is missing".to_owned()));
+            }
+            None => {}
+        }
+        if !self.storage.is_absent() {
+            self.storage.check()?;
+        }
         if iris_types::placement::VnodeCount::new(self.worker.vnodes).is_none() {
             return Err(("vnodes", "1 to 65536".to_owned()));
         }
@@ -295,13 +327,10 @@ impl Config {
     }
 
     fn resolve(&mut self, folder: &Path) {
-        let own = [
-            &mut self.tls.certificate_file,
-            &mut self.tls.key_file,
-            &mut self.tokens.secret_file,
-            &mut self.admin.socket,
-        ];
-        for path in own.into_iter().chain(self.storage.paths()) {
+        let own = [&mut self.tokens.secret_file, &mut self.admin.socket];
+        let tls = self.tls.iter_mut().flat_map(|tls| [&mut tls.certificate_file, &mut tls.key_file]);
+        let cluster = self.cluster.iter_mut().flat_map(Cluster::paths);
+        for path in own.into_iter().chain(tls).chain(cluster).chain(self.storage.paths()) {
             *path = folder.join(&*path);
         }
     }

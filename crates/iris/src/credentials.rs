@@ -1,44 +1,95 @@
-//! The server's certificate, its private key and the token secret. They are read from files when the server starts, and
-//! again when it receives SIGHUP.
+//! The server's certificates, their private keys and the token secret. They are read from files when the server starts,
+//! and again when it receives SIGHUP.
 
 use std::fs;
+use std::path::Path;
 use std::sync::{Arc, PoisonError, RwLock};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use iris_edge::{TlsConfig, TokenSecret};
+use iris_peer::{Identity, NodeRole};
 use iris_server_files::{read_private, read_token_secret};
 use iris_types::Timestamp;
 
 use crate::certificate::Validity;
 use crate::clock::date;
-use crate::config::{Config, Tls, Tokens};
+use crate::config::{Cluster, Config, Role, Tls, Tokens};
 
 /// The credentials that the server uses at present. A reload changes this value, which all parts of the server share.
 pub(crate) struct Credentials {
-    files: (Tls, Tokens),
-    tls: TlsConfig,
-    /// Validity period of the certificate. `None` if the certificate does not show one.
-    validity: RwLock<Option<Validity>>,
+    /// Certificate for clients. `None` if the process has no edge.
+    clients: Option<InUse<Tls, TlsConfig>>,
+    /// Certificate for other nodes. `None` if the process is the whole server.
+    nodes: Option<InUse<Cluster, Identity>>,
+    role: Role,
+    tokens: Tokens,
     secret: RwLock<Arc<TokenSecret>>,
 }
 
+/// A certificate in use, with the section of the configuration that names its files.
+struct InUse<Files, Settings> {
+    files: Files,
+    settings: Settings,
+    /// Validity period of the certificate. `None` if the certificate does not show one.
+    validity: RwLock<Option<Validity>>,
+}
+
+const AGAIN: &str = "mend the file and send SIGHUP again";
+
+impl<Files: Clone, Settings> InUse<Files, Settings> {
+    fn new(files: &Files, (settings, validity): (Settings, Option<Validity>)) -> Self {
+        Self { files: files.clone(), settings, validity: RwLock::new(validity) }
+    }
+
+    /// Uses what was read again, or logs why that has failed. `what` names the certificate.
+    fn renew(
+        &self,
+        what: &str,
+        read: Result<(Settings, Option<Validity>)>,
+        replace: fn(&Settings, &Settings),
+    ) {
+        match read {
+            Ok((new, validity)) => {
+                replace(&self.settings, &new);
+                *self.validity.write().unwrap_or_else(PoisonError::into_inner) = validity;
+                let ends = validity.map(|validity| date(validity.ends_at)).unwrap_or_default();
+                tracing::info!("SIGHUP: new connections get the {what} that ends on {ends}");
+            }
+            Err(error) => tracing::error!("SIGHUP: the {what} of before stays in use: {error:#}\n  {AGAIN}"),
+        }
+    }
+
+    fn problem(&self, what: &str, now: Timestamp) -> Option<String> {
+        let validity = *self.validity.read().unwrap_or_else(PoisonError::into_inner);
+        let problem = validity?.problem(now)?;
+        Some(format!("the {what} {problem}: renew it, then send the server SIGHUP"))
+    }
+}
+
 impl Credentials {
-    /// Reads the certificate, its private key and the token secret.
+    /// Reads the certificates that the role of the process needs, their private keys and the token secret.
     pub(crate) fn read(config: &Config) -> Result<Self> {
-        let secret = Arc::new(read_token_secret(&config.tokens.secret_file)?);
-        let (tls, validity) = read_certificate(&config.tls)?;
+        let (role, secret) = (config.role, Arc::new(read_token_secret(&config.tokens.secret_file)?));
+        let clients = |files| read_certificate(files).map(|read| InUse::new(files, read));
+        let nodes = |files| read_identity(files, role.in_certificate()).map(|read| InUse::new(files, read));
         Ok(Self {
-            files: (config.tls.clone(), config.tokens.clone()),
-            tls,
-            validity: RwLock::new(validity),
+            clients: config.tls.as_ref().filter(|_| role.has_edge()).map(clients).transpose()?,
+            nodes: config.cluster.as_ref().map(nodes).transpose()?,
+            role,
+            tokens: config.tokens.clone(),
             secret: RwLock::new(secret),
         })
     }
 
-    /// Returns the TLS configuration for new connections. The caller can keep it: after a reload it contains the new
-    /// certificate.
-    pub(crate) fn tls(&self) -> TlsConfig {
-        self.tls.clone()
+    /// Returns the TLS configuration for new connections of clients, `None` if the process has no edge. The caller can keep
+    /// it: after a reload it contains the new certificate.
+    pub(crate) fn tls(&self) -> Option<TlsConfig> {
+        self.clients.as_ref().map(|clients| clients.settings.clone())
+    }
+
+    /// Returns the same for connections to other nodes, `None` if there are none.
+    pub(crate) fn identity(&self) -> Option<Identity> {
+        self.nodes.as_ref().map(|nodes| nodes.settings.clone())
     }
 
     /// Returns the secret with which tokens are verified.
@@ -46,23 +97,20 @@ impl Credentials {
         Arc::clone(&self.secret.read().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Reads certificate, private key and token secret again. If a file cannot be used, logs the reason and keeps the
+    /// Reads certificates, private keys and token secret again. If a file cannot be used, logs the reason and keeps the
     /// former contents. Open connections are not affected.
     pub(crate) fn reload(&self) {
-        const AGAIN: &str = "mend the file and send SIGHUP again";
-        let (tls, tokens) = &self.files;
-        match read_certificate(tls) {
-            Ok((new, validity)) => {
-                self.tls.replace(&new);
-                *self.validity.write().unwrap_or_else(PoisonError::into_inner) = validity;
-                let ends = validity.map(|validity| date(validity.ends_at)).unwrap_or_default();
-                tracing::info!("SIGHUP: new connections get the certificate that ends on {ends}");
-            }
-            Err(error) => {
-                tracing::error!("SIGHUP: the certificate of before stays in use: {error:#}\n  {AGAIN}");
-            }
+        if let Some(clients) = &self.clients {
+            clients.renew("certificate", read_certificate(&clients.files), TlsConfig::replace);
         }
-        match read_token_secret(&tokens.secret_file) {
+        if let Some(nodes) = &self.nodes {
+            nodes.renew(
+                "node certificate",
+                read_identity(&nodes.files, self.role.in_certificate()),
+                Identity::replace,
+            );
+        }
+        match read_token_secret(&self.tokens.secret_file) {
             Ok(new) => *self.secret.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(new),
             Err(error) => {
                 tracing::error!("SIGHUP: the token secret of before stays in use: {error:#}\n  {AGAIN}");
@@ -70,12 +118,12 @@ impl Credentials {
         }
     }
 
-    /// Describes a problem with the validity period of the certificate in use, or returns `None`. See
-    /// [`Validity::problem`].
-    pub(crate) fn certificate_problem(&self, now: Timestamp) -> Option<String> {
-        let validity = *self.validity.read().unwrap_or_else(PoisonError::into_inner);
-        let problem = validity?.problem(now)?;
-        Some(format!("the certificate {problem}: renew it, then send the server SIGHUP"))
+    /// Describes each problem with the validity period of a certificate in use. See [`Validity::problem`].
+    pub(crate) fn certificate_problems(&self, now: Timestamp) -> impl Iterator<Item = String> {
+        let clients = self.clients.as_ref().and_then(|clients| clients.problem("certificate", now));
+        clients
+            .into_iter()
+            .chain(self.nodes.as_ref().and_then(|nodes| nodes.problem("node certificate", now)))
     }
 }
 
@@ -89,4 +137,35 @@ pub(crate) fn read_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>
     let config = TlsConfig::from_pem(&chain, &private)
         .with_context(|| format!("cannot use {} and {}", certificate.display(), key.display()))?;
     Ok((config, Validity::of_pem(&chain)))
+}
+
+/// Reads the certificate of a node, its private key and the cluster's authority. Checks that they belong together, and that
+/// the certificate has the node's name and allows these roles.
+pub(crate) fn read_identity(cluster: &Cluster, roles: &[NodeRole]) -> Result<(Identity, Option<Validity>)> {
+    const HOW: &str = "`iris admin certs` makes and renews these files";
+    let read = |file| {
+        fs::read(file)
+            .with_context(|| format!("cannot read the certificate {}\n  {HOW}", Path::display(file)))
+    };
+    let (authorities, chain) = (read(&cluster.ca_file)?, read(&cluster.certificate_file)?);
+    let key = read_private(&cluster.key_file, "private key", HOW)?;
+    let file = cluster.certificate_file.display();
+    let identity = match Identity::from_pem(&authorities, &chain, &key) {
+        Ok(identity) => identity,
+        Err(error) => bail!(
+            "cannot use {file} with {} and {}: {error}\n  {HOW}",
+            cluster.key_file.display(),
+            cluster.ca_file.display()
+        ),
+    };
+    let names = identity.names();
+    if names.node != cluster.node {
+        bail!("{file} is the certificate of {}, but cluster.node is {}\n  {HOW}", names.node, cluster.node);
+    }
+    if let Some(role) = roles.iter().find(|role| !names.roles.contains(role)) {
+        bail!(
+            "{file} does not allow the role {role}\n  give another --role, or issue a certificate for this one"
+        );
+    }
+    Ok((identity, Validity::of_pem(&chain)))
 }

@@ -12,7 +12,9 @@ use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 use serde::Deserialize;
 
 use crate::cli::Dev;
-use crate::config::{Admin, Config, Limits, Postgres, Proxies, Server, Storage, Tls, Tokens, Web, Worker};
+use crate::config::{
+    Admin, Config, Limits, Postgres, Proxies, Role, Server, Storage, Tls, Tokens, Web, Worker,
+};
 use crate::server::{self, Serving};
 
 /// Settings that benchmarks and tests can change with a file.
@@ -86,10 +88,11 @@ fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
 /// Returns the configuration of a development server.
 pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_listen: SocketAddr) -> Config {
     Config {
+        role: Role::All,
         server: Server { listen, event_loops: 0, protocol_versions: vec![1, 2] },
         web: Some(Web { listen: Some(web_listen), origins: Vec::new() }),
         proxies: Proxies::default(),
-        tls: Tls { certificate_file: files.certificate(), key_file: files.key() },
+        tls: Some(Tls { certificate_file: files.certificate(), key_file: files.key() }),
         // The links that are printed contain tokens without a device, so that any browser can open them.
         tokens: Tokens { secret_file: files.secret(), accept_unbound: true },
         storage: Storage {
@@ -103,17 +106,20 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },
         limits: Limits::HIGH,
         worker: Worker::default(),
+        cluster: None,
     }
 }
 
 fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> {
-    let (Some(web_address), Some(web_https_address)) = (serving.http_address, serving.https_address) else {
+    let (Some(address), Some(web_address), Some(web_https_address)) =
+        (serving.address, serving.http_address, serving.https_address)
+    else {
         bail!("the web client is not served")
     };
     let web_links = links(files, web_address)?;
     let shown: String = web_links.iter().map(|(user, link)| format!("    {user:<6} {link}\n")).collect();
     Ready {
-        address: serving.address,
+        address,
         web_address,
         web_https_address,
         web_links,
@@ -125,10 +131,10 @@ fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> 
         pid: std::process::id(),
     }
     .write(&files.ready())?;
-    iris_server_files::write_new(&files.last_address(), serving.address.to_string().as_bytes(), 0o644)?;
+    iris_server_files::write_new(&files.last_address(), address.to_string().as_bytes(), 0o644)?;
     let folder = files.directory.display();
     print_line!(
-        "Iris is ready at {} (TLS 1.3); health at http://{}/readyz\n\
+        "Iris is ready at {address} (TLS 1.3); health at http://{}/readyz\n\
          Web client at http://{web_address}/ on this machine, and at https://{web_https_address}/\n\
          Limits: {limits}\n\n\
          Open two of these links in a browser; each is logged in for 24 hours:\n\n\
@@ -137,7 +143,6 @@ fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> 
          \x20   {me} chat --as alice --to bob --dir {folder}\n\
          \x20   {me} chat --as bob --to alice --dir {folder}\n\n\
          Kill this server at any moment and start it again: the chat goes on. Ctrl-C stops it cleanly.",
-        serving.address,
         serving.admin_address,
         me = own_name(),
     );

@@ -6,15 +6,17 @@ mod served;
 mod verify;
 
 use std::fmt;
-use std::net::SocketAddr;
+use std::net::{SocketAddr, TcpStream};
 use std::path::Path;
+use std::time::Duration;
 
 use anyhow::{Result, bail};
 use iris_protocol::proxy::Proxies;
 use iris_server_files::{DevFiles, Ready};
+use iris_types::limits::LINK_CONNECT_MS_MAX;
 
 use crate::cli::{Dev, Doctor, ServerSelection};
-use crate::config::{Config, IN_A_DATABASE, Storage, Tls, Tokens};
+use crate::config::{Cluster, Config, Storage, Tls, Tokens};
 use crate::dev::default_configuration;
 
 pub(crate) use verify::quarantine;
@@ -69,7 +71,9 @@ impl fmt::Display for Finding {
 /// Files and addresses of the server that is being checked.
 pub(crate) struct Places {
     pub(crate) storage: Storage,
-    pub(crate) tls: Tls,
+    /// `None` for a core.
+    pub(crate) tls: Option<Tls>,
+    pub(crate) cluster: Option<Cluster>,
     pub(crate) tokens: Tokens,
     pub(crate) proxies: Proxies,
     /// Addresses for clients, for browsers over HTTPS, and for browsers over plain HTTP. An address is `None` if the
@@ -93,13 +97,22 @@ impl Places {
                 (default_configuration(&files, listen, https), Some(http), true)
             }
         };
+        let is_running = if config.storage.is_absent() {
+            // An edge has no socket for `iris admin`.
+            TcpStream::connect_timeout(&config.admin.listen, Duration::from_millis(LINK_CONNECT_MS_MAX))
+                .is_ok()
+        } else {
+            crate::socket::connect(&config.admin.socket).is_ok()
+        };
         let mut storage = config.storage.clone();
         storage.directory = storage.directory.map(std::path::absolute).transpose()?;
         Ok(Self {
             storage,
-            listen: [Some(config.server.listen), config.web_address(), http],
-            is_running: crate::socket::connect(&config.admin.socket).is_ok(),
+            listen: [Some(config.server.listen), config.web_address(), http]
+                .map(|one| config.tls.as_ref().and(one)),
+            is_running,
             tls: config.tls,
+            cluster: config.cluster,
             tokens: config.tokens,
             proxies: config.proxies.into(),
             makes_files,
@@ -135,7 +148,7 @@ pub(crate) fn run(arguments: &Doctor) -> Result<()> {
             findings.push(Finding::good("data", seen));
         }
         Some(_) => {}
-        None if arguments.verify => bail!("{IN_A_DATABASE}"),
+        None if arguments.verify => drop(places.storage.directory()?),
         None => {}
     }
     for finding in &findings {

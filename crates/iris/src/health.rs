@@ -7,6 +7,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use axum::routing::get;
+use iris_peer::{EdgeLinks, LinkStatus};
 
 use crate::clock::wall;
 use crate::credentials::Credentials;
@@ -17,6 +18,9 @@ use crate::status::{Phase, Status};
 pub(crate) struct Health {
     pub(crate) status: Arc<Status>,
     pub(crate) credentials: Arc<Credentials>,
+    /// Links of this process's edge to the cores of a cluster.
+    pub(crate) links: Option<Arc<EdgeLinks>>,
+    pub(crate) has_core: bool,
     pub(crate) statistics: Arc<dyn Fn() -> serde_json::Value + Send + Sync>,
 }
 
@@ -29,7 +33,14 @@ pub(crate) fn router(health: Health) -> Router {
 }
 
 async fn ready(State(health): State<Health>) -> impl IntoResponse {
+    let links = health.links.as_ref().map(|links| links.status());
     let (code, text) = match health.status.phase() {
+        Phase::Serving | Phase::ReadOnly if links.is_some_and(|links| links.vnodes_with_owner == 0) => {
+            (StatusCode::SERVICE_UNAVAILABLE, "waiting: no core serves this edge\n")
+        }
+        Phase::Starting if !health.has_core => {
+            (StatusCode::SERVICE_UNAVAILABLE, "starting: no core has answered\n")
+        }
         Phase::Serving => (StatusCode::OK, "ready\n"),
         Phase::ReadOnly => (StatusCode::OK, "ready, but the disk is nearly full: sends are refused\n"),
         Phase::Waiting => (StatusCode::SERVICE_UNAVAILABLE, "waiting: the database does not answer\n"),
@@ -38,8 +49,16 @@ async fn ready(State(health): State<Health>) -> impl IntoResponse {
     };
     // The server is ready even if its certificate ends soon, so the status code is unchanged and the problem is only
     // mentioned in the text.
-    let problem = health.credentials.certificate_problem(wall()).map(|problem| problem + "\n");
-    (code, text.to_owned() + &problem.unwrap_or_default())
+    // The same holds while the vnodes of one core move: all other edges are in the same state.
+    let problems = health.credentials.certificate_problems(wall()).chain(links.and_then(without_owner));
+    (code, problems.fold(text.to_owned(), |text, problem| text + &problem + "\n"))
+}
+
+/// Describes the vnodes that have no owner, if others have one.
+fn without_owner(LinkStatus { vnodes, vnodes_with_owner, .. }: LinkStatus) -> Option<String> {
+    (1..vnodes)
+        .contains(&vnodes_with_owner)
+        .then(|| format!("{} of {vnodes} vnodes have no owner", vnodes - vnodes_with_owner))
 }
 
 async fn statistics(State(health): State<Health>) -> impl IntoResponse {

@@ -6,6 +6,7 @@ mod admin;
 mod admin_socket;
 mod backup;
 mod certificate;
+mod certs;
 mod chat;
 mod cli;
 mod clock;

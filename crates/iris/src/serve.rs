@@ -13,14 +13,13 @@ pub(crate) fn run(arguments: &Serve) -> Result<()> {
     let Some(file) = &arguments.config else {
         bail!("give --config FILE; `iris serve --print-config` prints one")
     };
-    server::run(&Config::read(file)?, None, |serving| {
+    server::run(&Config::read(file)?.with_role(arguments.role)?, None, |serving| {
+        let clients = serving.address.map(|address| format!(" at {address}"));
         let web = serving.https_address.map(|address| format!("; web client at https://{address}/"));
-        iris_console::print_line!(
-            "Iris is ready at {}{}; health at http://{}/readyz",
-            serving.address,
-            web.unwrap_or_default(),
-            serving.admin_address
-        );
+        let nodes =
+            serving.cluster_address.as_ref().map(|address| format!("; edges and cores connect to {address}"));
+        let places: String = [clients, web, nodes].into_iter().flatten().collect();
+        iris_console::print_line!("Iris is ready{places}; health at http://{}/readyz", serving.admin_address);
         Ok(())
     })
 }

@@ -1,24 +1,26 @@
 //! Runs a server: connects storage, core and edge, with real sockets and clocks.
 
+mod cluster;
+mod edge;
+mod signals;
+
 use std::fmt::Debug;
 use std::net::SocketAddr;
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_console::print_error;
 use iris_core::{Core, CoreConfig, CoreEvent};
-use iris_edge::{
-    AdmissionLimits, Clock, Edge, EdgeConfig, EdgeInbox, EdgeLink, RefusalReason, SystemClock, WebAddress,
-    WebListener,
-};
-use iris_protocol::{DrainHint, Versions};
+use iris_edge::{Clock, CoreLink, Edge, EdgeLink, FailureHandler, SystemClock};
 use iris_server_files::random;
 use iris_types::placement::VnodeCount;
 use iris_worker::{Rate, StopReason, WorkerLimits};
 use tokio::sync::mpsc;
 
+use self::cluster::{ClusterNode, Links};
+use self::signals::{Signal, Signals};
 use crate::admin_socket::AdminSocket;
 use crate::clock::wall;
 use crate::config::Config;
@@ -32,11 +34,6 @@ use crate::storage::Storage;
 const SUMMARY: Duration = Duration::from_secs(60);
 /// Interval at which the server logs again that its certificate ends soon.
 const REMINDER: Duration = Duration::from_secs(86_400);
-/// Time that a stopping server waits for its clients to disconnect.
-const DRAIN_GRACE: Duration = Duration::from_secs(5);
-/// Delay after which clients reconnect when the server stops, with a random part so that they do not all come back at
-/// once.
-const DRAIN_HINT: DrainHint = DrainHint { reconnect_after_ms: 200, jitter_ms: 1_000 };
 /// Time that a stopping server waits for the core to commit and flush.
 const FLUSH_GRACE: Duration = Duration::from_secs(30);
 /// Advice for an operator whose server does not start because of its data.
@@ -45,11 +42,28 @@ const HOW_TO_START: &str = "if data is damaged or missing, `iris doctor --verify
 
 /// Addresses at which a running server can be reached.
 pub(crate) struct Serving {
-    pub(crate) address: SocketAddr,
+    /// Address for clients. `None` if the process has no edge.
+    pub(crate) address: Option<SocketAddr>,
     /// Address at which browsers get the web client over HTTPS, if there is one.
     pub(crate) https_address: Option<SocketAddr>,
     pub(crate) http_address: Option<SocketAddr>,
+    /// Address for other nodes. `None` if the process is not a core of a cluster.
+    pub(crate) cluster_address: Option<String>,
     pub(crate) admin_address: SocketAddr,
+}
+
+impl Serving {
+    fn of(config: &Config, edge: Option<&Edge>, links: &Links, admin_address: SocketAddr) -> Self {
+        // These have the same order as the listeners: first HTTPS, then plain HTTP.
+        let mut web_addresses = edge.into_iter().flat_map(Edge::web_addresses).copied();
+        Self {
+            address: edge.map(Edge::local_address),
+            https_address: config.web_address().and_then(|_| web_addresses.next()),
+            http_address: web_addresses.next(),
+            cluster_address: links.listener.as_ref().map(|(_, address)| address.clone()),
+            admin_address,
+        }
+    }
 }
 
 /// Runs a server until it is stopped. Calls `serving` when it is ready for clients. `plain` allows it to serve the web
@@ -75,61 +89,88 @@ async fn serve(
     let mut signals = Signals::new()?;
     let connections_max = crate::descriptors::connections_max()?;
     let credentials = Arc::new(Credentials::read(config)?);
-    let storage = Storage::open(&config.storage)?;
     let status = Arc::new(Status::new());
     let (reports, mut reported) = mpsc::channel(64);
-    let (core, inboxes) = start_core(config, &storage, reports.clone())?;
-    let core = StopOnDrop(core);
+    let on_failure = failure_handler(reports.clone());
+    let node = ClusterNode::open(config, &credentials, (clock_of_the_core(), Arc::clone(&on_failure)))?;
+    let inboxes = edge::inboxes(config)?;
+    let queues = || inboxes.iter().map(|inbox| Arc::clone(inbox) as Arc<dyn EdgeLink>).collect();
+    let storage = config.role.has_core().then(|| Storage::open(&config.storage)).transpose()?;
+    // In a cluster, the edge reaches the core of its own process like any other.
+    let direct = if node.is_none() { queues() } else { Vec::new() };
+    let running = storage.as_ref().map(|storage| start_core(config, storage, direct, reports)).transpose()?;
+    let core = running.as_ref().map(|running| &running.0);
+    let mut links = node.map(|node| node.link(core, queues())).transpose()?.unwrap_or_default();
 
-    let admin_listener = tokio::net::TcpListener::bind(config.admin.listen)
-        .await
-        .with_context(|| format!("cannot listen on {} (admin.listen)", config.admin.listen))?;
-    let admin_address = admin_listener.local_addr()?;
-    let edge = Arc::new(std::sync::OnceLock::<Edge>::new());
+    let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
     let health = Health {
         status: Arc::clone(&status),
         credentials: Arc::clone(&credentials),
-        statistics: crate::stats::source(&core.0, &edge, &storage),
+        links: links.edge.clone(),
+        has_core: core.is_some(),
+        statistics: crate::stats::source(data, &edge, links.edge.clone()),
     };
-    start_task("HTTP listener for operators", async move {
-        axum::serve(admin_listener, health::router(health)).await
-    });
-    let socket = bind_admin_socket(&config.admin.socket)?;
-    let admin = AdminSocket {
-        credentials: Arc::clone(&credentials),
-        core: Arc::clone(&core.0),
-        backup: storage.backup_source(true).map(Arc::new),
-    };
-    start_task("socket of `iris admin`", admin.serve(socket));
-
-    if !is_ready(&mut reported, &mut signals, &credentials).await? {
+    let admin_address = serve_operators(config, health, data).await?;
+    if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
         return Ok(());
     }
-    let web = web_listeners(config, plain);
-    let started = start_edge(config, web, (&credentials, connections_max), inboxes, (&core.0, reports))?;
-    let mut web_addresses = started.web_addresses().iter().copied();
-    let addresses = Serving {
-        address: started.local_address(),
-        // `web_addresses` has the same order as the listeners: first HTTPS, then plain HTTP.
-        https_address: config.web_address().and_then(|_| web_addresses.next()),
-        http_address: plain.and_then(|_| web_addresses.next()),
-        admin_address,
-    };
-    let edge = edge.get_or_init(|| started);
+    let to_cores = links.edge.clone().map(|links| links as Arc<dyn CoreLink>);
+    if let Some(link) = to_cores.or(core.map(|core| Arc::clone(core) as _)).filter(|_| config.role.has_edge())
+    {
+        let started =
+            edge::start(config, plain, (&credentials, connections_max), inboxes, (link, on_failure))?;
+        edge.get_or_init(|| started);
+    }
+    let edge = edge.get();
+    let addresses = Serving::of(config, edge, &links, admin_address);
     // This comes before the start of the maintenance thread, which may change to read-only mode at once.
     status.enter(Phase::Serving);
-    let maintenance = storage.maintain(&core.0, &status, clock_of_the_core())?;
+    let maintenance =
+        data.map(|(core, storage)| storage.maintain(core, &status, clock_of_the_core())).transpose()?;
     serving(&addresses)?;
     log_start(&addresses);
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge)).await?;
     status.enter(Phase::Draining);
-    drain(edge, &core.0, &mut reported, &mut signals).await;
+    drain((edge, core, &mut links), &mut reported, &mut signals).await;
     drop(maintenance);
-    drop(core);
-    storage.close();
-    log_refusals(edge);
+    drop(running);
+    storage.iter().for_each(Storage::close);
+    edge.into_iter().for_each(edge::log_refusals);
     tracing::info!("stopped");
     Ok(())
+}
+
+/// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
+/// the pages.
+async fn serve_operators(
+    config: &Config,
+    health: Health,
+    data: Option<(&Arc<Core>, &Storage)>,
+) -> Result<SocketAddr> {
+    let listener = tokio::net::TcpListener::bind(config.admin.listen)
+        .await
+        .with_context(|| format!("cannot listen on {} (admin.listen)", config.admin.listen))?;
+    let (address, credentials) = (listener.local_addr()?, Arc::clone(&health.credentials));
+    start_task(
+        "HTTP listener for operators",
+        async move { axum::serve(listener, health::router(health)).await },
+    );
+    if let Some((core, storage)) = data {
+        let socket = bind_admin_socket(&config.admin.socket)?;
+        let admin = AdminSocket {
+            credentials,
+            core: Arc::clone(core),
+            backup: storage.backup_source(true).map(Arc::new),
+        };
+        start_task("socket of `iris admin`", admin.serve(socket));
+    }
+    Ok(address)
+}
+
+/// Returns the function with which event loops and links report a defect, which ends the process.
+fn failure_handler(reports: mpsc::Sender<CoreEvent>) -> FailureHandler {
+    // The channel cannot be full because of these events, because the first of them ends the process.
+    Arc::new(move |reason| drop(reports.try_send(CoreEvent::Stopped(StopReason::Defect(reason)))))
 }
 
 /// Starts the core on a data directory without accepting clients, and stops it as soon as it is ready. `iris backup
@@ -140,8 +181,7 @@ async fn serve(
 pub(crate) fn try_start(config: &Config) -> Result<()> {
     let storage = Storage::open(&config.storage)?;
     let (reports, mut reported) = mpsc::channel(64);
-    let (core, _inboxes) = start_core(config, &storage, reports)?;
-    let _core = StopOnDrop(core);
+    let _core = start_core(config, &storage, Vec::new(), reports)?;
     match reported.blocking_recv() {
         Some(CoreEvent::Ready) => Ok(()),
         Some(CoreEvent::Stopped(reason)) => bail!("{reason}"),
@@ -155,8 +195,7 @@ pub(crate) fn try_start(config: &Config) -> Result<()> {
 /// The reason for which a server would not start.
 pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
     let (reports, mut reported) = mpsc::channel(64);
-    let (core, _inboxes) = start_core(config, storage, reports)?;
-    let core = StopOnDrop(core);
+    let core = start_core(config, storage, Vec::new(), reports)?;
     loop {
         match reported.blocking_recv() {
             Some(CoreEvent::Ready) => core.0.drain(),
@@ -177,21 +216,29 @@ fn start_task<T: Debug + Send + 'static>(name: &'static str, task: impl Future<O
     });
 }
 
-/// Waits until the core is ready. Returns `false` if the operator stops the server before.
+/// Waits until the core of this process is ready, and until a core has greeted the edge of a cluster. Returns `false` if
+/// the operator stops the server before.
 async fn is_ready(
+    (mut waits_for_core, links): (bool, &Links),
     reported: &mut mpsc::Receiver<CoreEvent>,
     signals: &mut Signals,
     credentials: &Credentials,
 ) -> Result<bool> {
+    let greeting = async || {
+        if let Some(links) = &links.edge {
+            links.first_greeting().await;
+        }
+    };
     loop {
         tokio::select! {
             biased;
+            () = greeting(), if !waits_for_core => return Ok(true),
             signal = signals.next() => match signal {
                 Signal::Stop => return Ok(false),
                 Signal::Reload => credentials.reload(),
             },
             event = reported.recv() => match event {
-                Some(CoreEvent::Ready) => return Ok(true),
+                Some(CoreEvent::Ready) => waits_for_core = false,
                 Some(CoreEvent::Stopped(reason)) => bail!("{reason}\n  {HOW_TO_START}"),
                 Some(CoreEvent::Drained | CoreEvent::Restarted { .. }) | None => {
                     bail!("the core ended at its start")
@@ -205,7 +252,7 @@ async fn is_ready(
 async fn run_until_stopped(
     reported: &mut mpsc::Receiver<CoreEvent>,
     signals: &mut Signals,
-    (credentials, edge): (&Credentials, &Edge),
+    (credentials, edge): (&Credentials, Option<&Edge>),
 ) -> Result<()> {
     let mut summaries = tokio::time::interval(SUMMARY);
     let mut reminders = tokio::time::interval(REMINDER);
@@ -220,9 +267,9 @@ async fn run_until_stopped(
                 Signal::Stop => return Ok(()),
                 Signal::Reload => credentials.reload(),
             },
-            _ = summaries.tick() => log_refusals(edge),
+            _ = summaries.tick() => edge.into_iter().for_each(edge::log_refusals),
             _ = reminders.tick() => {
-                if let Some(problem) = credentials.certificate_problem(wall()) {
+                for problem in credentials.certificate_problems(wall()) {
                     tracing::warn!("{problem}");
                 }
             }
@@ -231,26 +278,11 @@ async fn run_until_stopped(
 }
 
 fn log_start(addresses: &Serving) {
-    let browsers = addresses.https_address.map(|address| format!(", browsers at https://{address}/"));
-    let (version, address) = (env!("CARGO_PKG_VERSION"), addresses.address);
-    tracing::info!("iris {version} serves clients at {address}{}", browsers.unwrap_or_default());
-}
-
-/// Logs the number of refused connections and logins since the last call, by reason. Names and addresses of clients are
-/// not logged.
-fn log_refusals(edge: &Edge) {
-    let mut codes = Vec::new();
-    for (reason, count) in edge.take_refusals() {
-        match reason {
-            RefusalReason::Code(code) => codes.push(format!("{count} {}", code.name())),
-            RefusalReason::Origin | RefusalReason::Proxy(..) => {
-                tracing::warn!("refused in the last minute: {count} times a {reason}");
-            }
-        }
-    }
-    if !codes.is_empty() {
-        tracing::info!("refused connections and logins in the last minute: {}", codes.join(", "));
-    }
+    let clients = addresses.address.map(|address| format!("clients at {address}"));
+    let browsers = addresses.https_address.map(|address| format!("browsers at https://{address}/"));
+    let nodes = addresses.cluster_address.as_ref().map(|address| format!("edges and cores at {address}"));
+    let served: Vec<String> = [clients, browsers, nodes].into_iter().flatten().collect();
+    tracing::info!("iris {} serves {}", env!("CARGO_PKG_VERSION"), served.join(", "));
 }
 
 /// Ends the process at once, because a worker has stopped for good. After a failed write or sync, for example, no
@@ -264,15 +296,17 @@ fn fail(reason: &StopReason) -> ! {
 /// Stops the server cleanly: tells clients to reconnect later, then commits and flushes. A second signal ends this at
 /// once, which is safe because acknowledged messages are already durable.
 async fn drain(
-    edge: &Edge,
-    core: &Arc<Core>,
+    (edge, core, links): (Option<&Edge>, Option<&Arc<Core>>, &mut Links),
     reported: &mut mpsc::Receiver<CoreEvent>,
     signals: &mut Signals,
 ) {
-    edge.drain(DRAIN_HINT, DRAIN_GRACE);
     let work = async {
-        // While clients disconnect, they still receive the answers to their requests.
-        wait_for_clients(edge).await;
+        if let Some(edge) = edge {
+            edge::drain(edge).await;
+        }
+        let Some(core) = core else { return }; // An edge has nothing to flush.
+        // A draining core would refuse requests. Without their links, other edges hold them, and keep their clients.
+        drop(links.listener.take());
         core.drain();
         while let Some(event) = reported.recv().await {
             match event {
@@ -288,25 +322,12 @@ async fn drain(
     }
 }
 
-/// Waits until all clients have disconnected, but no longer than [`DRAIN_GRACE`].
-async fn wait_for_clients(edge: &Edge) {
-    let deadline = tokio::time::Instant::now() + DRAIN_GRACE;
-    let mut ticks = tokio::time::interval(Duration::from_millis(20));
-    while edge.statistics().connections > 0 && tokio::time::Instant::now() < deadline {
-        ticks.tick().await;
-    }
-}
-
 fn start_core(
     config: &Config,
     storage: &Storage,
+    edges: Vec<Arc<dyn EdgeLink>>,
     reports: mpsc::Sender<CoreEvent>,
-) -> Result<(Arc<Core>, Vec<Arc<EdgeInbox>>)> {
-    let loops = match config.server.event_loops {
-        0 => std::thread::available_parallelism().map_or(1, usize::from),
-        loops => loops,
-    };
-    let inboxes = EdgeInbox::for_loops(u16::try_from(loops).unwrap_or(u16::MAX))?;
+) -> Result<StopOnDrop> {
     let worker = &config.worker;
     let seeds = (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?;
     let core = Core::start(CoreConfig {
@@ -330,7 +351,7 @@ fn start_core(
         block_cache_bytes: worker.block_cache_bytes,
         seeds,
         clock: clock_of_the_core(),
-        edges: inboxes.iter().map(|inbox| Arc::clone(inbox) as Arc<dyn EdgeLink>).collect(),
+        edges,
         report: Arc::new(move |event| {
             if let CoreEvent::Restarted { worker, reason, restarted } = &event {
                 return log_restart(*worker, reason, *restarted);
@@ -339,7 +360,7 @@ fn start_core(
             let _ = reports.try_send(event);
         }),
     })?;
-    Ok((core, inboxes))
+    Ok(StopOnDrop(core))
 }
 
 /// Logs that a worker was restarted because of a defect. The server continues, but somebody has to look at it.
@@ -361,94 +382,11 @@ fn clock_of_the_core() -> iris_core::CoreClock {
     })
 }
 
-/// Returns the listeners for browsers: first HTTPS, then plain HTTP.
-fn web_listeners(config: &Config, plain: Option<&PlainWeb>) -> Vec<WebListener> {
-    let assets = Arc::new(crate::web::assets());
-    let origins = config.web.iter().flat_map(|web| web.origins.clone()).collect();
-    let https = config.web_address().map(|address| WebAddress::Tls { address, origins });
-    let addresses = https.into_iter().chain(plain.map(PlainWeb::address));
-    addresses.map(|address| WebListener { address, assets: Arc::clone(&assets) }).collect()
-}
-
-fn start_edge(
-    config: &Config,
-    web: Vec<WebListener>,
-    (credentials, connections_max): (&Arc<Credentials>, usize),
-    inboxes: Vec<Arc<EdgeInbox>>,
-    (core, reports): (&Arc<Core>, mpsc::Sender<CoreEvent>),
-) -> Result<Edge> {
-    let versions = config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));
-    let protocol = iris_protocol::server::ServerConfig { versions: Versions(versions), ..Default::default() };
-    let (tls, credentials) = (credentials.tls(), Arc::clone(credentials));
-    let accept_unbound = config.tokens.accept_unbound;
-    let edge = EdgeConfig {
-        address: config.server.listen,
-        web,
-        inboxes,
-        tls,
-        token_check: Arc::new(move |token, device, now| {
-            iris_edge::token::verify(&credentials.secret(), accept_unbound, token, device, now)
-        }),
-        protocol: Arc::new(protocol),
-        clock: Arc::new(SystemClock::new()),
-        connections_max,
-        proxies: Arc::new(config.proxies.clone().into()),
-        admission: AdmissionLimits {
-            connections_per_minute: config.limits.connections_per_minute,
-            logins_per_minute: config.limits.logins_per_minute,
-            failed_logins_per_hour: config.limits.failed_logins_per_hour,
-        },
-        on_failure: Arc::new(move |reason| {
-            // The channel cannot be full because of these events, because the first of them ends the process.
-            let _ = reports.try_send(CoreEvent::Stopped(StopReason::Defect(reason)));
-        }),
-    };
-    Ok(Edge::start(edge, Arc::clone(core) as Arc<dyn iris_edge::CoreLink>)?)
-}
-
 fn bind_admin_socket(path: &Path) -> Result<tokio::net::UnixListener> {
     let listener = crate::socket::bind(path)
         .with_context(|| format!("cannot listen at {} (admin.socket)", path.display()))?;
     listener.set_nonblocking(true)?;
     Ok(tokio::net::UnixListener::from_std(listener)?)
-}
-
-/// A request of the operator to the running server, sent as a signal.
-enum Signal {
-    /// SIGINT or SIGTERM: the server stops.
-    Stop,
-    /// SIGHUP: the server reads its credentials again.
-    Reload,
-}
-
-/// The signals that the server handles.
-struct Signals {
-    interrupt: tokio::signal::unix::Signal,
-    terminate: tokio::signal::unix::Signal,
-    hang_up: tokio::signal::unix::Signal,
-}
-
-impl Signals {
-    fn new() -> Result<Self> {
-        use tokio::signal::unix::{SignalKind, signal};
-        Ok(Self {
-            interrupt: signal(SignalKind::interrupt())?,
-            terminate: signal(SignalKind::terminate())?,
-            hang_up: signal(SignalKind::hangup())?,
-        })
-    }
-
-    async fn next(&mut self) -> Signal {
-        tokio::select! {
-            _ = self.interrupt.recv() => Signal::Stop,
-            _ = self.terminate.recv() => Signal::Stop,
-            _ = self.hang_up.recv() => Signal::Reload,
-        }
-    }
-
-    async fn stop(&mut self) {
-        while !matches!(self.next().await, Signal::Stop) {}
-    }
 }
 
 /// Stops the core's threads when it is dropped, also after an error.

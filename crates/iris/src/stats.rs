@@ -4,28 +4,34 @@ use std::sync::{Arc, OnceLock};
 
 use iris_core::Core;
 use iris_edge::Edge;
+use iris_peer::{EdgeLinks, LinkStatus};
 use iris_worker::{Histogram, Statistics};
 use serde_json::{Value, json};
 
 use crate::storage::Storage;
 use iris_store_local::LocalEngine;
 
-/// Returns a function for the page `/stats`. At each call it returns the current values of all counters. Those of the store
-/// are absent if a database has the data.
+/// Returns a function for the page `/stats`. At each call it returns the current values of all counters. Those of a part
+/// that this process does not have are absent, and those of the store if a database has the data.
 pub(crate) fn source(
-    core: &Arc<Core>,
+    core: Option<(&Arc<Core>, &Storage)>,
     edge: &Arc<OnceLock<Edge>>,
-    storage: &Storage,
+    links: Option<Arc<EdgeLinks>>,
 ) -> Arc<dyn Fn() -> Value + Send + Sync> {
-    let (core, edge, local) = (Arc::clone(core), Arc::clone(edge), storage.local().cloned());
+    let local = core.and_then(|(_, storage)| storage.local().cloned());
+    let (core, edge) = (core.map(|(core, _)| Arc::clone(core)), Arc::clone(edge));
     Arc::new(move || {
-        let workers = core.statistics();
         json!({
-            "worker": worker(&sum(&workers)),
+            "worker": core.as_ref().map(|core| worker(&sum(&core.statistics()))),
             "edge": edge.get().map(|edge| edge_figures(&edge.statistics())),
             "store": local.as_ref().map(store_figures),
+            "links": links.as_ref().map(|links| link_figures(links.status())),
         })
     })
+}
+
+fn link_figures(status: LinkStatus) -> Value {
+    json!({"open": status.links, "vnodes": status.vnodes, "vnodes_with_owner": status.vnodes_with_owner})
 }
 
 fn sum(workers: &[Statistics]) -> Statistics {

@@ -17,6 +17,7 @@ const CHECKED: &[&str] = &[
     "crates/core/",
     "crates/edge/",
     "crates/iris/",
+    "crates/peer/",
     "crates/protocol/",
     "crates/store-local/",
     "crates/store/",

@@ -220,7 +220,11 @@ impl World {
 
     /// Opens all links, and gives an owner to each vnode whose last one has let it go. Returns the owners.
     fn heal(&mut self, epochs: &BTreeMap<VnodeId, Epoch>) -> Vec<usize> {
-        (0..CORES).for_each(|at| self.cores[at].link.is_none().then(|| self.toggle_link(at)).unwrap_or(()));
+        for at in 0..CORES {
+            if self.cores[at].link.is_none() {
+                self.toggle_link(at);
+            }
+        }
         let owner = |vnode: VnodeId| {
             let is_owner =
                 |core: &Core| core.serving.get(&vnode).is_some_and(|one| epochs.get(&vnode) == Some(one));

@@ -11,7 +11,12 @@ use serde::{Deserialize, Deserializer};
 pub(crate) const IN_A_DATABASE: &str = "this server has its data in PostgreSQL, and the command is for data on files\n  use the tools \
                              of the database: pg_basebackup or pgBackRest copy it, pg_amcheck checks it";
 
-#[derive(Clone, Debug, Deserialize, PartialEq)]
+/// Message for commands that need the data, if the configuration has no section `[storage]`.
+pub(crate) const OF_AN_EDGE: &str =
+    "this configuration has no [storage], as that of an edge\n  run the command at a core";
+
+/// The section `[storage]`. The default stands for a configuration without it.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Storage {
     /// Directory for the data. `None` if a database has it.
@@ -58,7 +63,12 @@ impl Storage {
     /// # Errors
     /// A database has the data. The text says what to use instead of the command.
     pub(crate) fn directory(&self) -> Result<&Path> {
-        self.directory.as_deref().context(IN_A_DATABASE)
+        self.directory.as_deref().context(if self.is_absent() { OF_AN_EDGE } else { IN_A_DATABASE })
+    }
+
+    /// Returns `true` if the configuration has no such section, as that of an edge.
+    pub(crate) fn is_absent(&self) -> bool {
+        *self == Self::default()
     }
 
     /// Returns all paths. Relative ones refer to the directory of the configuration file.

@@ -9,13 +9,17 @@ use rustls_pki_types::pem::PemObject;
 use super::{Finding, Places, served};
 use crate::certificate::Validity;
 use crate::clock::{date, wall};
-use crate::credentials::read_certificate;
+use crate::config::{Cluster, Tls};
+use crate::credentials::{read_certificate, read_identity};
 use crate::storage::check_master_key;
 
 const RELOAD: &str = "have the server read it: systemctl reload, or kill -HUP and the server's process id";
 
 pub(super) fn check(places: &Places) -> Vec<Finding> {
-    let mut findings = vec![master_key(places), token_secret(places), certificate(places)];
+    let mut findings = Vec::from_iter((!places.storage.is_absent()).then(|| master_key(places)));
+    findings.push(token_secret(places));
+    findings.extend(places.tls.as_ref().map(|tls| certificate(places, tls)));
+    findings.extend(places.cluster.as_ref().map(node_certificate));
     if places.is_running {
         findings.extend(
             places.secured().filter_map(|(listen, is_for_browsers)| shown(places, listen, is_for_browsers)),
@@ -48,10 +52,21 @@ fn token_secret(places: &Places) -> Finding {
     }
 }
 
-fn certificate(places: &Places) -> Finding {
+fn node_certificate(cluster: &Cluster) -> Finding {
+    const WHAT: &str = "node";
+    match read_identity(cluster, &[]) {
+        Ok((_, validity)) => {
+            let file = cluster.certificate_file.display().to_string();
+            judge(WHAT, &file, validity, "run `iris admin certs renew`, then send the server SIGHUP")
+        }
+        Err(error) => failed(WHAT, &error),
+    }
+}
+
+fn certificate(places: &Places, tls: &Tls) -> Finding {
     const WHAT: &str = "certificate";
-    let file = places.tls.certificate_file.display();
-    match read_certificate(&places.tls) {
+    let file = tls.certificate_file.display();
+    match read_certificate(tls) {
         Ok((_, validity)) => {
             judge(WHAT, &file.to_string(), validity, "renew it, then send the server SIGHUP")
         }
@@ -64,7 +79,7 @@ fn certificate(places: &Places) -> Finding {
 /// the file cannot be read, because [`certificate`] reports this.
 fn shown(places: &Places, listen: SocketAddr, is_for_browsers: bool) -> Option<Finding> {
     const WHAT: &str = "served";
-    let text = std::fs::read(&places.tls.certificate_file).ok()?;
+    let text = std::fs::read(&places.tls.as_ref()?.certificate_file).ok()?;
     let in_file = CertificateDer::pem_slice_iter(&text).next()?.ok()?;
     let shown = match served::certificate(listen, is_for_browsers, &places.proxies) {
         Ok(shown) => shown,

@@ -1,0 +1,192 @@
+//! `iris admin certs`: a small certificate authority for the nodes of one cluster.
+//!
+//! ```text
+//! DIR/ca.pem            certificate of the authority, which every node needs
+//! DIR/ca.key            its key, which no node needs
+//! DIR/nodes/NAME.pem    certificate of a node
+//! DIR/nodes/NAME.key    its key
+//! ```
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, UNIX_EPOCH};
+
+use anyhow::{Context, Result, bail};
+use iris_console::print_line;
+use iris_peer::{NodeNames, NodeRole};
+use iris_server_files::{hexadecimal, random, read_private, write_new, write_private};
+use iris_types::Timestamp;
+use iris_types::limits::AUTHORITY_DAYS;
+use rcgen::{
+    BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
+    KeyUsagePurpose,
+};
+use x509_parser::pem::Pem;
+
+use crate::cli::Certs;
+use crate::clock::{date, wall};
+use crate::config::NODE_NAME_RULE;
+
+const DAY_MS: u64 = 86_400_000; // layout
+/// Beginning of the name of an authority. The id of its cluster follows.
+const AUTHORITY: &str = "Iris cluster ";
+
+pub(crate) fn run(command: &Certs) -> Result<()> {
+    match command {
+        Certs::Init { authority } => init(&authority.dir),
+        Certs::Issue { node, role, days, authority } => {
+            let authority = Authority::read(&authority.dir)?;
+            let file = authority.certificate_of(node)?;
+            if file.exists() {
+                bail!(
+                    "{} exists\n  use `iris admin certs renew`, or remove the file for another role",
+                    file.display()
+                );
+            }
+            authority.issue(node, role.in_certificate().to_vec(), *days, None)
+        }
+        Certs::Renew { node, days, authority } => {
+            let authority = Authority::read(&authority.dir)?;
+            let nodes = node.clone().map_or_else(|| authority.nodes(), |node| Ok(vec![node]))?;
+            nodes.iter().try_for_each(|node| authority.renew(node, *days))
+        }
+    }
+}
+
+fn init(directory: &Path) -> Result<()> {
+    let directory = std::path::absolute(directory)?;
+    let (certificate, key_file) = (directory.join("ca.pem"), directory.join("ca.key"));
+    if let Some(file) = [&certificate, &key_file].into_iter().find(|file| file.exists()) {
+        bail!("{} exists: its nodes would not trust a new authority\n  give another --dir", file.display());
+    }
+    fs::create_dir_all(directory.join("nodes"))
+        .with_context(|| format!("cannot create {}", directory.display()))?;
+    let (mut params, key) = (authority_params(&hexadecimal(&*random::<8>()?))?, KeyPair::generate()?);
+    let ends_at = set_validity(&mut params, AUTHORITY_DAYS);
+    write_private(&key_file, key.serialize_pem().as_bytes())?;
+    write_new(&certificate, params.self_signed(&key)?.pem().as_bytes(), 0o644)?;
+    print_line!(
+        "{}: valid until {}; every node needs it\n{}: keep it off the nodes; whoever has it can join the cluster",
+        certificate.display(),
+        date(ends_at),
+        key_file.display()
+    );
+    Ok(())
+}
+
+/// An authority that `init` has made.
+struct Authority {
+    /// Folder with the files of the nodes.
+    nodes: PathBuf,
+    cluster: String,
+    issuer: Issuer<'static, KeyPair>,
+}
+
+impl Authority {
+    fn read(directory: &Path) -> Result<Self> {
+        const HOW: &str = "make an authority with `iris admin certs init`, or give its --dir";
+        let directory = std::path::absolute(directory)?;
+        let (key, file) = (read_key(&directory.join("ca.key"), HOW)?, directory.join("ca.pem"));
+        let pem = read_certificate(&file, HOW)?;
+        let cluster = pem.parse_x509().ok().and_then(|certificate| {
+            let name = certificate.subject().iter_common_name().next()?.as_str().ok()?;
+            name.strip_prefix(AUTHORITY).map(str::to_owned)
+        });
+        let cluster = cluster
+            .with_context(|| format!("{} is not the authority of a cluster\n  {HOW}", file.display()))?;
+        let issuer = Issuer::new(authority_params(&cluster)?, key);
+        Ok(Self { nodes: directory.join("nodes"), cluster, issuer })
+    }
+
+    fn certificate_of(&self, node: &str) -> Result<PathBuf> {
+        if !NodeNames::is_valid(node) {
+            bail!("`{node}` is not the name of a node: {NODE_NAME_RULE}");
+        }
+        Ok(self.nodes.join(format!("{node}.pem")))
+    }
+
+    /// Returns the names of all nodes that have a certificate.
+    fn nodes(&self) -> Result<Vec<String>> {
+        let mut nodes = Vec::new();
+        for entry in
+            fs::read_dir(&self.nodes).with_context(|| format!("cannot read {}", self.nodes.display()))?
+        {
+            nodes.extend(
+                entry?.file_name().to_str().and_then(|name| name.strip_suffix(".pem")).map(str::to_owned),
+            );
+        }
+        if nodes.is_empty() {
+            bail!("{} has no certificate\n  make one with `iris admin certs issue`", self.nodes.display());
+        }
+        nodes.sort();
+        Ok(nodes)
+    }
+
+    /// Issues a certificate with the same roles as the present one. The key stays, so that a node has to get only one
+    /// file. If the key is gone, a new one is made.
+    fn renew(&self, node: &str, days: u16) -> Result<()> {
+        let file = self.certificate_of(node)?;
+        let pem = read_certificate(&file, "make it with `iris admin certs issue`")?;
+        let names = NodeNames::of_certificate(&pem.contents)
+            .with_context(|| format!("{} is not the certificate of a node", file.display()))?;
+        let key_file = file.with_extension("key");
+        let key = key_file.exists().then(|| read_key(&key_file, "remove it to get a new one")).transpose()?;
+        self.issue(node, names.roles, days, key)
+    }
+
+    fn issue(&self, node: &str, roles: Vec<NodeRole>, days: u16, key: Option<KeyPair>) -> Result<()> {
+        let file = self.certificate_of(node)?;
+        let names = NodeNames { cluster: self.cluster.clone(), node: node.to_owned(), roles };
+        let mut params = CertificateParams::new(names.dns_names())?;
+        params.distinguished_name.push(DnType::CommonName, node);
+        params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
+        if names.roles.contains(&NodeRole::Core) {
+            params.extended_key_usages.push(ExtendedKeyUsagePurpose::ServerAuth);
+        }
+        // Otherwise it would be derived from the key, which a renewal keeps.
+        params.serial_number = Some(random::<16>()?.to_vec().into());
+        let ends_at = set_validity(&mut params, days);
+        let key = match key {
+            Some(key) => key,
+            None => {
+                let (key, key_file) = (KeyPair::generate()?, file.with_extension("key"));
+                write_private(&key_file, key.serialize_pem().as_bytes())?;
+                print_line!("{}: new key of {node}", key_file.display());
+                key
+            }
+        };
+        write_new(&file, params.signed_by(&key, &self.issuer)?.pem().as_bytes(), 0o644)?;
+        print_line!("{}: valid until {}", file.display(), date(ends_at));
+        Ok(())
+    }
+}
+
+fn authority_params(cluster: &str) -> Result<CertificateParams> {
+    let mut params = CertificateParams::new(Vec::new())?;
+    params.distinguished_name.push(DnType::CommonName, format!("{AUTHORITY}{cluster}"));
+    params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+    params.key_usages = vec![KeyUsagePurpose::KeyCertSign];
+    Ok(params)
+}
+
+/// Makes a certificate valid for some days, and returns its end. It begins a day ago, because clocks differ.
+fn set_validity(params: &mut CertificateParams, days: u16) -> Timestamp {
+    let now = wall().0;
+    let at = |ms| (UNIX_EPOCH + Duration::from_millis(ms)).into();
+    let ends_at = now + u64::from(days) * DAY_MS;
+    (params.not_before, params.not_after) = (at(now.saturating_sub(DAY_MS)), at(ends_at));
+    Timestamp(ends_at)
+}
+
+fn read_key(file: &Path, advice: &str) -> Result<KeyPair> {
+    let text = read_private(file, "private key", advice)?;
+    let key = str::from_utf8(&text).ok().and_then(|text| KeyPair::from_pem(text).ok());
+    key.with_context(|| format!("{} is not a private key\n  {advice}", file.display()))
+}
+
+fn read_certificate(file: &Path, advice: &str) -> Result<Pem> {
+    let text = fs::read(file).with_context(|| format!("cannot read {}\n  {advice}", file.display()))?;
+    let pem = Pem::iter_from_buffer(&text).next().and_then(Result::ok);
+    pem.with_context(|| format!("{} is not a certificate\n  {advice}", file.display()))
+}

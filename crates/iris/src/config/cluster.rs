@@ -1,0 +1,175 @@
+//! The section `[cluster]`: this process as one of several nodes, and the role that it has.
+
+use std::net::SocketAddr;
+use std::path::PathBuf;
+
+use anyhow::{Result, bail};
+use iris_peer::{NodeNames, NodeRole};
+use iris_types::limits::CORES_MAX;
+use serde::Deserialize;
+
+use super::Config;
+
+/// Rule for the name of a node, for error messages.
+pub(crate) const NODE_NAME_RULE: &str = "up to 63 small letters, digits and hyphens, like core-1";
+
+/// The parts of a server that one process runs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum Role {
+    /// Serves clients, and has no data
+    Edge,
+    /// Has the data, and serves edges
+    Core,
+    /// Both
+    #[default]
+    All,
+}
+
+#[derive(Clone, Debug, Deserialize, PartialEq)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Cluster {
+    /// Name of this node, as in its certificate.
+    pub(crate) node: String,
+    /// Address at which a core listens for edges and other cores.
+    pub(crate) listen: Option<SocketAddr>,
+    /// Address at which other nodes reach `listen`, as `HOST:PORT`. `None` if it is the same.
+    pub(crate) advertise: Option<String>,
+    /// Addresses of some cores, from which an edge learns the others.
+    #[serde(default)]
+    pub(crate) cores: Vec<String>,
+    pub(crate) ca_file: PathBuf,
+    pub(crate) certificate_file: PathBuf,
+    pub(crate) key_file: PathBuf,
+}
+
+impl Role {
+    pub(crate) const fn has_edge(self) -> bool {
+        matches!(self, Self::Edge | Self::All)
+    }
+
+    pub(crate) const fn has_core(self) -> bool {
+        matches!(self, Self::Core | Self::All)
+    }
+
+    /// Returns the roles that the certificate of such a node has to allow.
+    pub(crate) const fn in_certificate(self) -> &'static [NodeRole] {
+        match self {
+            Self::Edge => &[NodeRole::Edge],
+            Self::Core => &[NodeRole::Core],
+            Self::All => &[NodeRole::Edge, NodeRole::Core],
+        }
+    }
+}
+
+impl Cluster {
+    /// Returns all paths. Relative ones refer to the directory of the configuration file.
+    pub(super) fn paths(&mut self) -> [&mut PathBuf; 3] {
+        [&mut self.ca_file, &mut self.certificate_file, &mut self.key_file]
+    }
+
+    /// Checks the rules that types cannot express. An error contains the name of the key and an explanation.
+    pub(super) fn check(&self) -> Result<(), (&'static str, String)> {
+        if !NodeNames::is_valid(&self.node) {
+            return Err(("node", NODE_NAME_RULE.to_owned()));
+        }
+        let cores = self.cores.iter().map(|address| ("cores", address));
+        let mut addresses = cores.chain(self.advertise.iter().map(|address| ("advertise", address)));
+        if let Some((key, address)) = addresses.find(|(_, address)| !is_address(address)) {
+            return Err((key, format!("`{address}` is not HOST:PORT")));
+        }
+        if self.cores.len() >= CORES_MAX {
+            return Err(("cores", format!("fewer than {CORES_MAX} addresses")));
+        }
+        if self.advertise.is_none() && self.listen.is_some_and(|listen| listen.ip().is_unspecified()) {
+            return Err((
+                "[cluster]",
+                "give `advertise`: the address at which other nodes reach this one".to_owned(),
+            ));
+        }
+        Ok(())
+    }
+}
+
+impl Config {
+    /// Returns the configuration for a process with this role.
+    ///
+    /// # Errors
+    /// A section or key is missing that the role needs.
+    pub(crate) fn with_role(self, role: Role) -> Result<Self> {
+        match &self.cluster {
+            None if role == Role::All => {}
+            None => {
+                bail!("an edge or a core alone needs the section [cluster]: see `iris serve --print-config`")
+            }
+            Some(_) if role.has_core() && self.storage.is_absent() => {
+                bail!("a core needs the section [storage]; start an edge with --role edge")
+            }
+            Some(_) if role.has_edge() && self.tls.is_none() => {
+                bail!("an edge needs the section [tls]; start a core with --role core")
+            }
+            Some(cluster) if role.has_core() && cluster.listen.is_none() => {
+                bail!("a core needs `listen` in [cluster]: the address to which edges connect")
+            }
+            Some(cluster) if role == Role::Edge && cluster.cores.is_empty() => {
+                bail!("an edge needs `cores` in [cluster]: the address of at least one core")
+            }
+            Some(_) => {}
+        }
+        Ok(Self { role, ..self })
+    }
+}
+
+/// Returns `true` if the text has the form `HOST:PORT`, and is short enough for the list that cores send.
+fn is_address(text: &str) -> bool {
+    let has_port =
+        |(host, port): (&str, &str)| !host.is_empty() && port.parse::<u16>().is_ok_and(|port| port > 0);
+    u8::try_from(text.len()).is_ok() && text.rsplit_once(':').is_some_and(has_port)
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use std::path::Path;
+
+    use super::*;
+    use crate::config::DEFAULT;
+
+    /// Returns the printed configuration with its section `[cluster]` switched on.
+    fn printed() -> String {
+        let (before, section) = DEFAULT.split_once("# [cluster]").unwrap();
+        let keys =
+            section.lines().filter_map(|line| line.strip_prefix("# ")).filter(|line| line.contains(" = "));
+        format!("{before}[cluster]\n{}", keys.collect::<Vec<_>>().join("\n"))
+    }
+
+    fn problem(text: &str, role: Role) -> String {
+        let config = Config::parse(text, Path::new("iris.toml")).map_err(anyhow::Error::from);
+        config
+            .and_then(|config| config.with_role(role))
+            .err()
+            .map(|error| error.to_string())
+            .unwrap_or_default()
+    }
+
+    #[test]
+    fn each_role_names_what_it_misses() {
+        let without = |key: &str| printed().replace(&format!("\n{key}"), &format!("\n# {key}"));
+        for (text, role, told) in [
+            (DEFAULT.to_owned(), Role::Core, "needs the section [cluster]"),
+            (without("listen = \"0.0.0.0:7450"), Role::All, "a core needs `listen`"),
+            (without("cores"), Role::Edge, "an edge needs `cores`"),
+            (without("advertise"), Role::Core, "give `advertise`"),
+            (
+                printed().replace("node = \"core-1", "node = \"Core"),
+                Role::All,
+                "node: up to 63 small letters",
+            ),
+            (printed().replace(":7450\"]", "\"]"), Role::All, "is not HOST:PORT"),
+        ] {
+            assert!(problem(&text, role).contains(told), "{told}: {}", problem(&text, role));
+        }
+        for role in [Role::Edge, Role::Core, Role::All] {
+            assert_eq!(problem(&printed(), role), "");
+        }
+    }
+}

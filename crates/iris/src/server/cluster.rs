@@ -1,0 +1,73 @@
+//! The connections of this process to the other nodes of its cluster.
+
+use std::net::TcpListener;
+use std::sync::Arc;
+
+use anyhow::{Context, Result};
+use iris_core::{Core, CoreClock};
+use iris_edge::{EdgeLink, FailureHandler};
+use iris_peer::{CoreListener, CoreListenerConfig, EdgeLinks, Node};
+use iris_server_files::random;
+
+use crate::config::Config;
+use crate::credentials::Credentials;
+
+/// This process as a node of a cluster, before its core and its edge have started.
+pub(super) struct ClusterNode {
+    node: Node,
+    /// Socket at which a core listens for other nodes, and the address at which they reach it. `None` for an edge.
+    socket: Option<(TcpListener, String)>,
+    /// Addresses of the cores in the configuration.
+    cores: Vec<String>,
+}
+
+/// The connections to other nodes. A server without `[cluster]` has none.
+#[derive(Default)]
+pub(super) struct Links {
+    /// Listener of this process's core, and the address at which other nodes reach it.
+    pub(super) listener: Option<(CoreListener, String)>,
+    /// Links of this process's edge to all cores, its own included.
+    pub(super) edge: Option<Arc<EdgeLinks>>,
+}
+
+impl ClusterNode {
+    /// Opens the socket for other nodes. Returns `None` if the configuration has no `[cluster]`.
+    pub(super) fn open(
+        config: &Config,
+        credentials: &Credentials,
+        (clock, on_failure): (CoreClock, FailureHandler),
+    ) -> Result<Option<Self>> {
+        let (Some(cluster), Some(identity)) = (&config.cluster, credentials.identity()) else {
+            return Ok(None);
+        };
+        let bind = |address| {
+            let socket = TcpListener::bind(address)
+                .with_context(|| format!("cannot listen on {address} (cluster.listen)"))?;
+            let advertised = cluster.advertise.clone().unwrap_or(socket.local_addr()?.to_string());
+            anyhow::Ok((socket, advertised))
+        };
+        let socket = cluster.listen.filter(|_| config.role.has_core()).map(bind).transpose()?;
+        let node = Node { identity, process: *random::<16>()?, clock, on_failure };
+        Ok(Some(Self { node, socket, cores: cluster.cores.clone() }))
+    }
+
+    /// Lets other nodes reach the core, and links the edge to all cores. `inboxes` is empty if there is no edge.
+    pub(super) fn link(self, core: Option<&Arc<Core>>, inboxes: Vec<Arc<dyn EdgeLink>>) -> Result<Links> {
+        let Self { node, socket, mut cores } = self;
+        let mut links = Links::default();
+        if let Some((core, (socket, advertised))) = core.zip(socket) {
+            let config = CoreListenerConfig {
+                node: node.clone(),
+                vnodes: core.vnodes(),
+                core: Arc::clone(core) as _,
+                on_message: Arc::new(drop),
+            };
+            cores.push(advertised.clone());
+            links.listener = Some((CoreListener::start(socket, config)?, advertised));
+        }
+        if !inboxes.is_empty() {
+            links.edge = Some(Arc::new(EdgeLinks::start(node, cores, inboxes)?));
+        }
+        Ok(links)
+    }
+}

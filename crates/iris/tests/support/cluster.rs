@@ -1,0 +1,209 @@
+//! Runs a core and two edges as `docs/how-to/run-edges-apart.md` says, each in its own directory of this machine.
+
+use std::io::{Read, Write};
+use std::net::{SocketAddr, TcpStream};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::Receiver;
+
+use rustix::process::{Pid, Signal, kill_process};
+
+use super::configured::Configured;
+use super::watch::Watch;
+use super::{Chat, PATIENCE, iris, lines_of, run, wait};
+
+const DOCUMENT: &str = include_str!("../../../../docs/how-to/run-edges-apart.md");
+
+/// A core and two edges. The processes are killed when this value is dropped.
+pub struct Cluster {
+    pub directory: PathBuf,
+    pub core: Node,
+    pub edges: [Node; 2],
+    /// Certificate for clients, token secret and master key, of which each node has a copy.
+    secrets: Configured,
+}
+
+/// One process of a cluster.
+pub struct Node {
+    directory: PathBuf,
+    pub role: &'static str,
+    pub configuration: String,
+    child: Option<(Child, Receiver<String>)>,
+    /// Addresses that the node has printed when it was ready. The last one is for operators.
+    pub addresses: Vec<SocketAddr>,
+}
+
+/// Returns the blocks of the document in one language.
+fn blocks(language: &str) -> Vec<&'static str> {
+    let start = format!("```{language}\n");
+    DOCUMENT.split(start.as_str()).skip(1).filter_map(|block| block.split("```").next()).collect()
+}
+
+impl Cluster {
+    /// Makes the certificates, and starts the core. The edges are not started.
+    pub fn new(directory: &Path) -> Self {
+        let secrets = Configured::new(&directory.join("secrets"), &[]);
+        let node = |name: &str, role, block: usize, files: &[&str]| {
+            let directory = directory.join(name);
+            std::fs::create_dir(&directory).unwrap();
+            for file in files {
+                std::fs::copy(secrets.file(file), directory.join(file)).unwrap();
+            }
+            let configuration = blocks("toml")[block].replace("edge-1", name).replace(":7480", ":0");
+            let configuration = configuration.replace("0.0.0.0:7443", "127.0.0.1:0");
+            Node { directory, role, configuration, child: None, addresses: Vec::new() }
+        };
+        let core = node("core-1", "core", 0, &["tokens.secret", "master.key", "server.pem", "server.key"]);
+        let edges = ["edge-1", "edge-2"]
+            .map(|name| node(name, "edge", 1, &["tokens.secret", "server.pem", "server.key"]));
+        let mut cluster = Self { directory: directory.to_owned(), core, edges, secrets };
+        cluster.run_commands(0);
+        // The core keeps the port that it gets at its first start. No other test process uses its address.
+        let first = format!("{}:0", cluster.secrets.proxy);
+        cluster.core.configuration = cluster.core.configuration.replace("10.0.0.1:7450", &first);
+        cluster.core.start();
+        let address = cluster.core.addresses[0].to_string();
+        cluster.core.configuration = cluster.core.configuration.replace(&first, &address);
+        for edge in &mut cluster.edges {
+            edge.configuration = edge.configuration.replace("10.0.0.1:7450", &address);
+        }
+        cluster
+    }
+
+    /// Starts all nodes, and waits until they are ready.
+    pub fn start(directory: &Path) -> Self {
+        let mut cluster = Self::new(directory);
+        cluster.edges.iter_mut().for_each(Node::start);
+        cluster
+    }
+
+    /// Runs a block of commands of the document.
+    pub fn run_commands(&self, block: usize) {
+        for command in blocks("sh")[block].lines() {
+            if command.contains("systemctl kill --signal=HUP iris") {
+                self.edges.iter().chain([&self.core]).for_each(|node| node.signal(Signal::HUP));
+            } else {
+                self.execute(&command.replace("scp", "cp").replace("iris@$node:/etc/iris", "$node"));
+            }
+        }
+    }
+
+    /// Runs a command of the shell in the directory of the cluster.
+    pub fn execute(&self, command: &str) {
+        let command = command.replace("iris admin", &format!("{} admin", env!("CARGO_BIN_EXE_iris")));
+        let (code, _, errors) = run(Command::new("sh").args(["-ec", &command]).current_dir(&self.directory));
+        assert_eq!(code, Some(0), "{command}: {errors}");
+    }
+
+    /// Starts a client that knows these nodes, and waits until it is synced.
+    pub fn chat(&self, user: &str, nodes: &[&Node]) -> Chat {
+        let (token, state) = (self.directory.join(format!("{user}.token")), self.directory.join(user));
+        let mut command = iris();
+        command.args(["token", "--user", user, "--device", "terminal", "--secret-file"]);
+        std::fs::write(&token, run(command.arg(self.secrets.file("tokens.secret"))).1).unwrap();
+        let servers: Vec<String> = nodes.iter().map(|node| node.addresses[0].to_string()).collect();
+        let [token, state, authority] =
+            [token, state, self.secrets.file("ca.pem")].map(|path| path.display().to_string());
+        let servers = servers.join(",");
+        let mut chat = Chat::with(&[
+            "--as",
+            user,
+            "--server",
+            &servers,
+            "--ca",
+            &authority,
+            "--token-file",
+            &token,
+            "--state",
+            &state,
+        ]);
+        chat.wait_for("synced");
+        chat
+    }
+}
+
+impl Node {
+    pub fn file(&self, name: &str) -> PathBuf {
+        self.directory.join(name)
+    }
+
+    /// Writes the configuration, and returns the command that starts the node.
+    pub fn command(&self) -> Command {
+        std::fs::write(self.file("iris.toml"), &self.configuration).unwrap();
+        let mut command = iris();
+        command.args(["serve", "--role", self.role, "--config"]).arg(self.file("iris.toml"));
+        command
+    }
+
+    /// Starts the process without waiting until the node is ready.
+    pub fn launch(&mut self) {
+        let log = std::fs::OpenOptions::new().create(true).append(true).open(self.file("log")).unwrap();
+        let mut child = self.command().stdout(Stdio::piped()).stderr(log).spawn().unwrap();
+        let lines = lines_of(child.stdout.take().unwrap());
+        self.child = Some((child, lines));
+    }
+
+    pub fn wait_until_ready(&mut self) {
+        let line = self.child.as_ref().unwrap().1.recv_timeout(PATIENCE);
+        let line = line.unwrap_or_else(|error| panic!("{error}: {}", self.log()));
+        self.addresses = line.split([' ', ';', '/']).filter_map(|word| word.parse().ok()).collect();
+    }
+
+    pub fn start(&mut self) {
+        self.launch();
+        self.wait_until_ready();
+    }
+
+    pub fn log(&self) -> String {
+        std::fs::read_to_string(self.file("log")).unwrap()
+    }
+
+    /// Waits until the log contains `text` at least `times` times.
+    pub fn wait_for_log(&self, text: &str, times: usize) {
+        let (watch, (child, _)) = (Watch::new(&self.file("log")), self.child.as_ref().unwrap());
+        while self.log().matches(text).count() < times {
+            assert!(watch.next(child), "`{text}` is not in the log: {}", self.log());
+        }
+    }
+
+    /// Returns status code and text of a page for operators.
+    pub fn page(&self, path: &str) -> (u16, String) {
+        let mut stream = TcpStream::connect(self.addresses.last().unwrap()).unwrap();
+        stream.set_read_timeout(Some(PATIENCE)).unwrap();
+        write!(stream, "GET {path} HTTP/1.1\r\nHost: iris\r\nConnection: close\r\n\r\n").unwrap();
+        let mut text = String::new();
+        stream.read_to_string(&mut text).unwrap();
+        (text[9..12].parse().unwrap(), text.split("\r\n\r\n").nth(1).unwrap().to_owned())
+    }
+
+    /// Returns a figure of the page `/stats`.
+    pub fn figure(&self, part: &str, name: &str) -> u64 {
+        serde_json::from_str::<serde_json::Value>(&self.page("/stats").1).unwrap()[part][name]
+            .as_u64()
+            .unwrap()
+    }
+
+    pub fn signal(&self, signal: Signal) {
+        kill_process(Pid::from_child(&self.child.as_ref().unwrap().0), signal).unwrap();
+    }
+
+    /// Stops the node with SIGTERM. Returns its exit code.
+    pub fn stop(&mut self) -> Option<i32> {
+        self.signal(Signal::TERM);
+        wait(self.child.take().unwrap().0)
+    }
+
+    /// Kills the node with SIGKILL, and waits until the process has ended.
+    pub fn kill(&mut self) {
+        if let Some((mut child, _)) = self.child.take() {
+            let _ = child.kill();
+            let _ = child.wait();
+        }
+    }
+}
+
+impl Drop for Node {
+    fn drop(&mut self) {
+        self.kill();
+    }
+}

@@ -1,0 +1,216 @@
+//! One TLS connection between two nodes: how it is opened, and how bytes move between it and a state machine.
+
+use std::io::{self, ErrorKind};
+use std::time::Duration;
+
+use iris_cluster::LinkError;
+use iris_types::Monotonic;
+use iris_types::limits::{
+    LINK_CONNECT_MS_MAX, LINK_GREETING_MS_MAX, LINK_READ_BYTES, LINK_REFUSED_RETRY_MS, LINK_RETRY_MS_MAX,
+};
+use rustls_pki_types::ServerName;
+use tokio::io::{AsyncReadExt, AsyncWrite, AsyncWriteExt};
+use tokio::net::TcpStream;
+use tokio::sync::Notify;
+use tokio::time::{sleep, timeout};
+use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
+
+use crate::identity::{ALPN_OF_CORES, ALPN_OF_EDGES};
+use crate::names::{NodeNames, NodeRole};
+use crate::node::Node;
+
+pub(crate) type Stream = TlsStream<TcpStream>;
+
+/// Reason why a connection was not opened, or has ended.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum PeerError {
+    #[error("{0}")]
+    Network(io::Error),
+    #[error("the other end has closed the connection")]
+    Closed,
+    #[error("no answer in time")]
+    TimedOut,
+    #[error(
+        "TLS: {0}; both nodes need valid certificates for their roles, from the same `iris admin certs init`"
+    )]
+    Tls(io::Error),
+    #[error("the other end names no protocol of Iris")]
+    Protocol,
+    #[error("its certificate does not allow the role {0} in this cluster")]
+    Role(NodeRole),
+    #[error("{0} nodes of its role are connected already")]
+    TooMany(usize),
+    #[error(transparent)]
+    Link(#[from] LinkError),
+}
+
+impl From<io::Error> for PeerError {
+    fn from(error: io::Error) -> Self {
+        match error.kind() {
+            ErrorKind::InvalidData => Self::Tls(error),
+            ErrorKind::UnexpectedEof | ErrorKind::ConnectionReset | ErrorKind::BrokenPipe => Self::Closed,
+            _ => Self::Network(error),
+        }
+    }
+}
+
+impl PeerError {
+    /// Returns `true` if the other machine has refused or reset the connection, as it does when the process is gone.
+    pub(crate) fn is_refusal_or_reset(&self) -> bool {
+        match self {
+            Self::Network(error) => error.kind() == ErrorKind::ConnectionRefused,
+            other => matches!(other, Self::Closed),
+        }
+    }
+}
+
+/// The pause between attempts to connect to one address, and what the log has said about them.
+pub(crate) struct Retries {
+    random: fastrand::Rng,
+    /// The last reason that was logged.
+    reason: String,
+}
+
+impl Retries {
+    pub(crate) fn new(node: &Node) -> Self {
+        let seed = u128::from_be_bytes(node.process) as u64 ^ node.now().0;
+        Self { random: fastrand::Rng::with_seed(seed), reason: String::new() }
+    }
+
+    /// Records that an attempt has worked, so that its end is logged.
+    pub(crate) fn reset(&mut self) {
+        self.reason.clear();
+    }
+
+    /// Logs the reason unless it is the same as before, and waits until the next attempt is due.
+    pub(crate) async fn pause(&mut self, address: &str, error: &PeerError) {
+        let reason = error.to_string();
+        if reason != self.reason {
+            tracing::warn!("no connection to the core at {address}: {reason}");
+            self.reason = reason;
+        }
+        let longest_ms = match error {
+            PeerError::Network(_)
+            | PeerError::Closed
+            | PeerError::TimedOut
+            | PeerError::Link(LinkError::Silent) => LINK_RETRY_MS_MAX,
+            _ => LINK_REFUSED_RETRY_MS,
+        };
+        sleep(Duration::from_millis(self.random.u64(longest_ms / 2..=longest_ms))).await;
+    }
+}
+
+/// Connects to a core as a node with this role. TLS checks that the other end is a core of this cluster, because that is
+/// the name for which it is asked.
+pub(crate) async fn connect(node: &Node, role: NodeRole, address: &str) -> Result<Stream, PeerError> {
+    let socket = connect_socket(address).await?;
+    socket.set_nodelay(true)?;
+    let settings = node.identity.current();
+    let name = ServerName::try_from(settings.names.of_role(NodeRole::Core)).map_err(io::Error::other)?;
+    let stream =
+        within(LINK_GREETING_MS_MAX, TlsConnector::from(settings.client(role)).connect(name, socket)).await?;
+    stream.get_ref().1.alpn_protocol().ok_or(PeerError::Protocol)?;
+    Ok(stream.into())
+}
+
+/// Tries each address of a name, each with its own time limit.
+async fn connect_socket(address: &str) -> Result<TcpStream, PeerError> {
+    let mut last = Err(PeerError::Network(ErrorKind::AddrNotAvailable.into()));
+    for one in within(LINK_GREETING_MS_MAX, tokio::net::lookup_host(address)).await? {
+        last = within(LINK_CONNECT_MS_MAX, TcpStream::connect(one)).await;
+        if last.is_ok() {
+            break;
+        }
+    }
+    last
+}
+
+/// Accepts a connection at a core. Returns it with the role and the name of the other end, which its certificate proves.
+pub(crate) async fn accept(node: &Node, socket: TcpStream) -> Result<(Stream, NodeRole, String), PeerError> {
+    socket.set_nodelay(true)?;
+    let settings = node.identity.current();
+    let stream =
+        within(LINK_GREETING_MS_MAX, TlsAcceptor::from(settings.server.clone()).accept(socket)).await?;
+    let tls = stream.get_ref().1;
+    let role = match tls.alpn_protocol() {
+        Some(ALPN_OF_EDGES) => NodeRole::Edge,
+        Some(ALPN_OF_CORES) => NodeRole::Core,
+        _ => return Err(PeerError::Protocol),
+    };
+    let names = tls.peer_certificates().and_then(<[_]>::first).and_then(|own| NodeNames::of_certificate(own));
+    let names = names.filter(|names| names.cluster == settings.names.cluster && names.roles.contains(&role));
+    Ok((stream.into(), role, names.ok_or(PeerError::Role(role))?.node))
+}
+
+async fn within<T>(limit_ms: u64, work: impl Future<Output = io::Result<T>>) -> Result<T, PeerError> {
+    Ok(timeout(Duration::from_millis(limit_ms), work).await.map_err(|_| PeerError::TimedOut)??)
+}
+
+/// A state machine at one end of a connection, with the queues around it.
+pub(crate) trait End {
+    fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError>;
+    /// Does what is due.
+    fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError>;
+    /// Appends output. It is called only when all earlier output is written.
+    fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic);
+    fn deadline(&self) -> Monotonic;
+}
+
+/// Moves bytes between a connection and its state machine until the connection ends. Returns the reason. `wake` says that
+/// the state machine may have new output. Reading never waits for writing, so that two ends cannot block each other.
+pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &Notify) -> PeerError {
+    let (mut reader, mut writer) = tokio::io::split(stream);
+    let (mut incoming, mut output) = (vec![0; LINK_READ_BYTES], Output::default());
+    let mut timer = std::pin::pin!(sleep(Duration::ZERO));
+    let mut timer_at = Monotonic(0);
+    loop {
+        let now = node.now();
+        if let Err(error) = end.handle_deadline(now) {
+            return error.into();
+        }
+        if output.bytes.is_empty() {
+            end.transmit(&mut output.bytes, now);
+        }
+        // Traffic moves the deadline further away all the time. A timer that ends too early does no harm.
+        if timer.is_elapsed() || end.deadline() < timer_at {
+            timer_at = end.deadline();
+            timer.set(sleep(Duration::from_millis(timer_at.millis_since(now))));
+        }
+        let step = tokio::select! {
+            read = reader.read(&mut incoming) => match read {
+                Ok(0) => Err(PeerError::Closed),
+                Ok(length) => end.receive(&incoming[..length], node.now()).map_err(PeerError::from),
+                Err(error) => Err(error.into()),
+            },
+            written = output.write(&mut writer), if !output.bytes.is_empty() => written.map_err(PeerError::from),
+            () = wake.notified() => Ok(()),
+            () = &mut timer => Ok(()),
+        };
+        if let Err(error) = step {
+            return error;
+        }
+    }
+}
+
+/// Bytes that are being written.
+#[derive(Default)]
+struct Output {
+    bytes: Vec<u8>,
+    written: usize,
+}
+
+impl Output {
+    /// Writes all bytes, and then forgets them. The call can be cancelled without losing any.
+    async fn write(&mut self, writer: &mut (impl AsyncWrite + Unpin)) -> io::Result<()> {
+        while let Some(rest) = self.bytes.get(self.written..).filter(|rest| !rest.is_empty()) {
+            match writer.write(rest).await? {
+                0 => return Err(ErrorKind::WriteZero.into()),
+                length => self.written += length,
+            }
+        }
+        writer.flush().await?;
+        self.bytes.clear();
+        self.written = 0;
+        Ok(())
+    }
+}

@@ -1,0 +1,254 @@
+//! The listener of a core for edges and other cores.
+
+use std::collections::VecDeque;
+use std::io;
+use std::net::SocketAddr;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use iris_cluster::{BetweenCores, CoreEnd, EdgeLink, EdgeQueue, LinkError, LinkedCore, Routed, ToEdge};
+use iris_types::Monotonic;
+use iris_types::limits::{
+    ACCEPT_PAUSE_MS, CORES_MAX, EDGES_MAX, LINK_HANDSHAKES_MAX, LINK_REFUSAL_LOG_MS, LOST_EDGE_MS_MAX,
+};
+use iris_types::placement::VnodeCount;
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::{Notify, Semaphore};
+use tokio::task::AbortHandle;
+use tokio::time::sleep;
+
+use crate::connection::{self, End, PeerError, Stream};
+use crate::names::NodeRole;
+use crate::node::{Node, Tasks, Thread, lock};
+
+/// Configuration of a [`CoreListener`].
+pub struct CoreListenerConfig {
+    pub node: Node,
+    pub vnodes: VnodeCount,
+    pub core: Arc<dyn LinkedCore>,
+    /// Function that gets each message of another core, on the listener's thread. It must not block.
+    pub on_message: Arc<dyn Fn(Vec<u8>) + Send + Sync>,
+}
+
+/// The listener of a core. All its connections end when this value is dropped.
+pub struct CoreListener {
+    _thread: Thread,
+}
+
+struct Shared {
+    config: CoreListenerConfig,
+    tasks: Tasks,
+    /// Room for the connections of edges, and of cores.
+    edges: Semaphore,
+    cores: Semaphore,
+    refusals: Mutex<Refusals>,
+}
+
+/// Refused connections that the log has not mentioned.
+#[derive(Default)]
+struct Refusals {
+    count: u64,
+    next_line_at: Monotonic,
+}
+
+impl CoreListener {
+    /// Begins to accept connections at a socket that listens already.
+    ///
+    /// # Errors
+    /// The system's error if the thread cannot be started.
+    pub fn start(socket: std::net::TcpListener, config: CoreListenerConfig) -> io::Result<Self> {
+        let thread = Thread::start("core-listener", &config.node)?;
+        let tasks = thread.tasks();
+        socket.set_nonblocking(true)?;
+        let listener = {
+            let _runtime = tasks.runtime.enter();
+            TcpListener::from_std(socket)?
+        };
+        let (edges, cores) = (Semaphore::new(EDGES_MAX), Semaphore::new(CORES_MAX));
+        let shared = Shared { config, tasks: tasks.clone(), edges, cores, refusals: Mutex::default() };
+        tasks.spawn(Arc::new(shared).listen(listener));
+        Ok(Self { _thread: thread })
+    }
+}
+
+impl Shared {
+    async fn listen(self: Arc<Self>, listener: TcpListener) {
+        let mut handshakes: VecDeque<AbortHandle> = VecDeque::new();
+        loop {
+            let Ok((socket, address)) = listener.accept().await else {
+                // The process has no descriptor left at the moment, or the other end has given up.
+                sleep(Duration::from_millis(ACCEPT_PAUSE_MS)).await;
+                continue;
+            };
+            handshakes.retain(|handshake| !handshake.is_finished());
+            if handshakes.len() >= LINK_HANDSHAKES_MAX
+                && let Some(oldest) = handshakes.pop_front()
+            {
+                oldest.abort();
+            }
+            handshakes.push_back(self.tasks.spawn(Arc::clone(&self).shake_hands(socket, address)));
+        }
+    }
+
+    async fn shake_hands(self: Arc<Self>, socket: TcpStream, address: SocketAddr) {
+        match connection::accept(&self.config.node, socket).await {
+            Ok((stream, role, name)) => {
+                drop(self.tasks.spawn(Arc::clone(&self).serve(stream, address, role, name)))
+            }
+            Err(error) => self.log_refusal(address, &error),
+        }
+    }
+
+    async fn serve(self: Arc<Self>, stream: Stream, address: SocketAddr, role: NodeRole, name: String) {
+        let (room, most) = match role {
+            NodeRole::Edge => (&self.edges, EDGES_MAX),
+            NodeRole::Core => (&self.cores, CORES_MAX),
+        };
+        let Ok(place) = room.try_acquire() else {
+            return self.log_refusal(address, &PeerError::TooMany(most));
+        };
+        let name = format!("the {role} {name} at {address}");
+        tracing::info!("{name} has connected");
+        let (error, mut ended) = match role {
+            NodeRole::Edge => self.serve_edge(stream, &name).await,
+            NodeRole::Core => (self.serve_core(stream).await, Vec::new()),
+        };
+        drop(place);
+        tracing::info!("the connection of {name} has ended: {error}");
+        // If the edge comes back in time, it registers its sessions anew, and nobody seems to be offline.
+        sleep(Duration::from_millis(LOST_EDGE_MS_MAX)).await;
+        self.config.core.submit_routed(&mut ended);
+    }
+
+    /// Serves an edge until its connection ends. Returns the reason, and the messages that end its sessions.
+    async fn serve_edge(&self, stream: Stream, name: &str) -> (PeerError, Vec<Routed>) {
+        let CoreListenerConfig { node, vnodes, core, .. } = &self.config;
+        let queue = Arc::new(Queue::default());
+        let edge = ConnectedEdge { core: &**core, number: core.connect_edge(Arc::clone(&queue) as _) };
+        let (clock, now) = (node.clock)();
+        let end = CoreEnd::new(node.process, edge.number, *vnodes, clock, now);
+        let (to_core, to_edge) = (Vec::new(), Vec::new());
+        let mut link = FromEdge { config: &self.config, name, end, queue: &queue, to_core, to_edge };
+        let error = connection::run(node, stream, &mut link, &queue.wake).await;
+        (error, link.end.end())
+    }
+
+    async fn serve_core(&self, stream: Stream) -> PeerError {
+        let node = &self.config.node;
+        let (clock, now) = (node.clock)();
+        let mut end = FromCore { config: &self.config, end: BetweenCores::new(node.process, clock, now) };
+        connection::run(node, stream, &mut end, &Notify::new()).await
+    }
+
+    /// Logs a refused connection, but not so often that a stranger can fill the log.
+    fn log_refusal(&self, address: SocketAddr, error: &PeerError) {
+        let (mut refusals, now) = (lock(&self.refusals), self.config.node.now());
+        refusals.count += 1;
+        if now >= refusals.next_line_at {
+            let count = std::mem::take(&mut refusals.count);
+            refusals.next_line_at = now.plus_millis(LINK_REFUSAL_LOG_MS);
+            tracing::warn!(count, "refused a connection from {address} at cluster.listen: {error}");
+        }
+    }
+}
+
+/// An edge that the core knows until this value is dropped.
+struct ConnectedEdge<'a> {
+    core: &'a dyn LinkedCore,
+    number: u32,
+}
+
+impl Drop for ConnectedEdge<'_> {
+    fn drop(&mut self) {
+        self.core.disconnect_edge(self.number);
+    }
+}
+
+/// Messages of the workers for one edge.
+#[derive(Default)]
+struct Queue {
+    messages: Mutex<EdgeQueue>,
+    wake: Notify,
+}
+
+impl EdgeLink for Queue {
+    fn deliver(&self, batch: &mut Vec<ToEdge>) {
+        lock(&self.messages).add(batch);
+        self.wake.notify_one();
+    }
+}
+
+/// The core's end of a connection from an edge.
+struct FromEdge<'a> {
+    config: &'a CoreListenerConfig,
+    name: &'a str,
+    end: CoreEnd,
+    queue: &'a Queue,
+    /// Buffers for messages. They are empty between two calls.
+    to_core: Vec<Routed>,
+    to_edge: Vec<ToEdge>,
+}
+
+impl FromEdge<'_> {
+    fn submit(&mut self, now: Monotonic) {
+        self.end.take_messages(&mut self.to_core);
+        if !self.to_core.is_empty() {
+            self.config.core.submit_routed(&mut self.to_core);
+            self.end.refuse(std::mem::take(&mut self.to_core), now);
+        }
+    }
+}
+
+impl End for FromEdge<'_> {
+    fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
+        let has_greeted = self.end.edge().is_some();
+        self.end.receive(bytes, now)?;
+        if let Some(hello) = self.end.edge().filter(|_| !has_greeted) {
+            self.config.node.compare_clocks(self.name, hello);
+        }
+        Ok(())
+    }
+
+    fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {
+        self.submit(now);
+        self.end.handle_deadline(now)
+    }
+
+    fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic) {
+        // Otherwise the messages stay in the queue, whose length is limited.
+        if self.end.wants_messages() {
+            lock(&self.queue.messages).take(&mut self.to_edge);
+            self.end.send(&mut self.to_edge);
+            self.submit(now);
+        }
+        self.end.transmit(out, now);
+    }
+
+    fn deadline(&self) -> Monotonic {
+        self.end.deadline()
+    }
+}
+
+/// The receiving end of a connection from another core.
+struct FromCore<'a> {
+    config: &'a CoreListenerConfig,
+    end: BetweenCores,
+}
+
+impl End for FromCore<'_> {
+    fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
+        self.end.receive(bytes, now, &*self.config.on_message)
+    }
+
+    fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {
+        self.end.handle_deadline(now)
+    }
+
+    fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic) {
+        self.end.transmit(out, now, || None);
+    }
+
+    fn deadline(&self) -> Monotonic {
+        self.end.deadline()
+    }
+}

@@ -1,0 +1,139 @@
+//! Sends messages from this core to others. Messages may be lost, but those that arrive over one connection are in order.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::io;
+use std::sync::{Arc, Mutex};
+
+use iris_cluster::{BetweenCores, LinkError};
+use iris_types::Monotonic;
+use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, CORE_QUEUE_BYTES_MAX, CORES_MAX};
+use tokio::sync::Notify;
+
+use crate::connection::{self, End, PeerError, Retries, Stream};
+use crate::names::NodeRole;
+use crate::node::{Node, Tasks, Thread, lock};
+
+/// Sends messages to other cores, where a [`crate::CoreListener`] receives them.
+pub struct CoreSender {
+    shared: Arc<Shared>,
+    _thread: Thread,
+}
+
+struct Shared {
+    node: Node,
+    tasks: Tasks,
+    on_refused: Arc<dyn Fn(&str) + Send + Sync>,
+    /// Queue of each address for which a task runs.
+    queues: Mutex<BTreeMap<String, Queue>>,
+}
+
+/// Messages that wait for one connection.
+#[derive(Default)]
+struct Queue {
+    messages: VecDeque<Vec<u8>>,
+    bytes: usize,
+    wake: Arc<Notify>,
+}
+
+impl CoreSender {
+    /// Starts the thread. `on_refused` gets the address of a core whenever its machine has refused, reset or closed a
+    /// connection; silence does not count. It is called on the sender's thread, and must not block.
+    ///
+    /// # Errors
+    /// The system's error if the thread cannot be started.
+    pub fn start(node: Node, on_refused: Arc<dyn Fn(&str) + Send + Sync>) -> io::Result<Self> {
+        let thread = Thread::start("core-sender", &node)?;
+        let shared = Arc::new(Shared { node, tasks: thread.tasks(), on_refused, queues: Mutex::default() });
+        Ok(Self { shared, _thread: thread })
+    }
+
+    /// Sends a message to the core at `address`, and connects if there is no connection. Never blocks. The message is
+    /// dropped if the queue is full, or if the connection cannot be opened or ends. An open connection stays open.
+    pub fn send(&self, address: &str, message: Vec<u8>) {
+        if message.len() > CORE_MESSAGE_BYTES_MAX {
+            return tracing::error!(bytes = message.len(), "a message to the core at {address} is too long");
+        }
+        let mut queues = lock(&self.shared.queues);
+        if !queues.contains_key(address) && queues.len() < CORES_MAX {
+            let wake = Arc::clone(&queues.entry(address.to_owned()).or_default().wake);
+            self.shared.tasks.spawn(Arc::clone(&self.shared).dial(address.to_owned(), wake));
+        }
+        if let Some(queue) = queues.get_mut(address).filter(|queue| queue.bytes < CORE_QUEUE_BYTES_MAX) {
+            queue.bytes += memory_of(&message);
+            queue.messages.push_back(message);
+            queue.wake.notify_one();
+        }
+    }
+}
+
+impl Shared {
+    /// Connects to one address, again and again while new messages come.
+    async fn dial(self: Arc<Self>, address: String, wake: Arc<Notify>) {
+        let mut retries = Retries::new(&self.node);
+        loop {
+            let error = match connection::connect(&self.node, NodeRole::Core, &address).await {
+                Ok(stream) => self.run(stream, &address, &wake, &mut retries).await,
+                Err(error) => error,
+            };
+            // The workers repeat what still matters.
+            lock(&self.queues).insert(address.clone(), Queue { wake: Arc::clone(&wake), ..Queue::default() });
+            if error.is_refusal_or_reset() {
+                (self.on_refused)(&address);
+            }
+            retries.pause(&address, &error).await;
+            let mut queues = lock(&self.queues);
+            if queues.get(&address).is_none_or(|queue| queue.messages.is_empty()) {
+                queues.remove(&address);
+                return;
+            }
+        }
+    }
+
+    async fn run(&self, stream: Stream, address: &str, wake: &Notify, retries: &mut Retries) -> PeerError {
+        let (clock, now) = (self.node.clock)();
+        let mut end = ToCore { shared: self, address, end: BetweenCores::new(self.node.process, clock, now) };
+        let error = connection::run(&self.node, stream, &mut end, wake).await;
+        if end.end.is_open() {
+            retries.reset();
+        }
+        error
+    }
+
+    fn next(&self, address: &str) -> Option<Vec<u8>> {
+        let mut queues = lock(&self.queues);
+        let queue = queues.get_mut(address)?;
+        let message = queue.messages.pop_front()?;
+        queue.bytes -= memory_of(&message);
+        Some(message)
+    }
+}
+
+fn memory_of(message: &Vec<u8>) -> usize {
+    size_of::<Vec<u8>>() + message.capacity()
+}
+
+/// The sending end of a connection to another core.
+struct ToCore<'a> {
+    shared: &'a Shared,
+    address: &'a str,
+    end: BetweenCores,
+}
+
+impl End for ToCore<'_> {
+    fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
+        // The other core sends its messages over a connection of its own.
+        self.end.receive(bytes, now, drop)
+    }
+
+    fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {
+        self.end.handle_deadline(now)
+    }
+
+    fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic) {
+        self.end.transmit(out, now, || self.shared.next(self.address));
+    }
+
+    fn deadline(&self) -> Monotonic {
+        self.end.deadline()
+    }
+}

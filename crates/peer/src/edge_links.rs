@@ -1,0 +1,255 @@
+//! The links of an edge to all cores. [`Routes`] decides what goes where; this module dials, and moves the messages.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use iris_cluster::{CoreLink, EdgeEnd, EdgeLink, LinkError, LinkId, Routes, ToCore, ToEdge};
+use iris_types::Monotonic;
+use iris_types::limits::{CORES_MAX, LINK_HEARTBEAT_MS};
+use iris_types::placement::VnodeCount;
+use tokio::sync::{Notify, watch};
+
+use crate::connection::{self, End, PeerError, Retries, Stream};
+use crate::names::NodeRole;
+use crate::node::{Node, Tasks, Thread, lock};
+
+/// The links of an edge to all cores. The event loops use it as their [`CoreLink`].
+pub struct EdgeLinks {
+    shared: Arc<Shared>,
+    _thread: Thread,
+}
+
+/// State of the links of an edge, for operators.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LinkStatus {
+    /// Links whose core has greeted.
+    pub links: usize,
+    /// Number of all vnodes, 0 until a core has greeted.
+    pub vnodes: usize,
+    pub vnodes_with_owner: usize,
+}
+
+struct Shared {
+    node: Node,
+    tasks: Tasks,
+    /// Addresses of cores in the configuration.
+    configured: Vec<String>,
+    /// Queues to the event loops, in the order of their numbers.
+    inboxes: Vec<Arc<dyn EdgeLink>>,
+    /// Becomes `true` when the first core greets.
+    has_greeted: watch::Sender<bool>,
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    /// `None` until a core has said how many vnodes there are.
+    routes: Option<Routes>,
+    links: BTreeMap<LinkId, Link>,
+    last_link: u32,
+    /// Addresses that the linked cores have named.
+    members: BTreeSet<String>,
+    /// Addresses for which a task runs.
+    dialled: BTreeSet<String>,
+    /// Buffers for the messages to all event loops, and to each. They are empty between two calls.
+    messages: Vec<ToEdge>,
+    batches: Vec<Vec<ToEdge>>,
+}
+
+/// A link whose core has greeted.
+struct Link {
+    wake: Arc<Notify>,
+    members: Arc<[String]>,
+}
+
+impl EdgeLinks {
+    /// Begins to dial the cores at these addresses, and later those that they name. `inboxes` has the queue of each event
+    /// loop, in the order of their numbers.
+    ///
+    /// # Errors
+    /// The system's error if the thread cannot be started.
+    pub fn start(node: Node, cores: Vec<String>, inboxes: Vec<Arc<dyn EdgeLink>>) -> io::Result<Self> {
+        let thread = Thread::start("edge-links", &node)?;
+        let state = Mutex::new(State { batches: vec![Vec::new(); inboxes.len()], ..State::default() });
+        let (tasks, has_greeted) = (thread.tasks(), watch::Sender::new(false));
+        let shared = Arc::new(Shared { node, tasks, configured: cores, inboxes, has_greeted, state });
+        shared.dial_new(&mut lock(&shared.state));
+        shared.tasks.spawn(Arc::clone(&shared).keep_deadlines());
+        Ok(Self { shared, _thread: thread })
+    }
+
+    /// Waits until a core has greeted. Before that the edge takes no message, because it cannot compute its vnode.
+    pub async fn first_greeting(&self) {
+        // The sender lives as long as `self`.
+        let _ = self.shared.has_greeted.subscribe().wait_for(|has_greeted| *has_greeted).await;
+    }
+
+    #[must_use]
+    pub fn status(&self) -> LinkStatus {
+        let state = lock(&self.shared.state);
+        state.routes.as_ref().map_or_else(LinkStatus::default, |routes| LinkStatus {
+            links: state.links.len(),
+            vnodes: routes.vnodes().get() as usize,
+            vnodes_with_owner: routes.owned(),
+        })
+    }
+}
+
+impl CoreLink for EdgeLinks {
+    fn submit(&self, batch: &mut Vec<ToCore>) {
+        self.shared.change(|routes, now| routes.submit(batch, now));
+    }
+
+    fn register(&self, event_loop: u16, sessions: Vec<ToCore>) {
+        self.shared.change(|routes, _| routes.register(event_loop, sessions));
+    }
+}
+
+impl Shared {
+    /// Changes the routes, wakes the links that have messages now, and delivers those for the event loops. The lock is held
+    /// until then, so that they arrive in their order.
+    fn change(&self, change: impl FnOnce(&mut Routes, Monotonic)) {
+        let State { routes, links, messages, batches, .. } = &mut *lock(&self.state);
+        let Some(routes) = routes else { return }; // No core has greeted yet.
+        change(routes, self.node.now());
+        links.iter().filter(|(id, _)| routes.has_next(**id)).for_each(|(_, link)| link.wake.notify_one());
+        routes.take_messages(messages);
+        for message in messages.drain(..) {
+            match message.session() {
+                None => batches.iter_mut().for_each(|batch| batch.push(message.clone())),
+                Some(session) => {
+                    if let Some(batch) = batches.get_mut(usize::from(session.event_loop)) {
+                        batch.push(message);
+                    }
+                }
+            }
+        }
+        for (inbox, batch) in self.inboxes.iter().zip(batches).filter(|(_, batch)| !batch.is_empty()) {
+            inbox.deliver(batch);
+        }
+    }
+
+    /// Handles the deadlines of the routes. New ones are many seconds away, so it is enough to look for them once a second.
+    async fn keep_deadlines(self: Arc<Self>) {
+        loop {
+            let mut pause_ms = LINK_HEARTBEAT_MS;
+            self.change(|routes, now| {
+                routes.handle_deadline(now);
+                pause_ms = routes.deadline().map_or(pause_ms, |at| at.millis_since(now).min(pause_ms));
+            });
+            tokio::time::sleep(Duration::from_millis(pause_ms)).await;
+        }
+    }
+
+    /// Starts a task for each known address that has none.
+    fn dial_new(self: &Arc<Self>, state: &mut State) {
+        for address in self.configured.iter().chain(&state.members) {
+            if state.dialled.len() < CORES_MAX && state.dialled.insert(address.clone()) {
+                self.tasks.spawn(Arc::clone(self).dial(address.clone()));
+            }
+        }
+    }
+
+    /// Keeps a link to one address. Once nobody names the address any more, an open link stays until its core ends it.
+    async fn dial(self: Arc<Self>, address: String) {
+        let mut retries = Retries::new(&self.node);
+        loop {
+            let error = match connection::connect(&self.node, NodeRole::Edge, &address).await {
+                Ok(stream) => self.run_link(stream, &address, &mut retries).await,
+                Err(error) => error,
+            };
+            retries.pause(&address, &error).await;
+            let mut state = lock(&self.state);
+            if !self.configured.contains(&address) && !state.members.contains(&address) {
+                state.dialled.remove(&address);
+                return self.dial_new(&mut state);
+            }
+        }
+    }
+
+    async fn run_link(self: &Arc<Self>, stream: Stream, address: &str, retries: &mut Retries) -> PeerError {
+        let (clock, now) = (self.node.clock)();
+        let end = EdgeEnd::new(self.node.process, self.inboxes.len() as u16, clock, now);
+        let wake = Arc::new(Notify::new());
+        let mut link = OpenLink { shared: self, address, end, wake: &wake, id: None, received: Vec::new() };
+        let error = connection::run(&self.node, stream, &mut link, &wake).await;
+        if let Some(id) = link.id {
+            retries.reset();
+            lock(&self.state).links.remove(&id);
+            self.change(|routes, now| routes.link_lost(id, now));
+        }
+        error
+    }
+
+    /// Adds a link whose core has greeted.
+    fn add_link(&self, vnodes: VnodeCount, wake: Arc<Notify>) -> Result<LinkId, LinkError> {
+        let mut state = lock(&self.state);
+        if state.routes.get_or_insert_with(|| Routes::new(vnodes, self.inboxes.len() as u16)).vnodes()
+            != vnodes
+        {
+            return Err(LinkError::Placement);
+        }
+        state.last_link = state.last_link.wrapping_add(1);
+        let id = LinkId(state.last_link);
+        state.links.insert(id, Link { wake, members: Arc::new([]) });
+        self.has_greeted.send_replace(true);
+        Ok(id)
+    }
+
+    /// Records the members that a core has named. An address is dialled as long as any linked core names it.
+    fn set_members(self: &Arc<Self>, id: LinkId, members: &Arc<[String]>) {
+        let mut state = lock(&self.state);
+        if let Some(link) = state.links.get_mut(&id) {
+            link.members = Arc::clone(members);
+        }
+        state.members = state.links.values().flat_map(|link| link.members.iter().cloned()).collect();
+        self.dial_new(&mut state);
+    }
+}
+
+/// The edge's end of one connection to a core.
+struct OpenLink<'a> {
+    shared: &'a Arc<Shared>,
+    address: &'a str,
+    end: EdgeEnd,
+    wake: &'a Arc<Notify>,
+    /// `None` until the core has greeted.
+    id: Option<LinkId>,
+    /// Buffer for messages of the core. It is empty between two calls.
+    received: Vec<ToEdge>,
+}
+
+impl End for OpenLink<'_> {
+    fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
+        self.end.receive(bytes, now, &mut self.received)?;
+        if let (None, Some(vnodes), Some(hello)) = (self.id, self.end.vnodes(), self.end.core()) {
+            self.id = Some(self.shared.add_link(vnodes, Arc::clone(self.wake))?);
+            tracing::info!("linked to the core at {}", self.address);
+            self.shared.node.compare_clocks(self.address, hello);
+        }
+        let Some(id) = self.id else { return Ok(()) }; // The greeting is not complete.
+        for message in &self.received {
+            if let ToEdge::Cores(members) = message {
+                self.shared.set_members(id, members);
+            }
+        }
+        self.shared
+            .change(|routes, now| self.received.drain(..).for_each(|one| routes.receive(id, one, now)));
+        Ok(())
+    }
+
+    fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {
+        self.end.handle_deadline(now)
+    }
+
+    fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic) {
+        let mut state = lock(&self.shared.state);
+        self.end.transmit(out, now, || state.routes.as_mut()?.next(self.id?));
+    }
+
+    fn deadline(&self) -> Monotonic {
+        self.end.deadline()
+    }
+}

@@ -1,0 +1,113 @@
+//! Certificate and key of this node, and the TLS settings made of them: only version 1.3, certificates at both ends, and
+//! no resumption, so that each connection checks them anew.
+
+use std::sync::{Arc, PoisonError, RwLock};
+
+use rustls::client::Resumption;
+use rustls::server::{NoServerSessionStorage, WebPkiClientVerifier};
+use rustls::version::TLS13;
+use rustls::{ClientConfig, RootCertStore, ServerConfig};
+use rustls_pki_types::pem::PemObject;
+use rustls_pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
+
+use crate::names::{NodeNames, NodeRole};
+
+/// Application protocol of a link from an edge to a core.
+pub const ALPN_OF_EDGES: &[u8] = b"iris-peer/1";
+/// Application protocol of a connection from a core to another one.
+pub const ALPN_OF_CORES: &[u8] = b"iris-cores/1";
+
+/// Certificate and key of this node, and the authorities that it trusts. Clones share them, so [`Self::replace`] applies to
+/// all clones.
+#[derive(Clone)]
+pub struct Identity(Arc<RwLock<Arc<Settings>>>);
+
+/// TLS settings for new connections.
+pub(crate) struct Settings {
+    pub(crate) names: NodeNames,
+    pub(crate) server: Arc<ServerConfig>,
+    edge: Arc<ClientConfig>,
+    core: Arc<ClientConfig>,
+}
+
+/// Reason why the files of a node cannot be used.
+#[derive(Debug, thiserror::Error)]
+pub enum IdentityError {
+    #[error("the file of the authority holds no usable certificate in PEM form")]
+    NoAuthority,
+    #[error("the certificate file holds no certificate in PEM form")]
+    NoCertificate,
+    #[error("the key file holds no private key in PEM form")]
+    NoKey,
+    #[error("the certificate is not that of a node of a cluster")]
+    NoNode,
+    #[error("other nodes would refuse the certificate: {0}")]
+    Refused(rustls::Error),
+    #[error("certificate and key cannot be used: {0}")]
+    Unusable(#[from] rustls::Error),
+}
+
+impl Identity {
+    /// Reads the certificates of the trusted authorities, the node's certificate chain, and its key, all in PEM form.
+    ///
+    /// # Errors
+    /// [`IdentityError`] if they do not belong together, or if the certificate is not valid now.
+    pub fn from_pem(authorities: &[u8], certificates: &[u8], key: &[u8]) -> Result<Self, IdentityError> {
+        let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
+        let mut roots = RootCertStore::empty();
+        roots.add_parsable_certificates(CertificateDer::pem_slice_iter(authorities).flatten());
+        let roots = Arc::new(roots);
+        let verifier = WebPkiClientVerifier::builder_with_provider(Arc::clone(&roots), Arc::clone(&provider));
+        let verifier = verifier.build().map_err(|_| IdentityError::NoAuthority)?;
+        let chain: Vec<_> = CertificateDer::pem_slice_iter(certificates).flatten().collect();
+        let (own, intermediates) = chain.split_first().ok_or(IdentityError::NoCertificate)?;
+        let names = NodeNames::of_certificate(own).ok_or(IdentityError::NoNode)?;
+        verifier.verify_client_cert(own, intermediates, UnixTime::now()).map_err(IdentityError::Refused)?;
+        let key = PrivateKeyDer::from_pem_slice(key).map_err(|_| IdentityError::NoKey)?;
+
+        let mut client = ClientConfig::builder_with_provider(Arc::clone(&provider))
+            .with_protocol_versions(&[&TLS13])?
+            .with_root_certificates(roots)
+            .with_client_auth_cert(chain.clone(), key.clone_key())?;
+        client.resumption = Resumption::disabled();
+        let [edge, core] = [ALPN_OF_EDGES, ALPN_OF_CORES].map(|protocol| {
+            let mut client = client.clone();
+            client.alpn_protocols = vec![protocol.to_vec()];
+            Arc::new(client)
+        });
+        let mut server = ServerConfig::builder_with_provider(provider)
+            .with_protocol_versions(&[&TLS13])?
+            .with_client_cert_verifier(verifier)
+            .with_single_cert(chain, key)?;
+        server.alpn_protocols = vec![ALPN_OF_EDGES.to_vec(), ALPN_OF_CORES.to_vec()];
+        server.session_storage = Arc::new(NoServerSessionStorage {});
+        server.send_tls13_tickets = 0;
+        Ok(Self(Arc::new(RwLock::new(Arc::new(Settings { names, server: Arc::new(server), edge, core })))))
+    }
+
+    /// Returns the names in the node's certificate.
+    #[must_use]
+    pub fn names(&self) -> NodeNames {
+        self.current().names.clone()
+    }
+
+    /// Uses the certificates and the key of `other` for new connections. Open ones are not affected.
+    pub fn replace(&self, other: &Self) {
+        let new = other.current();
+        *self.0.write().unwrap_or_else(PoisonError::into_inner) = new;
+    }
+
+    pub(crate) fn current(&self) -> Arc<Settings> {
+        Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner))
+    }
+}
+
+impl Settings {
+    /// Returns the settings with which this node connects to a core, in one of its roles.
+    pub(crate) fn client(&self, role: NodeRole) -> Arc<ClientConfig> {
+        Arc::clone(match role {
+            NodeRole::Edge => &self.edge,
+            NodeRole::Core => &self.core,
+        })
+    }
+}

@@ -1,0 +1,24 @@
+//! Connections between the nodes of a cluster: TCP, mutual TLS 1.3, and threads around the state machines of
+//! `iris-cluster`. This crate decides nothing about messages or owners.
+//!
+//! - [`Node`]: this process, with the [`Identity`] that its certificate proves. [`NodeNames`]: the names in it.
+//! - [`EdgeLinks`]: the links of an edge to all cores.
+//! - [`CoreListener`]: accepts the connections of edges and of other cores.
+//! - [`CoreSender`]: sends messages from one core to others.
+//!
+//! Each of the last three has one thread, which ends when the value is dropped.
+
+mod connection;
+mod core_listener;
+mod core_sender;
+mod edge_links;
+mod identity;
+mod names;
+mod node;
+
+pub use core_listener::{CoreListener, CoreListenerConfig};
+pub use core_sender::CoreSender;
+pub use edge_links::{EdgeLinks, LinkStatus};
+pub use identity::{ALPN_OF_CORES, ALPN_OF_EDGES, Identity, IdentityError};
+pub use names::{NodeNames, NodeRole};
+pub use node::Node;

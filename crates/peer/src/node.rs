@@ -1,0 +1,124 @@
+//! This process as a node of a cluster, and the threads on which its connections run.
+
+use std::io;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::thread::JoinHandle;
+
+use iris_cluster::frame::hello::Hello;
+use iris_types::limits::LINK_CLOCK_SKEW_MS_MAX;
+use iris_types::{Monotonic, Timestamp};
+use tokio::runtime::Handle;
+use tokio::sync::oneshot;
+use tokio::task::AbortHandle;
+
+use crate::identity::Identity;
+
+/// This process as a node of a cluster.
+#[derive(Clone)]
+pub struct Node {
+    pub identity: Identity,
+    /// Random id of this process.
+    pub process: [u8; 16],
+    /// Function that reads both clocks of the system: the time of the calendar, and a time that never jumps.
+    pub clock: Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>,
+    /// Function that is called after a defect in this crate. The process has to exit.
+    pub on_failure: Arc<dyn Fn(String) + Send + Sync>,
+}
+
+impl Node {
+    pub(crate) fn now(&self) -> Monotonic {
+        (self.clock)().1
+    }
+
+    /// Logs a warning if the clock of the node that has just greeted differs from this one's.
+    pub(crate) fn compare_clocks(&self, other: &str, hello: &Hello) {
+        let skew_ms = (self.clock)().0.0.abs_diff(hello.clock.0);
+        if skew_ms > LINK_CLOCK_SKEW_MS_MAX {
+            tracing::warn!(
+                "the clock of {other} differs from this one by {skew_ms} ms: run NTP on both machines"
+            );
+        }
+    }
+}
+
+/// A thread that runs tasks. They end when this value is dropped.
+pub(crate) struct Thread {
+    tasks: Tasks,
+    running: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
+}
+
+/// Starts tasks on a [`Thread`].
+#[derive(Clone)]
+pub(crate) struct Tasks {
+    pub(crate) runtime: Handle,
+    on_failure: Arc<dyn Fn(String) + Send + Sync>,
+}
+
+impl Thread {
+    #[allow(clippy::disallowed_methods, reason = "the one place where this crate starts threads")]
+    pub(crate) fn start(name: &str, node: &Node) -> io::Result<Self> {
+        let (stop, stopped) = oneshot::channel();
+        let (started, handle) = std::sync::mpsc::sync_channel(1);
+        // The runtime is made and dropped on its own thread, because the caller may run in another runtime.
+        let thread = std::thread::Builder::new().name(name.to_owned()).spawn(move || {
+            match tokio::runtime::Builder::new_current_thread().enable_all().build() {
+                Ok(runtime) => {
+                    let _ = started.send(Ok(runtime.handle().clone()));
+                    let _ = runtime.block_on(stopped);
+                    // A name lookup cannot be cancelled, and nobody waits for it.
+                    runtime.shutdown_background();
+                }
+                Err(error) => drop(started.send(Err(error))),
+            }
+        })?;
+        let runtime = handle.recv().map_err(io::Error::other)??;
+        Ok(Self {
+            tasks: Tasks { runtime, on_failure: Arc::clone(&node.on_failure) },
+            running: Some((stop, thread)),
+        })
+    }
+
+    pub(crate) fn tasks(&self) -> Tasks {
+        self.tasks.clone()
+    }
+}
+
+impl Drop for Thread {
+    fn drop(&mut self) {
+        if let Some((stop, thread)) = self.running.take() {
+            drop(stop);
+            // One of the thread's own tasks may have held the last reference.
+            if thread.thread().id() != std::thread::current().id() {
+                let _ = thread.join();
+            }
+        }
+    }
+}
+
+impl Tasks {
+    /// Starts a task that reports its panics.
+    pub(crate) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) -> AbortHandle {
+        let (reporter, task) = (PanicReporter(Arc::clone(&self.on_failure)), Box::pin(task));
+        let reported = async move {
+            let _reporter = reporter;
+            task.await;
+        };
+        self.runtime.spawn(reported).abort_handle()
+    }
+}
+
+/// Reports a panic of the task that drops this value.
+struct PanicReporter(Arc<dyn Fn(String) + Send + Sync>);
+
+impl Drop for PanicReporter {
+    fn drop(&mut self) {
+        if std::thread::panicking() {
+            (self.0)("a connection to another node panicked".to_owned());
+        }
+    }
+}
+
+/// Locks a mutex, even if another thread has panicked while it held the lock. That panic ends the process.
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
