@@ -25,10 +25,11 @@ pub(crate) enum Fault {
     Days,
     DeviceRevocation,
     VnodeMove,
+    Member,
 }
 
 impl Fault {
-    const ALL: [Self; 11] = [
+    const ALL: [Self; 12] = [
         Self::ServerCrash,
         Self::LinkCut,
         Self::DeviceCrash,
@@ -40,6 +41,7 @@ impl Fault {
         Self::Days,
         Self::DeviceRevocation,
         Self::VnodeMove,
+        Self::Member,
     ];
 }
 
@@ -63,6 +65,7 @@ impl World {
             Fault::Days => options.days_every_ms,
             Fault::DeviceRevocation => options.revoke_device_every_ms,
             Fault::VnodeMove => options.move_every_ms,
+            Fault::Member => options.member_fault_every_ms,
         }
     }
 
@@ -102,7 +105,8 @@ impl World {
                 self.revoke(user_name(user));
             }
             Fault::DeviceRevocation => self.revoke_some_device(),
-            Fault::VnodeMove => self.release_some_vnode(),
+            Fault::VnodeMove => self.change_plan(),
+            Fault::Member => self.harm_some_member(),
             Fault::Days => {
                 // No connection survives several days without data, so all are closed.
                 let links: Vec<LinkId> = self.network.links.keys().copied().collect();

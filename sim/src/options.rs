@@ -11,6 +11,11 @@ pub struct Options {
     pub users: u16,
     pub devices_per_user: u16,
     pub workers: u16,
+    /// Milliseconds between two heartbeats if the workers are members of a cluster, each in a process of its own. 0 if they
+    /// are one server.
+    pub heartbeat_ms: u64,
+    /// Average time in milliseconds between two faults of a member, or 0 if there are none.
+    pub member_fault_every_ms: u64,
     pub vnodes: u32,
     /// `true` if the server offers only version 1 of the protocol.
     pub server_version_1: bool,
@@ -45,7 +50,7 @@ pub struct Options {
     /// Average time in milliseconds between two revocations of a device by a device of the same user, or 0 if there are
     /// none.
     pub revoke_device_every_ms: u64,
-    /// Average time in milliseconds between two releases of a vnode by its worker, which opens it again at once.
+    /// Average time in milliseconds between two orders of an operator that move vnodes to other members.
     pub move_every_ms: u64,
     /// Average time in milliseconds between two jumps of the wall clock by several days, or 0 if there are none. They
     /// make data expire.
@@ -90,7 +95,9 @@ impl Options {
         let mut random = fastrand::Rng::with_seed(seed ^ 0x6f70_7469_6f6e_7321);
         let days = random.u8(..5) == 0;
         let revokes = !days && random.u8(..4) == 0;
-        Self {
+        let options = Self {
+            heartbeat_ms: 0,
+            member_fault_every_ms: 0,
             users: random.u16(2..=6),
             devices_per_user: random.u16(1..=2),
             workers: random.u16(1..=2),
@@ -135,9 +142,31 @@ impl Options {
             social_per_cent: [0, 20, 40, 40, 60][random.usize(..5)],
             blocks: random.u8(..3) == 0,
             settings: random.u8(..3) == 0,
-            move_every_ms: often(&mut random, 1, 300..=3_000),
+            move_every_ms: often(&mut random, 2, 300..=3_000),
             message_reads_max: [2, 1_000, 1_000][random.usize(..3)],
+        };
+        if random.u8(..3) == 0 {
+            options.as_cluster(&mut random)
+        } else {
+            Self { move_every_ms: 0, ..options }
         }
+    }
+
+    /// Returns the choices for a cluster. Its processes fail one by one much more often than all together.
+    fn as_cluster(self, random: &mut fastrand::Rng) -> Self {
+        Self {
+            workers: random.u16(2..=3),
+            heartbeat_ms: random.u64(200..=400).max(self.disk_ms_max),
+            member_fault_every_ms: random.u64(600..=4_000),
+            crash_every_ms: 4 * self.crash_every_ms,
+            disk_error_every_ms: 4 * self.disk_error_every_ms,
+            drain_every_ms: 0,
+            ..self
+        }
+    }
+
+    pub(crate) const fn is_cluster(&self) -> bool {
+        self.heartbeat_ms > 0
     }
 }
 

@@ -119,7 +119,7 @@ impl World {
             let rests = self.is_idle()
                 && self.server.waiting() == 0
                 && self.devices.iter().all(DeviceProcess::is_idle);
-            if rests && self.server.accepts() && !self.server.is_read_only() {
+            if rests && self.server.accepts() && self.server.is_settled() && !self.server.is_read_only() {
                 if self.now >= self.active_at + STILL_MS {
                     self.recorder.observe(Observation::Converged);
                     return true;

@@ -4,10 +4,13 @@
 
 mod counters;
 mod edge;
+mod members;
 mod operators;
 mod recording;
 mod restart;
+mod routes;
 mod worker_messages;
+mod worker_turn;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -19,17 +22,17 @@ use iris_history::Observation;
 use iris_protocol::server::ServerConfig;
 use iris_protocol::{Capabilities, ServerLimits, Versions};
 use iris_types::placement::VnodeCount;
-use iris_types::planted::is_planted;
 use iris_types::request::{ConnectionId, RequestId};
-use iris_types::{InboxItem, UserId, VnodeId};
+use iris_types::{UserId, VnodeId};
 use iris_worker::{
-    Call, CallId, CallQueue, Input, Output, Placement, SharedCache, StopReason, Worker, WorkerConfig,
-    WorkerIndex, WorkerLimits, execute,
+    Call, CallId, CallQueue, Input, Placement, SharedCache, StopReason, Worker, WorkerConfig, WorkerIndex,
+    WorkerLimits, execute,
 };
 
 pub(crate) use self::counters::ServerCounters;
+use self::members::Cluster;
+pub(crate) use self::members::MemberFault;
 use crate::Options;
-use crate::campaign;
 use crate::network::LinkId;
 use crate::storage::Opened;
 use crate::world::{Event, World};
@@ -56,7 +59,10 @@ pub(crate) struct Server {
 struct Process {
     opened: Opened,
     cache: SharedCache,
+    /// In a cluster, each process that a member has had is a worker of its own.
     workers: Vec<Worker>,
+    /// `None` if the workers are one server.
+    cluster: Option<Cluster>,
     ready: BTreeSet<usize>,
     drained: BTreeSet<usize>,
     is_draining: bool,
@@ -121,12 +127,13 @@ impl Server {
 
     /// Returns `true` if the server accepts connections: all workers are ready, and it is not being stopped.
     pub(crate) fn accepts(&self) -> bool {
-        let ready = |process: &Process| process.ready.len() == process.workers.len() && !process.is_draining;
-        self.process.as_ref().is_some_and(ready)
+        self.process.as_ref().is_some_and(|process| !process.is_draining) && !self.is_starting()
     }
 
     pub(crate) fn is_starting(&self) -> bool {
-        self.process.as_ref().is_some_and(|process| process.ready.len() < process.workers.len())
+        self.process
+            .as_ref()
+            .is_some_and(|process| process.cluster.is_none() && process.ready.len() < process.workers.len())
     }
 
     pub(crate) fn is_read_only(&self) -> bool {
@@ -136,7 +143,7 @@ impl Server {
     /// Returns the number of requests that are waiting in the workers. At the end it must be 0.
     pub(crate) fn waiting(&self) -> u64 {
         let waiting =
-            |process: &Process| process.workers.iter().map(|worker| worker.statistics().waiting).sum();
+            |process: &Process| process.running().map(|(_, worker)| worker.statistics().waiting).sum();
         self.process.as_ref().map_or(0, waiting)
     }
 
@@ -172,12 +179,17 @@ impl World {
         if self.storage.is_power_off() {
             return self.crash_server(true);
         }
-        let workers = (0..self.options.workers).map(|index| self.new_worker(index)).collect::<Vec<_>>();
+        let cluster = self.options.is_cluster().then(|| Cluster::new(self.server.vnodes));
+        let fixed = if cluster.is_some() { 0 } else { self.options.workers };
+        let (wall, monotonic) = (self.wall(self.server.skew_ms), self.monotonic());
+        let workers: Vec<_> =
+            (0..fixed).map(|index| Worker::new(self.worker_config(index), wall, monotonic)).collect();
         let count = workers.len();
         self.server.process = Some(Process {
             opened,
             cache: SharedCache::new(40_000),
             workers,
+            cluster,
             ready: BTreeSet::new(),
             drained: BTreeSet::new(),
             is_draining: false,
@@ -198,6 +210,7 @@ impl World {
         for worker in 0..count {
             self.worker_turn(worker);
         }
+        (fixed..self.options.workers).for_each(|number| self.start_member(life, number));
     }
 
     /// Ends the server process like `kill -9`. If `power` is `true`, also simulates a power cut, which loses data that
@@ -213,7 +226,9 @@ impl World {
     }
 
     pub(crate) fn tell_worker(&mut self, life: u32, worker: usize, input: Input) {
-        if life != self.server.life {
+        if life != self.server.life
+            || !self.server.process.as_ref().is_some_and(|process| process.runs(worker))
+        {
             return;
         }
         // The server is down, or the worker has stopped and handles the input after its restart.
@@ -238,6 +253,7 @@ impl World {
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let slow_ms = if call.queue() == CallQueue::Read { self.options.slow_read_ms_max } else { 0 };
+        let is_heartbeat = call.queue() == CallQueue::Heartbeat;
         let result = execute(call, &process.opened.engine, &process.cache);
         let observed = process.opened.observed.take();
         observed.into_iter().for_each(|chunk| chunk.record(&mut self.recorder));
@@ -245,7 +261,7 @@ impl World {
             return self.crash_server(true);
         }
         let delay = self.random.u64(0..=self.options.disk_ms_max / 2 + 1 + slow_ms);
-        self.schedule(self.now + delay, Event::Done { life, worker, id, result });
+        self.schedule(self.now + delay, Event::Done { life, worker, id, result, is_heartbeat });
     }
 
     pub(crate) fn server_tick(&mut self, life: u32) {
@@ -266,9 +282,10 @@ impl World {
             .filter(|(_, machine)| machine.deadline().is_some_and(|at| at <= now.monotonic))
             .map(|(link, _)| *link)
             .collect();
-        let late: Vec<usize> = (0..process.workers.len())
-            .filter(|index| process.workers[*index].deadline().is_some_and(|at| at <= now.monotonic))
-            .collect();
+        let is_late =
+            |(_, worker): &(usize, &Worker)| worker.deadline().is_some_and(|at| at <= now.monotonic);
+        let late: Vec<usize> = process.running().filter(is_late).map(|(index, _)| index).collect();
+        self.routes_tick();
         for link in due {
             if let Some(machine) =
                 self.server.process.as_mut().and_then(|process| process.edges.get_mut(&link))
@@ -310,17 +327,16 @@ impl World {
         self.schedule(self.now + pause, Event::Maintain { life });
     }
 
-    fn new_worker(&mut self, index: u16) -> Worker {
+    fn worker_config(&mut self, index: u16) -> WorkerConfig {
         let mut seed = [0; 32];
         self.random.fill(&mut seed);
-        let config = WorkerConfig {
+        WorkerConfig {
             vnodes: self.server.vnodes,
             placement: self.server.placement,
             index: WorkerIndex(index),
             limits: self.server.limits,
             seed,
-        };
-        Worker::new(config, self.wall(self.server.skew_ms), self.monotonic())
+        }
     }
 
     fn start_failed(&mut self, reason: &str) {
@@ -332,113 +348,6 @@ impl World {
         }
         let power = self.storage.is_power_off();
         self.crash_server(power);
-    }
-
-    fn worker_turn(&mut self, worker: usize) {
-        // The server is down.
-        let Some(process) = &mut self.server.process else { return };
-        let machine = &mut process.workers[worker];
-        if catch_unwind(AssertUnwindSafe(|| machine.end_turn())).is_err() {
-            machine.defect("a panic");
-        }
-        let outputs: Vec<Output> = machine.take_outputs().collect();
-        let mut outputs = outputs.into_iter();
-        for output in outputs.by_ref() {
-            if let Output::Stop { reason } = output {
-                return self.worker_stopped(worker, &reason);
-            }
-            self.worker_output(worker, output);
-            if self.server.process.is_none() {
-                return;
-            }
-        }
-        self.schedule_server_tick();
-    }
-
-    fn worker_output(&mut self, worker: usize, output: Output) {
-        let life = self.server.life;
-        match output {
-            Output::Call { id, call } => {
-                if call.queue().hinders_restart()
-                    && let Some(process) = &mut self.server.process
-                {
-                    process.unfinished_calls.insert((worker, id));
-                }
-                let is_slow = worker == 1 && call.queue() == CallQueue::Log;
-                let slow_ms = if is_slow { self.options.slow_log_ms_max } else { 0 };
-                let delay = self.random.u64(0..=self.options.disk_ms_max / 2 + slow_ms);
-                self.schedule(self.now + delay, Event::Execute { life, worker, id, call });
-            }
-            Output::Answer { session, id, answer } => {
-                self.observe_answer(session, id, &answer);
-                self.send_to_edge(worker, ToEdge::Answer { session, id, answer });
-            }
-            Output::Push { session, entry } => {
-                if let InboxItem::Message(message) = &entry.item {
-                    self.observe_left(message.conversation, message.seq.0, message.id);
-                }
-                self.push(worker, session, ToEdge::Push { session, entry });
-            }
-            Output::SyncNeeded { session, offset } => {
-                self.push(worker, session, ToEdge::SyncNeeded { session, offset });
-            }
-            Output::Close { session, code } => self.send_to_edge(worker, ToEdge::Close { session, code }),
-            Output::Frame { to, frame } => {
-                self.send_between_workers(to, Input::Frame(frame.clone()), || Input::Frame(frame.clone()))
-            }
-            Output::Presence { session, presence } => {
-                self.send_to_edge(worker, ToEdge::Presence { session, presence });
-            }
-            Output::Typing { session, typing } => {
-                self.send_to_edge(worker, ToEdge::Typing { session, typing });
-            }
-            Output::Ephemeral { to, ephemeral: message } => self.send_ephemeral(to, message),
-            Output::Confirm { to, confirm } => {
-                self.send_between_workers(to, Input::Confirm(confirm), || Input::Confirm(confirm));
-            }
-            Output::MessageQuery { to, query } => {
-                self.send_between_workers(to, Input::MessageQuery(query.clone()), || {
-                    Input::MessageQuery(query.clone())
-                });
-            }
-            Output::MessageAnswer { to, answer } => {
-                self.send_between_workers(to, Input::MessageAnswer(answer.clone()), || {
-                    Input::MessageAnswer(answer.clone())
-                });
-            }
-            Output::Admin { id, answer } => self.admin_answered(id.0, &answer),
-            Output::Ready => {
-                if let Some(process) = &mut self.server.process {
-                    process.ready.insert(worker);
-                }
-                self.recorder.note(|| format!("worker {worker} is ready"));
-            }
-            Output::Drained => self.worker_drained(worker),
-            Output::Released { vnode } | Output::NotMoved { vnode, .. } => self.open_vnode(worker, vnode),
-            Output::Opened { .. } => self.server.counters.moves += 1,
-            Output::DeviceRemoved { .. } | Output::Stop { .. } => {}
-        }
-    }
-
-    fn worker_stopped(&mut self, worker: usize, reason: &StopReason) {
-        self.recorder.note(|| format!("worker {worker} stops: {reason}"));
-        if matches!(reason, StopReason::Defect(_))
-            && campaign::SURVIVED.iter().any(|fault| is_planted(*fault))
-        {
-            return self.worker_has_defect(worker, reason);
-        }
-        let excused = match reason {
-            StopReason::Poisoned(_) => self.storage.is_faulty,
-            StopReason::StartRefused(_) => self.storage.explains_refused_start(),
-            StopReason::Sealed | StopReason::Superseded { .. } | StopReason::Defect(_) => false,
-        };
-        if !excused {
-            let reason = reason.to_string();
-            self.defect(|| format!("worker {worker} stopped without cause: {reason}"));
-        }
-        self.server.counters.stops += 1;
-        let power = !self.options.only_kills && self.random.bool();
-        self.end_process(power);
     }
 
     fn end_process(&mut self, power: bool) {
@@ -475,9 +384,10 @@ impl World {
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let edges = process.edges.values().filter_map(EdgeMachine::deadline);
-        let workers = process.workers.iter().filter_map(Worker::deadline);
+        let workers = process.running().filter_map(|(_, worker)| worker.deadline());
+        let routes = process.cluster.as_ref().and_then(|cluster| cluster.routes.deadline());
         // No machine has a timer.
-        let Some(deadline) = edges.chain(workers).min() else { return };
+        let Some(deadline) = edges.chain(workers).chain(routes).min() else { return };
         let at = deadline.0.max(now + 1);
         if process.tick_at.is_none_or(|planned| planned > at) {
             process.tick_at = Some(at);

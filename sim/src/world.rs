@@ -5,18 +5,18 @@ use std::cmp::Reverse;
 use std::collections::binary_heap::PeekMut;
 use std::collections::{BTreeMap, BinaryHeap};
 
-use iris_cluster::ToEdge;
+use iris_cluster::{Routed, ToEdge};
 use iris_history::Message;
 use iris_types::request::ConnectionId;
 use iris_types::{Body, ConversationId, Monotonic, Target, Timestamp};
-use iris_worker::{Call, CallId, CallResult, Input};
+use iris_worker::{Call, CallId, CallQueue, CallResult, Input, WorkerMessage};
 
 use crate::Options;
 use crate::device::DeviceProcess;
 use crate::faults::Fault;
 use crate::network::{LinkId, Network};
 use crate::recorder::Recorder;
-use crate::server::Server;
+use crate::server::{MemberFault, Server};
 use crate::storage::Storage;
 
 /// Time of the wall clock when a simulation starts, in milliseconds since 1970. It is late in 2026.
@@ -55,25 +55,102 @@ pub(crate) struct World {
 
 /// A scheduled event.
 pub(crate) enum Event {
-    DeviceStart { device: usize },
-    DeviceConnect { device: usize, incarnation: u32, attempt: u64 },
-    ConnectFailed { device: usize, incarnation: u32, attempt: u64 },
-    LinkUp { link: LinkId },
-    DeviceTick { device: usize },
-    DeviceStored { device: usize, incarnation: u32 },
-    Act { device: usize },
-    ToDevice { link: LinkId, bytes: Vec<u8>, is_heartbeat: bool },
-    ToServer { link: LinkId, bytes: Vec<u8>, is_heartbeat: bool },
-    DeviceSees { link: LinkId },
-    ServerSees { link: LinkId },
-    ServerStart { life: u32 },
-    ServerTick { life: u32 },
-    Maintain { life: u32 },
-    Execute { life: u32, worker: usize, id: CallId, call: Call },
-    Done { life: u32, worker: usize, id: CallId, result: CallResult },
-    ToWorker { life: u32, worker: usize, input: Input },
-    ToEdge { life: u32, message: ToEdge },
-    InboxHasRoom { life: u32, worker: usize, session: ConnectionId },
+    DeviceStart {
+        device: usize,
+    },
+    DeviceConnect {
+        device: usize,
+        incarnation: u32,
+        attempt: u64,
+    },
+    ConnectFailed {
+        device: usize,
+        incarnation: u32,
+        attempt: u64,
+    },
+    LinkUp {
+        link: LinkId,
+    },
+    DeviceTick {
+        device: usize,
+    },
+    DeviceStored {
+        device: usize,
+        incarnation: u32,
+    },
+    Act {
+        device: usize,
+    },
+    ToDevice {
+        link: LinkId,
+        bytes: Vec<u8>,
+        is_heartbeat: bool,
+    },
+    ToServer {
+        link: LinkId,
+        bytes: Vec<u8>,
+        is_heartbeat: bool,
+    },
+    DeviceSees {
+        link: LinkId,
+    },
+    ServerSees {
+        link: LinkId,
+    },
+    ServerStart {
+        life: u32,
+    },
+    ServerTick {
+        life: u32,
+    },
+    Maintain {
+        life: u32,
+    },
+    Execute {
+        life: u32,
+        worker: usize,
+        id: CallId,
+        call: Call,
+    },
+    Done {
+        life: u32,
+        worker: usize,
+        id: CallId,
+        result: CallResult,
+        is_heartbeat: bool,
+    },
+    ToWorker {
+        life: u32,
+        worker: usize,
+        input: Input,
+    },
+    ToEdge {
+        life: u32,
+        message: ToEdge,
+    },
+    /// A message of the edge arrives at a member of a cluster.
+    ToMember {
+        life: u32,
+        worker: usize,
+        routed: Routed,
+    },
+    /// A message of a member arrives at the edge, unless their link is lost.
+    FromMember {
+        life: u32,
+        link: iris_cluster::LinkId,
+        message: ToEdge,
+    },
+    /// The fault of a member ends.
+    MemberRecovers {
+        life: u32,
+        worker: usize,
+        fault: MemberFault,
+    },
+    InboxHasRoom {
+        life: u32,
+        worker: usize,
+        session: ConnectionId,
+    },
     Fault(Fault),
     FaultEnds(Fault),
 }
@@ -168,7 +245,9 @@ impl World {
         self.random.u64(0..=self.options.latency_ms_max)
     }
 
-    fn handle(&mut self, event: Event) {
+    pub(crate) fn handle(&mut self, event: Event) {
+        // The event is for a member that is frozen, or cannot reach the storage. It is handled when that ends.
+        let Some(event) = self.hold_back(event) else { return };
         match event {
             Event::DeviceStart { device } => self.start_device(device),
             Event::DeviceConnect { device, incarnation, attempt } => {
@@ -189,11 +268,14 @@ impl World {
             Event::ServerTick { life } => self.server_tick(life),
             Event::Maintain { life } => self.maintain(life),
             Event::Execute { life, worker, id, call } => self.execute(life, worker, id, call),
-            Event::Done { life, worker, id, result } => {
+            Event::Done { life, worker, id, result, .. } => {
                 self.tell_worker(life, worker, Input::Done { call: id, result });
             }
             Event::ToWorker { life, worker, input } => self.tell_worker(life, worker, input),
             Event::ToEdge { life, message } => self.tell_edge(life, message),
+            Event::ToMember { life, worker, routed } => self.member_receives(life, worker, routed),
+            Event::FromMember { life, link, message } => self.routes_receive(life, link, message),
+            Event::MemberRecovers { life, worker, fault } => self.recover_member(life, worker, fault),
             Event::InboxHasRoom { life, worker, session } => self.inbox_has_room(life, worker, session),
             Event::Fault(fault) => self.begin_fault(fault),
             Event::FaultEnds(fault) => self.end_fault(fault),
@@ -202,7 +284,7 @@ impl World {
 }
 
 impl Event {
-    pub(crate) const KINDS: usize = 21;
+    pub(crate) const KINDS: usize = 24;
 
     /// Returns `true` if the event is work, and `false` if it is a timer.
     fn is_work(&self) -> bool {
@@ -212,9 +294,16 @@ impl Event {
         )
     }
 
-    /// Returns `true` for pings and pongs. They never end, so they do not count as work.
+    /// Returns `true` for pings, pongs, and the heartbeats of members. They never end, so they do not count as work.
     const fn is_heartbeat(&self) -> bool {
-        matches!(self, Self::ToDevice { is_heartbeat: true, .. } | Self::ToServer { is_heartbeat: true, .. })
+        match self {
+            Self::ToDevice { is_heartbeat, .. }
+            | Self::ToServer { is_heartbeat, .. }
+            | Self::Done { is_heartbeat, .. } => *is_heartbeat,
+            Self::Execute { call, .. } => matches!(call.queue(), CallQueue::Heartbeat),
+            Self::ToWorker { input, .. } => matches!(input, Input::FromWorker(WorkerMessage::Member(..))),
+            _ => false,
+        }
     }
 
     /// Returns the number of the event's kind, and a number for its contents. The trace contains both.
@@ -239,6 +328,9 @@ impl Event {
             Self::ToWorker { worker, .. } => (16, *worker as u64),
             Self::ToEdge { life, .. } => (17, u64::from(*life)),
             Self::InboxHasRoom { session, .. } => (20, u64::from(session.slot)),
+            Self::ToMember { worker, .. } => (21, *worker as u64),
+            Self::FromMember { link, .. } => (22, u64::from(link.0)),
+            Self::MemberRecovers { worker, .. } => (23, *worker as u64),
             Self::Fault(fault) => (18, *fault as u64),
             Self::FaultEnds(fault) => (19, *fault as u64),
         }

@@ -12,7 +12,7 @@ use iris_store::Engine;
 use iris_worker::{Call, CallId, CallQueue, SharedCache, WorkerIndex, execute};
 use rustix::process::setpriority_process;
 
-use crate::driver::Event;
+use crate::event::Event;
 use crate::{CoreState, EventHandler, lock, spawn};
 
 /// Number of threads per processor that read rows and pages. They spend most of their time waiting for the disk.
@@ -37,6 +37,7 @@ pub(crate) struct CallQueues {
     logs: Vec<Arc<JobQueue>>,
     reads: Arc<JobQueue>,
     writes: Arc<JobQueue>,
+    heartbeats: Arc<JobQueue>,
     background: Arc<JobQueue>,
 }
 
@@ -59,6 +60,7 @@ impl CallQueues {
             logs: (0..workers).map(|_| Arc::default()).collect(),
             reads: Arc::default(),
             writes: Arc::default(),
+            heartbeats: Arc::default(),
             background: Arc::default(),
         }
     }
@@ -68,6 +70,7 @@ impl CallQueues {
             CallQueue::Log => self.logs.get(usize::from(job.worker.0)).unwrap_or(&self.writes),
             CallQueue::Read => &self.reads,
             CallQueue::Write => &self.writes,
+            CallQueue::Heartbeat => &self.heartbeats,
             CallQueue::Background => &self.background,
         };
         queue.put(job);
@@ -76,13 +79,16 @@ impl CallQueues {
     /// Removes the calls of a worker that no thread has begun. A restart of the worker has to wait for calls of some
     /// kinds ([`CallQueue::hinders_restart`]). Returns how many of these were removed.
     pub(crate) fn withdraw(&self, worker: WorkerIndex) -> usize {
-        let queues = self.logs.iter().chain([&self.reads, &self.writes, &self.background]);
+        let queues = self.logs.iter().chain([&self.reads, &self.writes, &self.heartbeats, &self.background]);
         let withdrawn = queues.flat_map(|queue| queue.withdraw(worker));
         withdrawn.filter(|job| job.call.queue().hinders_restart()).count()
     }
 
     pub(crate) fn close(&self) {
-        self.logs.iter().chain([&self.reads, &self.writes, &self.background]).for_each(|queue| queue.close());
+        self.logs
+            .iter()
+            .chain([&self.reads, &self.writes, &self.heartbeats, &self.background])
+            .for_each(|queue| queue.close());
     }
 }
 
@@ -159,6 +165,7 @@ pub(crate) fn start(
     for number in 0..WRITERS {
         start(format!("write-{number}"), &queues.writes, 0)?;
     }
+    start("heartbeat".to_owned(), &queues.heartbeats, 0)?;
     start("background".to_owned(), &queues.background, BACKGROUND_NICENESS)?;
     Ok(threads)
 }

@@ -9,14 +9,13 @@ use std::time::Duration;
 use iris_cluster::{RestartedVnodes, Routed, ToCore, ToEdge};
 use iris_types::limits::INTAKE_PAUSE_MS_MAX;
 use iris_types::{ErrorCode, Monotonic, Timestamp};
-use iris_worker::{
-    AdminAnswer, AdminCommand, AdminId, CallId, CallQueue, CallResult, Confirm, Ephemeral, Input,
-    MessageAnswer, MessageQuery, Output, StopReason, StreamFrame, Worker, WorkerConfig, WorkerIndex,
-};
+use iris_worker::{AdminAnswer, AdminId, Input, Output, StopReason, Worker, WorkerConfig, WorkerIndex};
 
 use crate::call_queues::Job;
 use crate::edges::Outbox;
-use crate::mailbox::{Mailbox, MemorySize};
+use crate::event::{Event, input_of};
+use crate::mailbox::Mailbox;
+use crate::members::{Member, Peers};
 use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
 
 /// Greatest number of requests that a worker processes in one turn. At the end of each turn its outputs are carried
@@ -27,66 +26,6 @@ const EVENTS_PER_TURN: usize = 1_024; // layout
 const EVENTS_BEHIND_MAX: usize = 64; // layout
 /// Reason why a worker has stopped after a panic. The place of the panic was already printed.
 const PANIC: &str = "the worker panicked";
-
-/// An event for a worker. It wakes the worker's thread.
-pub(crate) enum Event {
-    FromEdge(ToCore),
-    Done { call: CallId, queue: CallQueue, result: CallResult },
-    Frame(StreamFrame),
-    Confirm(Confirm),
-    MessageQuery(MessageQuery),
-    MessageAnswer(MessageAnswer),
-    Ephemeral(Ephemeral),
-    Admin { id: AdminId, command: AdminCommand },
-    ReadOnly(bool),
-    Drain,
-}
-
-impl From<ToCore> for Event {
-    fn from(item: ToCore) -> Self {
-        Self::FromEdge(item)
-    }
-}
-
-impl From<Routed> for Event {
-    fn from(routed: Routed) -> Self {
-        Self::FromEdge(routed.message)
-    }
-}
-
-impl From<Event> for Input {
-    fn from(event: Event) -> Self {
-        match event {
-            Event::FromEdge(ToCore::Attach { session, login }) => Self::Attach { session, login },
-            Event::FromEdge(ToCore::Register { session, registration }) => {
-                Self::Register { session, registration }
-            }
-            Event::FromEdge(ToCore::Detach { session, user }) => Self::Detach { session, user },
-            Event::FromEdge(ToCore::Request { session, user, device, id, request }) => {
-                Self::Request { session, user, device, id, request }
-            }
-            Event::Done { call, result, .. } => Self::Done { call, result },
-            Event::Frame(frame) => Self::Frame(frame),
-            Event::Confirm(confirm) => Self::Confirm(confirm),
-            Event::MessageQuery(query) => Self::MessageQuery(query),
-            Event::MessageAnswer(answer) => Self::MessageAnswer(answer),
-            Event::Ephemeral(ephemeral) => Self::Ephemeral(ephemeral),
-            Event::Admin { id, command } => Self::Admin { id, command },
-            Event::ReadOnly(on) => Self::ReadOnly(on),
-            Event::Drain => Self::Drain,
-        }
-    }
-}
-
-impl MemorySize for Event {
-    fn bytes(&self) -> usize {
-        let more = match self {
-            Self::FromEdge(ToCore::Request { request, .. }) => request.heap_bytes(),
-            _ => 0,
-        };
-        size_of::<Self>() + more
-    }
-}
 
 /// Number of workers that have not finished their start, and number of workers that have not drained. When one of the
 /// numbers reaches zero, `report` is called.
@@ -111,8 +50,11 @@ impl Progress {
 
 /// Runs one worker on its thread, and restarts it after a defect.
 pub(crate) struct Driver {
+    /// Number of the worker in this process.
     index: WorkerIndex,
     worker: Worker,
+    /// The way to the other members. `None` if the worker is not a member of a cluster.
+    peers: Option<Peers>,
     /// Queue of events for this worker.
     mailbox: Arc<Mailbox<Event>>,
     shared: Arc<CoreState>,
@@ -136,7 +78,7 @@ pub(crate) struct Driver {
 
 impl Driver {
     pub(crate) fn new(
-        config: WorkerConfig,
+        (config, member): (WorkerConfig, Option<Member>),
         mailbox: Arc<Mailbox<Event>>,
         shared: Arc<CoreState>,
         clock: CoreClock,
@@ -145,9 +87,16 @@ impl Driver {
         let (index, placement, count) = (config.index, config.placement, config.vnodes);
         let vnodes = count.all().filter(|vnode| placement.worker_of(*vnode) == index).collect();
         let (now, mono) = clock();
+        let worker = match &member {
+            Some(Member { index, config: member, .. }) => {
+                Worker::join(WorkerConfig { index: *index, ..config }, member.clone(), now, mono)
+            }
+            None => Worker::new(config, now, mono),
+        };
         Self {
             index,
-            worker: Worker::new(config, now, mono),
+            worker,
+            peers: member.map(Peers::new),
             mailbox,
             outbox: Outbox::new(Arc::clone(&shared.edges)),
             shared,
@@ -179,8 +128,7 @@ impl Driver {
             // The result of an append starts the next one. That must not wait until many requests are decided.
             let is_urgent = !internal.is_empty() && requests.len() >= EVENTS_BEHIND_MAX;
             while let Some(event) = internal.pop_front() {
-                self.track(&event);
-                self.handle(event.into(), now, mono);
+                self.take(event, now, mono);
             }
             if is_urgent {
                 self.carry_out();
@@ -191,7 +139,7 @@ impl Driver {
                 }
                 // No further request is waiting.
                 let Some(event) = requests.pop_front() else { break };
-                self.handle(event.into(), now, mono);
+                self.take(event, now, mono);
             }
             if self.worker.deadline().is_some_and(|deadline| deadline <= mono) {
                 self.handle(Input::Tick, now, mono);
@@ -215,27 +163,47 @@ impl Driver {
         }
     }
 
-    /// Updates `blocking_calls` and `admin` for an event that the worker is about to get.
-    fn track(&mut self, event: &Event) {
-        match event {
-            Event::Done { queue, .. } if queue.hinders_restart() => self.blocking_calls -= 1,
-            Event::Admin { id, .. } => {
-                self.admin.insert(*id);
+    /// Passes an event to the worker.
+    fn take(&mut self, event: Event, now: Timestamp, mono: Monotonic) {
+        let input = match event {
+            Event::FromEdge(message) => input_of(message),
+            Event::Routed(Routed { epoch, message }) => {
+                // Sessions of a lost edge end under any epoch.
+                let is_end = matches!(message, ToCore::Detach { .. });
+                if !is_end && !self.worker.serves(message.home(self.vnodes.count), epoch) {
+                    return;
+                }
+                input_of(message)
             }
-            _ => {}
-        }
+            Event::Done { call, queue, result } => {
+                self.blocking_calls -= usize::from(queue.hinders_restart());
+                Input::Done { call, result }
+            }
+            Event::Packet(messages, bytes) => {
+                self.shared.cluster.packet_taken(bytes);
+                return messages.into_iter().for_each(|one| self.handle(Input::FromWorker(one), now, mono));
+            }
+            Event::FromWorker(message) => Input::FromWorker(message),
+            Event::Unreachable(member) => Input::Unreachable(member),
+            Event::Admin { id, command } => {
+                self.admin.insert(id);
+                Input::Admin { id, command }
+            }
+            Event::ReadOnly(on) => Input::ReadOnly(on),
+            Event::Drain => Input::Drain,
+        };
+        self.handle(input, now, mono);
     }
 
     /// Ends the worker's turn, and carries out its outputs in order. Each event loop gets all of its messages together.
     fn carry_out(&mut self) {
-        let Self { worker, outbox, .. } = self;
+        let Self { worker, outbox, peers, .. } = self;
         outbox.update();
         if catch_unwind(AssertUnwindSafe(|| worker.end_turn())).is_err() {
             worker.defect(PANIC);
         }
-        let mut has_started = false;
+        let mut served = None;
         for output in worker.take_outputs() {
-            has_started |= matches!(output, Output::Ready);
             match output {
                 Output::Call { id, call } => {
                     self.blocking_calls += usize::from(call.queue().hinders_restart());
@@ -255,17 +223,10 @@ impl Driver {
                 Output::Typing { session, typing } => {
                     outbox.push(session, ToEdge::Typing { session, typing });
                 }
-                Output::Ephemeral { to, ephemeral } => {
-                    send_to_worker(&self.shared, to, Event::Ephemeral(ephemeral))
-                }
-                Output::Frame { to, frame } => send_to_worker(&self.shared, to, Event::Frame(frame)),
-                Output::Confirm { to, confirm } => send_to_worker(&self.shared, to, Event::Confirm(confirm)),
-                Output::MessageQuery { to, query } => {
-                    send_to_worker(&self.shared, to, Event::MessageQuery(query))
-                }
-                Output::MessageAnswer { to, answer } => {
-                    send_to_worker(&self.shared, to, Event::MessageAnswer(answer))
-                }
+                Output::ToWorker { to, message } => match peers {
+                    Some(peers) => peers.push(to, message),
+                    None => self.shared.send_to_worker(to, Event::FromWorker(message)),
+                },
                 Output::Admin { id, answer } => {
                     self.admin.remove(&id);
                     self.shared.answer_admin(id, answer);
@@ -277,14 +238,18 @@ impl Driver {
                 Output::Ready => self.progress.count(&self.progress.starting, CoreEvent::Ready),
                 Output::Drained if std::mem::replace(&mut self.has_drained, true) => {}
                 Output::Drained => self.progress.count(&self.progress.draining, CoreEvent::Drained),
-                // The driver moves no vnodes.
-                Output::Released { .. } | Output::Opened { .. } | Output::NotMoved { .. } => {}
+                Output::Serving(vnodes) => served = Some(vnodes),
+                Output::Cluster(status) => {
+                    peers.iter_mut().for_each(|peers| peers.update(&self.shared, &status))
+                }
+                Output::Warning(text) => peers.iter_mut().for_each(|peers| peers.warn(&text)),
                 Output::Stop { reason } => self.stopped = Some(reason),
             }
         }
         self.outbox.deliver();
-        if has_started {
-            self.shared.edges.set_serving(self.index, self.worker.served_vnodes());
+        self.peers.iter_mut().for_each(Peers::send);
+        if let Some(served) = served {
+            self.shared.edges.set_serving(self.index, served.to_vec());
         }
     }
 
@@ -336,14 +301,6 @@ impl IntakePause {
         self.since = must_wait.then(|| self.since.unwrap_or(now));
         let until = self.since?.plus_millis(INTAKE_PAUSE_MS_MAX);
         (now < until).then_some(until)
-    }
-}
-
-/// Sends an event to another worker. If that worker has ended, the event is dropped: the sender repeats it, or the
-/// process is about to end.
-fn send_to_worker(shared: &CoreState, to: WorkerIndex, event: Event) {
-    if let Some(mailbox) = shared.mailbox(to) {
-        let _ = mailbox.push_internal(event);
     }
 }
 

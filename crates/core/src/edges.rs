@@ -26,6 +26,8 @@ pub(crate) struct Edges {
     /// Vnodes that each worker serves. It is locked before `links`, and while edges are told, so that each edge gets all
     /// lists in their order.
     serving: Mutex<Serving>,
+    /// Addresses of the members of the cluster, if there is one. It is locked only while `serving` is.
+    cores: Mutex<Option<Arc<[String]>>>,
 }
 
 /// Messages that a worker has gathered for all edges since the last delivery.
@@ -54,6 +56,7 @@ impl Edges {
             changes: AtomicU64::new(1),
             next: AtomicU32::new(1),
             serving: Mutex::default(),
+            cores: Mutex::default(),
         }
     }
 
@@ -63,7 +66,8 @@ impl Edges {
         let serving = lock(&self.serving);
         lock(&self.links).insert(number, Arc::new([Arc::clone(&link)]));
         self.changes.fetch_add(1, Ordering::SeqCst);
-        link.deliver(&mut vec![list_of(&serving)]);
+        let cores = lock(&self.cores).clone().map(ToEdge::Cores);
+        link.deliver(&mut [list_of(&serving)].into_iter().chain(cores).collect());
         number
     }
 
@@ -72,10 +76,21 @@ impl Edges {
         let mut serving = lock(&self.serving);
         if serving.get(&worker.0) != Some(&vnodes) {
             serving.insert(worker.0, vnodes);
-            let list = list_of(&serving);
-            for link in lock(&self.links).range(1..).flat_map(|(_, links)| links.iter()) {
-                link.deliver(&mut vec![list.clone()]);
-            }
+            self.tell_other_processes(&list_of(&serving));
+        }
+    }
+
+    /// Records the addresses of the cluster's members. If they have changed, tells the edges in other processes.
+    pub(crate) fn set_cores(&self, cores: &Arc<[String]>) {
+        let _order = lock(&self.serving);
+        if lock(&self.cores).replace(Arc::clone(cores)).as_ref() != Some(cores) {
+            self.tell_other_processes(&ToEdge::Cores(Arc::clone(cores)));
+        }
+    }
+
+    fn tell_other_processes(&self, message: &ToEdge) {
+        for link in lock(&self.links).range(1..).flat_map(|(_, links)| links.iter()) {
+            link.deliver(&mut vec![message.clone()]);
         }
     }
 

@@ -8,7 +8,9 @@
 mod call_queues;
 mod driver;
 mod edges;
+mod event;
 mod mailbox;
+mod members;
 mod router;
 
 use std::collections::BTreeMap;
@@ -28,9 +30,12 @@ use iris_worker::{
 };
 
 use crate::call_queues::CallQueues;
-use crate::driver::{Driver, Event};
+use crate::driver::Driver;
 use crate::edges::Edges;
+use crate::event::Event;
 use crate::mailbox::{Bound, Mailbox};
+use crate::members::ClusterState;
+pub use crate::members::{Member, PacketSender};
 use crate::router::Router;
 use iris_types::limits::{LINK_BYTES_MAX, LINK_ITEMS_MAX};
 
@@ -55,6 +60,8 @@ pub struct CoreConfig {
     /// Queues to the event loops of the edge in this process, in the order of the loops' numbers. Empty if there is none.
     pub edges: Vec<Arc<dyn EdgeLink>>,
     pub report: EventHandler,
+    /// The core as a member of a cluster. It then has one worker. `None` if the core owns all vnodes.
+    pub member: Option<Member>,
 }
 
 /// Event of a running core.
@@ -64,7 +71,7 @@ pub enum CoreEvent {
     Ready,
     /// All workers have committed and flushed everything after [`Core::drain`].
     Drained,
-    /// A worker has stopped because of a defect, and is starting again. Its users have to reconnect.
+    /// A worker has stopped because of a defect, or has lost its vnodes to other members, and is starting again.
     Restarted { worker: u16, reason: StopReason, restarted: Restarted },
     /// A worker has stopped and does not start again. The process has to exit.
     Stopped(StopReason),
@@ -81,6 +88,7 @@ pub struct Core {
 pub(crate) struct CoreState {
     pub(crate) mailboxes: Vec<Arc<Mailbox<Event>>>,
     pub(crate) edges: Arc<Edges>,
+    pub(crate) cluster: ClusterState,
     pub(crate) call_queues: CallQueues,
     pub(crate) statistics: Vec<Mutex<Statistics>>,
     answers: Mutex<BTreeMap<AdminId, AdminReply>>,
@@ -97,7 +105,7 @@ impl Core {
     /// The system's error if a thread cannot be started, or `InvalidInput` if [`CoreConfig::seeds`] has fewer values
     /// than there are workers.
     pub fn start(config: CoreConfig) -> std::io::Result<Arc<Self>> {
-        let placement = Placement::spread(config.workers);
+        let placement = Placement::spread(if config.member.is_some() { 1 } else { config.workers });
         let workers = placement.workers();
         if config.seeds.len() < usize::from(workers) {
             return Err(std::io::Error::new(ErrorKind::InvalidInput, "a worker without a seed"));
@@ -107,6 +115,7 @@ impl Core {
         let shared = Arc::new(CoreState {
             mailboxes: (0..workers).map(mailbox).collect(),
             edges: Arc::new(Edges::new(config.edges)),
+            cluster: ClusterState::default(),
             call_queues: CallQueues::new(workers),
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
             answers: Mutex::default(),
@@ -125,7 +134,8 @@ impl Core {
             };
             let (mailbox, shared) = (Arc::clone(mailbox), Arc::clone(&shared));
             let (clock, progress) = (Arc::clone(&config.clock), Arc::clone(&progress));
-            let driver = Driver::new(worker_config, mailbox, shared, clock, progress);
+            let driver =
+                Driver::new((worker_config, config.member.clone()), mailbox, shared, clock, progress);
             threads.push(spawn(format!("worker-{index}"), &config.report, move || driver.run())?);
         }
         let router = Router { vnodes: config.vnodes, placement };
@@ -240,6 +250,14 @@ impl CoreState {
         self.mailboxes.get(usize::from(worker.0))
     }
 
+    /// Sends an event to a worker of this process. If that worker has ended, the event is dropped: the sender repeats it,
+    /// or the process is about to end.
+    pub(crate) fn send_to_worker(&self, to: WorkerIndex, event: Event) {
+        if let Some(mailbox) = self.mailbox(to) {
+            let _ = mailbox.push_internal(event);
+        }
+    }
+
     pub(crate) fn answer_admin(&self, id: AdminId, answer: AdminAnswer) {
         let reply = lock(&self.answers).remove(&id);
         if let Some(reply) = reply {
@@ -306,6 +324,7 @@ mod tests {
             clock,
             edges: Vec::new(),
             report,
+            member: None,
         }
     }
 

@@ -8,7 +8,7 @@ use iris_types::UserId;
 use iris_types::placement::VnodeCount;
 use iris_worker::{Placement, WorkerIndex};
 
-use crate::driver::Event;
+use crate::event::Event;
 use crate::mailbox::Mailbox;
 
 /// Finds the worker that holds the vnode of a request.

@@ -97,6 +97,7 @@ impl Server {
             seeds: (0..workers).map(|worker| [worker as u8 + 1; 32]).collect(),
             clock: Arc::new(clock),
             edges: vec![Arc::new(Inbox(Mutex::new(inbox)))],
+            member: None,
             report: Arc::new(move |event| report.lock().unwrap().send(event).unwrap()),
         });
         let server = Self { core: core.unwrap(), engine, panics, told, events };

@@ -352,6 +352,7 @@ fn start_core(
         seeds,
         clock: clock_of_the_core(),
         edges,
+        member: None,
         report: Arc::new(move |event| {
             if let CoreEvent::Restarted { worker, reason, restarted } = &event {
                 return log_restart(*worker, reason, *restarted);

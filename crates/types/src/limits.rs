@@ -4,12 +4,14 @@ mod clients;
 mod database;
 mod defects;
 mod links;
+mod members;
 mod references;
 
 pub use clients::*;
 pub use database::*;
 pub use defects::*;
 pub use links::*;
+pub use members::*;
 pub use references::*;
 
 // --- names and messages -----------------------------------------------------------------------------------

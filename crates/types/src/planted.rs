@@ -40,6 +40,12 @@ pub enum Bug {
     TrimmedTooFar,
     /// Planted bug: a worker claims a vnode without replaying the events after the checkpoint.
     TailNotReplayed,
+    /// Planted bug: a member claims the vnodes of a suspect without sealing its log.
+    ClaimedWithoutSeal,
+    /// Planted bug: a vnode is released although some of its rows are only in memory and in the log.
+    ReleasedWithoutFlush,
+    /// Planted bug: a sealed log is trimmed although a vnode still needs it.
+    NeededLogCollected,
     /// Planted bug: if a flush leaves out all entries of an inbox, it also leaves out the inbox's last offset.
     LastOffsetNotFlushed,
     /// Planted bug: a page reads runs before memory tables, so it misses rows that are flushed in between.

@@ -4,12 +4,14 @@ use iris_types::request::{Answer, ConnectionId, Request, RequestId};
 use iris_types::{ErrorCode, Refusal, VnodeId};
 use iris_vnode::ChunkNumber;
 
+use crate::admin::AdminAnswer;
 use crate::commands::{Caller, UserCommand};
 use crate::config::WorkerIndex;
 use crate::context::Context;
-use crate::ephemeral::Ephemeral;
+use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::memory::vnodes::Vnodes;
-use crate::output::{AdminAnswer, Output};
+use crate::messages::WorkerMessage;
+use crate::output::Output;
 use crate::tasks::{Effect, Task};
 
 pub(crate) fn refuse_attach(
@@ -42,11 +44,22 @@ pub(crate) fn refuse_user_command(
         UserCommand::Request { request: Request::Typing { .. }, .. } => {}
         UserCommand::Request { caller, .. } => cx.refuse(&caller, code, ChunkNumber::default()),
         UserCommand::Admin { id, .. } => {
-            cx.push_output(Output::Admin { id, answer: AdminAnswer::Refused(code.into()) });
+            cx.answer_admin(id, AdminAnswer::Refused(code.into()));
         }
         // No caller waits for these: watches are renewed, unanswered queries are refused after a while, and permits are
         // requested again.
         UserCommand::AskPresence(_) | UserCommand::ShowPresence(_) | UserCommand::Permits { .. } => {}
+    }
+}
+
+/// Drops a command of a user whose vnode leaves. The edge sends it to the next owner, and so do other vnodes.
+pub(crate) fn drop_user_command(vnodes: &mut Vnodes, cx: &mut Context, command: UserCommand) {
+    match command {
+        UserCommand::Attach { session, .. } | UserCommand::Register { session, .. } => {
+            vnodes.attaching.remove(&session);
+        }
+        UserCommand::Request { .. } => {}
+        command => refuse_user_command(vnodes, cx, command, ErrorCode::Unavailable),
     }
 }
 
@@ -57,9 +70,7 @@ impl Context {
             Some(effects) => effects.push(effect),
             // An answer is sent immediately, so that no later output for the same connection overtakes it.
             None => match effect {
-                Effect::Answer { session, id, answer } => {
-                    self.push_output(Output::Answer { session, id, answer });
-                }
+                Effect::Answer { session, id, answer } => self.send_answer(session, id, answer),
                 effect => self.tasks.push_back(Task::Run(Box::new(effect))),
             },
         }
@@ -86,15 +97,26 @@ impl Context {
         self.after_commit(chunk, Effect::Answer { session, id, answer });
     }
 
+    /// Sends an answer whose state is committed: to its session, or to the worker that has passed the request on.
+    pub(crate) fn send_answer(&mut self, session: ConnectionId, id: RequestId, answer: Answer) {
+        match ReplyTo::behind(session) {
+            Some(reply_to) => self.answer_relayed(reply_to, answer),
+            None => self.push_output(Output::Answer { session, id, answer }),
+        }
+    }
+
+    /// Sends a message to the owner of a vnode. It is lost if the vnode has none.
     pub(crate) fn send_ephemeral(&mut self, vnode: VnodeId, ephemeral: Ephemeral) {
-        self.send_ephemeral_to(self.config.placement.worker_of(vnode), ephemeral);
+        if let Some(owner) = self.owners.of(vnode) {
+            self.send_ephemeral_to(owner, ephemeral);
+        }
     }
 
     pub(crate) fn send_ephemeral_to(&mut self, to: WorkerIndex, ephemeral: Ephemeral) {
         if to == self.config.index {
             self.tasks.push_back(Task::Take(Box::new(ephemeral)));
         } else {
-            self.push_output(Output::Ephemeral { to, ephemeral });
+            self.push_output(Output::ToWorker { to, message: WorkerMessage::Ephemeral(ephemeral) });
         }
     }
 

@@ -13,7 +13,7 @@ use iris_vnode::token_bucket::Rate;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WorkerIndex(pub u16);
 
-/// Distribution of vnodes over workers: vnode `v` belongs to worker `v mod workers`.
+/// Distribution of vnodes over the workers of a server that is not part of a cluster: vnode `v` belongs to worker `v mod workers`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Placement {
     workers: u16,
@@ -50,6 +50,20 @@ pub struct WorkerConfig {
     /// Seed for the names of logs, chunks and runs. It has to be random and new for every worker that uses the same
     /// engine.
     pub seed: [u8; 32],
+}
+
+/// Configuration of a worker as a member of a cluster. [`WorkerConfig::index`] is then the number that
+/// [`crate::engine::members::member_index`] returns for its name, and [`WorkerConfig::placement`] is not used.
+#[derive(Clone, Debug)]
+pub struct MemberConfig {
+    /// Name that no other member has. It decides which vnodes belong to the member.
+    pub name: String,
+    /// Host and port at which edges and other cores reach the member.
+    pub address: String,
+    /// Share of the vnodes in relation to other members: 1 to [`iris_types::limits::MEMBER_WEIGHT_MAX`].
+    pub weight: u8,
+    /// Milliseconds between two heartbeats. All members need the same value.
+    pub heartbeat_ms: u64,
 }
 
 /// Limits that a deployment, a test or the simulator can set.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use iris_types::limits::CLOCK_STEP_MS;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Monotonic, RunName, Timestamp, VnodeId};
+use iris_types::{Monotonic, RunName, Timestamp};
 use iris_vnode::{Map, Times};
 
 use crate::admission::state::{Room, SendQuotas};
@@ -17,9 +17,11 @@ use crate::ids::IdGenerator;
 use crate::loading::state::{LoadPurpose, Loading};
 use crate::log::state::CommitLog;
 use crate::output::{Output, StopReason};
+use crate::owners::Owners;
 use crate::presence::state::PresenceQueries;
 use crate::receipts::state::{DueAcks, GroupReceipts};
 use crate::references::state::ReferringPages;
+use crate::relays::state::Relays;
 use crate::statistics::Statistics;
 use crate::tasks::{Effect, Tasks};
 
@@ -45,8 +47,12 @@ pub(crate) enum CallPurpose {
     Merge,
     Expire,
     Publish,
-    /// A step of the opening of a vnode.
-    Open(VnodeId),
+    /// The creation of a member's log.
+    Join,
+    Heartbeat,
+    /// A step of a claim of vnodes.
+    Claim,
+    CollectLogs,
     PublishInDoubt,
     Trim,
     DropRuns(Vec<RunName>),
@@ -66,6 +72,10 @@ pub(crate) struct Context {
     /// future was written before this time.
     pub(crate) set_back: Monotonic,
     pub(crate) phase: Phase,
+    /// `true` if the worker is a member of a cluster, so that its vnodes may get other owners at any time.
+    pub(crate) is_member: bool,
+    pub(crate) owners: Owners,
+    pub(crate) relays: Relays,
     /// The worker's log was created.
     pub(crate) has_log: bool,
     /// A flush is due, for example because a vnode has enough rows.
@@ -117,6 +127,9 @@ impl Context {
             started: mono,
             set_back: mono,
             phase: Phase::Starting,
+            is_member: false,
+            owners: Owners::fixed(config.vnodes, config.placement),
+            relays: Relays::default(),
             has_log: false,
             flush_wanted: false,
             names,
@@ -169,8 +182,17 @@ impl Context {
     /// Returns the times that a decision uses, as dates of the current wall clock: now, the start of the worker, and
     /// the moment at which the clock was last set back.
     pub(crate) fn times(&self) -> Times {
+        self.times_since(self.started)
+    }
+
+    /// Returns the times for a decision of a vnode that this worker has claimed at `claimed_at`, after its start.
+    pub(crate) fn times_since(&self, claimed_at: Monotonic) -> Times {
         let dated = |moment| self.now.minus_millis(self.mono.millis_since(moment));
-        Times { now: self.now, started_at: dated(self.started), set_back_at: dated(self.set_back) }
+        Times {
+            now: self.now,
+            started_at: dated(self.started.max(claimed_at)),
+            set_back_at: dated(self.set_back),
+        }
     }
 
     pub(crate) const fn is_draining(&self) -> bool {
@@ -220,10 +242,15 @@ impl Context {
         }
     }
 
+    /// Tells the operator about a failure after which the worker goes on.
+    pub(crate) fn warn(&mut self, text: String) {
+        self.push_output(Output::Warning(text));
+    }
+
     pub(crate) fn call(&mut self, work: Work, context: CallPurpose) {
         self.last_call += 1;
         let id = CallId(self.last_call);
-        if matches!(work, Work::Load(_) | Work::Merge(_) | Work::Expire(_)) {
+        if matches!(work, Work::Load { .. } | Work::Merge(_) | Work::Expire(_)) {
             self.readers.insert(id);
         }
         self.calls.insert(id, context);

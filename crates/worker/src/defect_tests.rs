@@ -17,6 +17,7 @@ use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::rows::PendingWork;
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, Forward, Recipient, Side, StoredMessage};
 
+use crate::WorkerMessage;
 use crate::commands::{Caller, UserCommand, Waiter};
 use crate::context::CallPurpose;
 use crate::delivery::group::deliver_group_message;
@@ -321,7 +322,7 @@ fn stop(harness: &mut Harness) -> StopReason {
 
 fn restart(harness: &mut Harness, reason: &StopReason) -> Restarted {
     let restarted = harness.worker.restart(reason, NOW, MONO).unwrap();
-    assert!(matches!(harness.run()[..], [Output::Ready]));
+    assert!(matches!(harness.run()[..], [Output::Ready, Output::Serving(_)]));
     restarted
 }
 
@@ -394,7 +395,7 @@ fn send_forward(harness: &mut Harness, forward: &Bytes) -> Vec<Output> {
     let destination = harness.worker.cx.config.vnodes.of_user(&user("bob"));
     let (source, first) = (VnodeId((destination.0 + 1) % 4), Position(1));
     let frame = StreamFrame { source, destination, first, forwards: vec![forward.clone().into()] };
-    harness.worker.handle(Input::Frame(frame), NOW, MONO);
+    harness.worker.handle(Input::FromWorker(WorkerMessage::Frame(frame)), NOW, MONO);
     harness.run()
 }
 

@@ -4,8 +4,10 @@ use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId}
 use iris_types::{ErrorCode, Refusal, UserId};
 use iris_vnode::ChunkNumber;
 
+use crate::admin::AdminAnswer;
+use crate::admin::{AdminCommand, AdminId};
 use crate::admission::send_quota::{grant_permits, permits_granted};
-use crate::answers::refuse_user_command;
+use crate::answers::{drop_user_command, refuse_user_command};
 use crate::commands::run::{dedup_read, member_failed, run_ready_commands};
 use crate::commands::{Caller, UserCommand, Waiter};
 use crate::context::{Context, Phase};
@@ -14,18 +16,18 @@ use crate::delivery::arrivals::apply_ready_forwards;
 use crate::delivery::parked::deliver_parked;
 use crate::engine::call::Loaded;
 use crate::ephemeral::{Ephemeral, RemoteCaller};
-use crate::input::{AdminCommand, AdminId};
 use crate::loading::conversations::conversation_read;
 use crate::loading::state::LoadPurpose;
 use crate::loading::user_conversations::user_conversation_read;
 use crate::loading::users::{ensure_user, user_read};
 use crate::memory::refs::{NeededRows, UserRef};
 use crate::memory::vnodes::Vnodes;
-use crate::output::{AdminAnswer, Output};
+use crate::output::Output;
 use crate::presence::read_presence::read_presence;
 use crate::presence::watch::{ask_presence, presence_received, show_presence, watch};
 use crate::receipts::markers::acknowledged_entries_read;
 use crate::references::find::message_read;
+use crate::relays::state::Origin;
 use crate::requests::acknowledge::acknowledge;
 use crate::requests::attach::run_attach;
 use crate::requests::list_conversations::list_conversations;
@@ -77,13 +79,17 @@ pub(crate) fn register(
     user_command(vnodes, cx, &user, UserCommand::Register { session, registration });
 }
 
-/// Accepts an admin command, and runs it when the user is loaded.
+/// Accepts an admin command, and runs it when the user is loaded. Passes it on if the user is on another worker.
 pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command: AdminCommand) {
     if !matches!(cx.phase, Phase::Serving) {
         let answer = AdminAnswer::Refused(Refusal::new(ErrorCode::Unavailable));
         return cx.push_output(Output::Admin { id, answer });
     }
     let user = command.user().clone();
+    let home = cx.config.vnodes.of_user(&user);
+    if !vnodes.accepts(home) {
+        return cx.relay(Origin::Admin(id), home, |reply_to| Ephemeral::Admin { reply_to, command });
+    }
     user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
 }
 
@@ -94,10 +100,21 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
     }
     match ephemeral {
         Ephemeral::Receipts { asker, read, shows_reads } => {
-            let RemoteCaller { session, id, user, device } = asker;
-            let caller = Caller { session, id, user, device, arrived: cx.mono };
+            let RemoteCaller { reply_to, user, device } = asker;
+            let caller =
+                Caller { session: reply_to.stand_in(), id: RequestId(0), user, device, arrived: cx.mono };
             ask_receipts(vnodes, cx, caller, read, shows_reads);
         }
+        Ephemeral::ReceiptsAnswer { number, answer } => cx.receipts_answered(number, answer),
+        // If the user's vnode has left, the sender passes the command on to the next owner.
+        Ephemeral::Admin { reply_to, command } => {
+            let user = command.user().clone();
+            if vnodes.accepts(cx.config.vnodes.of_user(&user)) {
+                let id = cx.run_for(reply_to);
+                user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
+            }
+        }
+        Ephemeral::AdminAnswer { number, answer } => cx.admin_answered(number, answer),
         Ephemeral::Watch(watch) => {
             let user = watch.user.clone();
             user_command(vnodes, cx, &user, UserCommand::ShowPresence(watch));
@@ -139,7 +156,7 @@ pub(crate) fn run_user_command(vnodes: &mut Vnodes, cx: &mut Context, slot: User
     if !vnodes.leaving.is_empty()
         && vnodes.users.get(slot).is_none_or(|user| vnodes.leaving.contains(&user.vnode))
     {
-        return refuse_user_command(vnodes, cx, command, ErrorCode::Unavailable);
+        return drop_user_command(vnodes, cx, command);
     }
     let request = RequestIdentity::of_user(&command);
     let is_refused = request.as_ref().is_some_and(|request| cx.defects.refuses(request));

@@ -22,7 +22,7 @@ use crate::tasks::Effect;
 
 pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) {
     match effect {
-        Effect::Answer { session, id, answer } => cx.push_output(Output::Answer { session, id, answer }),
+        Effect::Answer { session, id, answer } => cx.send_answer(session, id, answer),
         Effect::Attach { user, session, device, token, cursor } => {
             let session = Session { id: session, device, token, logged_in_at: cx.now };
             register(vnodes, cx, &user, session, cursor);
@@ -32,7 +32,7 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
         Effect::Revoke { user, except } => close_revoked(vnodes, cx, &user, except),
         Effect::Close { session, code } => cx.push_output(Output::Close { session, code }),
         Effect::CloseDeviceConnection { user, device } => end_device(vnodes, cx, &user, &device),
-        Effect::Admin { id, answer } => cx.push_output(Output::Admin { id, answer }),
+        Effect::Admin { id, answer } => cx.answer_admin(id, answer),
         Effect::Forwarded { source, destination, position } => {
             forward_committed(vnodes, cx, source, destination, position);
         }

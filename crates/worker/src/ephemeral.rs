@@ -2,21 +2,29 @@
 
 use std::sync::Arc;
 
-use iris_types::request::{ConnectionId, ReadReceipts, RequestId};
-use iris_types::{ConversationId, DeviceId, PresenceState, Target, Typing, UserId};
+use iris_types::request::ReadReceipts;
+use iris_types::{ConversationId, DeviceId, PresenceState, ReceiptPage, Refusal, Target, Typing, UserId};
 
+use crate::admin::AdminAnswer;
+use crate::admin::AdminCommand;
 use crate::config::WorkerIndex;
 
 /// A message from one vnode to another, possibly on another worker.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ephemeral {
-    /// Asks a conversation who has received a message. The answer goes to the asker's session.
+    /// Asks a conversation who has received a message. The answer is [`Self::ReceiptsAnswer`].
     Receipts {
         asker: RemoteCaller,
         read: ReadReceipts,
         /// The asker sends read receipts, and may therefore see those of others.
         shows_reads: bool,
     },
+    /// Answers the [`Self::Receipts`] with this number.
+    ReceiptsAnswer { number: u64, answer: Result<ReceiptPage, Refusal> },
+    /// Passes an operator's command on to the vnode of its user.
+    Admin { reply_to: ReplyTo, command: AdminCommand },
+    /// Answers the [`Self::Admin`] with this number.
+    AdminAnswer { number: u64, answer: AdminAnswer },
     /// Asks a user's vnode for the user's presence.
     Watch(WatchPresence),
     /// Tells the watcher `to` the presence of the user `of`. `group` is a group that both are in, or `None` if they
@@ -44,18 +52,23 @@ pub enum Ephemeral {
     ShowTyping { to: Vec<UserId>, typing: Arc<Typing> },
 }
 
-/// Author of a request, with the connection and request id to which the answer is sent. The connection may belong to
-/// another worker.
-#[derive(Clone, Debug)]
+/// The worker that waits for an answer, and the number that it has given its request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplyTo {
+    pub worker: WorkerIndex,
+    pub number: u64,
+}
+
+/// Author of a request that another worker has passed on.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RemoteCaller {
-    pub session: ConnectionId,
-    pub id: RequestId,
+    pub reply_to: ReplyTo,
     pub user: UserId,
     pub device: DeviceId,
 }
 
 /// Request for a user's presence, once or for the duration of a watch.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WatchPresence {
     pub watcher: UserId,
     pub user: UserId,

@@ -27,6 +27,17 @@ impl IdGenerator {
         RunName(self.next_16())
     }
 
+    /// Returns a random id for the process of a member.
+    pub(crate) fn process(&mut self) -> [u8; 16] {
+        self.next_16()
+    }
+
+    /// Returns a random number from which a member counts its queries. An earlier process with its name has used others.
+    pub(crate) fn first_number(&mut self) -> u64 {
+        let [a, b, c, d, e, f, g, ..] = self.next_16();
+        u64::from_be_bytes([1, a, b, c, d, e, f, g])
+    }
+
     /// Returns an independent generator for work on another thread.
     pub(crate) fn fork(&mut self) -> Self {
         Self::new(self.seed())

@@ -13,6 +13,7 @@
 //! - [`Call`], [`CallResult`], [`execute()`]: work for the engine, opaque to the driver.
 //! - [`Statistics`]: counters and gauges.
 
+pub mod admin;
 mod admission;
 mod answers;
 mod commands;
@@ -28,12 +29,16 @@ mod ids;
 pub mod input;
 mod loading;
 mod log;
+mod members;
 mod memory;
+pub mod messages;
 mod moves;
 pub mod output;
+mod owners;
 mod presence;
 mod receipts;
 mod references;
+mod relays;
 mod requests;
 pub mod restart;
 pub mod statistics;
@@ -42,18 +47,20 @@ mod takeover;
 mod tasks;
 pub mod worker;
 
-pub use config::{Placement, WorkerConfig, WorkerIndex, WorkerLimits};
+pub use admin::{AdminAnswer, AdminCommand, AdminId};
+pub use config::{MemberConfig, Placement, WorkerConfig, WorkerIndex, WorkerLimits};
 pub use engine::blocks::SharedCache;
 pub use engine::call::{Call, CallId, CallQueue, CallResult};
 pub use engine::copy::{CopiedVnode, read_run, vnodes_without_logs};
 pub use engine::directory::{named_runs, runs};
 pub use engine::execute::execute;
+pub use engine::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_plan, member_index};
 pub use ephemeral::Ephemeral;
-pub use input::{
-    AdminCommand, AdminId, Confirm, Input, MessageAnswer, MessagePart, MessageQuery, StreamFrame,
-};
+pub use input::Input;
 pub use iris_vnode::token_bucket::Rate;
-pub use output::{AdminAnswer, Output, StopReason};
+pub use members::status::{ClusterStatus, MemberStatus};
+pub use messages::{Confirm, MessageAnswer, MessagePart, MessageQuery, StreamFrame, WorkerMessage};
+pub use output::{Output, StopReason};
 pub use restart::Restarted;
 pub use statistics::{Histogram, Statistics};
 pub use worker::Worker;

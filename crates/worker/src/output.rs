@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use iris_types::request::{Answer, ConnectionId, RequestId};
-use iris_types::{
-    DeviceId, DeviceSummary, ErrorCode, InboxEntry, Offset, Presence, Refusal, Typing, UserId, VnodeId,
-};
+use iris_types::{DeviceId, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId};
 
+use crate::admin::{AdminAnswer, AdminId};
 use crate::config::WorkerIndex;
 use crate::engine::call::{Call, CallId};
-use crate::ephemeral::Ephemeral;
-use crate::input::{AdminId, Confirm, MessageAnswer, MessageQuery, StreamFrame};
+use crate::engine::members::ServedVnodes;
+use crate::members::status::ClusterStatus;
+use crate::messages::WorkerMessage;
 
 /// An output of a worker. The driver carries outputs out in order. Calls run on other threads and may finish in any
 /// order.
@@ -38,11 +38,6 @@ pub enum Output {
         session: ConnectionId,
         code: ErrorCode,
     },
-    /// Forwards for the worker `to`, which gets them as [`crate::input::Input::Frame`].
-    Frame {
-        to: WorkerIndex,
-        frame: StreamFrame,
-    },
     /// The session's device has to sync, because the entry at `offset` cannot be pushed: its body is not in memory.
     SyncNeeded {
         session: ConnectionId,
@@ -58,25 +53,10 @@ pub enum Output {
         session: ConnectionId,
         typing: Arc<Typing>,
     },
-    /// A message for the worker `to`, which gets it as [`crate::input::Input::Ephemeral`].
-    Ephemeral {
+    /// A message for the worker `to`, which gets it as [`crate::input::Input::FromWorker`].
+    ToWorker {
         to: WorkerIndex,
-        ephemeral: Ephemeral,
-    },
-    /// A query for the worker `to`, which gets it as [`crate::input::Input::MessageQuery`].
-    MessageQuery {
-        to: WorkerIndex,
-        query: MessageQuery,
-    },
-    /// An answer for the worker `to`, which gets it as [`crate::input::Input::MessageAnswer`].
-    MessageAnswer {
-        to: WorkerIndex,
-        answer: MessageAnswer,
-    },
-    /// A confirm for the worker `to`, which gets it as [`crate::input::Input::Confirm`].
-    Confirm {
-        to: WorkerIndex,
-        confirm: Confirm,
+        message: WorkerMessage,
     },
     Admin {
         id: AdminId,
@@ -91,19 +71,12 @@ pub enum Output {
     },
     /// The takeover is finished, and requests are served.
     Ready,
-    /// [`crate::input::Input::Release`] is done: the vnode is not on this worker.
-    Released {
-        vnode: VnodeId,
-    },
-    /// [`crate::input::Input::Open`] is done, and the vnode is served.
-    Opened {
-        vnode: VnodeId,
-    },
-    /// A vnode cannot be released or opened now. After a failed opening it is not served here.
-    NotMoved {
-        vnode: VnodeId,
-        why: String,
-    },
+    /// All vnodes whose requests the worker takes from now on. Edges in other processes route by it.
+    Serving(ServedVnodes),
+    /// The cluster as this member sees it now.
+    Cluster(Arc<ClusterStatus>),
+    /// Something has failed that the worker will try again. The driver logs this.
+    Warning(String),
     /// [`crate::input::Input::Drain`] is done: everything is committed and flushed.
     Drained,
     /// The worker has stopped and returns no further output. [`crate::worker::Worker::restart`] may start it again. If
@@ -111,15 +84,6 @@ pub enum Output {
     Stop {
         reason: StopReason,
     },
-}
-
-/// The answer to an admin command.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AdminAnswer {
-    /// The change is durable, and the affected sessions are closed.
-    Done,
-    Devices(Vec<DeviceSummary>),
-    Refused(Refusal),
 }
 
 /// Reason for which a worker stopped.
@@ -134,6 +98,12 @@ pub enum StopReason {
     /// Another process changed the directory entry of one of this worker's vnodes.
     #[error("the directory entry {key} was changed by another process")]
     Superseded { key: String },
+    /// This member of a cluster could not reach the engine for so long that it has stopped serving its vnodes.
+    #[error("the store did not answer for a long time")]
+    CutOff,
+    /// Another process has joined the cluster under the name of this member.
+    #[error("another core has started with the name {name}: give each core its own (cluster.name)")]
+    Replaced { name: String },
     /// The takeover found damaged or missing data. Nothing was changed.
     #[error("the start is refused: {0}")]
     StartRefused(String),

@@ -1,4 +1,4 @@
-//! Restart of a worker after a defect: in the same process, on a new log.
+//! Restart of a worker after a defect, or after it has lost its vnodes to other members: in the same process, on a new log.
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, RunName, Timestamp};
@@ -8,6 +8,7 @@ use crate::config::WorkerConfig;
 use crate::context::Context;
 use crate::engine::call::{CallId, Outcome, Trimmed};
 use crate::output::StopReason;
+use crate::relays::state::Relays;
 use crate::statistics::Statistics;
 use crate::worker::Worker;
 
@@ -20,13 +21,20 @@ pub struct Restarted {
 
 impl Worker {
     /// Restarts the worker after [`crate::output::Output::Stop`], with a takeover like that of every start. Returns
-    /// `None` if the process has to end: after every stop that is not a defect, and after too many defects in a short
-    /// time.
+    /// `None` if the process has to end: after too many defects in a short time, and after every stop that is not a defect.
+    /// But a member of a cluster whose vnodes others have taken joins again.
     ///
     /// No call of the queues [`crate::engine::call::CallQueue::Log`] and [`crate::engine::call::CallQueue::Write`] may
     /// be under way, because it would compete with the takeover. Results of other calls may still arrive.
     pub fn restart(&mut self, reason: &StopReason, now: Timestamp, mono: Monotonic) -> Option<Restarted> {
-        if !matches!(reason, StopReason::Defect(_)) || self.cx.defects.are_too_many(mono) {
+        let may_restart = match reason {
+            StopReason::Defect(_) => !self.cx.defects.are_too_many(mono),
+            StopReason::Sealed | StopReason::Superseded { .. } | StopReason::CutOff => {
+                self.membership.is_some()
+            }
+            StopReason::Poisoned(_) | StopReason::StartRefused(_) | StopReason::Replaced { .. } => false,
+        };
+        if !may_restart {
             return None;
         }
         let config = WorkerConfig { seed: self.cx.names.seed(), ..self.cx.config.clone() };
@@ -42,8 +50,14 @@ impl Worker {
         self.cx.statistics =
             Statistics { sessions: 0, restarts: old.cx.statistics.restarts + 1, ..old.cx.statistics };
         self.cx.defects = old.cx.defects;
-        self.begin_takeover();
-        Some(Restarted { refuses_request: self.cx.defects.refuses_last() })
+        self.cx.relays = Relays::after(old.cx.relays.last);
+        match old.membership {
+            Some(membership) => self.become_member(membership.restarted(mono)),
+            None => self.begin_takeover(),
+        }
+        Some(Restarted {
+            refuses_request: matches!(reason, StopReason::Defect(_)) && self.cx.defects.refuses_last(),
+        })
     }
 }
 

@@ -39,8 +39,12 @@ pub struct Statistics {
     /// Number of times that work continued after it had waited for a load.
     pub resumed: u64,
     pub evictions: u64,
-    /// Restarts of the worker after a defect.
+    /// Restarts of the worker after a defect, or after another member has sealed its log.
     pub restarts: u64,
+    /// Vnodes that a member of a cluster has claimed.
+    pub claims: u64,
+    /// Vnodes that a member of a cluster has released.
+    pub releases: u64,
     /// Vnodes that were visited by walks over all vnodes, which happen at starts and once a day.
     pub vnodes_walked: u64,
     /// Bytes of memory tables (gauge).

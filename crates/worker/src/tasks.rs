@@ -8,11 +8,12 @@ use iris_types::request::{Answer, ConnectionId, RequestId, TokenInfo};
 use iris_types::{DeviceId, ErrorCode, Offset, Position, UserId, VnodeId};
 use iris_vnode::deliver::NewEntry;
 
+use crate::admin::AdminAnswer;
+use crate::admin::AdminId;
 use crate::commands::Waiter;
 use crate::ephemeral::Ephemeral;
-use crate::input::{AdminId, Confirm, MessageAnswer, MessageQuery};
 use crate::memory::refs::{ConversationRef, NeededRows, UserRef};
-use crate::output::AdminAnswer;
+use crate::messages::{Confirm, MessageAnswer, MessageQuery};
 
 #[derive(Debug)]
 pub(crate) enum Effect {

@@ -4,16 +4,17 @@
 #[path = "defect_tests.rs"]
 mod defect_tests;
 
+use std::collections::BTreeSet;
 use std::vec::Drain;
 
 use iris_store::StoreError;
 use iris_types::request::Request;
-use iris_types::{ErrorCode, Monotonic, Timestamp};
+use iris_types::{Epoch, ErrorCode, Monotonic, Timestamp, VnodeId};
 
 use crate::answers::refuse_user_command;
 use crate::commands::run::{run_commands_that_waited_for_room, run_ready_commands};
 use crate::commands::{Caller, UserCommand};
-use crate::config::WorkerConfig;
+use crate::config::{MemberConfig, WorkerConfig};
 use crate::context::{CallPurpose, Context, Phase};
 use crate::delivery::arrivals::{apply_ready_forwards, apply_waiting_forwards};
 use crate::delivery::parked::{deliver_parked, deliver_readable};
@@ -24,15 +25,21 @@ use crate::engine::call::{CallId, CallResult, Outcome};
 use crate::input::Input;
 use crate::loading::reads::issue_loads;
 use crate::log::commit::{appended, resolved};
+use crate::members::Membership;
 use crate::memory::eviction::evict;
 use crate::memory::vnodes::Vnodes;
+use crate::messages::WorkerMessage;
 use crate::moves::Moves;
 use crate::output::{Output, StopReason};
+use crate::owners::Owners;
+use crate::presence::state::PresenceQueries;
 use crate::presence::watch::maintain_presence;
 use crate::receipts::cursors::run_due_acks;
 use crate::receipts::groups::{load_unsent_receipts, resume_receipts, send_group_receipts};
 use crate::references::find::{find_messages, read_held_messages};
 use crate::references::pages::{answer_late_pages, messages_found};
+use crate::references::state::ReferringPages;
+use crate::relays::state::Relays;
 use crate::requests::attach::detach;
 use crate::requests::block_user::block_user;
 use crate::requests::change_group::{change_group, create_group};
@@ -54,6 +61,8 @@ pub struct Worker {
     pub(crate) storage: Storage,
     /// Vnodes that leave this worker or come to it.
     moves: Moves,
+    /// `None` if the worker is not a member of a cluster.
+    pub(crate) membership: Option<Box<Membership>>,
     pub(crate) cx: Context,
 }
 
@@ -66,6 +75,24 @@ impl Worker {
         worker
     }
 
+    /// Returns a worker that joins a cluster. It returns [`Output::Ready`] once it has a log, and then claims vnodes.
+    #[must_use]
+    pub fn join(config: WorkerConfig, member: MemberConfig, now: Timestamp, mono: Monotonic) -> Self {
+        let mut worker = Self::unstarted(config, now, mono);
+        let cx = &mut worker.cx;
+        let (process, first) = (cx.names.process(), cx.names.first_number());
+        (cx.presence_queries, cx.referring_pages) =
+            (PresenceQueries::after(first), ReferringPages::after(first));
+        cx.relays = Relays::after(first);
+        worker.become_member(Membership::new(member, process, mono));
+        worker
+    }
+
+    pub(crate) fn become_member(&mut self, membership: Membership) {
+        (self.takeover, self.membership) = (None, Some(Box::new(membership)));
+        (self.cx.is_member, self.cx.owners) = (true, Owners::none(self.cx.config.vnodes));
+    }
+
     pub(crate) fn unstarted(config: WorkerConfig, now: Timestamp, mono: Monotonic) -> Self {
         let count = usize::try_from(config.vnodes.get()).unwrap_or(0);
         Self {
@@ -73,6 +100,7 @@ impl Worker {
             vnodes: Vnodes::new(count),
             storage: Storage::new(&config, now, mono),
             moves: Moves::default(),
+            membership: None,
             cx: Context::new(config, now, mono),
         }
     }
@@ -81,7 +109,7 @@ impl Worker {
     pub fn handle(&mut self, input: Input, now: Timestamp, mono: Monotonic) {
         self.cx.read_clocks(now, mono);
         self.cx.deciding = None;
-        let Self { vnodes, moves, cx, .. } = self;
+        let Self { vnodes, membership, cx, .. } = self;
         match input {
             // A stopped worker keeps these two for its restart and ignores everything else.
             Input::ReadOnly(on) if cx.is_stopped() => cx.read_only = on,
@@ -95,16 +123,11 @@ impl Worker {
                 let caller = Caller { session, id, user, device, arrived: cx.mono };
                 self::request(vnodes, cx, caller, request);
             }
-            Input::Frame(frame) => take_frame(vnodes, cx, frame),
-            Input::Confirm(confirm) => confirmed(vnodes, cx, confirm),
-            Input::Ephemeral(ephemeral) => take_ephemeral(vnodes, cx, ephemeral),
-            Input::MessageQuery(query) => find_messages(vnodes, cx, query),
-            Input::MessageAnswer(answer) => messages_found(vnodes, cx, answer),
+            Input::FromWorker(message) => take_message(vnodes, cx, membership.as_deref_mut(), message),
+            Input::Unreachable(member) => membership.iter_mut().for_each(|own| own.refused_by(member)),
             Input::Admin { id, command } => admin(vnodes, cx, id, command),
             Input::ReadOnly(on) => cx.set_read_only(on),
-            Input::Release { vnode } => moves.release(vnodes, cx, vnode),
-            Input::Open { vnode } => moves.open(vnodes, cx, vnode),
-            Input::Drain => cx.drain(),
+            Input::Drain => drain(cx, membership.as_deref_mut()),
             Input::Tick => {}
         }
         run_tasks(&mut self.vnodes, &mut self.cx);
@@ -152,6 +175,8 @@ impl Worker {
             self.storage.merging.deadline().filter(|_| self.cx.is_serving()),
             self.storage.publishing.deadline(),
             self.moves.deadline(),
+            self.cx.relays.deadline().filter(|_| self.cx.is_serving()),
+            self.membership.as_ref().and_then(|membership| membership.deadline()),
         ];
         if self.cx.is_stopped() { None } else { deadlines.into_iter().flatten().min() }
     }
@@ -163,11 +188,12 @@ impl Worker {
     }
 
     fn turn(&mut self) {
-        let Self { vnodes, storage, moves, cx, .. } = self;
-        cx.deciding = None;
-        if std::mem::take(&mut cx.drain_requested) {
-            cx.drain();
+        self.cx.deciding = None;
+        if std::mem::take(&mut self.cx.drain_requested) {
+            drain(&mut self.cx, self.membership.as_deref_mut());
         }
+        self.follow_owners();
+        let Self { vnodes, storage, moves, cx, .. } = self;
         cx.retry_doubt();
         if cx.is_serving() {
             apply_waiting_forwards(vnodes, cx);
@@ -182,6 +208,7 @@ impl Worker {
             answer_late_pages(vnodes, cx);
             read_held_messages(vnodes, cx);
             cx.ask_permits_again();
+            cx.relay_again();
         }
         run_commands_that_waited_for_room(vnodes, cx);
         run_tasks(vnodes, cx);
@@ -199,6 +226,31 @@ impl Worker {
         }
         cx.statistics.dirty_bytes = cx.dirty_bytes as u64;
         self.finish_drain();
+    }
+
+    /// Announces which vnodes this worker serves, and does the work of a member of a cluster.
+    fn follow_owners(&mut self) {
+        let Self { vnodes, moves, membership, cx, .. } = self;
+        let served = if cx.is_serving() { vnodes.take_served() } else { None };
+        let Some(membership) = membership else {
+            return served.into_iter().for_each(|served| cx.push_output(Output::Serving(served)));
+        };
+        if let Some(served) = served {
+            moves.end_releases(vnodes, cx);
+            membership.serve(cx, served);
+        }
+        membership.keep_alive(cx);
+        membership.place(vnodes, cx, moves);
+        moves.hurry_releases(vnodes, cx);
+    }
+
+    /// Returns `true` if the worker takes requests that an edge has sent to the owner of `vnode` with this `epoch`. The
+    /// driver drops all others: the edge sends them again when it learns of the next owner.
+    #[must_use]
+    pub fn serves(&self, vnode: VnodeId, epoch: Epoch) -> bool {
+        let is_cut_off = self.membership.as_ref().is_some_and(|membership| membership.is_cut_off());
+        let has_epoch = self.vnodes.get(vnode).is_some_and(|hosted| hosted.epoch == epoch);
+        has_epoch && self.vnodes.accepts(vnode) && self.cx.is_serving() && !is_cut_off
     }
 
     /// Stops the worker because of a panic or another impossible state. See [`StopReason::Defect`].
@@ -219,13 +271,6 @@ impl Worker {
         matches!(self.cx.phase, Phase::Starting)
     }
 
-    /// Returns the vnodes for which the worker takes requests, with their epochs.
-    #[must_use]
-    pub fn served_vnodes(&self) -> Vec<(iris_types::VnodeId, iris_types::Epoch)> {
-        let served = self.vnodes.walk().filter(|vnode| self.vnodes.accepts(vnode.id));
-        served.map(|vnode| (vnode.id, vnode.epoch)).collect()
-    }
-
     fn finish_drain(&mut self) {
         if matches!(self.cx.phase, Phase::Draining)
             && self.cx.due_acks.is_empty()
@@ -238,7 +283,7 @@ impl Worker {
     }
 
     fn done(&mut self, call: CallId, CallResult(outcome): CallResult) {
-        let Self { takeover, vnodes, storage, moves, cx } = self;
+        let Self { takeover, vnodes, storage, cx, .. } = self;
         cx.readers.remove(&call);
         let Some(context) = cx.calls.remove(&call) else {
             if call <= cx.last_call_before {
@@ -248,6 +293,12 @@ impl Worker {
         };
         if matches!(context, CallPurpose::Takeover) {
             return self.takeover_done(outcome);
+        }
+        if matches!(
+            context,
+            CallPurpose::Join | CallPurpose::Heartbeat | CallPurpose::Claim | CallPurpose::CollectLogs
+        ) {
+            return self.member_call_done(&context, outcome);
         }
         let position = cx.log.position;
         match (context, outcome) {
@@ -261,7 +312,7 @@ impl Worker {
             (CallPurpose::PublishInDoubt, Outcome::Directory(result)) => {
                 storage.publish_resolved(vnodes, cx, result)
             }
-            (CallPurpose::Open(vnode), outcome) => moves.opening_done(vnodes, cx, storage, vnode, outcome),
+            (CallPurpose::Load(_), Outcome::OwnerSealed) => cx.stop(StopReason::Sealed),
             (CallPurpose::DropRuns(names), Outcome::Done(result)) => storage.runs_dropped(cx, names, result),
             (CallPurpose::Trim, Outcome::Done(Err(StoreError::Poisoned(what)))) => {
                 cx.stop(StopReason::Poisoned(what));
@@ -277,6 +328,53 @@ impl Worker {
             released.drain(..).for_each(|effect| run_effect(vnodes, cx, effect));
             cx.released = released;
             log_is_proven(takeover.as_deref_mut(), vnodes, cx);
+        }
+    }
+
+    fn member_call_done(&mut self, purpose: &CallPurpose, outcome: Outcome) {
+        let Self { vnodes, storage, moves, membership, cx, .. } = self;
+        let Some(membership) = membership else { return cx.defect("a call of a member without a cluster") };
+        match (purpose, outcome) {
+            (CallPurpose::Join, Outcome::Done(result)) => membership.log_created(cx, result),
+            (CallPurpose::Heartbeat, Outcome::Heartbeat(result)) => membership.heartbeat_done(cx, result),
+            (CallPurpose::CollectLogs, Outcome::Done(result)) => membership.logs_collected(cx, result),
+            (CallPurpose::Claim, outcome) => {
+                let live = match &outcome {
+                    Outcome::Ownership(Ok(found)) => membership.live_logs(&found.members),
+                    _ => BTreeSet::new(),
+                };
+                moves.claim_done((vnodes, cx, storage), outcome, &live);
+            }
+            (purpose, _) => cx.defect(&format!("a result of the wrong kind for {purpose:?}")),
+        }
+    }
+}
+
+/// Begins a drain. A member of a cluster leaves it first.
+fn drain(cx: &mut Context, membership: Option<&mut Membership>) {
+    match membership {
+        Some(membership) => membership.leave(),
+        None => cx.drain(),
+    }
+}
+
+/// Hands a message of another worker to the part that processes it.
+fn take_message(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    membership: Option<&mut Membership>,
+    message: WorkerMessage,
+) {
+    match message {
+        WorkerMessage::Frame(frame) => take_frame(vnodes, cx, frame),
+        WorkerMessage::Confirm(confirm) => confirmed(vnodes, cx, confirm),
+        WorkerMessage::Ephemeral(ephemeral) => take_ephemeral(vnodes, cx, ephemeral),
+        WorkerMessage::MessageQuery(query) => find_messages(vnodes, cx, query),
+        WorkerMessage::MessageAnswer(answer) => messages_found(vnodes, cx, answer),
+        WorkerMessage::Member(member, record) => {
+            if let Some(membership) = membership {
+                membership.announced(cx, member, *record);
+            }
         }
     }
 }

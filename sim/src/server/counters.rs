@@ -9,7 +9,7 @@ pub struct ServerCounters {
     pub crashes: u64,
     pub crashes_while_starting: u64,
     pub stops: u64,
-    /// Number of workers that were restarted after a defect while their process continued.
+    /// Number of workers that were restarted after a defect, or after a seal, while their process continued.
     pub restarts: u64,
     pub chunks: u64,
     pub sends: u64,
@@ -21,12 +21,13 @@ pub struct ServerCounters {
     pub evictions: u64,
     pub forwards: u64,
     pub shortcuts: u64,
-    /// Vnodes that left their worker and returned.
+    /// Vnodes that members of a cluster have claimed.
     pub moves: u64,
 }
 
 impl ServerCounters {
     pub(super) fn take(&mut self, statistics: &Statistics) {
+        self.moves += statistics.claims;
         self.chunks += statistics.chunks;
         self.sends += statistics.sends;
         self.duplicates += statistics.duplicates;

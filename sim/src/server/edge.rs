@@ -54,6 +54,9 @@ impl World {
         if life != self.server.life {
             return;
         }
+        if let ToEdge::RegisterSessions(vnodes) = &message {
+            return self.register_sessions(vnodes);
+        }
         // This message concerns all connections and is delivered by another function.
         let Some(link) = message.session().map(|session| session.slot) else { return };
         // The server is down.
@@ -101,24 +104,23 @@ impl World {
         let at = &mut process.to_edge_at[worker];
         *at = (*at).max(now + delay);
         let at = *at;
-        self.schedule(at, Event::ToEdge { life, message });
+        match process.cluster.as_ref().map(|cluster| cluster.members[worker].link) {
+            None => self.schedule(at, Event::ToEdge { life, message }),
+            Some(Some(link)) => self.schedule(at, Event::FromMember { life, link, message }),
+            Some(None) => {} // The member has no link to the edge.
+        }
     }
 
     pub(super) fn deliver_gathered(&mut self) {
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let messages = std::mem::take(&mut process.gathered.to_core);
+        if process.cluster.is_some() {
+            return self.submit_to_routes(messages);
+        }
         for message in messages {
-            let worker = self.server.route(&message);
-            let input = match message {
-                ToCore::Attach { session, login } => Input::Attach { session, login },
-                ToCore::Register { session, registration } => Input::Register { session, registration },
-                ToCore::Detach { session, user } => Input::Detach { session, user },
-                ToCore::Request { session, user, device, id, request } => {
-                    Input::Request { session, user, device, id, request }
-                }
-            };
-            self.send_to_worker(worker, input);
+            let (life, worker) = (self.server.life, self.server.route(&message));
+            self.send_to_worker(worker, Event::ToWorker { life, worker, input: input_of(message) });
         }
     }
 
@@ -174,6 +176,17 @@ impl World {
         let Some(mut machine) = process.edges.remove(&link) else { return };
         process.gathered.to_core.extend(machine.detach());
         self.deliver_gathered();
+    }
+}
+
+pub(super) fn input_of(message: ToCore) -> Input {
+    match message {
+        ToCore::Attach { session, login } => Input::Attach { session, login },
+        ToCore::Register { session, registration } => Input::Register { session, registration },
+        ToCore::Detach { session, user } => Input::Detach { session, user },
+        ToCore::Request { session, user, device, id, request } => {
+            Input::Request { session, user, device, id, request }
+        }
     }
 }
 

@@ -3,10 +3,10 @@
 use iris_history::{Device, Fact, RevocationFact};
 use iris_protocol::DrainHint;
 use iris_types::{UserId, VnodeId};
-use iris_worker::{AdminAnswer, AdminCommand, AdminId, Input};
+use iris_worker::{AdminAnswer, AdminCommand, AdminId, Input, WorkerIndex, change_plan};
 
 use crate::network::LinkId;
-use crate::world::{Event, World};
+use crate::world::World;
 
 impl World {
     /// Stops the server cleanly. It commits and flushes everything, and tells its clients when to connect again.
@@ -29,6 +29,9 @@ impl World {
     pub(super) fn worker_drained(&mut self, worker: usize) {
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
+        if process.cluster.is_some() {
+            return self.end_member(worker);
+        }
         process.drained.insert(worker);
         if process.drained.len() == process.workers.len() {
             self.recorder.note(|| "the server is drained".to_owned());
@@ -37,20 +40,25 @@ impl World {
         }
     }
 
-    /// Tells a worker to release one of its vnodes while it serves the others.
-    pub(crate) fn release_some_vnode(&mut self) {
-        if self.server.accepts() {
-            let count = u16::try_from(self.options.vnodes).unwrap_or(u16::MAX);
-            let vnode = VnodeId(self.random.u16(..count));
-            let (life, worker) = (self.server.life, self.server.worker_of(vnode));
-            self.tell_worker(life, worker, Input::Release { vnode });
+    /// Pins a vnode to a member, or drains a member or ends its drain.
+    pub(crate) fn change_plan(&mut self) {
+        let count = u16::try_from(self.options.vnodes).unwrap_or(u16::MAX);
+        let (vnode, member) =
+            (VnodeId(self.random.u16(..count)), WorkerIndex(self.random.u16(..self.options.workers)));
+        let drains = self.random.u8(..4) == 0;
+        // The server is down.
+        let Some(process) = &self.server.process else { return };
+        // If this fails, the disk is full, or the next append fails as well.
+        let _ = change_plan(&process.opened.engine, |plan| {
+            if !drains {
+                plan.pins.insert(vnode, member);
+            } else if !plan.drained.remove(&member) {
+                plan.drained.insert(member);
+            }
+        });
+        if self.storage.is_power_off() {
+            self.crash_server(true);
         }
-    }
-
-    /// Tells a worker to open a vnode after a short time.
-    pub(super) fn open_vnode(&mut self, worker: usize, vnode: VnodeId) {
-        let (life, pause) = (self.server.life, self.random.u64(1..500));
-        self.schedule(self.now + pause, Event::ToWorker { life, worker, input: Input::Open { vnode } });
     }
 
     /// Revokes all tokens that were issued to a user so far.
@@ -59,7 +67,8 @@ impl World {
             return;
         }
         let issued_up_to = self.wall(self.server.skew_ms).0;
-        let (life, worker) = (self.server.life, self.server.worker_of(self.server.vnodes.of_user(&user)));
+        let (life, home) = (self.server.life, self.server.worker_of(self.server.vnodes.of_user(&user)));
+        let worker = self.some_member().unwrap_or(home);
         let id = self.random.u64(..);
         // The server is down.
         let Some(process) = &mut self.server.process else { return };

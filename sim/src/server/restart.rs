@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use iris_cluster::{RestartedVnodes, ToEdge};
-use iris_worker::{Input, StopReason};
+use iris_worker::{Input, ServedVnodes, StopReason};
 
 use crate::network::LinkId;
 use crate::world::World;
@@ -26,7 +26,9 @@ impl World {
         }
         self.server.counters.restarts += 1;
         self.recorder.note(|| format!("worker {worker} restarts after {reason}"));
-        self.notify_edges_of_restart(worker);
+        if !self.options.is_cluster() {
+            self.notify_edges_of_restart(worker);
+        }
         let life = self.server.life;
         let held =
             self.server.process.as_mut().map(|process| std::mem::take(&mut process.queued_for_restart));
@@ -53,9 +55,9 @@ impl World {
         self.deliver_gathered();
     }
 
-    /// Records that a defect has stopped a worker, and restarts the worker if possible. Until then its inputs are
-    /// queued.
-    pub(super) fn worker_has_defect(&mut self, worker: usize, reason: &StopReason) {
+    /// Records that a worker has stopped, and restarts it if possible. Until then its inputs are queued.
+    pub(super) fn worker_has_stopped(&mut self, worker: usize, reason: &StopReason) {
+        self.member_serves(worker, ServedVnodes::default());
         if let Some(process) = &mut self.server.process {
             process.stopped.insert(worker, reason.clone());
         }

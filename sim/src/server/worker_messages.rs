@@ -1,49 +1,52 @@
 //! Delivers messages between workers. With some seeds, messages are delayed, repeated, reordered or lost.
 
-use iris_worker::{Ephemeral, Input, WorkerIndex};
+use iris_worker::messages::packet::{PacketWriter, read_packet};
+use iris_worker::{Input, WorkerIndex, WorkerMessage};
 
 use crate::world::{Event, World};
 
 impl World {
-    /// Sends a message of a stream to another worker. `again` returns the same message once more, for a repetition.
-    pub(super) fn send_between_workers(&mut self, to: WorkerIndex, input: Input, again: impl Fn() -> Input) {
-        let (life, worker) = (self.server.life, usize::from(to.0));
-        let is_unreliable = self.options.unreliable_worker_links;
-        let delay = if is_unreliable { self.random.u64(0..30) } else { 0 };
-        let twice = is_unreliable && self.random.u8(..4) == 0;
-        if !is_unreliable {
-            return self.send_to_worker(worker, input);
+    /// Sends a message to another worker. Between the members of a cluster it travels as bytes.
+    pub(super) fn send_between_workers(&mut self, from: usize, to: WorkerIndex, message: WorkerMessage) {
+        if !self.options.is_cluster() {
+            return self.deliver_to_worker(usize::from(to.0), message);
         }
-        if self.random.u8(..16) > 0 {
-            self.schedule(self.now + delay, Event::ToWorker { life, worker, input });
-        }
-        if twice {
-            let delay = self.random.u64(0..60);
-            self.schedule(self.now + delay, Event::ToWorker { life, worker, input: again() });
+        // The receiver is down, or the network between the two is cut.
+        let Some(worker) = self.reach_member(from, to) else { return };
+        let mut writer = PacketWriter::default();
+        writer.push(message);
+        for packet in writer.take() {
+            match read_packet(packet.into()) {
+                Ok(messages) => messages.into_iter().for_each(|one| self.deliver_to_worker(worker, one)),
+                Err(error) => self.defect(|| format!("a packet cannot be read: {error}")),
+            }
         }
     }
 
-    /// Sends an ephemeral message to another worker. It may be late, reordered or lost.
-    pub(super) fn send_ephemeral(&mut self, to: WorkerIndex, message: Ephemeral) {
-        let (life, worker) = (self.server.life, usize::from(to.0));
-        let input = Input::Ephemeral(message);
+    fn deliver_to_worker(&mut self, worker: usize, message: WorkerMessage) {
+        let life = self.server.life;
+        let event = |message| Event::ToWorker { life, worker, input: Input::FromWorker(message) };
         if !self.options.unreliable_worker_links {
-            return self.send_to_worker(worker, input);
+            return self.send_to_worker(worker, event(message));
         }
-        let delay = self.random.u64(0..30);
+        if !matches!(message, WorkerMessage::Ephemeral(_)) && self.random.u8(..4) == 0 {
+            let delay = self.random.u64(0..60);
+            self.schedule(self.now + delay, event(message.clone()));
+        }
         if self.random.u8(..16) > 0 {
-            self.schedule(self.now + delay, Event::ToWorker { life, worker, input });
+            let delay = self.random.u64(0..30);
+            self.schedule(self.now + delay, event(message));
         }
     }
 
-    pub(super) fn send_to_worker(&mut self, worker: usize, input: Input) {
-        let delay = self.random.u64(0..=1);
-        let (life, now) = (self.server.life, self.now);
+    /// Schedules an event for a worker, after all that were sent to it in this way before.
+    pub(super) fn send_to_worker(&mut self, worker: usize, event: Event) {
+        let (delay, now) = (self.random.u64(0..=1), self.now);
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let at = &mut process.to_worker_at[worker];
         *at = (*at).max(now + delay);
         let at = *at;
-        self.schedule(at, Event::ToWorker { life, worker, input });
+        self.schedule(at, event);
     }
 }

@@ -71,6 +71,14 @@ pub struct MessageRow {
 }
 
 impl MessageRow {
+    /// Returns the value of the message's row.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        let mut bytes = Vec::new();
+        put_message_value(&mut bytes, &self.author, self.id, self.sent_at, &self.body);
+        bytes
+    }
+
     /// Reads the value of a message's row.
     ///
     /// # Errors

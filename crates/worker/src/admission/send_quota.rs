@@ -2,6 +2,8 @@
 //! conversations. A worker that holds a conversation but not its author asks the author's worker for permits in
 //! advance.
 
+use std::collections::BTreeSet;
+
 use iris_types::limits::SEND_QUOTA_AHEAD;
 use iris_types::{ErrorCode, Refusal, UserId, VnodeId};
 
@@ -94,6 +96,21 @@ pub(crate) fn permits_granted(
         if let Some(slot) = vnodes.conversation_index.get(&key).copied() {
             cx.tasks.push_back(Task::RunCommands(slot));
         }
+    }
+}
+
+/// Asks again how many messages the users of these vnodes may send, because the vnodes have new owners.
+pub(crate) fn ask_new_owners(cx: &mut Context, moved: &BTreeSet<VnodeId>) {
+    let is_open =
+        |(at, user): &&(_, UserId)| cx.send_quotas.leases.get(user).is_some_and(|one| one.asked == Some(*at));
+    let users = cx
+        .send_quotas
+        .asked
+        .iter()
+        .filter(is_open)
+        .map(|(_, user)| (cx.config.vnodes.of_user(user), user.clone()));
+    for (home, user) in users.filter(|(home, _)| moved.contains(home)).collect::<Vec<_>>() {
+        cx.send_ephemeral(home, Ephemeral::AskPermits { user, reply_to: cx.config.index });
     }
 }
 

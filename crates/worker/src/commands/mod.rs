@@ -15,17 +15,10 @@ use iris_types::{
 use iris_vnode::Author;
 use iris_vnode::conversation::AcceptedMessage;
 
+use crate::admin::{AdminCommand, AdminId};
 use crate::config::WorkerIndex;
-use crate::ephemeral::{PresenceQueryItem, RemoteCaller, WatchPresence};
-use crate::input::{AdminCommand, AdminId};
+use crate::ephemeral::{PresenceQueryItem, WatchPresence};
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
-
-impl From<Caller> for RemoteCaller {
-    fn from(caller: Caller) -> Self {
-        let Caller { session, id, user, device, .. } = caller;
-        Self { session, id, user, device }
-    }
-}
 
 /// A user's request for the presence of another user. The vnode of the asking user checks it, and then sends it to the
 /// vnode of the other user.

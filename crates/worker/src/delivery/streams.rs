@@ -1,5 +1,7 @@
 //! Streams between vnodes: delivery paths, forwards, frames, watermarks and confirms.
 
+use std::collections::BTreeSet;
+
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, Position, Target, UserId, VnodeId};
 use iris_vnode::streams::{Arrival, Incoming, Outgoing};
@@ -8,12 +10,12 @@ use iris_vnode::{ChunkNumber, Event, Forward, QueuedForward};
 use crate::commands::QueuedCommand;
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
-use crate::input::{Confirm, StreamFrame};
 use crate::log::commit::commit;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
+use crate::messages::{Confirm, StreamFrame, WorkerMessage};
 use crate::output::Output;
 use crate::tasks::{Effect, Task};
 
@@ -186,20 +188,30 @@ fn next_frame(
 }
 
 fn send_frame(vnodes: &mut Vnodes, cx: &mut Context, frame: StreamFrame) {
-    let to = cx.config.placement.worker_of(frame.destination);
-    if to == cx.config.index {
-        take_frame(vnodes, cx, frame)
-    } else {
-        cx.push_output(Output::Frame { to, frame })
+    match cx.owners.of(frame.destination) {
+        Some(to) if to == cx.config.index => take_frame(vnodes, cx, frame),
+        Some(to) => cx.push_output(Output::ToWorker { to, message: WorkerMessage::Frame(frame) }),
+        None => {} // The forwards are sent again when the destination has an owner.
     }
 }
 
 fn resend(vnodes: &mut Vnodes, cx: &mut Context) {
     let mono = cx.mono;
     let late = |(_, since): &(&(VnodeId, VnodeId), &Monotonic)| mono.millis_since(**since) >= RESEND_MS;
-    let late: Vec<(VnodeId, VnodeId)> =
-        cx.stream_transport.unconfirmed.iter().filter(late).map(|(stream, _)| *stream).collect();
-    for (source, destination) in late {
+    let late = cx.stream_transport.unconfirmed.iter().filter(late).map(|(stream, _)| *stream).collect();
+    rewind(vnodes, cx, late);
+}
+
+/// Sends the unconfirmed forwards for these vnodes again, because they have new owners.
+pub(crate) fn resend_to_new_owners(vnodes: &mut Vnodes, cx: &mut Context, moved: &BTreeSet<VnodeId>) {
+    let streams =
+        cx.stream_transport.unconfirmed.keys().filter(|(_, to)| moved.contains(to)).copied().collect();
+    rewind(vnodes, cx, streams);
+}
+
+/// Makes streams continue with their first unconfirmed forward.
+fn rewind(vnodes: &mut Vnodes, cx: &mut Context, streams: Vec<(VnodeId, VnodeId)>) {
+    for (source, destination) in streams {
         cx.stream_transport.unconfirmed.remove(&(source, destination));
         if let Some(hosted) = vnodes.get_mut(source)
             && let Some(outgoing) = hosted.outgoing.get_mut(&destination)
@@ -261,11 +273,11 @@ pub(crate) fn confirm_watermark(
 
 pub(crate) fn send_confirms(vnodes: &mut Vnodes, cx: &mut Context) {
     for ((source, destination), up_to) in std::mem::take(&mut cx.stream_transport.confirms) {
-        let (to, confirm) = (cx.config.placement.worker_of(source), Confirm { source, destination, up_to });
-        if to == cx.config.index {
-            confirmed(vnodes, cx, confirm);
-        } else {
-            cx.push_output(Output::Confirm { to, confirm });
+        let confirm = Confirm { source, destination, up_to };
+        match cx.owners.of(source) {
+            Some(to) if to == cx.config.index => confirmed(vnodes, cx, confirm),
+            Some(to) => cx.push_output(Output::ToWorker { to, message: WorkerMessage::Confirm(confirm) }),
+            None => {} // The next owner of the source sends the forwards again, and gets its confirm then.
         }
     }
 }

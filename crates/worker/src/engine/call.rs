@@ -16,6 +16,8 @@ use iris_types::{
 use iris_vnode::page::{MessageKey, Row};
 use iris_vnode::stream_ends::StreamEnds;
 
+use crate::engine::members::{Heartbeat, HeartbeatResult};
+use crate::engine::ownership::{Fenced, Ownership};
 use crate::ids::IdGenerator;
 
 /// Id of a call that is under way. A worker never uses an id twice.
@@ -41,6 +43,8 @@ pub enum CallQueue {
     Read,
     /// Flushes, registers and takeovers: few long calls, and memory is freed only when they are done.
     Write,
+    /// Heartbeats. A member would be taken for dead if they waited for other calls.
+    Heartbeat,
     /// Merges, expiries and other calls that nobody waits for.
     Background,
 }
@@ -50,7 +54,7 @@ impl CallQueue {
     /// [`crate::worker::Worker::restart`].
     #[must_use]
     pub const fn hinders_restart(self) -> bool {
-        matches!(self, Self::Log | Self::Write)
+        matches!(self, Self::Log | Self::Write | Self::Heartbeat)
     }
 }
 
@@ -59,8 +63,13 @@ impl Call {
     pub const fn queue(&self) -> CallQueue {
         match self.0 {
             Work::Append { .. } | Work::Resolve { .. } => CallQueue::Log,
-            Work::Load(_) => CallQueue::Read,
-            Work::Merge(_) | Work::Expire(_) | Work::DropRuns(_) | Work::Discard(_) => CallQueue::Background,
+            Work::Load { .. } => CallQueue::Read,
+            Work::Heartbeat(_) => CallQueue::Heartbeat,
+            Work::Merge(_)
+            | Work::Expire(_)
+            | Work::DropRuns(_)
+            | Work::Discard(_)
+            | Work::CollectLogs { .. } => CallQueue::Background,
             _ => CallQueue::Write,
         }
     }
@@ -81,7 +90,11 @@ impl Call {
             Work::ReadDirectory => "read directory",
             Work::LoadPending(_) => "load pending work",
             Work::Trim { .. } => "trim",
-            Work::Load(_) => "load",
+            Work::Load { .. } => "load",
+            Work::Heartbeat(_) => "heartbeat",
+            Work::ReadOwnership => "read ownership",
+            Work::Fence(_) => "fence",
+            Work::CollectLogs { .. } => "collect logs",
             Work::Flush(_) => "flush",
             Work::Merge(_) => "merge",
             Work::Expire(_) => "expire",
@@ -120,7 +133,19 @@ pub(crate) enum Work {
         log: LogId,
         before: Position,
     },
-    Load(Vec<Read>),
+    /// Reads rows. A member of a cluster names its log as `owner`. If that is sealed, rows or runs that are missing are not
+    /// lost: another member may have written or replaced them.
+    Load {
+        reads: Vec<Read>,
+        owner: Option<LogId>,
+    },
+    Heartbeat(Box<Heartbeat>),
+    ReadOwnership,
+    /// Seals the logs of members that have failed.
+    Fence(Vec<LogId>),
+    CollectLogs {
+        vnodes: u32,
+    },
     Flush(Flush),
     Merge(Vec<Merge>),
     Expire(Expire),
@@ -297,6 +322,24 @@ pub(crate) enum Outcome {
     Flushed(Result<Vec<(VnodeId, Vec<WrittenRun>)>, StoreError>),
     Merged(Result<Vec<Merged>, StoreError>),
     Expired(Result<Vec<Trimmed>, StoreError>),
+    Heartbeat(Result<HeartbeatResult, StoreError>),
+    Ownership(Result<Ownership, StoreError>),
+    Fenced(Result<Fenced, StoreError>),
+    /// A read has missed something, and the worker's log is sealed.
+    OwnerSealed,
+}
+
+impl Outcome {
+    /// Returns the error of a call that a claim makes. `None` if the call has succeeded, or is of another kind.
+    pub(crate) const fn error(&self) -> Option<&StoreError> {
+        match self {
+            Self::Ownership(Err(error))
+            | Self::Fenced(Err(error))
+            | Self::Recovered(Err(error))
+            | Self::Compared(Err(error)) => Some(error),
+            _ => None,
+        }
+    }
 }
 
 /// The results of reads.

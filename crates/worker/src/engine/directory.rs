@@ -51,6 +51,18 @@ pub(crate) struct Owner {
 }
 
 impl Entry {
+    /// Returns the entry of a vnode that never had an owner.
+    pub(crate) fn unowned() -> Self {
+        let owner = Owner { log: LogId([0; 16]), checkpoint: Position::ZERO, is_released: true };
+        let (stream_ends, manifest) = (StreamEnds::default(), Manifest::default());
+        Self { epoch: Epoch(0), owner, dedup_horizon: Timestamp(0), stream_ends, manifest }
+    }
+
+    /// Returns `true` if the worker with this log has claimed the vnode and not released it.
+    pub(crate) fn is_owned_by(&self, log: LogId) -> bool {
+        !self.owner.is_released && self.owner.log == log
+    }
+
     pub(crate) fn encode(&self) -> Bytes {
         let mut bytes = BytesMut::new();
         bytes.put_u16(FORMAT);

@@ -18,7 +18,7 @@ use crate::engine::call::{
     Call, CallResult, Expire, ExpireVnode, Flush, FlushVnode, Loaded, Outcome, PendingRows, Read, ReadResult,
     ReadWhat, Survey, Trimmed, Work,
 };
-use crate::engine::{directory, merge, recover, repair};
+use crate::engine::{directory, members, merge, ownership, recover, repair};
 
 /// Finds out if an error results from damage of stored rows. Then only requests that need the damaged rows fail: the
 /// worker still starts and serves all others.
@@ -66,7 +66,11 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::ReadDirectory => Outcome::Directory(engine.registers.scan(directory::PREFIX)),
         Work::LoadPending(sets) => Outcome::Pending(load_pending(&sets, engine, &uncached)),
         Work::Trim { log, before } => Outcome::Done(logs.trim(log, before)),
-        Work::Load(reads) => Outcome::Loaded(load_all(&reads, &blocks)),
+        Work::Load { reads, owner } => load_as_owner(&reads, owner, engine, &blocks),
+        Work::Heartbeat(work) => Outcome::Heartbeat(members::heartbeat(&work, engine)),
+        Work::ReadOwnership => Outcome::Ownership(ownership::read_ownership(engine)),
+        Work::Fence(logs) => Outcome::Fenced(ownership::fence(&logs, engine)),
+        Work::CollectLogs { vnodes } => Outcome::Done(ownership::collect_logs(vnodes, engine)),
         Work::Flush(work) => Outcome::Flushed(flush(work, engine)),
         Work::Merge(work) => Outcome::Merged(merge::merge_all(work, engine, &uncached)),
         Work::Expire(work) => Outcome::Expired(expire(work, engine, &uncached, &blocks)),
@@ -119,6 +123,29 @@ fn check(sets: &[RunSet], engine: &Engine) -> Result<(), TableError> {
         }
     }
     Ok(())
+}
+
+/// Reads rows. Reports something as missing only if the log `owner` was not sealed before the reads had ended.
+fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, blocks: &dyn Blocks) -> Outcome {
+    let mut loaded = load_all(reads, blocks);
+    let misses = |read: &Read, result: &Result<ReadResult, TableError>| match (&read.what, result) {
+        (ReadWhat::Message(_), Ok(ReadResult::Keys(values))) => matches!(values[..], [None]),
+        (ReadWhat::MessageWithId { .. }, Ok(ReadResult::Keys(values))) => {
+            matches!(values[..], [Some(_), None])
+        }
+        (_, result) => matches!(result, Err(TableError::Missing { .. } | TableError::Corrupt { .. })),
+    };
+    let has_missed = || reads.iter().zip(&loaded.results).any(|(read, result)| misses(read, result));
+    match owner.filter(|_| has_missed()).map(|log| ownership::is_sealed(log, engine)) {
+        Some(Ok(true)) => return Outcome::OwnerSealed,
+        Some(Err(error)) => {
+            let unknown = TableError::Io { run: RunName([0; 16]), block: 0, what: error.to_string() };
+            let missed = reads.iter().zip(&mut loaded.results).filter(|(read, result)| misses(read, result));
+            missed.for_each(|(_, result)| *result = Err(unknown.clone()));
+        }
+        Some(Ok(false)) | None => {}
+    }
+    Outcome::Loaded(loaded)
 }
 
 fn load_all(reads: &[Read], blocks: &dyn Blocks) -> Loaded {

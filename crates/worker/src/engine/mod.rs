@@ -6,6 +6,8 @@ pub mod call;
 pub mod copy;
 pub(crate) mod directory;
 pub mod execute;
+pub mod members;
 pub(crate) mod merge;
+pub(crate) mod ownership;
 pub(crate) mod recover;
 pub(crate) mod repair;

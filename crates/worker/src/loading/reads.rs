@@ -46,7 +46,8 @@ pub(crate) fn issue_loads(vnodes: &mut Vnodes, cx: &mut Context) {
     while reads.peek().is_some() {
         let (targets, reads) = reads.by_ref().take(READS_PER_CALL).unzip();
         cx.statistics.loads += 1;
-        cx.call(Work::Load(reads), CallPurpose::Load(targets));
+        let owner = cx.is_member.then_some(cx.log.id);
+        cx.call(Work::Load { reads, owner }, CallPurpose::Load(targets));
     }
     cx.statistics.waiting = cx.loading.waiting as u64;
     cx.statistics.state_bytes = vnodes.state_bytes() as u64;

@@ -23,6 +23,8 @@ use crate::receipts::owed::OwedReceipts;
 pub(crate) struct Vnode {
     pub(crate) id: VnodeId,
     pub(crate) epoch: Epoch,
+    /// Time at which a member of a cluster has claimed the vnode. It does not know the nonces of earlier logins.
+    pub(crate) claimed_at: Monotonic,
     /// Version of the vnode's directory entry, for the next compare-and-set.
     pub(crate) version: Version,
     /// Checkpoint in the vnode's directory entry.
@@ -99,6 +101,7 @@ impl Vnode {
         Self {
             id,
             epoch,
+            claimed_at: Monotonic::ZERO,
             version,
             checkpoint,
             active: MemTable::new(),

@@ -8,6 +8,7 @@ use iris_types::request::ConnectionId;
 use iris_types::{DeviceId, Fingerprint, Monotonic, Offset, Position, UserId, VnodeId};
 use iris_vnode::{Map, Nonces, UserState, rows};
 
+use crate::engine::members::ServedVnodes;
 use crate::memory::conversations::CachedConversation;
 use crate::memory::direct_ids::DirectIds;
 use crate::memory::refs::{ConversationKey, ConversationKind, ConversationRef, UserKind, UserRef};
@@ -46,6 +47,8 @@ pub(crate) struct Vnodes {
     checkpoints: BTreeSet<(u64, Position, VnodeId)>,
     /// Vnodes that are being released. They accept no new work.
     pub(crate) leaving: BTreeSet<VnodeId>,
+    /// `true` if a vnode was inserted or removed since [`Self::take_served`] was last called.
+    has_changed: bool,
     /// Vnodes with rows that were committed since their last flush began.
     unflushed: BTreeSet<VnodeId>,
     /// Bytes of the runs' indexes, each counted at the last change of its vnode's runs.
@@ -137,6 +140,7 @@ impl Vnodes {
             by_id: std::iter::repeat_with(|| None).take(count).collect(),
             checkpoints: BTreeSet::new(),
             leaving: BTreeSet::new(),
+            has_changed: false,
             unflushed: BTreeSet::new(),
             index_bytes: 0,
             walked: Cell::new(0),
@@ -157,6 +161,7 @@ impl Vnodes {
             let Checkpoint { position, log_bytes, .. } = hosted.checkpoint;
             self.checkpoints.insert((log_bytes, position, hosted.id));
             *slot = Some(hosted);
+            self.has_changed = true;
         }
     }
 
@@ -165,8 +170,18 @@ impl Vnodes {
         let hosted = self.by_id.get_mut(usize::from(vnode.0))?.take()?;
         self.checkpoints.remove(&(hosted.checkpoint.log_bytes, hosted.checkpoint.position, vnode));
         self.unflushed.remove(&vnode);
+        self.leaving.remove(&vnode);
+        self.has_changed = true;
         self.index_bytes = self.index_bytes.saturating_sub(hosted.index_bytes);
         Some(hosted)
+    }
+
+    /// Returns all vnodes with their epochs, if they have changed since the last call.
+    pub(crate) fn take_served(&mut self) -> Option<ServedVnodes> {
+        let all = || self.by_id.iter().flatten().map(|hosted| (hosted.id, hosted.epoch)).collect();
+        let served = self.has_changed.then(all);
+        self.has_changed = false;
+        served
     }
 
     /// Returns `true` if a vnode is on this worker and accepts new work.
@@ -182,7 +197,7 @@ impl Vnodes {
         (users.map(|(slot, _)| slot).collect(), conversations.map(|(slot, _)| slot).collect())
     }
 
-    /// Keeps the log from being trimmed beyond the checkpoint of a vnode that is being opened.
+    /// Keeps the log from being trimmed beyond the checkpoint of a vnode that is being claimed.
     pub(crate) fn reserve_checkpoint(&mut self, vnode: VnodeId, (position, log_bytes): (Position, u64)) {
         self.checkpoints.insert((log_bytes, position, vnode));
     }

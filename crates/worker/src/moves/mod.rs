@@ -1,8 +1,7 @@
-//! Vnodes that leave a worker, or come to one, while it serves others. A vnode is released when its state in memory is gone
-//! and its runs have everything. Then it can be opened again. A restart takes back all vnodes that
-//! requests are sent to this worker for.
+//! Vnodes that leave a member of a cluster, or come to one, while it serves others. The owner *releases* a vnode, and the
+//! next owner *claims* it. A vnode whose owner has failed is claimed after that owner's log was sealed.
 
-pub(crate) mod open;
+pub(crate) mod claim;
 pub(crate) mod release;
 
 use std::collections::BTreeMap;
@@ -11,32 +10,42 @@ use iris_types::{Monotonic, VnodeId};
 
 use crate::context::Context;
 use crate::memory::vnodes::Vnodes;
-use crate::moves::open::{Opening, ReservedCheckpoint};
+use crate::moves::claim::{Claim, ReservedCheckpoint};
 use crate::moves::release::Release;
 use crate::storage::Storage;
 
-/// Releases and openings that are under way.
+/// Releases and claims that are under way.
 #[derive(Debug, Default)]
 pub(crate) struct Moves {
     releases: BTreeMap<VnodeId, Release>,
-    openings: BTreeMap<VnodeId, Opening>,
-    /// Checkpoints of vnodes that are being opened, or whose opening has failed. The log is not trimmed beyond them,
-    /// because the directory may name these checkpoints.
+    /// One claim is under way at a time, for any number of vnodes.
+    claim: Option<Box<Claim>>,
+    /// Checkpoints of vnodes that are being claimed, or that were claimed but could not be loaded. The log is not trimmed
+    /// beyond them, because the directory may name these checkpoints.
     reserved: BTreeMap<VnodeId, ReservedCheckpoint>,
 }
 
 impl Moves {
-    /// Continues all releases and openings as far as possible.
+    /// Continues all releases and the claim as far as possible.
     pub(crate) fn proceed(&mut self, vnodes: &mut Vnodes, cx: &mut Context, storage: &mut Storage) {
         if !self.releases.is_empty() {
             self.continue_releases(vnodes, cx, storage);
         }
-        if !self.openings.is_empty() {
-            self.continue_openings(cx);
+        if self.claim.is_some() {
+            self.continue_claim(vnodes, cx);
         }
     }
 
+    pub(crate) const fn is_claiming(&self) -> bool {
+        self.claim.is_some()
+    }
+
+    /// Returns the number of releases that are under way.
+    pub(crate) fn releasing(&self) -> usize {
+        self.releases.len()
+    }
+
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
-        self.openings.values().filter_map(Opening::deadline).min()
+        self.claim.as_ref().and_then(|claim| claim.deadline())
     }
 }

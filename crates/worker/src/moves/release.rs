@@ -1,27 +1,30 @@
-//! Release of a vnode: new work for it is refused, its connections are closed, and its users and conversations are removed
-//! from memory as soon as nothing needs them. After a last flush its directory entry names no owner any more.
+//! Release of a vnode: it takes no new work, and its users and conversations are removed from memory as soon as nothing
+//! needs them. After a last flush its directory entry names no owner any more. Clients notice only a pause: the edges keep
+//! their connections open, and send all unanswered requests to the next owner.
 //!
 //! From the moment at which the entry is sent to the directory, the worker neither decides nor answers anything for the vnode.
-//! After a crash before that, the next start finds the vnode as after every crash.
+//! After a crash before that, the next owner finds the vnode as after every crash.
 
-use iris_types::{ErrorCode, VnodeId};
+use iris_types::VnodeId;
 use iris_vnode::ChunkNumber;
 
-use crate::commands::queue::refuse_queue;
-use crate::context::{CallPurpose, Context, Phase};
+use crate::commands::queue::take_front;
+use crate::context::{CallPurpose, Context};
 use crate::delivery::arrivals::drop_queued_forwards;
 use crate::loading::state::LoadPurpose;
 use crate::memory::eviction::{evict_conversation, evict_user};
 use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::moves::Moves;
-use crate::output::Output;
-use crate::requests::attach::detach;
+use crate::receipts::schedule::{hurry_acks, hurry_group_receipts};
+use crate::requests::attach::forget_sessions;
 use crate::storage::Storage;
 
 /// Progress of a release.
 #[derive(Debug)]
 pub(super) enum Release {
+    /// The vnode is still served, until its merges have ended. Its users would have to wait for them otherwise.
+    Preparing,
     /// The vnode's users and conversations are removed from memory as soon as nothing needs them. The fields name those
     /// that are still there.
     Emptying { users: Vec<UserRef>, conversations: Vec<ConversationRef> },
@@ -32,43 +35,45 @@ pub(super) enum Release {
 }
 
 impl Moves {
-    /// Begins the release of a vnode. The worker returns [`Output::Released`] at its end, or immediately if the vnode
-    /// is not on this worker. It returns [`Output::NotMoved`] if the vnode cannot be released now.
-    pub(crate) fn release(&mut self, vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
-        let refuse = |why: &str| Output::NotMoved { vnode, why: why.to_owned() };
-        if !matches!(cx.phase, Phase::Serving) {
-            return cx.push_output(refuse("the worker is starting or stopping"));
+    /// Begins the release of a vnode, unless it is under way.
+    pub(crate) fn release(&mut self, vnode: VnodeId) {
+        self.releases.entry(vnode).or_insert(Release::Preparing);
+    }
+
+    /// Makes the acknowledgements and receipts of vnodes that leave due now, because the releases wait for them.
+    pub(crate) fn hurry_releases(&self, vnodes: &mut Vnodes, cx: &mut Context) {
+        for release in self.releases.values() {
+            if let Release::Emptying { users, conversations } = release {
+                users.iter().for_each(|slot| hurry_acks(vnodes, cx, *slot));
+                hurry_group_receipts(cx, conversations);
+            }
         }
-        if self.openings.contains_key(&vnode) {
-            return cx.push_output(refuse("the vnode is being opened"));
-        }
-        if cx.read_only || cx.is_full {
-            return cx.push_output(refuse("the disk is full, so the vnode cannot be flushed"));
-        }
-        if self.releases.contains_key(&vnode) {
-            return; // The release is under way.
-        }
-        let Some(hosted) = vnodes.get(vnode) else { return cx.push_output(Output::Released { vnode }) };
-        let sources: Vec<VnodeId> = hosted.incoming.keys().copied().collect();
-        vnodes.leaving.insert(vnode);
-        // The sources keep the forwards, and send them to the next owner.
-        sources.into_iter().for_each(|source| drop_queued_forwards(vnodes, cx, source, vnode));
-        cx.forget_parked(vnode);
-        let (users, conversations) = vnodes.loaded_of(vnode);
-        for slot in &conversations {
-            refuse_queue(vnodes, cx, *slot, ErrorCode::Unavailable);
-        }
-        self.releases.insert(vnode, Release::Emptying { users, conversations });
+    }
+
+    /// Ends the releases whose directory entries are stored.
+    pub(crate) fn end_releases(&mut self, vnodes: &Vnodes, cx: &mut Context) {
+        let before = self.releases.len();
+        self.releases.retain(|vnode, _| vnodes.get(*vnode).is_some());
+        cx.statistics.releases += (before - self.releases.len()) as u64;
     }
 
     /// Continues all releases as far as possible.
     pub(super) fn continue_releases(&mut self, vnodes: &mut Vnodes, cx: &mut Context, storage: &mut Storage) {
-        self.releases.retain(|vnode, release| {
+        for (vnode, release) in &mut self.releases {
+            // A vnode cannot be flushed while the disk is full.
+            if matches!(release, Release::Preparing)
+                && storage.pause_merges(*vnode)
+                && !cx.read_only
+                && !cx.is_full
+            {
+                *release = stop_serving(vnodes, cx, *vnode);
+            }
             if let Release::Emptying { users, conversations } = release {
-                users.retain(|slot| !close_and_evict(vnodes, cx, *slot));
+                users.iter().for_each(|slot| forget_sessions(vnodes, cx, *slot));
+                users.retain(|slot| !evict_user(vnodes, cx, *slot));
                 conversations.retain(|slot| !evict_conversation(vnodes, cx, *slot));
                 if !users.is_empty() || !conversations.is_empty() {
-                    return true;
+                    continue;
                 }
                 *release = Release::Flushing { last: cx.log.open_chunk_number() };
             }
@@ -78,26 +83,26 @@ impl Moves {
                     *release = Release::Publishing;
                 }
             }
-            let is_gone = vnodes.get(*vnode).is_none();
-            if is_gone {
-                vnodes.leaving.remove(vnode);
-                cx.push_output(Output::Released { vnode: *vnode });
-            }
-            !is_gone
-        });
+        }
     }
 }
 
-/// Closes the connections of a user whose vnode leaves, and removes the user from memory if nothing needs the state any
-/// more. Returns `true` if the user is gone.
-fn close_and_evict(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) -> bool {
-    let Some(user) = vnodes.users.get(slot) else { return true };
-    let (name, sessions) = (user.user.clone(), user.sessions.iter().map(|session| session.id));
-    for session in sessions.collect::<Vec<_>>() {
-        cx.push_output(Output::Close { session, code: ErrorCode::Unavailable });
-        detach(vnodes, cx, session, &name);
+/// Makes a vnode take no new work, and drops the work that waits. Those who sent it repeat it at the next owner.
+fn stop_serving(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Release {
+    let sources: Vec<VnodeId> =
+        vnodes.get(vnode).iter().flat_map(|hosted| hosted.incoming.keys()).copied().collect();
+    vnodes.leaving.insert(vnode);
+    sources.into_iter().for_each(|source| drop_queued_forwards(vnodes, cx, source, vnode));
+    cx.forget_parked(vnode);
+    cx.relays.forget(vnode);
+    cx.presence_queries.forget(vnode, cx.config.vnodes);
+    let (users, conversations) = vnodes.loaded_of(vnode);
+    for slot in &conversations {
+        while take_front(vnodes, cx, *slot).is_some() {}
     }
-    evict_user(vnodes, cx, slot)
+    users.iter().for_each(|slot| hurry_acks(vnodes, cx, *slot));
+    hurry_group_receipts(cx, &conversations);
+    Release::Emptying { users, conversations }
 }
 
 impl Context {

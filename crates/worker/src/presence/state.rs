@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_types::placement::VnodeCount;
 use iris_types::request::ConnectionId;
-use iris_types::{ConversationId, Monotonic, PresenceState, UserId};
+use iris_types::{ConversationId, Monotonic, PresenceState, UserId, VnodeId};
 
 use crate::commands::Caller;
 use crate::memory::refs::UserRef;
@@ -37,10 +38,14 @@ pub(crate) struct PresenceQueries {
 }
 
 impl PresenceQueries {
-    /// Returns an empty state for a restart. Numbers of earlier queries are not used again, because late answers may
-    /// still have them.
+    /// Returns an empty state whose numbers of queries follow `last_lookup`. Late answers may still have earlier ones.
+    pub(crate) fn after(last_lookup: u64) -> Self {
+        Self { last_lookup, ..Self::default() }
+    }
+
+    /// Returns an empty state for a restart.
     pub(crate) fn emptied(&self) -> Self {
-        Self { last_lookup: self.last_lookup, ..Self::default() }
+        Self::after(self.last_lookup)
     }
 }
 
@@ -55,6 +60,11 @@ pub(crate) struct PresenceQuery {
 }
 
 impl PresenceQueries {
+    /// Forgets the queries of a vnode's users, because it leaves. Their edges send them to the next owner.
+    pub(crate) fn forget(&mut self, vnode: VnodeId, vnodes: VnodeCount) {
+        self.lookups.retain(|_, query| vnodes.of_user(&query.caller.user) != vnode);
+    }
+
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
         let renewal = self.renewals.first().map(|(at, _)| *at);
         let lookup = self.lookups.values().next().map(|query| query.until);

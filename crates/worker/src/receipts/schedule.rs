@@ -52,6 +52,21 @@ pub(crate) fn schedule_ack_soon(vnodes: &mut Vnodes, cx: &mut Context, slot: Use
     schedule_ack_by(vnodes, cx, slot, |_| due);
 }
 
+/// Makes the user's acknowledgements due now, if there are any.
+pub(crate) fn hurry_acks(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
+    let now = cx.mono;
+    if vnodes.users.get(slot).is_some_and(|user| user.ack_timer.is_due()) {
+        schedule_ack_by(vnodes, cx, slot, |_| now);
+    }
+}
+
+/// Makes the planned receipts of these groups due now.
+pub(crate) fn hurry_group_receipts(cx: &mut Context, groups: &[ConversationRef]) {
+    let (now, due) = (cx.mono, &mut cx.group_receipts.due);
+    let hurried: Vec<_> = due.extract_if(.., |(at, slot)| *at > now && groups.contains(slot)).collect();
+    due.extend(hurried.into_iter().map(|(_, slot)| (now, slot)));
+}
+
 fn schedule_ack_by(
     vnodes: &mut Vnodes,
     cx: &mut Context,

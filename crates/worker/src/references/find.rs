@@ -7,16 +7,17 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 use iris_tables::{Table, TableError};
 use iris_types::RunName;
+use iris_types::limits::REFERENCES_WAIT_MS_MAX;
 use iris_vnode::page::MessageKey;
 use iris_vnode::rows;
 use iris_vnode::rows::MessageRow;
 
 use crate::context::Context;
 use crate::engine::call::{ReadResult, ReadWhat};
-use crate::input::{MessageAnswer, MessagePart, MessageQuery};
 use crate::loading::reads::push_read;
 use crate::loading::state::LoadPurpose;
 use crate::memory::vnodes::Vnodes;
+use crate::messages::{MessageAnswer, MessagePart, MessageQuery, WorkerMessage};
 use crate::output::Output;
 use crate::references::state::{Asker, HeldQuery};
 use crate::tasks::Task;
@@ -30,7 +31,8 @@ pub(crate) fn find_messages(vnodes: &mut Vnodes, cx: &mut Context, query: Messag
     if !cx.is_serving() {
         return; // The rows are not loaded yet.
     }
-    let MessageQuery { asker: worker, page, until, part, messages } = query;
+    let MessageQuery { asker: worker, page, wait_ms, part, messages } = query;
+    let until = cx.mono.plus_millis(wait_ms.min(REFERENCES_WAIT_MS_MAX));
     let (mut found, mut stored) = (Vec::new(), VecDeque::new());
     for (vnode, message) in messages {
         let hosted = vnodes.get(vnode).filter(|_| vnodes.accepts(vnode));
@@ -105,7 +107,10 @@ impl Context {
         if asker.worker == self.config.index {
             self.tasks.push_back(Task::AddMessages(answer));
         } else {
-            self.push_output(Output::MessageAnswer { to: asker.worker, answer });
+            self.push_output(Output::ToWorker {
+                to: asker.worker,
+                message: WorkerMessage::MessageAnswer(answer),
+            });
         }
     }
 }

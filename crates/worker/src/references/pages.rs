@@ -13,8 +13,8 @@ use iris_vnode::page::{FoundMessages, MessageKey};
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
-use crate::input::{MessageAnswer, MessagePart, MessageQuery};
 use crate::memory::vnodes::Vnodes;
+use crate::messages::{MessageAnswer, MessagePart, MessageQuery, WorkerMessage};
 use crate::output::Output;
 use crate::references::state::{Draft, ReferringPage};
 use crate::tasks::Task;
@@ -42,7 +42,10 @@ fn request_messages(cx: &mut Context, number: u64, mut page: ReferringPage) {
     for (message, target) in page.draft.missing() {
         if !page.found.contains_key(&message) {
             let home = cx.config.vnodes.of_target(&page.caller.user, &target);
-            by_worker.entry(cx.config.placement.worker_of(home)).or_default().push((home, message));
+            // A vnode without an owner is asked with the next attempt.
+            if let Some(owner) = cx.owners.of(home) {
+                by_worker.entry(owner).or_default().push((home, message));
+            }
         }
     }
     let until = cx.mono.plus_millis(REFERENCES_WAIT_MS_MAX);
@@ -53,11 +56,17 @@ fn request_messages(cx: &mut Context, number: u64, mut page: ReferringPage) {
     cx.referring_pages.deadlines.insert((until, number));
     cx.referring_pages.waiting.insert(number, page);
     for (to, messages) in by_worker {
-        let query = MessageQuery { asker: cx.config.index, page: number, until, part, messages };
+        let query = MessageQuery {
+            asker: cx.config.index,
+            page: number,
+            wait_ms: REFERENCES_WAIT_MS_MAX,
+            part,
+            messages,
+        };
         if to == cx.config.index {
             cx.tasks.push_back(Task::FindMessages(Box::new(query)));
         } else {
-            cx.push_output(Output::MessageQuery { to, query });
+            cx.push_output(Output::ToWorker { to, message: WorkerMessage::MessageQuery(query) });
         }
     }
 }

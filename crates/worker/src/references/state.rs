@@ -11,7 +11,7 @@ use iris_vnode::read_inbox::InboxDraft;
 
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
-use crate::input::MessagePart;
+use crate::messages::MessagePart;
 
 /// Pages that wait for messages.
 #[derive(Debug, Default)]
@@ -72,10 +72,14 @@ pub(crate) enum Draft {
 }
 
 impl ReferringPages {
-    /// Returns an empty state for a restart. Numbers of earlier pages are not used again, because late answers may
-    /// still have them.
+    /// Returns an empty state whose numbers of pages follow `last`. Late answers may still have earlier ones.
+    pub(crate) fn after(last: u64) -> Self {
+        Self { last, ..Self::default() }
+    }
+
+    /// Returns an empty state for a restart.
     pub(crate) fn emptied(&self) -> Self {
-        Self { last: self.last, ..Self::default() }
+        Self::after(self.last)
     }
 
     /// Takes the next held message, with its vnode and the page that needs it. Drops the queries of pages that have ended

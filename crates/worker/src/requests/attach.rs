@@ -39,6 +39,15 @@ pub(crate) fn detach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionI
     connection_count_changed(vnodes, cx, user, before, after);
 }
 
+/// Removes the sessions of a user without telling anybody: their connections stay open, and the edges register them with
+/// the next owner of the user's vnode.
+pub(crate) fn forget_sessions(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
+    let Some(user) = vnodes.users.get_mut(slot) else { return }; // Users with sessions are in memory.
+    let before = std::mem::take(&mut user.sessions).len();
+    user.watching.clear();
+    count_sessions(vnodes, cx, before, 0);
+}
+
 /// Adds a session to a user in memory. It replaces an earlier one of the same device, which is closed with `code`.
 pub(crate) fn add_session(
     vnodes: &mut Vnodes,
@@ -109,7 +118,8 @@ pub(crate) fn run_attach(
     login: Login,
 ) {
     vnodes.nonces.expire(cx.mono);
-    let times = cx.times();
+    let claimed_at = vnodes.user_at_home(slot).map_or(cx.started, |(_, hosted)| hosted.claimed_at);
+    let times = cx.times_since(claimed_at);
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let user = vnodes.users.get_mut(slot);
     let loaded = user.and_then(|user| Some((user.vnode, &user.sessions, user.state.as_mut()?)));
@@ -126,8 +136,10 @@ pub(crate) fn run_attach(
     let writes = (!cx.is_full).then_some(chunk);
     match attach::decide(state, &login, &vnodes.nonces, is_connected, times, writes) {
         Ok(accepted) => {
-            // A login that changes nothing waits for the chunk with the last change of the devices.
-            let after = if accepted.waits_for_commit { chunk } else { seen };
+            // A login that changes nothing waits for the chunk with the last change of the devices. In a cluster the
+            // nonce is always committed first, because the clock of the vnode's next owner may be behind this one.
+            let after =
+                if accepted.waits_for_commit || cx.is_member && writes.is_some() { chunk } else { seen };
             vnodes.nonces.remember(&login.user, login.nonce, cx.mono);
             for event in accepted.events {
                 commit(vnodes, cx, vnode, event, None);

@@ -7,9 +7,10 @@ use iris_vnode::{ChunkNumber, read_receipts};
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
-use crate::ephemeral::Ephemeral;
+use crate::ephemeral::{Ephemeral, RemoteCaller};
 use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
+use crate::relays::state::Origin;
 
 pub(crate) fn read_receipts(
     vnodes: &mut Vnodes,
@@ -18,12 +19,17 @@ pub(crate) fn read_receipts(
     caller: Caller,
     read: ReadReceipts,
 ) {
-    let Some((_, state)) = vnodes.loaded_user(slot) else {
+    let Some((home, state)) = vnodes.loaded_user(slot) else {
         return cx.defect("a request for receipts of a user who is not loaded");
     };
     let shows_reads = state.settings.read_receipts;
-    let home = cx.config.vnodes.of_target(&caller.user, &read.target);
-    cx.send_ephemeral(home, Ephemeral::Receipts { asker: caller.into(), read, shows_reads });
+    let vnode = cx.config.vnodes.of_target(&caller.user, &read.target);
+    let Caller { session, id, user, device, .. } = caller;
+    cx.relay(Origin::Request { session, id, home }, vnode, |reply_to| Ephemeral::Receipts {
+        asker: RemoteCaller { reply_to, user, device },
+        read,
+        shows_reads,
+    });
 }
 
 /// Queues a request for the receipts of a message at the vnode of its conversation. `shows_reads` is `true` if the user
@@ -36,6 +42,9 @@ pub(crate) fn ask_receipts(
     shows_reads: bool,
 ) {
     let target = read.target.clone();
+    if !vnodes.accepts(cx.config.vnodes.of_target(&caller.user, &target)) {
+        return; // The user's worker asks the next owner.
+    }
     conversation_command(vnodes, cx, caller, &target, ConversationCommand::ReadReceipts(read, shows_reads));
 }
 

@@ -3,12 +3,12 @@
 use iris_types::{DeviceId, UserId};
 use iris_vnode::{ChunkNumber, revoke_tokens};
 
+use crate::admin::AdminAnswer;
+use crate::admin::{AdminCommand, AdminId};
 use crate::context::Context;
-use crate::input::{AdminCommand, AdminId};
 use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
-use crate::output::AdminAnswer;
 use crate::requests::list_devices::devices_of;
 use crate::requests::revoke_device::{commit_revocation, end_revoked};
 use crate::tasks::Effect;

@@ -65,8 +65,9 @@ pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, ta
     let typing = Arc::new(Typing { conversation: id, user: user.clone(), on });
     let mut workers: BTreeMap<WorkerIndex, Vec<UserId>> = BTreeMap::new();
     for other in others {
-        let worker = cx.config.placement.worker_of(cx.config.vnodes.of_user(&other));
-        workers.entry(worker).or_default().push(other);
+        if let Some(worker) = cx.owners.of(cx.config.vnodes.of_user(&other)) {
+            workers.entry(worker).or_default().push(other);
+        }
     }
     for (to, others) in workers {
         let typing = Arc::clone(&typing);

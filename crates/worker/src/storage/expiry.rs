@@ -76,6 +76,11 @@ impl Expiry {
         !self.held.is_empty()
     }
 
+    /// Adds a vnode that has come to this worker. Its last owner may not have checked it today.
+    pub(crate) fn add(&mut self, vnode: VnodeId) {
+        self.due.insert(vnode);
+    }
+
     /// Forgets a vnode that is not on this worker any more.
     pub(super) fn forget(&mut self, vnode: VnodeId) {
         self.due.remove(&vnode);

@@ -307,7 +307,7 @@ impl Storage {
     /// released. Returns `false` if this has to be called again, because other work of the vnode is not finished.
     pub(crate) fn release(&mut self, vnodes: &Vnodes, cx: &mut Context, vnode: VnodeId) -> bool {
         let Some(hosted) = vnodes.get(vnode) else { return true }; // It was released before.
-        if !hosted.is_flushed() {
+        if !hosted.is_flushed() && !is_planted(Bug::ReleasedWithoutFlush) {
             cx.flush_wanted = true;
             return false;
         }

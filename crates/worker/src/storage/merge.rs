@@ -29,6 +29,8 @@ pub(crate) struct MergeScheduler {
     /// Vnodes with a finished merge that the directory does not have yet. They are skipped, because the same merge
     /// would be planned again.
     unpublished: BTreeSet<VnodeId>,
+    /// Vnodes that are to be released. Their next owner merges their runs.
+    paused: BTreeSet<VnodeId>,
     /// Time windows with an unreadable run. They are neither merged nor expired, because an operator has to repair the
     /// run first.
     blocked: BTreeSet<(VnodeId, Table, Window)>,
@@ -42,6 +44,7 @@ impl MergeScheduler {
             candidates: BTreeSet::new(),
             running: Vec::new(),
             unpublished: BTreeSet::new(),
+            paused: BTreeSet::new(),
             blocked: BTreeSet::new(),
             retry_at: None,
             next_look: mono,
@@ -65,6 +68,7 @@ impl MergeScheduler {
     /// Forgets a vnode that is not on this worker any more.
     pub(super) fn forget(&mut self, vnode: VnodeId) {
         self.candidates.remove(&vnode);
+        self.paused.remove(&vnode);
         self.blocked.retain(|(blocked, ..)| *blocked != vnode);
     }
 
@@ -78,6 +82,12 @@ impl MergeScheduler {
 }
 
 impl Storage {
+    /// Starts no further merges of a vnode that is to be released. Returns `true` if no merge or expiry of it is under way.
+    pub(crate) fn pause_merges(&mut self, vnode: VnodeId) -> bool {
+        self.merging.paused.insert(vnode);
+        !self.merging.concerns(vnode) && !self.expiring.holds(vnode)
+    }
+
     pub(crate) fn maintain_runs(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         self.drop_garbage(cx);
         self.expiring.look(cx.now, cx.mono);
@@ -109,7 +119,7 @@ impl Storage {
                 self.merging.candidates.insert(vnode);
                 continue;
             }
-            let may_merge = vnodes.accepts(vnode) || self.publishing.needs_merge(vnode);
+            let may_merge = !self.merging.paused.contains(&vnode) || self.publishing.needs_merge(vnode);
             // The next owner of a vnode merges its runs, unless they are too many for its directory entry.
             let Some(hosted) = vnodes.get(vnode).filter(|_| may_merge) else { continue };
             let runs = hosted.runs.clone();

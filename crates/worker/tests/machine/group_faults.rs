@@ -6,6 +6,7 @@ use iris_types::request::{Answer, Request};
 use iris_types::{Body, BodyKind, ChangeGroup, ConversationId, ErrorCode, InboxItem, Policy, Target};
 use iris_vnode::Event;
 use iris_vnode::events::MessageEvent;
+use iris_worker::WorkerMessage;
 use iris_worker::{Input, WorkerLimits};
 
 use crate::groups::{chunks, events, names, received, refs, roster};
@@ -115,8 +116,8 @@ fn frames_to_an_unreachable_worker_are_sent_again() {
     let frames = std::mem::take(&mut world.frames);
     assert!(!frames.is_empty());
     for (to, frame) in frames {
-        world.tell(to, Input::Frame(frame.clone()));
-        world.tell(to, Input::Frame(frame));
+        world.tell(to, Input::FromWorker(WorkerMessage::Frame(frame.clone())));
+        world.tell(to, Input::FromWorker(WorkerMessage::Frame(frame)));
         world.run();
     }
     for name in &names {

@@ -1,147 +1,126 @@
-//! Vnodes that leave a worker and return while others are served.
+//! Vnodes that move between two members while both serve others.
 
-use iris_types::request::{Answer, Request};
-use iris_types::{ErrorCode, VnodeId};
-use iris_worker::{Input, WorkerLimits};
+use iris_types::request::{Answer, ReadReceipts, Request};
+use iris_types::{ErrorCode, Seq, Target, Timestamp, VnodeId};
+use iris_worker::{WorkerIndex, WorkerLimits, change_plan};
 
 use crate::world::*;
 
-/// The end of a release or an opening.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Move {
-    Released(VnodeId),
-    Opened(VnodeId),
-    NotMoved(VnodeId, String),
-}
-
-/// Returns the vnode of a user.
 fn home(world: &World, name: &str) -> VnodeId {
     world.count().of_user(&user(name))
 }
 
-/// Returns a user whose vnode is not that of `other`, who is not at home where their conversation is.
-fn stranger(world: &World, other: &str) -> String {
-    strangers(world, other).remove(0)
+/// Pins the vnode of a user to a member, and lets one heartbeat pass.
+fn pin(world: &mut World, name: &str, to: u16) {
+    let vnode = home(world, name);
+    change_plan(&world.engine.engine(), |plan| _ = plan.pins.insert(vnode, WorkerIndex(to))).unwrap();
+    world.pass(1_000);
 }
 
-fn strangers(world: &World, other: &str) -> Vec<String> {
-    let apart = |name: &String| {
-        let conversation = world.count().of_direct(&user(name), &user(other));
-        home(world, name) != home(world, other) && conversation != home(world, other)
-    };
-    (0..).map(|index| format!("a{index}")).filter(apart).take(2).collect()
-}
-
-/// Lets the worker release a vnode, and waits until it is gone.
-fn release(world: &mut World, vnode: VnodeId) {
-    world.tell(0, Input::Release { vnode });
-    world.run();
-    // Receipts and acknowledgements that are planned are sent first.
-    for _ in 0..20 {
-        world.pass(1_000);
-    }
-    assert_eq!(world.moves.pop(), Some(Move::Released(vnode)));
-}
-
-fn open(world: &mut World, vnode: VnodeId) {
-    world.tell(0, Input::Open { vnode });
-    world.run();
-    assert_eq!(world.moves.pop(), Some(Move::Opened(vnode)));
-}
-
-fn texts(world: &mut World, name: &str) -> Vec<String> {
-    world.inbox(name, 0).1.into_iter().map(|(_, text)| text).collect()
+/// Returns a cluster of two, and a user of each member. Their conversation is on member 0.
+fn pair() -> (World, String, String) {
+    let mut world = World::cluster(2, WorkerLimits::default());
+    let (alice, bob) = (world.user_of(0, 'a'), world.user_of(1, 'b'));
+    world.send(&alice, &bob, "1");
+    (world, alice, bob)
 }
 
 #[test]
-fn users_of_other_vnodes_are_served_while_a_vnode_is_away() {
-    let mut world = World::new(1, small());
-    let [from, other] = strangers(&world, "z").try_into().unwrap();
-    world.send(&from, "z", "1");
-    world.send("z", &from, "2");
-    let away = home(&world, "z");
-    release(&mut world, away);
-    let id = world.id();
-    let waits = world.begin("z", message(id, &other, "x"));
-    let answer = world.ask("z", Request::ListDevices);
-    assert!(matches!(answer, Answer::Refused { refusal, .. } if refusal.code == ErrorCode::Unavailable));
-    world.send(&from, "z", "3");
-    world.send(&from, "z", "4");
-    assert_eq!(texts(&mut world, &from), ["1", "2", "3", "4"]);
-    open(&mut world, away);
-    world.pass(2_000);
-    assert!(matches!(world.answer(waits), Some(Answer::Sent(_))), "the vnode of its author was away");
-    world.send(&from, "z", "5");
-    assert_eq!(texts(&mut world, "z"), ["1", "2", "3", "4", "x", "5"]);
-    assert_eq!(world.stops, []);
+fn forwards_wait_while_a_vnode_is_away_and_arrive_as_soon_as_it_is_claimed() {
+    let (mut world, alice, bob) = pair();
+    world.hold = vec!["load pending work"];
+    pin(&mut world, &bob, 0);
+    assert_eq!(world.owner(home(&world, &bob)), None);
+    world.send(&alice, &bob, "2");
+    world.release();
+    assert_eq!(world.owner(home(&world, &bob)), Some(0));
+    assert_eq!(world.texts(&bob), ["1", "2"]);
+    world.send(&alice, &bob, "3");
+    assert_eq!((world.texts(&bob).len(), world.stops), (3, Vec::new()));
 }
 
 #[test]
-fn vnode_that_is_away_is_served_after_a_restart() {
-    let mut world = World::new(1, small());
-    let from = stranger(&world, "z");
-    world.send(&from, "z", "1");
-    let away = home(&world, "z");
-    release(&mut world, away);
-    world.send(&from, "z", "2");
-    world.restart();
-    world.pass(2_000);
-    assert_eq!(texts(&mut world, "z"), ["1", "2"]);
+fn move_waits_for_no_timer_and_closes_no_connection() {
+    let (mut world, _, bob) = pair();
+    world.attach(&bob);
+    world.pass(900);
+    world.acknowledge(&bob, 1);
+    let vnode = home(&world, &bob);
+    change_plan(&world.engine.engine(), |plan| _ = plan.pins.insert(vnode, WorkerIndex(0))).unwrap();
+    world.pass(100);
+    assert_eq!((world.owner(vnode), world.closed.len()), (Some(0), 0));
+    assert!(matches!(world.attach(&bob), Answer::Attached(attached) if attached.cursor.0 == 1));
 }
 
 #[test]
-fn crash_at_any_step_of_a_move_loses_nothing() {
-    let mut world = World::new(1, small());
-    let from = stranger(&world, "z");
-    let (away, mut count) = (home(&world, "z"), 0);
-    for step in ["flush", "compare and set", "read directory", "load pending work"] {
-        for is_opened in [false, true] {
-            world.send(&from, "z", "x");
-            if is_opened {
-                release(&mut world, away);
-            }
-            world.send(&from, "z", "x");
-            count += 2;
+fn requests_are_taken_only_under_the_present_epoch_and_not_during_a_release() {
+    let (mut world, _, bob) = pair();
+    let vnode = home(&world, &bob);
+    let (_, epoch) = *world.members.serving[&1].iter().find(|(served, _)| *served == vnode).unwrap();
+    assert!(world.workers[1].serves(vnode, epoch));
+    world.hold = vec!["flush"];
+    pin(&mut world, &bob, 0);
+    assert!(!world.workers[1].serves(vnode, epoch));
+    world.release();
+    pin(&mut world, &bob, 1);
+    assert_eq!(world.owner(vnode), Some(1));
+    assert!(!world.workers[1].serves(vnode, epoch));
+}
+
+#[test]
+fn crash_of_either_member_at_any_step_of_a_move_loses_nothing() {
+    for step in ["flush", "compare and set", "read ownership", "load pending work"] {
+        for crashed in [0, 1] {
+            let (mut world, alice, bob) = pair();
             world.hold = vec![step];
-            world.tell(
-                0,
-                if is_opened { Input::Open { vnode: away } } else { Input::Release { vnode: away } },
-            );
-            (0..20).for_each(|_| world.pass(1_000));
-            world.hold.clear();
-            world.moves.clear();
-            world.restart();
-            world.pass(2_000);
-            assert_eq!(texts(&mut world, "z").len(), count, "cut off at {step}");
+            pin(&mut world, &bob, 0);
+            assert!(!world.held.is_empty(), "{step}");
+            world.send(&alice, &bob, "2");
+            world.join(crashed);
+            world.release();
+            world.until_settled();
+            world.pass(1_000);
+            assert_eq!(world.texts(&bob), ["1", "2"], "member {crashed} was cut off at {step}");
         }
     }
 }
 
 #[test]
-fn connections_of_a_vnode_that_leaves_are_closed() {
-    let mut world = World::new(1, WorkerLimits::default());
-    world.attach("z");
-    let away = home(&world, "z");
-    release(&mut world, away);
-    assert_eq!(world.closed, [(session("z"), ErrorCode::Unavailable)]);
+fn login_that_the_former_owner_has_accepted_is_refused_by_the_next() {
+    let (mut world, _, bob) = pair();
+    let login = world.login(&bob, "d");
+    world.attach_as(session(&bob), login.clone());
+    let mut unknown = world.login(&bob, "d");
+    pin(&mut world, &bob, 0);
+    unknown.at = Timestamp(world.now - 1);
+    for login in [login, unknown] {
+        let answer = world.attach_as(session(&bob), login);
+        assert!(
+            matches!(answer, Answer::Refused { refusal, .. } if refusal.code == ErrorCode::StaleTimestamp)
+        );
+    }
 }
 
 #[test]
-fn last_vnode_of_a_worker_may_be_away_at_a_crash() {
-    let mut world = World::unstarted(small());
-    world.vnodes = 1;
-    world.start(1);
-    world.send("a", "z", "1");
-    release(&mut world, VnodeId(0));
-    world.pass(60_000);
-    world.restart();
-    assert_eq!(texts(&mut world, "z"), ["1"]);
-}
-
-#[test]
-fn vnode_whose_requests_go_elsewhere_is_not_opened() {
-    let mut world = World::new(2, small());
-    world.tell(0, Input::Open { vnode: VnodeId(1) });
+fn request_for_receipts_follows_its_conversation() {
+    let (mut world, alice, bob) = pair();
+    world.hold = vec!["load pending work"];
+    pin(&mut world, &alice, 1);
+    let read = ReadReceipts { target: Target::User(user(&alice)), seq: Seq(1), after: None, limit: 10 };
+    let id = world.begin_any(&bob, Request::ReadReceipts(read));
     world.run();
-    assert!(matches!(&world.moves[..], [Move::NotMoved(VnodeId(1), why)] if why.contains("another worker")));
+    assert_eq!(world.answer(id), None);
+    world.release();
+    assert!(matches!(world.answer(id), Some(Answer::Receipts(_))), "{:?}", world.answer(id));
+}
+
+#[test]
+fn drained_member_serves_only_while_no_other_is_alive() {
+    let (mut world, alice, _) = pair();
+    change_plan(&world.engine.engine(), |plan| _ = plan.drained.insert(WorkerIndex(0))).unwrap();
+    world.until_settled();
+    assert!(!world.owners().contains(&Some(0)));
+    world.members.frozen.insert(1);
+    world.seconds_until(|world| world.owners().iter().all(|owner| *owner == Some(0)));
+    assert_eq!(world.texts(&alice), ["1"]);
 }

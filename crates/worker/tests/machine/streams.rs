@@ -3,6 +3,7 @@ use std::sync::Arc;
 use iris_types::limits::{ACKNOWLEDGE_INTERVAL_MS_MAX, ACKNOWLEDGE_INTERVAL_MS_MIN};
 use iris_types::request::{Answer, MarkRead, Request};
 use iris_types::{ErrorCode, InboxEntry, InboxItem, Position, Seq, Target, VnodeId};
+use iris_worker::WorkerMessage;
 use iris_worker::{Confirm, StreamFrame, WorkerLimits};
 
 use crate::world::*;
@@ -174,14 +175,21 @@ fn lost_repeated_and_reordered_frames_deliver_each_message_once() {
         frame(4, &["4", "5"]),
     ];
     for frame in frames {
-        world.tell(index, iris_worker::Input::Frame(frame));
+        world.tell(index, iris_worker::Input::FromWorker(WorkerMessage::Frame(frame)));
         world.run();
     }
     let texts: Vec<_> = world.inbox(&to, 0).1.into_iter().map(|(_, text)| text).collect();
     assert_eq!(texts, ["1", "2", "3", "4", "5"]);
     // A confirm of a forward that was never sent is ignored.
     let (source, destination) = (world_vnode(from), world_vnode(&to));
-    world.tell(1 - index, iris_worker::Input::Confirm(Confirm { source, destination, up_to: Position(9) }));
+    world.tell(
+        1 - index,
+        iris_worker::Input::FromWorker(WorkerMessage::Confirm(Confirm {
+            source,
+            destination,
+            up_to: Position(9),
+        })),
+    );
     world.run();
     assert_eq!(world.stops, []);
 }
@@ -216,10 +224,13 @@ fn confirm_is_sent_after_the_commit() {
     for _ in 0..2 {
         world.now += 1;
         let (now, mono) = (iris_types::Timestamp(world.now), iris_types::Monotonic(world.mono));
-        world.workers[index].handle(iris_worker::Input::Frame(frame()), now, mono);
+        world.workers[index].handle(iris_worker::Input::FromWorker(WorkerMessage::Frame(frame())), now, mono);
         let outputs: Vec<_> = world.workers[index].outputs().collect();
         assert!(
-            !outputs.iter().any(|output| matches!(output, iris_worker::Output::Confirm { .. })),
+            !outputs.iter().any(|output| matches!(
+                output,
+                iris_worker::Output::ToWorker { message: WorkerMessage::Confirm(_), .. }
+            )),
             "{outputs:?}"
         );
         for output in outputs {
@@ -233,7 +244,10 @@ fn confirm_is_sent_after_the_commit() {
     }
     let outputs: Vec<_> = world.workers[index].outputs().collect();
     assert!(
-        outputs.iter().any(|output| matches!(output, iris_worker::Output::Confirm { .. })),
+        outputs.iter().any(|output| matches!(
+            output,
+            iris_worker::Output::ToWorker { message: WorkerMessage::Confirm(_), .. }
+        )),
         "{outputs:?}"
     );
 }
@@ -350,7 +364,10 @@ fn forwards_are_applied_when_the_full_log_has_room_again() {
         first: Position(1),
         forwards: ["1", "2", "3", "4"].iter().map(|text| forward(&friend, text)).collect(),
     };
-    world.tell(usize::from(world_vnode(&friend).0 % 2), iris_worker::Input::Frame(frame));
+    world.tell(
+        usize::from(world_vnode(&friend).0 % 2),
+        iris_worker::Input::FromWorker(WorkerMessage::Frame(frame)),
+    );
     world.run();
     // All arrive although the frame was sent only once.
     assert_eq!(world.pushes.len(), 4);

@@ -1,0 +1,63 @@
+//! Events that wake the thread of a worker.
+
+use iris_cluster::{Routed, ToCore};
+use iris_worker::{AdminCommand, AdminId, CallId, CallQueue, CallResult, Input, WorkerIndex, WorkerMessage};
+
+use crate::mailbox::MemorySize;
+
+/// An event for a worker. It wakes the worker's thread.
+pub(crate) enum Event {
+    FromEdge(ToCore),
+    /// A message from an edge in another process.
+    Routed(Routed),
+    Done {
+        call: CallId,
+        queue: CallQueue,
+        result: CallResult,
+    },
+    /// Messages of another member, and the bytes of their packet.
+    Packet(Vec<WorkerMessage>, usize),
+    FromWorker(WorkerMessage),
+    Unreachable(WorkerIndex),
+    Admin {
+        id: AdminId,
+        command: AdminCommand,
+    },
+    ReadOnly(bool),
+    Drain,
+}
+
+impl From<ToCore> for Event {
+    fn from(item: ToCore) -> Self {
+        Self::FromEdge(item)
+    }
+}
+
+impl From<Routed> for Event {
+    fn from(routed: Routed) -> Self {
+        Self::Routed(routed)
+    }
+}
+
+impl MemorySize for Event {
+    fn bytes(&self) -> usize {
+        let more = match self {
+            Self::FromEdge(ToCore::Request { request, .. })
+            | Self::Routed(Routed { message: ToCore::Request { request, .. }, .. }) => request.heap_bytes(),
+            _ => 0,
+        };
+        size_of::<Self>() + more
+    }
+}
+
+/// Returns a message of an edge as the input of a worker.
+pub(crate) fn input_of(message: ToCore) -> Input {
+    match message {
+        ToCore::Attach { session, login } => Input::Attach { session, login },
+        ToCore::Register { session, registration } => Input::Register { session, registration },
+        ToCore::Detach { session, user } => Input::Detach { session, user },
+        ToCore::Request { session, user, device, id, request } => {
+            Input::Request { session, user, device, id, request }
+        }
+    }
+}

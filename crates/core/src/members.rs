@@ -1,0 +1,154 @@
+//! A core as a member of a cluster: packets to and from the other members, and the state of the cluster for operators.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
+
+use iris_types::limits::WAITING_PACKETS_BYTES_MAX;
+use iris_worker::messages::packet::{PacketWriter, read_packet};
+use iris_worker::{ClusterStatus, MemberConfig, MemberState, MemberStatus, WorkerIndex, WorkerMessage};
+
+use crate::event::Event;
+use crate::{Core, CoreState, lock};
+
+/// Function that sends a packet to the member at an address, which passes it to [`Core::receive_packet`]. It must not block,
+/// and may lose packets.
+pub type PacketSender = Arc<dyn Fn(&str, Vec<u8>) + Send + Sync>;
+
+/// Configuration of a core as a member of a cluster.
+#[derive(Clone)]
+pub struct Member {
+    /// Number that [`iris_worker::member_index`] has returned for the member's name.
+    pub index: WorkerIndex,
+    pub config: MemberConfig,
+    pub send: PacketSender,
+}
+
+/// State of a member that its threads share.
+#[derive(Default)]
+pub(crate) struct ClusterState {
+    status: Mutex<Option<Arc<ClusterStatus>>>,
+    /// Bytes of the packets in the worker's mailbox.
+    waiting_bytes: AtomicUsize,
+}
+
+/// The other members, as the thread of the worker knows them.
+pub(crate) struct Peers {
+    own: WorkerIndex,
+    send: PacketSender,
+    status: Arc<ClusterStatus>,
+    /// Messages of the current turn, by their receiver.
+    packets: BTreeMap<WorkerIndex, PacketWriter>,
+    /// The latest warning. It is not logged again while it repeats.
+    warning: String,
+}
+
+impl ClusterState {
+    pub(crate) fn packet_taken(&self, bytes: usize) {
+        self.waiting_bytes.fetch_sub(bytes, Ordering::Relaxed);
+    }
+}
+
+impl Core {
+    /// Returns the cluster as this member sees it. `None` if the core is not a member, or has not joined yet.
+    #[must_use]
+    pub fn cluster(&self) -> Option<Arc<ClusterStatus>> {
+        lock(&self.shared.cluster.status).clone()
+    }
+
+    /// Takes a packet of another member. It is dropped if too many wait, or if it cannot be read.
+    pub fn receive_packet(&self, packet: Vec<u8>) {
+        let (waiting, bytes) = (&self.shared.cluster.waiting_bytes, packet.len());
+        if waiting.load(Ordering::Relaxed) >= WAITING_PACKETS_BYTES_MAX {
+            return;
+        }
+        match read_packet(packet.into()) {
+            Ok(messages) => {
+                waiting.fetch_add(bytes, Ordering::Relaxed);
+                self.shared.send_to_worker(WorkerIndex(0), Event::Packet(messages, bytes));
+            }
+            Err(error) => tracing::warn!("{error}: run versions of Iris that differ by at most one"),
+        }
+    }
+
+    /// Tells the worker that an address has refused a connection, so that it suspects the member there sooner.
+    pub fn refused_by(&self, address: &str) {
+        for member in self.cluster().iter().flat_map(|status| &status.members) {
+            if member.record.address == address {
+                self.shared.send_to_worker(WorkerIndex(0), Event::Unreachable(member.index));
+            }
+        }
+    }
+}
+
+impl Peers {
+    pub(crate) fn new(Member { index, send, .. }: Member) -> Self {
+        Self { own: index, send, status: Arc::default(), packets: BTreeMap::new(), warning: String::new() }
+    }
+
+    pub(crate) fn push(&mut self, to: WorkerIndex, message: WorkerMessage) {
+        self.packets.entry(to).or_default().push(message);
+    }
+
+    /// Sends the messages of a turn. Those for a member that this one does not know yet are lost.
+    pub(crate) fn send(&mut self) {
+        for (to, writer) in &mut self.packets {
+            let member = member(&self.status, *to);
+            for packet in writer.take() {
+                if let Some(member) = member {
+                    (self.send)(&member.record.address, packet);
+                }
+            }
+        }
+    }
+
+    /// Takes the worker's new view of the cluster, logs what has changed, and tells the edges which cores there are.
+    pub(crate) fn update(&mut self, shared: &CoreState, status: &Arc<ClusterStatus>) {
+        let before = std::mem::replace(&mut self.status, Arc::clone(status));
+        self.log_changes(&before);
+        // Suspects stay in the list, so that the edges reach them as soon as they are back.
+        let members = status.members.iter().filter(|member| member.record.state != MemberState::Left);
+        shared.edges.set_cores(&members.map(|member| member.record.address.clone()).collect());
+        *lock(&shared.cluster.status) = Some(Arc::clone(status));
+    }
+
+    pub(crate) fn warn(&mut self, text: &str) {
+        if self.warning != text {
+            tracing::warn!("{text}");
+            text.clone_into(&mut self.warning);
+        }
+    }
+
+    fn log_changes(&mut self, before: &ClusterStatus) {
+        let now = &self.status;
+        match (before.is_in_doubt, now.is_in_doubt) {
+            (false, true) => {
+                tracing::error!("this core cannot write its heartbeats, so others may take its vnodes")
+            }
+            (true, false) => tracing::warn!("this core writes its heartbeats again"),
+            _ => {}
+        }
+        let condition = |member: &MemberStatus| (member.is_suspect, member.record.state == MemberState::Left);
+        for other in now.members.iter().filter(|other| other.index != self.own) {
+            let (name, was) =
+                (&other.record.name, member(before, other.index).map_or((false, true), condition));
+            match condition(other) {
+                is if is == was => {}
+                (true, _) => {
+                    tracing::warn!("the core {name} writes no heartbeats, so the others take its vnodes")
+                }
+                (false, true) => tracing::info!("the core {name} has left"),
+                (false, false) => tracing::info!("the core {name} is a member"),
+            }
+        }
+        let served = |status| member(status, self.own).map_or(0, |own| own.record.vnodes.len());
+        if served(before) != served(now) {
+            tracing::info!("this core serves {} of {} vnodes", served(now), now.owners.len());
+            self.warning.clear();
+        }
+    }
+}
+
+fn member(status: &ClusterStatus, index: WorkerIndex) -> Option<&MemberStatus> {
+    status.members.iter().find(|member| member.index == index)
+}

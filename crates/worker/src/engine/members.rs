@@ -1,0 +1,255 @@
+//! Registers of the members of a cluster. No safety depends on them: seals and the directory decide who owns a vnode.
+//! They tell who is alive, and where to send messages.
+//!
+//! - `member/NNNNN`, a [`MemberRecord`]. Only its member writes it, and each write is a heartbeat.
+//! - `member/plan`, a [`Plan`]. Operators write it.
+//!
+//! Readers ignore bytes after the last field that they know, so that members of two versions can work together.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use bytes::{BufMut, Bytes};
+use iris_store::{Change, Compared, Engine, StoreError, Value, Version};
+use iris_types::limits::MEMBERS_MAX;
+use iris_types::{Epoch, LogId, VnodeId};
+use iris_vnode::codec::{Malformed, Reader, put_sized, put_varint};
+
+use crate::config::WorkerIndex;
+
+/// Prefix of the keys of all records and of the plan.
+const PREFIX: &str = "member/";
+const PLAN: &str = "member/plan";
+
+/// Vnodes that a worker serves, in ascending order, each with its epoch.
+pub type ServedVnodes = Arc<[(VnodeId, Epoch)]>;
+
+/// The state that a member reports about itself.
+///
+/// Layout: name, address, weight 1, state 1, process 16, log 16, then varints: sequence, sessions, bytes of the log's tail,
+/// number of vnodes, and for each: vnode 2, epoch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MemberRecord {
+    pub name: String,
+    /// Host and port at which edges and other cores reach the member.
+    pub address: String,
+    pub weight: u8,
+    pub state: MemberState,
+    /// Random id of the member's process. It stays the same when the worker restarts.
+    pub process: [u8; 16],
+    pub log: LogId,
+    /// Number that orders the records with the same log. A later record has a greater one.
+    pub sequence: u64,
+    pub sessions: u64,
+    /// Bytes of the log that the next owners of the member's vnodes would have to replay.
+    pub log_tail_bytes: u64,
+    pub vnodes: ServedVnodes,
+}
+
+/// Lifecycle of a member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MemberState {
+    Active = 1,
+    /// The process is stopping. It releases its vnodes, and claims none.
+    Leaving = 2,
+    /// The process has released all vnodes and ended, or has not begun yet.
+    Left = 3,
+}
+
+/// Wishes of the operators, which change where vnodes belong.
+///
+/// Layout: number of pins (varint), each vnode 2 and worker 2; number of drained members (varint), each worker 2.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Plan {
+    /// Vnodes that belong to a chosen member as long as that member is alive and not drained.
+    pub pins: BTreeMap<VnodeId, WorkerIndex>,
+    /// Members that get vnodes only if no other member is alive.
+    pub drained: BTreeSet<WorkerIndex>,
+}
+
+/// The registers of all members, as one read has found them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct MemberRegisters {
+    pub(crate) records: BTreeMap<WorkerIndex, (Version, MemberRecord)>,
+    pub(crate) plan: Plan,
+}
+
+/// A member's record that is to be written as its heartbeat.
+#[derive(Debug)]
+pub(crate) struct Heartbeat {
+    pub(crate) index: WorkerIndex,
+    pub(crate) record: MemberRecord,
+    /// `true` for the first heartbeat of a process, which may replace the record of an earlier process.
+    pub(crate) is_first: bool,
+}
+
+/// Result of a heartbeat.
+#[derive(Debug)]
+pub(crate) enum HeartbeatResult {
+    /// The record is written. The registers were read just before.
+    Written(MemberRegisters),
+    /// The record was changed meanwhile, perhaps by an earlier heartbeat that arrived late.
+    Conflict,
+    /// Another process has started with the same name.
+    Replaced,
+}
+
+impl MemberRecord {
+    pub(crate) fn put(&self, into: &mut Vec<u8>) {
+        put_sized(into, self.name.as_bytes());
+        put_sized(into, self.address.as_bytes());
+        into.extend([self.weight, self.state as u8]);
+        into.put_slice(&self.process);
+        into.put_slice(&self.log.0);
+        for number in [self.sequence, self.sessions, self.log_tail_bytes, self.vnodes.len() as u64] {
+            put_varint(into, number);
+        }
+        for (vnode, epoch) in self.vnodes.iter() {
+            into.put_u16(vnode.0);
+            put_varint(into, epoch.0);
+        }
+    }
+
+    pub(crate) fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        let mut text = || String::from_utf8(reader.sized()?.to_vec()).map_err(|_| reader.malformed());
+        let (name, address, weight) = (text()?, text()?, reader.u8()?);
+        let state = match reader.u8()? {
+            1 => MemberState::Active,
+            2 => MemberState::Leaving,
+            3 => MemberState::Left,
+            _ => return Err(reader.malformed()),
+        };
+        let (process, log) = (reader.array()?, LogId(reader.array()?));
+        let (sequence, sessions, log_tail_bytes) = (reader.varint()?, reader.varint()?, reader.varint()?);
+        let mut vnodes = Vec::new();
+        for _ in 0..reader.count()? {
+            vnodes.push((reader.vnode()?, reader.epoch()?));
+        }
+        let vnodes = vnodes.into();
+        Ok(Self { name, address, weight, state, process, log, sequence, sessions, log_tail_bytes, vnodes })
+    }
+
+    fn encode(&self) -> Bytes {
+        let mut bytes = Vec::new();
+        self.put(&mut bytes);
+        bytes.into()
+    }
+}
+
+impl Plan {
+    fn encode(&self) -> Bytes {
+        let mut bytes = Vec::new();
+        put_varint(&mut bytes, self.pins.len() as u64);
+        for (vnode, worker) in &self.pins {
+            bytes.put_u16(vnode.0);
+            bytes.put_u16(worker.0);
+        }
+        put_varint(&mut bytes, self.drained.len() as u64);
+        self.drained.iter().for_each(|worker| bytes.put_u16(worker.0));
+        bytes.into()
+    }
+
+    fn decode(bytes: Bytes) -> Result<Self, StoreError> {
+        let (mut reader, mut plan) = (Reader::new(bytes, "plan of the cluster"), Self::default());
+        let mut read = || {
+            for _ in 0..reader.count()? {
+                plan.pins.insert(reader.vnode()?, WorkerIndex(reader.u16()?));
+            }
+            for _ in 0..reader.count()? {
+                plan.drained.insert(WorkerIndex(reader.u16()?));
+            }
+            Ok(())
+        };
+        read().map_err(|error| corrupt(PLAN, error))?;
+        Ok(plan)
+    }
+}
+
+/// Returns the number of the member with this name. A name that is new gets the next free number, and keeps it.
+///
+/// # Errors
+/// Any [`StoreError`], also if the cluster has had [`MEMBERS_MAX`] names.
+pub fn member_index(engine: &Engine, name: &str) -> Result<WorkerIndex, StoreError> {
+    // Each conflict means that another member has taken the number, so the loop ends.
+    loop {
+        let records = read_members(engine)?.records;
+        if let Some((index, _)) = records.iter().find(|(_, (_, record))| record.name == name) {
+            return Ok(*index);
+        }
+        let index = (0..MEMBERS_MAX).map(WorkerIndex).find(|index| !records.contains_key(index));
+        let full = || format!("the cluster has had {MEMBERS_MAX} cores: use the name of one that has left");
+        let index = index.ok_or_else(|| StoreError::Io(full()))?;
+        let record = MemberRecord {
+            name: name.to_owned(),
+            address: String::new(),
+            weight: 0,
+            state: MemberState::Left,
+            process: [0; 16],
+            log: LogId([0; 16]),
+            sequence: 0,
+            sessions: 0,
+            log_tail_bytes: 0,
+            vnodes: Arc::default(),
+        };
+        let change = Change { key: key(index), expected: None, bytes: record.encode() };
+        if engine.registers.compare_and_set(&[change])? == Compared::Set {
+            return Ok(index);
+        }
+    }
+}
+
+/// Changes the plan of the cluster. `change` is called again if somebody else changes the plan at the same time. All
+/// members follow it after their next heartbeat.
+///
+/// # Errors
+/// Any [`StoreError`]. Then it is unknown if the plan was changed.
+pub fn change_plan(engine: &Engine, change: impl Fn(&mut Plan)) -> Result<(), StoreError> {
+    loop {
+        let found = engine.registers.read(PLAN)?;
+        let expected = found.as_ref().map(|value| value.version);
+        let mut plan = found.map(|value| Plan::decode(value.bytes)).transpose()?.unwrap_or_default();
+        change(&mut plan);
+        let change = Change { key: PLAN.to_owned(), expected, bytes: plan.encode() };
+        if engine.registers.compare_and_set(&[change])? == Compared::Set {
+            return Ok(());
+        }
+    }
+}
+
+/// Reads the records of all members, and the plan.
+pub(crate) fn read_members(engine: &Engine) -> Result<MemberRegisters, StoreError> {
+    let mut registers = MemberRegisters::default();
+    for (key, Value { version, bytes }) in engine.registers.scan(PREFIX)? {
+        if key == PLAN {
+            registers.plan = Plan::decode(bytes)?;
+        } else if let Some(index) = key.strip_prefix(PREFIX).and_then(|number| number.parse().ok()) {
+            let record = MemberRecord::read(&mut Reader::new(bytes, "record of a member"));
+            let record = record.map_err(|error| corrupt(&key, error))?;
+            registers.records.insert(WorkerIndex(index), (version, record));
+        }
+    }
+    Ok(registers)
+}
+
+/// Reads the registers of all members, and writes the own record.
+pub(crate) fn heartbeat(work: &Heartbeat, engine: &Engine) -> Result<HeartbeatResult, StoreError> {
+    let registers = read_members(engine)?;
+    let found = registers.records.get(&work.index);
+    if !work.is_first && found.is_some_and(|(_, record)| record.process != work.record.process) {
+        return Ok(HeartbeatResult::Replaced);
+    }
+    let expected = found.map(|(version, _)| *version);
+    let change = Change { key: key(work.index), expected, bytes: work.record.encode() };
+    Ok(match engine.registers.compare_and_set(&[change])? {
+        Compared::Set => HeartbeatResult::Written(registers),
+        Compared::Conflict { .. } => HeartbeatResult::Conflict,
+    })
+}
+
+fn key(index: WorkerIndex) -> String {
+    format!("{PREFIX}{:05}", index.0)
+}
+
+fn corrupt(key: &str, error: Malformed) -> StoreError {
+    StoreError::Corrupt { what: format!("{key}: {error}") }
+}

@@ -1,0 +1,183 @@
+//! The failure detector: the other members as this worker knows them, and which of them it suspects to have failed.
+//!
+//! A wrong suspicion costs a fail-over, but no data, because the suspect's log is sealed before its vnodes are claimed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_store::Version;
+use iris_types::limits::{DOUBT_HEARTBEATS, REFUSING_HEARTBEATS, SUSPECT_HEARTBEATS};
+use iris_types::{LogId, Monotonic};
+
+use crate::config::WorkerIndex;
+use crate::engine::members::{MemberRecord, MemberState};
+
+/// Records of members, each with the version of its register.
+pub(super) type Records = BTreeMap<WorkerIndex, (Version, MemberRecord)>;
+
+/// The other members of the cluster.
+#[derive(Debug)]
+pub(super) struct Detector {
+    heartbeat_ms: u64,
+    others: BTreeMap<WorkerIndex, Observed>,
+    /// Time at which this worker's last successful heartbeat began.
+    last_heartbeat: Option<Monotonic>,
+}
+
+/// Another member.
+#[derive(Debug)]
+pub(super) struct Observed {
+    /// The newest record, from the member's register or from the member itself.
+    pub(super) record: MemberRecord,
+    version: Version,
+    /// Time since which this worker has seen no heartbeat of the member, although it could have.
+    silent_since: Monotonic,
+    /// The member's address has refused a connection since its last heartbeat.
+    is_refusing: bool,
+    pub(super) is_suspect: bool,
+}
+
+impl Observed {
+    /// Returns `true` if the member has neither left nor failed.
+    pub(super) fn is_alive(&self) -> bool {
+        !self.is_suspect && self.record.state != MemberState::Left
+    }
+}
+
+impl Detector {
+    pub(super) const fn new(heartbeat_ms: u64) -> Self {
+        Self { heartbeat_ms, others: BTreeMap::new(), last_heartbeat: None }
+    }
+
+    pub(super) fn others(&self) -> impl Iterator<Item = (WorkerIndex, &Observed)> {
+        self.others.iter().map(|(index, member)| (*index, member))
+    }
+
+    /// Returns the time at which this worker will have missed so many of its own heartbeats. `None` before the first.
+    pub(super) fn missed_at(&self, heartbeats: u64) -> Option<Monotonic> {
+        self.last_heartbeat.map(|last| last.plus_millis(heartbeats * self.heartbeat_ms))
+    }
+
+    /// Takes the records of the other members, which a successful heartbeat has read between `began` and `now`.
+    pub(super) fn heartbeat(&mut self, records: Records, began: Monotonic, now: Monotonic) {
+        // If this worker could not write for a while, the others may have had the same trouble.
+        let was_away = self.missed_at(DOUBT_HEARTBEATS).is_none_or(|at| at < now);
+        self.last_heartbeat = Some(began);
+        for (index, (version, record)) in records {
+            let known = self.others.remove(&index);
+            let member = match known {
+                Some(mut known) if known.version == version => {
+                    known.silent_since = if was_away { now } else { known.silent_since };
+                    let allowed = if known.is_refusing { REFUSING_HEARTBEATS } else { SUSPECT_HEARTBEATS };
+                    known.is_suspect |= began.millis_since(known.silent_since) >= allowed * self.heartbeat_ms;
+                    known
+                }
+                known => {
+                    let announced = known.map(|known| known.record).filter(|known| follows(known, &record));
+                    let record = announced.unwrap_or(record);
+                    Observed { record, version, silent_since: now, is_refusing: false, is_suspect: false }
+                }
+            };
+            self.others.insert(index, member);
+        }
+    }
+
+    /// Takes a record that a member has sent. That is no heartbeat, because it does not show that the member reaches the
+    /// engine. Returns `false` if its log is not the one in the member's register as it was last read.
+    pub(super) fn announced(&mut self, index: WorkerIndex, record: MemberRecord) -> bool {
+        let known = self.others.get_mut(&index).filter(|known| known.record.log == record.log);
+        let Some(known) = known else { return false }; // The member is new, or the message is of an earlier worker.
+        if follows(&record, &known.record) {
+            known.record = record;
+        }
+        true
+    }
+
+    /// Records that the address of a member has refused a connection.
+    pub(super) fn refused(&mut self, index: WorkerIndex) {
+        if let Some(member) = self.others.get_mut(&index) {
+            member.is_refusing = true;
+        }
+    }
+
+    /// Returns the logs that must not be sealed: those in `records`, unless their member has left, or is suspect and has
+    /// written no heartbeat since.
+    pub(super) fn live_logs(&self, records: &Records) -> BTreeSet<LogId> {
+        let is_live = |(index, (version, record)): &(&WorkerIndex, &(Version, MemberRecord))| {
+            let has_failed = |known: &Observed| known.is_suspect && known.version == *version;
+            record.state != MemberState::Left && !self.others.get(index).is_some_and(has_failed)
+        };
+        records.iter().filter(is_live).map(|(_, (_, record))| record.log).collect()
+    }
+}
+
+/// Returns `true` if `record` is a later one of the same worker than `other`.
+fn follows(record: &MemberRecord, other: &MemberRecord) -> bool {
+    record.log == other.log && record.sequence > other.sequence
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const OTHER: WorkerIndex = WorkerIndex(1);
+
+    fn record(log: u8, sequence: u64) -> MemberRecord {
+        MemberRecord {
+            name: "other".to_owned(),
+            address: String::new(),
+            weight: 1,
+            state: MemberState::Active,
+            process: [0; 16],
+            log: LogId([log; 16]),
+            sequence,
+            sessions: 0,
+            log_tail_bytes: 0,
+            vnodes: [].into(),
+        }
+    }
+
+    fn records(version: u64) -> Records {
+        Records::from([(OTHER, (Version(version), record(1, version)))])
+    }
+
+    /// Returns the first of these seconds at which a heartbeat suspects a member whose register never changes.
+    fn suspected(seconds: impl IntoIterator<Item = u64>, is_refusing: bool) -> Option<u64> {
+        let mut detector = Detector::new(1_000);
+        seconds.into_iter().find(|second| {
+            detector.heartbeat(records(1), Monotonic(second * 1_000), Monotonic(second * 1_000));
+            if is_refusing {
+                detector.refused(OTHER);
+            }
+            detector.others[&OTHER].is_suspect
+        })
+    }
+
+    #[test]
+    fn silent_member_is_suspected_sooner_if_it_refuses_connections() {
+        assert_eq!((suspected(0..20, false), suspected(0..20, true)), (Some(5), Some(2)));
+    }
+
+    #[test]
+    fn time_without_own_heartbeats_does_not_count() {
+        assert_eq!(suspected([0, 1].into_iter().chain(25..40), false), Some(30));
+    }
+
+    #[test]
+    fn log_of_a_suspect_is_live_again_after_its_next_heartbeat() {
+        let mut detector = Detector::new(1);
+        (0..9).for_each(|now| detector.heartbeat(records(1), Monotonic(now), Monotonic(now)));
+        assert!(detector.live_logs(&records(1)).is_empty());
+        assert_eq!(detector.live_logs(&records(2)), [LogId([1; 16])].into());
+    }
+
+    #[test]
+    fn newest_record_counts_in_whatever_order_records_arrive() {
+        let mut detector = Detector::new(1_000);
+        assert!(!detector.announced(OTHER, record(1, 9)), "the member is not known yet");
+        detector.heartbeat(records(1), Monotonic(0), Monotonic(0));
+        assert!(detector.announced(OTHER, record(1, 5)) && detector.announced(OTHER, record(1, 4)));
+        detector.heartbeat(records(2), Monotonic(1), Monotonic(1));
+        assert!(!detector.announced(OTHER, record(2, 7)));
+        assert_eq!(detector.others[&OTHER].record, record(1, 5));
+    }
+}

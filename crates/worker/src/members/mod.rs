@@ -1,0 +1,151 @@
+//! Membership of a worker in a cluster: heartbeats, the owners of all vnodes, and which vnodes to claim or release.
+//!
+//! There is no leader. Each member reads the same registers and computes the same targets. If two members disagree for a
+//! moment, a compare-and-set of the directory decides between them.
+
+mod detector;
+mod heartbeat;
+mod placing;
+pub(crate) mod status;
+mod targets;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_types::{LogId, Monotonic, VnodeId};
+use iris_vnode::ChunkNumber;
+
+use crate::config::{MemberConfig, WorkerIndex};
+use crate::engine::members::{MemberRegisters, MemberState, Plan, ServedVnodes};
+use crate::members::detector::Detector;
+use crate::members::targets::Targets;
+
+/// State of a worker as a member of a cluster.
+#[derive(Debug)]
+pub(crate) struct Membership {
+    config: MemberConfig,
+    process: [u8; 16],
+    /// `true` once this process has written its record. Another process id in it then means that it was replaced.
+    has_joined: bool,
+    state: MemberState,
+    stage: Stage,
+    round: Round,
+    /// Sequence number of the last record that this worker has made.
+    sequence: u64,
+    /// The chunk that was in flight at the last heartbeat, and the time at which it was first seen.
+    in_flight: Option<(ChunkNumber, Monotonic)>,
+    contact: Contact,
+    detector: Detector,
+    plan: Plan,
+    /// Vnodes that this worker serves.
+    served: ServedVnodes,
+    targets: Targets,
+    /// Time at which a member last joined or failed.
+    stable_since: Monotonic,
+    /// Members that were alive then, each with its log.
+    alive: BTreeMap<WorkerIndex, LogId>,
+    /// Vnodes that no member serves, each with the time since which that is so.
+    unowned: BTreeMap<VnodeId, Monotonic>,
+    /// `true` if something has happened that may change the owners or targets.
+    has_news: bool,
+    /// `true` if it is time to look for vnodes to claim.
+    may_claim: bool,
+    /// Time of the next search for logs that nobody needs. `None` while a search is under way.
+    collect_at: Option<Monotonic>,
+}
+
+/// Progress of a member's start.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// The log is created after the next heartbeat. The record has to name it first, or others would seal it.
+    Announcing,
+    Creating,
+    /// The first chunk, which is empty, is being appended.
+    Proving,
+    Serving,
+}
+
+/// The next or current heartbeat.
+#[derive(Clone, Copy, Debug)]
+enum Round {
+    Planned(Monotonic),
+    /// A record with this `state` is being written. If `is_repeated` is set, the next heartbeat follows at once.
+    Running {
+        began: Monotonic,
+        state: MemberState,
+        is_repeated: bool,
+    },
+    /// The member has left.
+    Ended,
+}
+
+/// Contact of a member with the engine, judged by its own heartbeats.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Contact {
+    Good,
+    /// Others may suspect this member soon, or do so already.
+    InDoubt,
+    /// Others probably own this member's vnodes, so it takes no requests.
+    CutOff,
+    /// The engine answers again, and the worker restarts once this chunk is committed. The edges have given up its sessions
+    /// and requests, and only new epochs tell them that the worker has done so, too.
+    Returning(ChunkNumber),
+}
+
+impl Membership {
+    pub(crate) fn new(config: MemberConfig, process: [u8; 16], now: Monotonic) -> Self {
+        Self {
+            process,
+            has_joined: false,
+            state: MemberState::Active,
+            stage: Stage::Announcing,
+            round: Round::Planned(now),
+            sequence: 0,
+            in_flight: None,
+            contact: Contact::Good,
+            detector: Detector::new(config.heartbeat_ms),
+            plan: Plan::default(),
+            served: ServedVnodes::default(),
+            targets: Targets::default(),
+            stable_since: now,
+            alive: BTreeMap::new(),
+            unowned: BTreeMap::new(),
+            has_news: false,
+            may_claim: false,
+            collect_at: Some(now),
+            config,
+        }
+    }
+
+    /// Returns the membership of the next worker in the same process.
+    pub(crate) fn restarted(self, now: Monotonic) -> Self {
+        let state = if self.state == MemberState::Active { self.state } else { MemberState::Leaving };
+        let Self { config, process, has_joined, detector, .. } = self;
+        Self { has_joined, state, detector, ..Self::new(config, process, now) }
+    }
+
+    /// Begins to leave the cluster: all vnodes are released, and then the worker drains.
+    pub(crate) fn leave(&mut self) {
+        if self.state == MemberState::Active {
+            (self.state, self.has_news) = (MemberState::Leaving, true);
+        }
+    }
+
+    /// Records that the address of another member has refused a connection.
+    pub(crate) fn refused_by(&mut self, member: WorkerIndex) {
+        self.detector.refused(member);
+    }
+
+    pub(crate) fn is_cut_off(&self) -> bool {
+        matches!(self.contact, Contact::CutOff | Contact::Returning(_))
+    }
+
+    /// Returns the logs of the members that have not failed, by registers that were just read.
+    pub(crate) fn live_logs(&self, registers: &MemberRegisters) -> BTreeSet<LogId> {
+        self.detector.live_logs(&registers.records)
+    }
+
+    /// Returns the milliseconds that so many heartbeats take.
+    const fn millis(&self, heartbeats: u64) -> u64 {
+        heartbeats * self.config.heartbeat_ms
+    }
+}

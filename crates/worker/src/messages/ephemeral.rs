@@ -1,0 +1,272 @@
+//! Ephemeral messages as bytes. Their fields are in the order of [`Ephemeral`]. Names have a length of 1 byte; something
+//! that may be absent follows a byte that is 0 or 1; lists follow their count; other numbers are varints.
+
+use std::sync::Arc;
+
+use bytes::BufMut;
+use iris_types::request::ReadReceipts;
+use iris_types::{
+    ConversationId, DeviceSummary, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage, Refusal, Target,
+    Timestamp, Typing, UserId,
+};
+use iris_vnode::codec::{Malformed, Reader, put_name, put_varint};
+
+use crate::admin::{AdminAnswer, AdminCommand};
+use crate::config::WorkerIndex;
+use crate::ephemeral::{Ephemeral, PresenceQueryItem, RemoteCaller, ReplyTo, WatchPresence};
+
+const RECEIPTS: u8 = 16;
+const RECEIPTS_ANSWER: u8 = 17;
+const ADMIN: u8 = 18;
+const ADMIN_ANSWER: u8 = 19;
+const WATCH: u8 = 20;
+const PRESENCE: u8 = 21;
+const TYPING: u8 = 22;
+const SHOW_TYPING: u8 = 23;
+const ASK_PERMITS: u8 = 24;
+const PERMITS: u8 = 25;
+
+/// A value that is part of an ephemeral message.
+trait Field: Sized {
+    fn put(&self, into: &mut Vec<u8>);
+    fn read(reader: &mut Reader) -> Result<Self, Malformed>;
+}
+
+/// Writes fields one after the other.
+macro_rules! put {
+    ($into:expr, $($field:expr),+) => {{ $(Field::put($field, $into);)+ }};
+}
+
+/// Implements [`Field`] for a struct, with its fields in the given order.
+macro_rules! record {
+    ($name:ident: $($field:ident),+) => {
+        impl Field for $name {
+            fn put(&self, into: &mut Vec<u8>) {
+                put!(into, $(&self.$field),+);
+            }
+
+            fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+                Ok(Self { $($field: get(reader)?),+ })
+            }
+        }
+    };
+}
+
+/// Implements [`Field`] for a simple value, with one expression that writes it and one that reads it.
+macro_rules! value {
+    ($name:ty, |$value:ident, $into:ident| $put:expr, |$reader:ident| $read:expr) => {
+        impl Field for $name {
+            fn put(&self, $into: &mut Vec<u8>) {
+                let $value = self;
+                $put
+            }
+
+            fn read($reader: &mut Reader) -> Result<Self, Malformed> {
+                $read
+            }
+        }
+    };
+}
+
+/// Writes the fields of a message, and returns its kind.
+pub(super) fn put(into: &mut Vec<u8>, message: &Ephemeral) -> u8 {
+    let (kind, ()) = match message {
+        Ephemeral::Receipts { asker, read, shows_reads } => (RECEIPTS, put!(into, asker, read, shows_reads)),
+        Ephemeral::ReceiptsAnswer { number, answer } => (RECEIPTS_ANSWER, put!(into, number, answer)),
+        Ephemeral::Admin { reply_to, command } => (ADMIN, put!(into, reply_to, command)),
+        Ephemeral::AdminAnswer { number, answer } => (ADMIN_ANSWER, put!(into, number, answer)),
+        Ephemeral::Watch(watch) => (WATCH, put!(into, watch)),
+        Ephemeral::Presence { to, of, group, state, lookup } => {
+            (PRESENCE, put!(into, to, of, group, state, lookup))
+        }
+        Ephemeral::Typing { user, target, on } => (TYPING, put!(into, user, target, on)),
+        Ephemeral::ShowTyping { to, typing } => (SHOW_TYPING, put!(into, to, &**typing)),
+        Ephemeral::AskPermits { user, reply_to } => (ASK_PERMITS, put!(into, user, reply_to)),
+        Ephemeral::Permits { user, granted, retry_after_ms } => {
+            (PERMITS, put!(into, user, granted, retry_after_ms))
+        }
+    };
+    kind
+}
+
+/// Reads the fields of a message. Returns `None` for a kind of a later version.
+pub(super) fn read(kind: u8, from: &mut Reader) -> Result<Option<Ephemeral>, Malformed> {
+    Ok(Some(match kind {
+        RECEIPTS => Ephemeral::Receipts { asker: get(from)?, read: get(from)?, shows_reads: get(from)? },
+        RECEIPTS_ANSWER => Ephemeral::ReceiptsAnswer { number: get(from)?, answer: get(from)? },
+        ADMIN => Ephemeral::Admin { reply_to: get(from)?, command: get(from)? },
+        ADMIN_ANSWER => Ephemeral::AdminAnswer { number: get(from)?, answer: get(from)? },
+        WATCH => Ephemeral::Watch(get(from)?),
+        PRESENCE => Ephemeral::Presence {
+            to: get(from)?,
+            of: get(from)?,
+            group: get(from)?,
+            state: get(from)?,
+            lookup: get(from)?,
+        },
+        TYPING => Ephemeral::Typing { user: get(from)?, target: get(from)?, on: get(from)? },
+        SHOW_TYPING => Ephemeral::ShowTyping { to: get(from)?, typing: Arc::new(get(from)?) },
+        ASK_PERMITS => Ephemeral::AskPermits { user: get(from)?, reply_to: get(from)? },
+        PERMITS => Ephemeral::Permits { user: get(from)?, granted: get(from)?, retry_after_ms: get(from)? },
+        _ => return Ok(None),
+    }))
+}
+
+/// Reads a count, and then so many items. Memory grows with the items that are there, not with the count.
+pub(super) fn read_list<T>(
+    reader: &mut Reader,
+    mut read: impl FnMut(&mut Reader) -> Result<T, Malformed>,
+) -> Result<Vec<T>, Malformed> {
+    (0..reader.count()?).map(|_| read(reader)).collect()
+}
+
+fn get<T: Field>(reader: &mut Reader) -> Result<T, Malformed> {
+    T::read(reader)
+}
+
+value!(bool, |value, into| into.put_u8(u8::from(*value)), |reader| reader.flag());
+value!(u16, |value, into| into.put_u16(*value), |reader| reader.u16());
+value!(u32, |value, into| put_varint(into, u64::from(*value)), |reader| reader.count());
+value!(u64, |value, into| put_varint(into, *value), |reader| reader.varint());
+value!([u8; 16], |value, into| into.put_slice(value), |reader| reader.array());
+value!(WorkerIndex, |value, into| into.put_u16(value.0), |reader| reader.u16().map(Self));
+value!(Timestamp, |value, into| put_varint(into, value.0), |reader| reader.varint().map(Self));
+value!(iris_types::Seq, |value, into| put_varint(into, value.0), |reader| reader.seq());
+value!(ConversationId, |value, into| into.put_slice(&value.0), |reader| reader.conversation());
+value!(UserId, |value, into| put_name(into, value.as_bytes()), |reader| reader.user());
+value!(iris_types::DeviceId, |value, into| put_name(into, value.as_bytes()), |reader| reader.device());
+value!(iris_types::DeviceLabel, |value, into| put_name(into, value.as_bytes()), |reader| {
+    reader.optional_label()?.ok_or(reader.malformed())
+});
+// The code of a later version becomes one that makes the caller try again.
+value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
+    Ok(Self::from_number(reader.u16()?).unwrap_or(Self::Unavailable))
+});
+
+record!(ReplyTo: worker, number);
+record!(RemoteCaller: reply_to, user, device);
+record!(ReadReceipts: target, seq, after, limit);
+record!(ReceiptPage: delivered, read, members, recipients, more);
+record!(ReceiptMarkers: delivered, read);
+record!(Refusal: code, retry_after_ms);
+record!(DeviceSummary: device, label, registered_at, last_login, online);
+record!(WatchPresence: watcher, user, group, lookup);
+record!(PresenceQueryItem: number, place);
+record!(Typing: conversation, user, on);
+
+impl<T: Field> Field for Option<T> {
+    fn put(&self, into: &mut Vec<u8>) {
+        put!(into, &self.is_some());
+        self.iter().for_each(|value| value.put(into));
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        reader.flag()?.then(|| get(reader)).transpose()
+    }
+}
+
+impl<T: Field> Field for Result<T, Refusal> {
+    fn put(&self, into: &mut Vec<u8>) {
+        match self {
+            Ok(value) => put!(into, &true, value),
+            Err(refusal) => put!(into, &false, refusal),
+        }
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        Ok(if reader.flag()? { Ok(get(reader)?) } else { Err(get(reader)?) })
+    }
+}
+
+impl<T: Field> Field for Vec<T> {
+    fn put(&self, into: &mut Vec<u8>) {
+        put_varint(into, self.len() as u64);
+        self.iter().for_each(|item| item.put(into));
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        read_list(reader, get)
+    }
+}
+
+impl<A: Field, B: Field> Field for (A, B) {
+    fn put(&self, into: &mut Vec<u8>) {
+        put!(into, &self.0, &self.1);
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        Ok((get(reader)?, get(reader)?))
+    }
+}
+
+impl Field for Target {
+    fn put(&self, into: &mut Vec<u8>) {
+        match self {
+            Self::User(user) => put!(into, &false, user),
+            Self::Group(group) => put!(into, &true, group),
+        }
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        Ok(if reader.flag()? { Self::Group(get(reader)?) } else { Self::User(get(reader)?) })
+    }
+}
+
+impl Field for PresenceState {
+    fn put(&self, into: &mut Vec<u8>) {
+        match self {
+            Self::Hidden => put!(into, &0_u64),
+            Self::Online => put!(into, &1_u64),
+            Self::LastSeen(at) => put!(into, &2_u64, at),
+        }
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        match reader.varint()? {
+            0 => Ok(Self::Hidden),
+            1 => Ok(Self::Online),
+            2 => get(reader).map(Self::LastSeen),
+            _ => Err(reader.malformed()),
+        }
+    }
+}
+
+impl Field for AdminCommand {
+    fn put(&self, into: &mut Vec<u8>) {
+        match self {
+            Self::RevokeUser { user } => put!(into, &0_u64, user),
+            Self::RevokeToken { user, token, expires_at } => put!(into, &1_u64, user, token, expires_at),
+            Self::ListDevices { user } => put!(into, &2_u64, user),
+            Self::RevokeDevice { user, device } => put!(into, &3_u64, user, device),
+        }
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        match (reader.varint()?, get(reader)?) {
+            (0, user) => Ok(Self::RevokeUser { user }),
+            (1, user) => Ok(Self::RevokeToken { user, token: get(reader)?, expires_at: get(reader)? }),
+            (2, user) => Ok(Self::ListDevices { user }),
+            (3, user) => Ok(Self::RevokeDevice { user, device: get(reader)? }),
+            _ => Err(reader.malformed()),
+        }
+    }
+}
+
+impl Field for AdminAnswer {
+    fn put(&self, into: &mut Vec<u8>) {
+        match self {
+            Self::Done => put!(into, &0_u64),
+            Self::Devices(devices) => put!(into, &1_u64, devices),
+            Self::Refused(refusal) => put!(into, &2_u64, refusal),
+        }
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        match reader.varint()? {
+            0 => Ok(Self::Done),
+            1 => get(reader).map(Self::Devices),
+            2 => get(reader).map(Self::Refused),
+            _ => Err(reader.malformed()),
+        }
+    }
+}

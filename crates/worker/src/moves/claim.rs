@@ -1,0 +1,341 @@
+//! Claim of vnodes that have no owner: seals the logs of owners that have failed, writes their tails as runs, and names
+//! this worker in the directory with the next epochs. Then the vnodes' pending work is read, and they are served.
+//!
+//! Any number of members may try this for the same vnode, and crash at any step. The compare-and-set lets one succeed. A
+//! claim that fails deletes none of its runs, because it cannot always know that no entry names them. The next claim
+//! after a seal does.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_store::{Change, Compared, StoreError, Value, Version};
+use iris_tables::RunSet;
+use iris_types::limits::{DIRECTORY_RETRY_MS, RECOVER_BYTES_MAX};
+use iris_types::planted::{Bug, is_planted};
+use iris_types::{Epoch, LogId, Monotonic, Position, RunName, VnodeId};
+use iris_vnode::ChunkNumber;
+
+use crate::context::{CallPurpose, Context};
+use crate::delivery::pending;
+use crate::engine::call::{LogTail, Outcome, PendingRows, Recover, Recovered, VnodeTail, Work};
+use crate::engine::directory::{self, Entry, Owner};
+use crate::engine::ownership::Fenced;
+use crate::memory::vnode::{Checkpoint, Vnode};
+use crate::memory::vnodes::Vnodes;
+use crate::moves::Moves;
+use crate::output::StopReason;
+use crate::storage::Storage;
+
+/// A claim that is under way.
+#[derive(Debug)]
+pub(super) struct Claim {
+    step: Step,
+    /// Time at which the step is repeated, because its result is unknown.
+    retry_at: Option<Monotonic>,
+    /// Directory entries of the vnodes, each with its version. `None` is the version of a vnode that never had an owner.
+    entries: BTreeMap<VnodeId, (Option<Version>, Entry)>,
+    /// Runs of these vnodes that no manifest names.
+    garbage: Vec<RunName>,
+}
+
+#[derive(Debug)]
+enum Step {
+    /// The directory is being read, to find out which of these vnodes can be claimed.
+    Reading(Vec<VnodeId>),
+    Sealing,
+    Recovering,
+    /// The claim waits for the commit of this chunk, which proves that this worker's own log was not sealed when it read
+    /// the directory. [`crate::engine::ownership::collect_logs`] relies on that.
+    Proving(ChunkNumber),
+    Claiming,
+    /// The directory is being read after a conflict, which may come from an earlier attempt that was carried out.
+    Verifying,
+    Loading,
+}
+
+/// Position of the log that a claim names as the checkpoint of its vnode, and the bytes of the log up to there. The log
+/// after this position is not trimmed while the directory may name it.
+pub(super) type ReservedCheckpoint = (Position, u64);
+
+impl Claim {
+    pub(super) const fn deadline(&self) -> Option<Monotonic> {
+        self.retry_at
+    }
+
+    /// Starts the call of the current step, if it is one that can be repeated.
+    fn call(&self, cx: &mut Context) {
+        let work = match self.step {
+            Step::Reading(_) | Step::Verifying => Work::ReadOwnership,
+            Step::Sealing => Work::Fence(self.failed_logs().into_iter().collect()),
+            Step::Claiming => {
+                let change = |(vnode, (expected, entry)): (&VnodeId, &(Option<Version>, Entry))| Change {
+                    key: directory::key(*vnode),
+                    expected: *expected,
+                    bytes: entry.encode(),
+                };
+                Work::CompareAndSet(self.entries.iter().map(change).collect())
+            }
+            Step::Loading => {
+                let runs = |(vnode, (_, entry)): (&VnodeId, &(_, Entry))| {
+                    (*vnode, RunSet::open(entry.manifest.clone()))
+                };
+                Work::LoadPending(self.entries.iter().map(runs).collect())
+            }
+            Step::Recovering | Step::Proving(_) => return cx.defect("a step of a claim without a call"),
+        };
+        cx.call(work, CallPurpose::Claim);
+    }
+
+    fn begin(&mut self, cx: &mut Context, step: Step) {
+        self.step = step;
+        self.call(cx);
+    }
+
+    fn prove(&mut self, cx: &mut Context) {
+        self.step = Step::Proving(cx.log.open_chunk(&cx.config.limits));
+        cx.log.force(cx.mono);
+    }
+
+    /// Returns the logs of the vnodes that were not released.
+    fn failed_logs(&self) -> BTreeSet<LogId> {
+        let owners = self.entries.values().map(|(_, entry)| entry.owner);
+        owners.filter(|owner| !owner.is_released).map(|owner| owner.log).collect()
+    }
+
+    /// Starts to write the tails of the sealed logs as runs.
+    fn recover(&mut self, cx: &mut Context, fenced: &Fenced) -> Result<(), String> {
+        let mut tails: BTreeMap<LogId, Vec<VnodeTail>> = BTreeMap::new();
+        for (vnode, (_, entry)) in self.entries.iter().filter(|(_, (_, entry))| !entry.owner.is_released) {
+            let Owner { log, checkpoint, .. } = entry.owner;
+            let last = fenced.ends.get(&log).map_or(Position::ZERO, |end| end.last);
+            if checkpoint > last {
+                return Err(format!(
+                    "{} starts at {checkpoint} of log {log}, which ends at {last}",
+                    directory::key(*vnode)
+                ));
+            }
+            if checkpoint < last && !is_planted(Bug::TailNotReplayed) {
+                let age = entry.manifest.next_age();
+                tails.entry(log).or_default().push(VnodeTail {
+                    vnode: *vnode,
+                    epoch: entry.epoch,
+                    start: checkpoint,
+                    age,
+                });
+            }
+        }
+        let named = self.entries.values().flat_map(|(_, entry)| entry.manifest.runs());
+        let named: BTreeSet<RunName> = named.map(|run| run.name).collect();
+        let own = fenced.runs.iter().filter(|run| self.entries.contains_key(&run.vnode));
+        self.garbage = own.map(|run| run.name).filter(|name| !named.contains(name)).collect();
+        let tails = tails.into_iter().map(|(log, vnodes)| LogTail { log, vnodes }).collect();
+        let recover = Recover { tails, bytes_max: RECOVER_BYTES_MAX, names: cx.names.fork() };
+        self.step = Step::Recovering;
+        cx.call(Work::Recover(recover), CallPurpose::Claim);
+        Ok(())
+    }
+
+    /// Adds the runs and stream positions of the tails to the entries.
+    fn recovered(&mut self, cx: &mut Context, Recovered { runs, stream_ends }: Recovered) {
+        cx.statistics.runs += runs.len() as u64;
+        cx.statistics.run_bytes += runs.iter().map(|(_, run)| run.bytes).sum::<u64>();
+        for (vnode, (_, entry)) in &mut self.entries {
+            let added = runs.iter().filter(|(of, _)| of == vnode).map(|(_, run)| *run);
+            entry.manifest = entry.manifest.change(&[], added);
+            stream_ends.get(vnode).into_iter().for_each(|newer| entry.stream_ends.extend(newer));
+        }
+        self.prove(cx);
+    }
+}
+
+impl Moves {
+    /// Begins to claim vnodes. Those that a live member owns are left out.
+    pub(crate) fn claim(&mut self, cx: &mut Context, wanted: Vec<VnodeId>) {
+        let claim = Claim {
+            step: Step::Reading(wanted),
+            retry_at: None,
+            entries: BTreeMap::new(),
+            garbage: Vec::new(),
+        };
+        claim.call(cx);
+        self.claim = Some(Box::new(claim));
+    }
+
+    /// Repeats a step whose result is unknown, or sends the claim to the directory once the own log is proven.
+    pub(super) fn continue_claim(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
+        let Some(claim) = self.claim.as_mut() else { return }; // No claim is under way.
+        if claim.retry_at.take_if(|at| *at <= cx.mono).is_some() {
+            claim.call(cx);
+        } else if matches!(claim.step, Step::Proving(chunk) if chunk <= cx.log.committed) {
+            let checkpoint = (cx.log.position, cx.log.bytes);
+            for (vnode, (_, entry)) in &mut claim.entries {
+                entry.epoch = Epoch(entry.epoch.0 + 1);
+                entry.owner = Owner { log: cx.log.id, checkpoint: cx.log.position, is_released: false };
+                vnodes.reserve_checkpoint(*vnode, checkpoint);
+                self.reserved.insert(*vnode, checkpoint);
+            }
+            claim.begin(cx, Step::Claiming);
+        }
+    }
+
+    /// Processes the result of one step of the claim, and starts the next. `live` has the logs that must not be sealed,
+    /// if the step has read the directory.
+    pub(crate) fn claim_done(
+        &mut self,
+        (vnodes, cx, storage): (&mut Vnodes, &mut Context, &mut Storage),
+        outcome: Outcome,
+        live: &BTreeSet<LogId>,
+    ) {
+        let Some(mut claim) = self.claim.take() else {
+            return cx.defect("a step of a claim that is not under way");
+        };
+        let error = outcome.error().cloned();
+        let goes_on = match (&claim.step, outcome) {
+            _ if let Some(StoreError::Poisoned(what)) = &error => {
+                return cx.stop(StopReason::Poisoned(what.clone()));
+            }
+            (Step::Reading(wanted), Outcome::Ownership(Ok(found))) => {
+                claim.entries = read_entries(cx, wanted, found.directory);
+                Ok(self.choose(vnodes, cx, &mut claim, live))
+            }
+            (Step::Sealing, Outcome::Fenced(Ok(fenced))) => claim.recover(cx, &fenced).map(|()| true),
+            (Step::Recovering, Outcome::Recovered(Ok(recovered))) => {
+                claim.recovered(cx, recovered);
+                Ok(true)
+            }
+            (Step::Claiming, Outcome::Compared(Ok(Compared::Set))) => {
+                let next = |version: Option<Version>| Version(version.map_or(1, |version| version.0 + 1));
+                claim.entries.values_mut().for_each(|(version, _)| *version = Some(next(*version)));
+                claim.begin(cx, Step::Loading);
+                Ok(true)
+            }
+            // Versions only grow, so no attempt that is still on its way can succeed after this.
+            (Step::Claiming, Outcome::Compared(Ok(Compared::Conflict { .. }))) => {
+                claim.begin(cx, Step::Verifying);
+                Ok(true)
+            }
+            (Step::Verifying, Outcome::Ownership(Ok(found))) => {
+                let tried: Vec<VnodeId> = claim.entries.keys().copied().collect();
+                (claim.entries, claim.garbage) = (read_entries(cx, &tried, found.directory), Vec::new());
+                Ok(self.keep_claimed(vnodes, cx, &mut claim))
+            }
+            (Step::Claiming | Step::Verifying, _) if error.is_some() => {
+                claim.retry_at = Some(cx.mono.plus_millis(DIRECTORY_RETRY_MS));
+                Ok(true)
+            }
+            (Step::Loading, Outcome::Pending(Ok(found))) => {
+                return self.serve((vnodes, cx, storage), *claim, found);
+            }
+            // The entries name this worker, and its next claim continues here.
+            (Step::Loading, Outcome::Pending(Err(error))) => Err(error.to_string()),
+            _ if let Some(error) = &error => Err(error.to_string()),
+            (step, _) => {
+                return cx.defect(&format!("a result of the wrong kind in step {step:?} of a claim"));
+            }
+        };
+        match goes_on {
+            Ok(goes_on) => self.claim = goes_on.then_some(claim),
+            Err(why) => cx.warn(format!("a claim of vnodes failed, and is repeated: {why}")),
+        }
+    }
+
+    /// Keeps the entries that can be claimed, and starts the next step. Returns `false` if there are none.
+    fn choose(
+        &mut self,
+        vnodes: &mut Vnodes,
+        cx: &mut Context,
+        claim: &mut Claim,
+        live: &BTreeSet<LogId>,
+    ) -> bool {
+        claim.entries.retain(|vnode, _| vnodes.get(*vnode).is_none());
+        let is_claimed = claim.entries.values().any(|(_, entry)| entry.is_owned_by(cx.log.id));
+        let is_free = |entry: &Entry| entry.owner.is_released || !live.contains(&entry.owner.log);
+        // Vnodes that cannot be loaded must not keep the others from being claimed.
+        if is_claimed && !claim.entries.values().any(|(_, entry)| is_free(entry)) {
+            return self.keep_claimed(vnodes, cx, claim);
+        }
+        claim.entries.retain(|_, (_, entry)| is_free(entry) && !entry.is_owned_by(cx.log.id));
+        claim.entries.keys().for_each(|vnode| self.give_back_checkpoint(vnodes, *vnode));
+        if claim.entries.is_empty() {
+            return false;
+        }
+        if claim.failed_logs().is_empty() || is_planted(Bug::ClaimedWithoutSeal) {
+            claim.prove(cx);
+        } else {
+            claim.begin(cx, Step::Sealing);
+        }
+        true
+    }
+
+    /// Keeps the entries that name this worker already, and starts to load their vnodes. Returns `false` if there are none.
+    fn keep_claimed(&mut self, vnodes: &mut Vnodes, cx: &mut Context, claim: &mut Claim) -> bool {
+        let log = cx.log.id;
+        for (vnode, _) in claim.entries.extract_if(.., |_, (_, entry)| !entry.is_owned_by(log)) {
+            self.give_back_checkpoint(vnodes, vnode);
+        }
+        if !claim.entries.is_empty() {
+            claim.begin(cx, Step::Loading);
+        }
+        !claim.entries.is_empty()
+    }
+
+    fn serve(
+        &mut self,
+        (vnodes, cx, storage): (&mut Vnodes, &mut Context, &mut Storage),
+        mut claim: Claim,
+        found: Vec<(VnodeId, PendingRows)>,
+    ) {
+        for (vnode, rows) in found {
+            let claimed = claim.entries.remove(&vnode).zip(self.reserved.get(&vnode).copied());
+            // The entry names this worker without a claim, so the engine has lost the vnode's release.
+            let Some(((Some(version), entry), (position, log_bytes))) = claimed else {
+                return cx.stop(StopReason::Superseded { key: directory::key(vnode) });
+            };
+            let checkpoint = Checkpoint { position, log_bytes, stream_ends: entry.stream_ends };
+            let opened = Vnode::new(vnode, entry.epoch, version, checkpoint, RunSet::open(entry.manifest));
+            vnodes.insert(Vnode { dedup_horizon: entry.dedup_horizon, claimed_at: cx.mono, ..opened });
+            if let Err(why) = pending::restore(vnodes, cx, vnode, rows) {
+                if let Some(refused) = vnodes.remove(vnode) {
+                    cx.forget_streams(&refused);
+                    cx.forget_parked(vnode);
+                }
+                vnodes.reserve_checkpoint(vnode, (position, log_bytes));
+                cx.warn(format!("a claimed vnode cannot be served: {why}"));
+                continue;
+            }
+            self.reserved.remove(&vnode);
+            vnodes.count_indexes(vnode);
+            storage.merging.look_at(vnode);
+            storage.expiring.add(vnode);
+            cx.statistics.claims += 1;
+        }
+        if !claim.garbage.is_empty() {
+            cx.drop_runs(claim.garbage);
+        }
+    }
+
+    /// Ends the reservation of a checkpoint that the directory does not name, so that the log can be trimmed beyond it.
+    fn give_back_checkpoint(&mut self, vnodes: &mut Vnodes, vnode: VnodeId) {
+        if let Some(checkpoint) = self.reserved.remove(&vnode) {
+            vnodes.release_checkpoint(vnode, checkpoint);
+        }
+    }
+}
+
+/// Returns the entries of some vnodes. One that cannot be read is left out, so that it keeps no other from being served.
+fn read_entries(
+    cx: &mut Context,
+    wanted: &[VnodeId],
+    directory: Vec<(String, Value)>,
+) -> BTreeMap<VnodeId, (Option<Version>, Entry)> {
+    let mut values: BTreeMap<String, Value> = directory.into_iter().collect();
+    let mut entries = BTreeMap::new();
+    for vnode in wanted {
+        let key = directory::key(*vnode);
+        match values.remove(&key).map(|value| (value.version, Entry::decode(value.bytes))) {
+            None => drop(entries.insert(*vnode, (None, Entry::unowned()))),
+            Some((version, Ok(entry))) => drop(entries.insert(*vnode, (Some(version), entry))),
+            Some((_, Err(error))) => cx.warn(format!("{key} cannot be claimed: {error}")),
+        }
+    }
+    entries
+}

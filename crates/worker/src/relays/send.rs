@@ -1,0 +1,118 @@
+//! Passes requests and commands on until they are answered or too late, and returns the answers.
+
+use std::collections::BTreeSet;
+
+use iris_types::limits::{RELAY_MS_MAX, RELAY_RESEND_MS, RELAYS_MAX};
+use iris_types::request::Answer;
+use iris_types::{ErrorCode, ReceiptPage, Refusal, VnodeId};
+use iris_vnode::ChunkNumber;
+
+use crate::admin::AdminAnswer;
+use crate::admin::AdminId;
+use crate::context::Context;
+use crate::ephemeral::{Ephemeral, ReplyTo};
+use crate::output::Output;
+use crate::relays::state::{Origin, Relay};
+
+impl Context {
+    /// Passes a request or command on to the owner of `vnode`. It may run there more than once.
+    pub(crate) fn relay(
+        &mut self,
+        origin: Origin,
+        vnode: VnodeId,
+        message: impl FnOnce(ReplyTo) -> Ephemeral,
+    ) {
+        if self.relays.waiting.len() >= RELAYS_MAX {
+            return self.refuse_relay(origin, ErrorCode::Busy.into());
+        }
+        self.relays.last += 1;
+        let (number, until) = (self.relays.last, self.mono.plus_millis(RELAY_MS_MAX));
+        let message = message(ReplyTo { worker: self.config.index, number });
+        self.send_ephemeral(vnode, message.clone());
+        self.relays.waiting.insert(number, Relay { origin, vnode, message, until });
+        self.relays.resends.insert((self.mono.plus_millis(RELAY_RESEND_MS), number));
+    }
+
+    /// Sends again what has no answer after a while, and refuses what has waited for too long.
+    pub(crate) fn relay_again(&mut self) {
+        while self.relays.deadline().is_some_and(|at| at <= self.mono)
+            && let Some((_, number)) = self.relays.resends.pop_first()
+        {
+            let Some(relay) = self.relays.waiting.remove(&number) else { continue }; // It was answered.
+            if relay.until <= self.mono {
+                self.refuse_relay(relay.origin, ErrorCode::Unavailable.into());
+            } else {
+                self.send_ephemeral(relay.vnode, relay.message.clone());
+                self.relays.waiting.insert(number, relay);
+                self.relays.resends.insert((self.mono.plus_millis(RELAY_RESEND_MS), number));
+            }
+        }
+    }
+
+    /// Sends again what waits for one of these vnodes, which have new owners.
+    pub(crate) fn relay_to_new_owners(&mut self, moved: &BTreeSet<VnodeId>) {
+        let waiting = self.relays.waiting.values().filter(|relay| moved.contains(&relay.vnode));
+        for (vnode, message) in waiting.map(|relay| (relay.vnode, relay.message.clone())).collect::<Vec<_>>()
+        {
+            self.send_ephemeral(vnode, message);
+        }
+    }
+
+    /// Returns the id under which this worker runs a command of another one. Its answer is sent back.
+    pub(crate) fn run_for(&mut self, reply_to: ReplyTo) -> AdminId {
+        // Members begin to count at random numbers, which are far from the ids that drivers give.
+        let id = AdminId(reply_to.number);
+        self.relays.running.insert(id, reply_to);
+        id
+    }
+
+    /// Returns an answer to the operator, or to the worker that has passed the command on.
+    pub(crate) fn answer_admin(&mut self, id: AdminId, answer: AdminAnswer) {
+        match self.relays.running.remove(&id) {
+            Some(ReplyTo { worker, number }) => {
+                self.send_ephemeral_to(worker, Ephemeral::AdminAnswer { number, answer })
+            }
+            None => self.push_output(Output::Admin { id, answer }),
+        }
+    }
+
+    /// Sends the answer to a request for receipts back to the worker that has passed the request on.
+    pub(crate) fn answer_relayed(&mut self, ReplyTo { worker, number }: ReplyTo, answer: Answer) {
+        let answer = match answer {
+            Answer::Receipts(page) => Ok(page),
+            Answer::Refused { refusal, .. } => Err(refusal),
+            _ => return self.defect("an answer of the wrong kind to a request for receipts"),
+        };
+        self.send_ephemeral_to(worker, Ephemeral::ReceiptsAnswer { number, answer });
+    }
+
+    pub(crate) fn receipts_answered(&mut self, number: u64, answer: Result<ReceiptPage, Refusal>) {
+        match (self.relays.waiting.remove(&number).map(|relay| relay.origin), answer) {
+            (Some(Origin::Request { session, id, .. }), Ok(page)) => {
+                self.send_answer(session, id, Answer::Receipts(page))
+            }
+            (Some(origin), Err(refusal)) => self.refuse_relay(origin, refusal),
+            (Some(origin), Ok(_)) => self.refuse_relay(origin, ErrorCode::Unavailable.into()),
+            (None, _) => {} // The request was sent twice, or refused because it took too long.
+        }
+    }
+
+    pub(crate) fn admin_answered(&mut self, number: u64, answer: AdminAnswer) {
+        match self.relays.waiting.remove(&number).map(|relay| relay.origin) {
+            Some(Origin::Admin(id)) => self.push_output(Output::Admin { id, answer }),
+            Some(origin) => self.refuse_relay(origin, ErrorCode::Unavailable.into()),
+            None => {} // The command was sent twice, or refused because it took too long.
+        }
+    }
+
+    fn refuse_relay(&mut self, origin: Origin, refusal: Refusal) {
+        match origin {
+            Origin::Request { session, id, .. } => {
+                self.refuse_session(session, id, refusal, ChunkNumber::default())
+            }
+            Origin::Admin(id) => {
+                self.push_output(Output::Admin { id, answer: AdminAnswer::Refused(refusal) })
+            }
+        }
+    }
+}
