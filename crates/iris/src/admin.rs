@@ -1,9 +1,11 @@
 //! `iris admin` and similar commands: requests to a running server through its administration socket, and changes of
 //! the data directory of a stopped server.
 
+pub(crate) mod cluster;
+
 use std::io::{BufRead, BufReader, ErrorKind, Write};
 use std::os::unix::net::UnixStream;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
@@ -20,10 +22,22 @@ use crate::socket;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum AdminRequest {
-    RevokeUser { user: String },
-    RevokeToken { token: String },
-    RevokeDevice { user: String, device: String },
-    ListDevices { user: String },
+    RevokeUser {
+        user: String,
+    },
+    RevokeToken {
+        token: String,
+    },
+    RevokeDevice {
+        user: String,
+        device: String,
+    },
+    ListDevices {
+        user: String,
+    },
+    /// The reply is a [`cluster::Report`] as JSON.
+    Status,
+    Plan(cluster::PlanChange),
 }
 
 /// A request that takes long: a backup or a repair. The server serves other requests meanwhile.
@@ -53,6 +67,9 @@ impl AdminResponse {
 /// earlier request.
 const RESPONSE_TIME_LIMIT: Duration = Duration::from_secs(35);
 
+/// Maximum time to wait for a status. A core that takes longer is probably frozen, and another one can be asked.
+const STATUS_TIME_LIMIT: Duration = Duration::from_secs(5);
+
 pub(crate) fn run(command: &Admin) -> Result<()> {
     match command {
         Admin::Devices { user, server } => {
@@ -61,6 +78,9 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Revoke { user, device, token, server } => {
             run_request(server, &revocation(user.as_ref(), device.as_ref(), token.as_deref())?)
         }
+        Admin::Status(status) => cluster::status(status),
+        Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
+        Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),
         Admin::Import { from, server } => crate::import::run(from, server),
         Admin::Certs(command) => crate::certs::run(command),
         Admin::Schema => Ok(iris_console::print(format_args!("{}", iris_store_postgres::SCHEMA))?),
@@ -83,12 +103,17 @@ fn revocation(user: Option<&UserId>, device: Option<&DeviceId>, token: Option<&s
 
 /// Sends a request to the server and prints the reply.
 fn run_request(server: &ServerSelection, request: &AdminRequest) -> Result<()> {
-    let path = server.socket()?;
-    let stream = socket::connect(&path)
+    Ok(iris_console::print(format_args!("{}\n", ask(&server.socket()?, request)?))?)
+}
+
+/// Sends a request to the server at a socket, and returns the text of the reply.
+fn ask(path: &Path, request: &AdminRequest) -> Result<String> {
+    let stream = socket::connect(path)
         .with_context(|| format!("no server answers at {}: is it running?", path.display()))?;
-    stream.set_read_timeout(Some(RESPONSE_TIME_LIMIT))?;
+    let limit = if *request == AdminRequest::Status { STATUS_TIME_LIMIT } else { RESPONSE_TIME_LIMIT };
+    stream.set_read_timeout(Some(limit))?;
     match send(stream, request)? {
-        AdminResponse::Done { text } => Ok(iris_console::print(format_args!("{text}\n"))?),
+        AdminResponse::Done { text } => Ok(text),
         AdminResponse::Refused { reason } => bail!("{reason}"),
     }
 }
@@ -136,7 +161,10 @@ impl ServerSelection {
                 }
                 config.admin.socket
             }
-            None => DevFiles::new(&self.dir)?.socket(),
+            None => {
+                let files = DevFiles::new(&self.dir)?;
+                crate::dev::cluster::socket_of_a_core(&files).unwrap_or_else(|| files.socket())
+            }
         })
     }
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
 use iris_core::AdminReply;
+use iris_store::Engine;
 use iris_types::limits::{ACCEPT_PAUSE_MS, TOKEN_AHEAD_MS_MAX};
 use iris_types::{DeviceId, DeviceSummary, Timestamp, UserId};
 use iris_worker::AdminAnswer;
@@ -14,11 +15,13 @@ use tokio::net::{UnixListener, UnixStream};
 use tokio::sync::oneshot;
 use tokio::time::timeout;
 
+use crate::admin::cluster::{self, Report};
 use crate::admin::{AdminRequest, AdminResponse, Job};
 use crate::backup;
 use crate::clock::wall;
 use crate::config::IN_A_DATABASE;
 use crate::credentials::Credentials;
+use crate::status::Status;
 
 /// Maximum length in bytes of a request from `iris admin`. The longest request contains a token.
 const REQUEST_BYTES: u64 = 4_096; // layout
@@ -32,6 +35,8 @@ const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
 pub(crate) struct AdminSocket {
     pub(crate) credentials: Arc<Credentials>,
     pub(crate) core: Arc<iris_core::Core>,
+    pub(crate) status: Arc<Status>,
+    pub(crate) engine: Engine,
     /// `None` if a database has the data.
     pub(crate) backup: Option<Arc<backup::Source>>,
 }
@@ -97,12 +102,19 @@ impl AdminSocket {
     }
 
     async fn answer(&self, request: AdminRequest) -> AdminResponse {
-        let is_change = !matches!(request, AdminRequest::ListDevices { .. });
+        let is_change = !matches!(request, AdminRequest::ListDevices { .. } | AdminRequest::Status);
         reply(self.act(request).await, is_change)
     }
 
     async fn act(&self, request: AdminRequest) -> Result<String> {
         match request {
+            AdminRequest::Status => Ok(serde_json::to_string(&Report::of(
+                &*cluster::view(&self.core)?,
+                self.status.replication(),
+            ))?),
+            AdminRequest::Plan(change) => {
+                change.store(&*cluster::view(&self.core)?, self.engine.clone()).await
+            }
             AdminRequest::RevokeUser { user } => {
                 let user = UserId::new(&user)?;
                 let (reply, answer) = reply_channel();

@@ -59,6 +59,9 @@ pub(crate) struct Dev {
     /// Port for browsers on this machine over plain HTTP [default: 7445, or a free port if --listen is not the default]
     #[arg(long)]
     pub(crate) http_port: Option<u16>,
+    /// Run a cluster of this many cores on three PostgreSQL servers, all on this machine
+    #[arg(long, value_name = "CORES", value_parser = clap::value_parser!(u8).range(1..=9))]
+    pub(crate) cluster: Option<u8>,
     /// TOML file with values that replace defaults of [server], [storage], [limits] and [worker]
     #[arg(long, hide = true)]
     pub(crate) overrides: Option<PathBuf>,
@@ -199,6 +202,32 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Show the cores of a cluster, their vnodes, and the database
+    Status(ClusterStatus),
+    /// Move a vnode to another core of the cluster. It stays there while that core is alive and not drained
+    Move {
+        /// Number of the vnode, as `iris admin status --vnodes` shows it
+        #[arg(long)]
+        vnode: u16,
+        /// Name of the core
+        #[arg(long, required_unless_present = "undo")]
+        to: Option<String>,
+        /// Let the cluster choose the vnode's core again
+        #[arg(long, conflicts_with = "to")]
+        undo: bool,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Move all vnodes of a core to the other cores, and give it none from now on, also after it restarts
+    Drain {
+        /// Name of the core
+        node: String,
+        /// Give the core its vnodes again
+        #[arg(long)]
+        undo: bool,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
     /// Copy all data of another server, which is stopped, to this one, which has none. This moves data from a directory
     /// to PostgreSQL, or back. An interrupted import can be repeated
     Import {
@@ -224,6 +253,21 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ClusterStatus {
+    /// Also list each vnode with its owner and epoch
+    #[arg(long)]
+    pub(crate) vnodes: bool,
+    /// Print JSON
+    #[arg(long, conflicts_with = "vnodes")]
+    pub(crate) json: bool,
+    /// First wait until each vnode is served by the core to which it belongs, but at most ten minutes
+    #[arg(long)]
+    pub(crate) until_settled: bool,
+    #[command(flatten)]
+    pub(crate) server: ServerSelection,
 }
 
 #[derive(Debug, Subcommand)]

@@ -1,5 +1,9 @@
 //! `iris dev`: a server for development. All of its files are in one directory.
 
+pub(crate) mod cluster;
+mod databases;
+mod processes;
+
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
@@ -51,8 +55,16 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
     files.prepare()?;
     Ready::remove(&files.ready())?;
     let plain = PlainWeb { port: arguments.http_port() };
-    let config = configuration(arguments, &files)?;
-    let result = server::run(&config, Some(&plain), |serving| announce(&files, &config.limits, serving));
+    let mut config = configuration(arguments, &files)?;
+    // With a cluster, this process is its edge.
+    let start =
+        |cores| cluster::DevCluster::start(&files, cores, arguments.overrides.as_deref(), &mut config);
+    let cluster = arguments.cluster.map(start).transpose()?;
+    let result = server::run(&config, Some(&plain), |serving| {
+        announce(&files, &config.limits, serving)?;
+        cluster.iter().for_each(cluster::DevCluster::show);
+        Ok(())
+    });
     Ready::remove(&files.ready())?;
     result
 }

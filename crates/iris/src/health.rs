@@ -7,6 +7,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use axum::routing::get;
+use iris_core::Core;
 use iris_peer::{EdgeLinks, LinkStatus};
 
 use crate::clock::wall;
@@ -20,7 +21,7 @@ pub(crate) struct Health {
     pub(crate) credentials: Arc<Credentials>,
     /// Links of this process's edge to the cores of a cluster.
     pub(crate) links: Option<Arc<EdgeLinks>>,
-    pub(crate) has_core: bool,
+    pub(crate) core: Option<Arc<Core>>,
     pub(crate) statistics: Arc<dyn Fn() -> serde_json::Value + Send + Sync>,
 }
 
@@ -34,11 +35,16 @@ pub(crate) fn router(health: Health) -> Router {
 
 async fn ready(State(health): State<Health>) -> impl IntoResponse {
     let links = health.links.as_ref().map(|links| links.status());
+    let is_in_doubt =
+        health.core.as_ref().and_then(|core| core.cluster()).is_some_and(|cluster| cluster.is_in_doubt);
     let (code, text) = match health.status.phase() {
+        Phase::Serving if is_in_doubt => {
+            (StatusCode::SERVICE_UNAVAILABLE, "waiting: this core cannot write its heartbeats\n")
+        }
         Phase::Serving | Phase::ReadOnly if links.is_some_and(|links| links.vnodes_with_owner == 0) => {
             (StatusCode::SERVICE_UNAVAILABLE, "waiting: no core serves this edge\n")
         }
-        Phase::Starting if !health.has_core => {
+        Phase::Starting if health.core.is_none() => {
             (StatusCode::SERVICE_UNAVAILABLE, "starting: no core has answered\n")
         }
         Phase::Serving => (StatusCode::OK, "ready\n"),

@@ -15,6 +15,7 @@ use iris_console::print_error;
 use iris_core::{Core, CoreConfig, CoreEvent};
 use iris_edge::{Clock, CoreLink, Edge, EdgeLink, FailureHandler, SystemClock};
 use iris_server_files::random;
+use iris_types::limits::MEMBER_LOG_TAIL_BYTES_MAX;
 use iris_types::placement::VnodeCount;
 use iris_worker::{Rate, StopReason, WorkerLimits};
 use tokio::sync::mpsc;
@@ -98,7 +99,10 @@ async fn serve(
     let storage = config.role.has_core().then(|| Storage::open(&config.storage)).transpose()?;
     // In a cluster, the edge reaches the core of its own process like any other.
     let direct = if node.is_none() { queues() } else { Vec::new() };
-    let running = storage.as_ref().map(|storage| start_core(config, storage, direct, reports)).transpose()?;
+    let running = storage
+        .as_ref()
+        .map(|storage| start_core(config, storage, (direct, node.as_ref()), reports))
+        .transpose()?;
     let core = running.as_ref().map(|running| &running.0);
     let mut links = node.map(|node| node.link(core, queues())).transpose()?.unwrap_or_default();
 
@@ -107,7 +111,7 @@ async fn serve(
         status: Arc::clone(&status),
         credentials: Arc::clone(&credentials),
         links: links.edge.clone(),
-        has_core: core.is_some(),
+        core: core.cloned(),
         statistics: crate::stats::source(data, &edge, links.edge.clone()),
     };
     let admin_address = serve_operators(config, health, data).await?;
@@ -150,7 +154,8 @@ async fn serve_operators(
     let listener = tokio::net::TcpListener::bind(config.admin.listen)
         .await
         .with_context(|| format!("cannot listen on {} (admin.listen)", config.admin.listen))?;
-    let (address, credentials) = (listener.local_addr()?, Arc::clone(&health.credentials));
+    let (address, credentials, status) =
+        (listener.local_addr()?, Arc::clone(&health.credentials), Arc::clone(&health.status));
     start_task(
         "HTTP listener for operators",
         async move { axum::serve(listener, health::router(health)).await },
@@ -159,6 +164,8 @@ async fn serve_operators(
         let socket = bind_admin_socket(&config.admin.socket)?;
         let admin = AdminSocket {
             credentials,
+            status,
+            engine: storage.engine(),
             core: Arc::clone(core),
             backup: storage.backup_source(true).map(Arc::new),
         };
@@ -181,7 +188,7 @@ fn failure_handler(reports: mpsc::Sender<CoreEvent>) -> FailureHandler {
 pub(crate) fn try_start(config: &Config) -> Result<()> {
     let storage = Storage::open(&config.storage)?;
     let (reports, mut reported) = mpsc::channel(64);
-    let _core = start_core(config, &storage, Vec::new(), reports)?;
+    let _core = start_core(config, &storage, (Vec::new(), None), reports)?;
     match reported.blocking_recv() {
         Some(CoreEvent::Ready) => Ok(()),
         Some(CoreEvent::Stopped(reason)) => bail!("{reason}"),
@@ -195,7 +202,7 @@ pub(crate) fn try_start(config: &Config) -> Result<()> {
 /// The reason for which a server would not start.
 pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
     let (reports, mut reported) = mpsc::channel(64);
-    let core = start_core(config, storage, Vec::new(), reports)?;
+    let core = start_core(config, storage, (Vec::new(), None), reports)?;
     loop {
         match reported.blocking_recv() {
             Some(CoreEvent::Ready) => core.0.drain(),
@@ -305,8 +312,11 @@ async fn drain(
             edge::drain(edge).await;
         }
         let Some(core) = core else { return }; // An edge has nothing to flush.
-        // A draining core would refuse requests. Without their links, other edges hold them, and keep their clients.
-        drop(links.listener.take());
+        // A draining core would refuse requests. Without their links, other edges hold them, and keep their clients. A
+        // member needs its links, because it serves each vnode until it has released it.
+        if core.cluster().is_none() {
+            drop(links.listener.take());
+        }
         core.drain();
         while let Some(event) = reported.recv().await {
             match event {
@@ -325,11 +335,13 @@ async fn drain(
 fn start_core(
     config: &Config,
     storage: &Storage,
-    edges: Vec<Arc<dyn EdgeLink>>,
+    (edges, node): (Vec<Arc<dyn EdgeLink>>, Option<&ClusterNode>),
     reports: mpsc::Sender<CoreEvent>,
 ) -> Result<StopOnDrop> {
     let worker = &config.worker;
     let seeds = (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?;
+    let member = node.map(|node| node.member(config, storage)).transpose()?.flatten();
+    let log_tail_bytes_max = if member.is_some() { MEMBER_LOG_TAIL_BYTES_MAX } else { u64::MAX };
     let core = Core::start(CoreConfig {
         vnodes: VnodeCount::new(worker.vnodes).context("worker.vnodes: 1 to 65536")?,
         workers: worker.workers,
@@ -337,7 +349,7 @@ fn start_core(
             flush_bytes: worker.flush_bytes,
             flush_interval_ms: worker.flush_interval_ms,
             dirty_bytes_max: worker.dirty_bytes,
-            log_tail_bytes_max: worker.log_tail_bytes,
+            log_tail_bytes_max: worker.log_tail_bytes.min(log_tail_bytes_max),
             state_cache_bytes: worker.state_cache_bytes,
             linger_ms: worker.linger_ms,
             group_members_max: config.limits.group_members,
@@ -352,7 +364,7 @@ fn start_core(
         seeds,
         clock: clock_of_the_core(),
         edges,
-        member: None,
+        member,
         report: Arc::new(move |event| {
             if let CoreEvent::Restarted { worker, reason, restarted } = &event {
                 return log_restart(*worker, reason, *restarted);
@@ -364,8 +376,11 @@ fn start_core(
     Ok(StopOnDrop(core))
 }
 
-/// Logs that a worker was restarted because of a defect. The server continues, but somebody has to look at it.
+/// Logs that a worker was restarted. The server continues, but after a defect somebody has to look at it.
 fn log_restart(worker: u16, reason: &StopReason, restarted: iris_worker::Restarted) {
+    if !matches!(reason, StopReason::Defect(_)) {
+        return tracing::warn!(%reason, "this core has lost its vnodes, and joins the cluster again");
+    }
     tracing::error!(worker, %reason, "a worker stopped and begins anew; its clients reconnect by themselves");
     if restarted.refuses_request {
         tracing::error!(

@@ -3,6 +3,7 @@
 use std::sync::Mutex;
 use std::sync::PoisonError;
 
+use iris_store_postgres::Replication;
 use serde::Serialize;
 
 /// State of a running server.
@@ -22,20 +23,32 @@ pub(crate) enum Phase {
 
 /// The current state of the server, which all of its parts share.
 #[derive(Debug)]
-pub(crate) struct Status(Mutex<Phase>);
+pub(crate) struct Status {
+    phase: Mutex<Phase>,
+    /// Primary and standbys of the database. `None` if there is none, or if it does not answer.
+    replication: Mutex<Option<Replication>>,
+}
 
 impl Status {
     pub(crate) const fn new() -> Self {
-        Self(Mutex::new(Phase::Starting))
+        Self { phase: Mutex::new(Phase::Starting), replication: Mutex::new(None) }
+    }
+
+    pub(crate) fn replication(&self) -> Option<Replication> {
+        self.replication.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    pub(crate) fn set_replication(&self, replication: Option<Replication>) {
+        *self.replication.lock().unwrap_or_else(PoisonError::into_inner) = replication;
     }
 
     pub(crate) fn phase(&self) -> Phase {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        *self.phase.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Changes the state of the server. [`Phase::Draining`] is final: later changes are ignored.
     pub(crate) fn enter(&self, phase: Phase) {
-        let mut now = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut now = self.phase.lock().unwrap_or_else(PoisonError::into_inner);
         if *now != Phase::Draining {
             *now = phase;
         }

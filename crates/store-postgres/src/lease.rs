@@ -1,7 +1,7 @@
-//! The lock of the only server that uses a database.
+//! The lock that keeps a server which owns all vnodes away from other servers. The members of a cluster share it.
 //!
-//! Two servers at the same time would lose nothing: each seals the logs of the other and stops it. They would do so for
-//! ever, however, and nobody could chat. So a server takes this lock before it starts. PostgreSQL frees it when the
+//! Two such servers at the same time would lose nothing: each seals the logs of the other and stops it. They would do so
+//! for ever, however, and nobody could chat. So a server takes this lock before it starts. PostgreSQL frees it when the
 //! connection ends.
 
 use iris_store::StoreError;
@@ -9,7 +9,7 @@ use tokio_postgres::types::Type;
 
 use crate::engine::{PostgresEngine, lock};
 use crate::error::Failure;
-use crate::session::{Session, get};
+use crate::session::{Session, get, value};
 
 /// Number of the lock.
 const LOCK: i64 = i64::from_be_bytes(*b"irislock");
@@ -20,19 +20,57 @@ const NOTICE_LOSS: &str =
 
 const TAKE: &str = "SELECT pg_try_advisory_lock($1)";
 
+const TAKE_SHARED: &str = "SELECT pg_try_advisory_lock_shared($1)";
+
 const HOLDER: &str = "
 SELECT coalesce(min(application_name || coalesce(' at ' || host(client_addr), '')), 'another server')
 FROM pg_locks JOIN pg_stat_activity USING (pid)
 WHERE locktype = 'advisory' AND (classid::int8 << 32) + objid::int8 = $1";
 
+/// Describes each standby. A role without `pg_monitor` sees only their names.
+const STANDBYS: &str = "
+SELECT application_name || coalesce(' (' || sync_state || ', '
+  || pg_size_pretty(greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), flush_lsn), 0)) || ' behind)', '')
+FROM pg_stat_replication ORDER BY application_name";
+
+/// The way in which a process uses the database.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Lease {
+    /// The process owns all vnodes, or changes the data of a stopped server.
+    #[default]
+    Exclusive,
+    /// The process is one of the members of a cluster.
+    Shared,
+}
+
+/// The primary of the database and its standbys, for operators.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Replication {
+    pub primary: String,
+    /// Name of each standby, with its role in the quorum and its lag, like `db-2 (quorum, 0 bytes behind)`.
+    pub standbys: Vec<String>,
+}
+
 impl PostgresEngine {
-    /// Takes the lock of the only server, or checks that this process still has it. Returns the name of the process that
+    /// Returns the primary and its standbys. `None` if this process does not hold the lock.
+    ///
+    /// # Errors
+    /// The database does not answer.
+    pub fn replication(&self) -> Result<Option<Replication>, StoreError> {
+        let lease = lock(&self.0.lease);
+        let Some(primary) = lease.as_ref() else { return Ok(None) };
+        let rows = primary.session.query(STANDBYS, &[], 0)?;
+        let standbys = rows.iter().map(|row| value(row, 0)).collect::<Result<_, Failure>>()?;
+        Ok(Some(Replication { primary: self.0.servers.name(primary), standbys }))
+    }
+
+    /// Takes the lock, or checks that this process still has it. Returns the name of the process that
     /// has it instead, if there is one. Has to be called at intervals of about a second, because a fail-over of the
     /// database frees the lock.
     ///
     /// # Errors
     /// The database does not answer, or completes no write.
-    pub fn hold_lease(&self) -> Result<Option<String>, StoreError> {
+    pub fn hold_lease(&self, kind: Lease) -> Result<Option<String>, StoreError> {
         let mut lease = lock(&self.0.lease);
         if let Some(primary) = lease.take().filter(|primary| self.0.servers.is_usable(primary)) {
             // A primary without standbys answers reads.
@@ -41,7 +79,7 @@ impl PostgresEngine {
             return Ok(None);
         }
         let primary = self.0.servers.connect().map_err(Failure::from)?;
-        let holder = take(&primary.session)?;
+        let holder = take(&primary.session, kind)?;
         if holder.is_none() {
             *lease = Some(primary);
         }
@@ -49,9 +87,12 @@ impl PostgresEngine {
     }
 }
 
-fn take(session: &Session) -> Result<Option<String>, Failure> {
+fn take(session: &Session, kind: Lease) -> Result<Option<String>, Failure> {
     session.batch(NOTICE_LOSS)?;
-    if get(&session.query(TAKE, &[(&LOCK, Type::INT8)], 0)?, 0)? {
+    if get(
+        &session.query(if kind == Lease::Shared { TAKE_SHARED } else { TAKE }, &[(&LOCK, Type::INT8)], 0)?,
+        0,
+    )? {
         return Ok(None);
     }
     get(&session.query(HOLDER, &[(&LOCK, Type::INT8)], 0)?, 0).map(Some)

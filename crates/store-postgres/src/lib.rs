@@ -36,4 +36,5 @@ pub use check::Problem;
 pub use config::{Config, Password, ServerAddress};
 pub use engine::PostgresEngine;
 pub use error::OpenError;
+pub use lease::{Lease, Replication};
 pub use schema::SCHEMA;

@@ -6,7 +6,7 @@ mod support;
 use std::net::TcpListener;
 use std::sync::Arc;
 
-use iris_store_postgres::{Config, OpenError, PostgresEngine, Problem, ServerAddress};
+use iris_store_postgres::{Config, Lease, OpenError, PostgresEngine, Problem, ServerAddress};
 use iris_testkit::postgres::PostgresServer;
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
 use rustls::RootCertStore;
@@ -56,12 +56,12 @@ fn role_without_rights_is_told_to_ask_the_owner() {
 fn second_server_learns_who_uses_the_database() {
     let server = PostgresServer::start("");
     let first = open(config(&[&server]));
-    assert_eq!(first.hold_lease(), Ok(None));
-    assert_eq!(first.hold_lease(), Ok(None));
+    assert_eq!(first.hold_lease(Lease::Exclusive), Ok(None));
+    assert_eq!(first.hold_lease(Lease::Exclusive), Ok(None));
     let second = open(Config { name: "iris second".to_owned(), ..config(&[&server]) });
-    assert_eq!(second.hold_lease(), Ok(Some("iris test".to_owned())));
+    assert_eq!(second.hold_lease(Lease::Exclusive), Ok(Some("iris test".to_owned())));
     drop(first);
-    while second.hold_lease().unwrap().is_some() {}
+    while second.hold_lease(Lease::Exclusive).unwrap().is_some() {}
 }
 
 /// A certificate authority, and the certificates of clients that trust it.

@@ -102,7 +102,7 @@ pub enum StopReason {
     #[error("the store did not answer for a long time")]
     CutOff,
     /// Another process has joined the cluster under the name of this member.
-    #[error("another core has started with the name {name}: give each core its own (cluster.name)")]
+    #[error("another core has started with the name {name}: give each core its own (cluster.node)")]
     Replaced { name: String },
     /// The takeover found damaged or missing data. Nothing was changed.
     #[error("the start is refused: {0}")]

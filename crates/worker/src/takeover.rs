@@ -44,6 +44,8 @@ pub(crate) struct Takeover {
     garbage: Vec<RunName>,
     /// Logs that were cut by an operator.
     cut: BTreeSet<LogId>,
+    /// `true` if members of a cluster have used the store. They may leave open logs that no vnode needs.
+    had_members: bool,
     /// Reason for which the start is refused.
     refused: Option<Refused>,
 }
@@ -216,7 +218,7 @@ impl Worker {
 
     fn surveyed(&mut self, takeover: &mut Takeover, survey: Survey) -> Result<(), Refused> {
         let is_alone = self.cx.config.placement.workers() == 1;
-        takeover.cut = survey.cut;
+        (takeover.cut, takeover.had_members) = (survey.cut, survey.had_members);
         let total = survey.directory.len();
         for (key, value) in survey.directory {
             let entry = Entry::decode(value.bytes).map_err(|error| format!("{key}: {error}"))?;
@@ -237,7 +239,7 @@ impl Worker {
         }
         // A first start that ended early has claimed all vnodes of a worker, or none.
         let held = self.cx.config.vnodes.all().filter(|vnode| self.cx.holds(*vnode)).count();
-        if !takeover.entries.is_empty() && takeover.entries.len() != held {
+        if !takeover.entries.is_empty() && takeover.entries.len() != held && !takeover.had_members {
             return Err(wrong_count(total, self.cx.config.vnodes.get()));
         }
         if is_alone && total == 0 && !survey.runs.is_empty() {
@@ -315,7 +317,7 @@ impl Worker {
         let is_named = |log: LogId| takeover.named_logs().any(|named| named == log);
         for info in takeover.to_seal.iter().filter(|info| !info.sealed && !is_named(info.log)) {
             let last = takeover.ends.get(&info.log).map_or(Position::ZERO, |end| end.last);
-            if last > Position(1) {
+            if last > Position(1) && !takeover.had_members {
                 return Err(format!("log {} is newer than the directory, which is an old copy", info.log));
             }
         }

@@ -5,7 +5,8 @@ use std::path::PathBuf;
 
 use anyhow::{Result, bail};
 use iris_peer::{NodeNames, NodeRole};
-use iris_types::limits::CORES_MAX;
+use iris_store_postgres::Lease;
+use iris_types::limits::{CORES_MAX, MEMBER_WEIGHT_MAX};
 use serde::Deserialize;
 
 use super::Config;
@@ -37,9 +38,16 @@ pub(crate) struct Cluster {
     /// Addresses of some cores, from which an edge learns the others.
     #[serde(default)]
     pub(crate) cores: Vec<String>,
+    /// Share of the vnodes that this core gets, in relation to the weights of the other cores.
+    #[serde(default = "default_weight")]
+    pub(crate) weight: u8,
     pub(crate) ca_file: PathBuf,
     pub(crate) certificate_file: PathBuf,
     pub(crate) key_file: PathBuf,
+}
+
+const fn default_weight() -> u8 {
+    1
 }
 
 impl Role {
@@ -77,6 +85,9 @@ impl Cluster {
         if let Some((key, address)) = addresses.find(|(_, address)| !is_address(address)) {
             return Err((key, format!("`{address}` is not HOST:PORT")));
         }
+        if !(1..=MEMBER_WEIGHT_MAX).contains(&self.weight) {
+            return Err(("weight", format!("1 to {MEMBER_WEIGHT_MAX}")));
+        }
         if self.cores.len() >= CORES_MAX {
             return Err(("cores", format!("fewer than {CORES_MAX} addresses")));
         }
@@ -95,7 +106,7 @@ impl Config {
     ///
     /// # Errors
     /// A section or key is missing that the role needs.
-    pub(crate) fn with_role(self, role: Role) -> Result<Self> {
+    pub(crate) fn with_role(mut self, role: Role) -> Result<Self> {
         match &self.cluster {
             None if role == Role::All => {}
             None => {
@@ -113,9 +124,21 @@ impl Config {
             Some(cluster) if role == Role::Edge && cluster.cores.is_empty() => {
                 bail!("an edge needs `cores` in [cluster]: the address of at least one core")
             }
-            Some(_) => {}
+            Some(_) if role.has_core() && self.storage.postgres.is_some() && self.worker.workers != 1 => {
+                bail!(
+                    "a core on PostgreSQL has one worker: remove `workers` from [worker], and start more cores instead"
+                )
+            }
+            Some(_) => self.storage.postgres.iter_mut().for_each(|postgres| postgres.lease = Lease::Shared),
         }
         Ok(Self { role, ..self })
+    }
+
+    /// Returns `true` if the core of this process is one of any number that share a database. A core with its data in a
+    /// directory is the only one.
+    pub(crate) fn is_member(&self) -> bool {
+        self.role.has_core()
+            && self.storage.postgres.as_ref().is_some_and(|postgres| postgres.lease == Lease::Shared)
     }
 }
 

@@ -46,6 +46,9 @@ pub(crate) struct Postgres {
     /// Accepts a database without synchronous standbys.
     #[serde(default)]
     pub(crate) single_database: bool,
+    /// Set by [`super::Config::with_role`] for the core of a cluster.
+    #[serde(skip)]
+    pub(crate) lease: iris_store_postgres::Lease,
 }
 
 fn segment_bytes() -> u64 {

@@ -1,16 +1,19 @@
 //! The connections of this process to the other nodes of its cluster.
 
 use std::net::TcpListener;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock, Weak};
 
 use anyhow::{Context, Result};
-use iris_core::{Core, CoreClock};
+use iris_core::{Core, CoreClock, Member};
 use iris_edge::{EdgeLink, FailureHandler};
-use iris_peer::{CoreListener, CoreListenerConfig, EdgeLinks, Node};
+use iris_peer::{CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node};
 use iris_server_files::random;
+use iris_types::limits::HEARTBEAT_MS;
+use iris_worker::{MemberConfig, member_index};
 
 use crate::config::Config;
 use crate::credentials::Credentials;
+use crate::storage::Storage;
 
 /// This process as a node of a cluster, before its core and its edge have started.
 pub(super) struct ClusterNode {
@@ -19,6 +22,8 @@ pub(super) struct ClusterNode {
     socket: Option<(TcpListener, String)>,
     /// Addresses of the cores in the configuration.
     cores: Vec<String>,
+    /// The core of this process, once it has started.
+    core: Arc<OnceLock<Weak<Core>>>,
 }
 
 /// The connections to other nodes. A server without `[cluster]` has none.
@@ -48,19 +53,42 @@ impl ClusterNode {
         };
         let socket = cluster.listen.filter(|_| config.role.has_core()).map(bind).transpose()?;
         let node = Node { identity, process: *random::<16>()?, clock, on_failure };
-        Ok(Some(Self { node, socket, cores: cluster.cores.clone() }))
+        Ok(Some(Self { node, socket, cores: cluster.cores.clone(), core: Arc::default() }))
+    }
+
+    /// Returns the core of this process as a member of its cluster. `None` if it is the only core that there can be.
+    pub(super) fn member(&self, config: &Config, storage: &Storage) -> Result<Option<Member>> {
+        let (Some(cluster), Some((_, address)), true) = (&config.cluster, &self.socket, config.is_member())
+        else {
+            return Ok(None);
+        };
+        let index = member_index(&storage.engine(), &cluster.node).context("cannot join the cluster")?;
+        let core = Arc::clone(&self.core);
+        let on_refused = move |address: &str| {
+            core.get().and_then(Weak::upgrade).iter().for_each(|core| core.refused_by(address));
+        };
+        let sender = CoreSender::start(self.node.clone(), Arc::new(on_refused))?;
+        let (name, address) = (cluster.node.clone(), address.clone());
+        let config = MemberConfig { name, address, weight: cluster.weight, heartbeat_ms: HEARTBEAT_MS };
+        Ok(Some(Member {
+            index,
+            config,
+            send: Arc::new(move |address, packet| sender.send(address, packet)),
+        }))
     }
 
     /// Lets other nodes reach the core, and links the edge to all cores. `inboxes` is empty if there is no edge.
     pub(super) fn link(self, core: Option<&Arc<Core>>, inboxes: Vec<Arc<dyn EdgeLink>>) -> Result<Links> {
-        let Self { node, socket, mut cores } = self;
+        let Self { node, socket, mut cores, core: started } = self;
         let mut links = Links::default();
         if let Some((core, (socket, advertised))) = core.zip(socket) {
+            started.get_or_init(|| Arc::downgrade(core));
+            let receiver = Arc::clone(core);
             let config = CoreListenerConfig {
                 node: node.clone(),
                 vnodes: core.vnodes(),
                 core: Arc::clone(core) as _,
-                on_message: Arc::new(drop),
+                on_message: Arc::new(move |packet| receiver.receive_packet(packet)),
             };
             cores.push(advertised.clone());
             links.listener = Some((CoreListener::start(socket, config)?, advertised));

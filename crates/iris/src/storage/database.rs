@@ -9,7 +9,7 @@ use anyhow::{Context, Result, bail};
 use iris_core::CoreClock;
 use iris_server_files::{random, read_private};
 use iris_store::{Engine, StoreError};
-use iris_store_postgres::{Config, OpenError, Password, PostgresEngine};
+use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine};
 use iris_types::Monotonic;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
@@ -32,6 +32,7 @@ const SILENCE_MS: u64 = 3_000; // layout
 /// An open database.
 pub(crate) struct Database {
     engine: PostgresEngine,
+    lease: Lease,
     pub(super) encrypted: Engine,
 }
 
@@ -39,10 +40,9 @@ impl Database {
     pub(super) fn open(config: &config::Storage, postgres: &config::Postgres) -> Result<Self> {
         let master = master_key(config)?;
         let engine = connect(&login(postgres)?)?;
-        take_lease(&engine)?;
-        // The lease keeps other servers from creating a data key at the same time.
+        take_lease(&engine, postgres.lease)?;
         let key = data_key::read_or_make_register(&engine.engine(), &master)?;
-        Ok(Self { encrypted: encrypt(engine.engine(), &key)?, engine })
+        Ok(Self { encrypted: encrypt(engine.engine(), &key)?, engine, lease: postgres.lease })
     }
 
     /// Returns the engine below the encryption.
@@ -52,7 +52,13 @@ impl Database {
 
     pub(super) fn maintain(&self, status: &Arc<Status>, clock: CoreClock) -> Result<Maintenance> {
         let mut maintenance = Maintenance::default();
-        let watch = Watch { engine: self.engine.clone(), status: Arc::clone(status), clock, silence: None };
+        let watch = Watch {
+            engine: self.engine.clone(),
+            lease: self.lease,
+            status: Arc::clone(status),
+            clock,
+            silence: None,
+        };
         maintenance.start("database watch", move |stop| watch.run(stop))?;
         Ok(maintenance)
     }
@@ -84,14 +90,14 @@ fn connect(login: &Config) -> Result<PostgresEngine> {
     bail!("the database cannot be used")
 }
 
-/// Waits until no other server uses the database.
-fn take_lease(engine: &PostgresEngine) -> Result<()> {
+/// Waits until no other server uses the database, except for other members if this process is one.
+fn take_lease(engine: &PostgresEngine, lease: Lease) -> Result<()> {
     for look in 1.. {
-        match engine.hold_lease()? {
+        match engine.hold_lease(lease)? {
             None => break,
             Some(holder) if look == LOOKS => {
                 bail!(
-                    "{holder} uses the database, and only one server can\n  stop it, and start this one again"
+                    "{holder} uses the database, and only one server can\n  stop it, and start this one again; several cores need the section [cluster]"
                 )
             }
             Some(holder) if look == 1 => {
@@ -148,6 +154,7 @@ fn trusting(authorities: &Path) -> Result<rustls::ClientConfig> {
 /// Watches the database while the server runs.
 struct Watch {
     engine: PostgresEngine,
+    lease: Lease,
     status: Arc<Status>,
     clock: CoreClock,
     /// The time since which the database does not answer. `None` if it answers.
@@ -158,7 +165,7 @@ impl Watch {
     fn run(mut self, stop: &AtomicBool) {
         let mut has_rival = false;
         while !stop.load(Ordering::SeqCst) {
-            let holder = self.engine.hold_lease().and_then(|holder| {
+            let holder = self.engine.hold_lease(self.lease).and_then(|holder| {
                 self.engine.compare_logs()?;
                 Ok(holder)
             });
@@ -170,6 +177,7 @@ impl Watch {
                 }
                 has_rival = holder.is_some();
             }
+            self.status.set_replication(holder.is_ok().then(|| self.engine.replication().ok()?).flatten());
             self.note(holder.map(drop));
             std::thread::park_timeout(PAUSE);
         }

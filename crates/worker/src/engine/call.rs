@@ -359,6 +359,8 @@ pub(crate) struct Survey {
     pub(crate) runs: Vec<RunInfo>,
     /// Logs that an operator has cut at a damaged place.
     pub(crate) cut: std::collections::BTreeSet<LogId>,
+    /// `true` if members of a cluster have used the store.
+    pub(crate) had_members: bool,
 }
 
 /// The result of reading log tails.

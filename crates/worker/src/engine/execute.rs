@@ -99,7 +99,8 @@ pub(crate) fn put_runs<'a>(
 fn survey(engine: &Engine) -> Result<Survey, StoreError> {
     let logs = engine.logs.list()?;
     let directory = engine.registers.scan(directory::PREFIX)?;
-    Ok(Survey { logs, directory, runs: engine.runs.list()?, cut: engine.logs.cut()? })
+    let had_members = !members::read_members(engine)?.records.is_empty();
+    Ok(Survey { logs, directory, had_members, runs: engine.runs.list()?, cut: engine.logs.cut()? })
 }
 
 fn check(sets: &[RunSet], engine: &Engine) -> Result<(), TableError> {

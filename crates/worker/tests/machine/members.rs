@@ -253,6 +253,17 @@ fn member_that_stops_hands_its_vnodes_over_without_a_pause() {
 }
 
 #[test]
+fn server_without_a_cluster_continues_with_the_data_of_one() {
+    let (mut world, alice, bob) = chatting();
+    world.tell(1, Input::Drain);
+    world.run();
+    world.members = Members::default();
+    world.start(1);
+    assert_eq!(world.stops, []);
+    assert_eq!([world.texts(&alice), world.texts(&bob)], [["1", "2"]; 2]);
+}
+
+#[test]
 fn second_process_with_the_same_name_ends_the_first() {
     let (mut world, ..) = chatting();
     let first = world.workers.remove(2);

@@ -1,0 +1,297 @@
+//! `iris admin status`, `move` and `drain`: the state of a cluster, and the operator's wishes about its vnodes.
+
+use std::fmt::Write as _;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail};
+use iris_console::print_line;
+use iris_core::Core;
+use iris_store::Engine;
+use iris_store_postgres::Replication;
+use iris_types::VnodeId;
+use iris_worker::{ClusterStatus, MemberState, MemberStatus, Plan, WorkerIndex, change_plan};
+use serde::{Deserialize, Serialize};
+
+use super::{AdminRequest, ask};
+use crate::cli::{self, ServerSelection};
+
+/// Pause between two questions to a core about a change that is under way.
+const PAUSE: Duration = Duration::from_millis(100);
+/// Number of such questions until the change should be complete: ten minutes.
+const LOOKS: u32 = 6_000;
+
+/// The cluster as one core sees it. `iris admin status --json` prints it.
+#[derive(Debug, Serialize, Deserialize, PartialEq, Eq)]
+pub(crate) struct Report {
+    pub(crate) cores: Vec<CoreReport>,
+    /// All vnodes, by their number.
+    vnodes: Vec<VnodeReport>,
+    /// Number of vnodes that have no owner, or are going to move.
+    unsettled: usize,
+    /// `true` if the core that reports cannot write its heartbeats, so that the report may be old.
+    in_doubt: bool,
+    /// `None` while the database does not answer.
+    primary: Option<String>,
+    standbys: Vec<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, PartialEq, Eq)]
+pub(crate) struct CoreReport {
+    pub(crate) name: String,
+    address: String,
+    /// `active`, `drained`, `stopping`, `stopped` or `failed`.
+    pub(crate) state: String,
+    weight: u8,
+    pub(crate) vnodes: usize,
+    connections: u64,
+    /// Bytes of the core's log that other cores would have to replay if it failed.
+    log_tail_bytes: u64,
+}
+
+#[derive(Debug, Serialize, Deserialize, PartialEq, Eq)]
+struct VnodeReport {
+    owner: Option<String>,
+    epoch: Option<u64>,
+    pinned: bool,
+}
+
+/// A change of the operator's wishes.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub(crate) enum PlanChange {
+    /// Pins a vnode to a core. `None` removes the pin.
+    Pin {
+        vnode: u16,
+        core: Option<String>,
+    },
+    Drain {
+        core: String,
+        on: bool,
+    },
+}
+
+pub(crate) fn status(arguments: &cli::ClusterStatus) -> Result<()> {
+    let is_done = |report: &Report| !arguments.until_settled || report.unsettled == 0 && !report.in_doubt;
+    let report = wait(&arguments.server, is_done)?;
+    let text = match arguments {
+        cli::ClusterStatus { json: true, .. } => serde_json::to_string_pretty(&report)?,
+        cli::ClusterStatus { vnodes: true, .. } => format!("{}\n\n{}", report.summary(), report.list()),
+        _ => report.summary(),
+    };
+    print_line!("{text}");
+    Ok(())
+}
+
+/// Pins a vnode to the core `to` and waits until it is there. `None` removes the pin.
+pub(crate) fn move_vnode(server: &ServerSelection, vnode: u16, to: Option<&str>) -> Result<()> {
+    let change = PlanChange::Pin { vnode, core: to.map(str::to_owned) };
+    let text = ask(&server.socket()?, &AdminRequest::Plan(change))?;
+    let owner = |report: &Report| report.vnodes.get(usize::from(vnode)).and_then(|one| one.owner.clone());
+    wait(server, |report| to.is_none() || owner(report).as_deref() == to)?;
+    print_line!("{text}");
+    Ok(())
+}
+
+/// Drains a core and waits until others serve all its vnodes, or ends its drain.
+pub(crate) fn drain(server: &ServerSelection, core: &str, undo: bool) -> Result<()> {
+    let text =
+        ask(&server.socket()?, &AdminRequest::Plan(PlanChange::Drain { core: core.to_owned(), on: !undo }))?;
+    let is_elsewhere = |one: &VnodeReport| one.owner.as_ref().is_some_and(|owner| owner != core);
+    let is_drained =
+        |report: &Report| report.cores.iter().any(|one| one.name == core && one.state == "drained");
+    wait(server, |report| if undo { !is_drained(report) } else { report.vnodes.iter().all(is_elsewhere) })?;
+    print_line!("{text}");
+    Ok(())
+}
+
+/// Asks a core until its report is as `is_done` wants it.
+fn wait(server: &ServerSelection, is_done: impl Fn(&Report) -> bool) -> Result<Report> {
+    let socket = server.socket()?;
+    let mut report = Report::ask(&socket)?;
+    for _ in 0..LOOKS {
+        if is_done(&report) {
+            return Ok(report);
+        }
+        std::thread::park_timeout(PAUSE);
+        report = Report::ask(&socket)?;
+    }
+    bail!("the vnodes have not moved within ten minutes; the logs of the cores say why\n{}", report.summary())
+}
+
+/// Returns the cluster as the core of this process sees it.
+pub(crate) fn view(core: &Core) -> Result<Arc<ClusterStatus>> {
+    core.cluster().context(
+        "this server is not a member of a cluster: it serves all vnodes itself\n  \
+         members have the sections [cluster] and [storage.postgres]",
+    )
+}
+
+fn state(member: &MemberStatus) -> &'static str {
+    match member.record.state {
+        MemberState::Left => "stopped",
+        _ if member.is_suspect => "failed",
+        MemberState::Leaving => "stopping",
+        MemberState::Active if member.is_drained => "drained",
+        MemberState::Active => "active",
+    }
+}
+
+impl PlanChange {
+    /// Checks the change against the cluster, and stores it. Returns a text for the operator.
+    pub(crate) async fn store(self, cluster: &ClusterStatus, engine: Engine) -> Result<String> {
+        let active = |member: &MemberStatus| state(member) == "active";
+        let (change, text): (Box<dyn Fn(&mut Plan) + Send>, _) = match self {
+            Self::Pin { vnode, .. } if usize::from(vnode) >= cluster.owners.len() => {
+                bail!("there is no vnode {vnode}: the cluster has 0 to {}", cluster.owners.len() - 1)
+            }
+            Self::Pin { vnode, core: None } => (
+                Box::new(move |plan| _ = plan.pins.remove(&VnodeId(vnode))),
+                format!("vnode {vnode} is not pinned"),
+            ),
+            Self::Pin { vnode, core: Some(core) } => {
+                let member = member(cluster, &core)?;
+                if !active(member) {
+                    bail!("{core} is {}, so it takes no vnodes", state(member));
+                }
+                let index = member.index;
+                (
+                    Box::new(move |plan| _ = plan.pins.insert(VnodeId(vnode), index)),
+                    format!("vnode {vnode} is pinned to {core}"),
+                )
+            }
+            Self::Drain { core, on: false } => {
+                let index = member(cluster, &core)?.index;
+                (Box::new(move |plan| _ = plan.drained.remove(&index)), format!("{core} takes vnodes again"))
+            }
+            Self::Drain { core, on: true } => {
+                let index: WorkerIndex = member(cluster, &core)?.index;
+                if !cluster.members.iter().any(|other| other.index != index && active(other)) {
+                    bail!("no other core could take the vnodes of {core}: start one first");
+                }
+                (Box::new(move |plan| _ = plan.drained.insert(index)), format!("{core} is drained"))
+            }
+        };
+        #[allow(clippy::disallowed_methods, reason = "the call waits for the database, and ends by itself")]
+        let stored = tokio::task::spawn_blocking(move || change_plan(&engine, change)).await?;
+        stored.context("the database has not confirmed the change; repeat the command")?;
+        Ok(text)
+    }
+}
+
+fn member<'a>(cluster: &'a ClusterStatus, name: &str) -> Result<&'a MemberStatus> {
+    cluster.members.iter().find(|member| member.record.name == name).with_context(|| {
+        let names: Vec<&str> = cluster.members.iter().map(|member| member.record.name.as_str()).collect();
+        format!("no core is called {name}; the cluster has {}", names.join(", "))
+    })
+}
+
+impl Report {
+    pub(crate) fn of(cluster: &ClusterStatus, replication: Option<Replication>) -> Self {
+        let core = |member: &MemberStatus| {
+            let (record, is_up) = (&member.record, !member.is_suspect);
+            CoreReport {
+                name: record.name.clone(),
+                address: record.address.clone(),
+                state: state(member).to_owned(),
+                weight: record.weight,
+                vnodes: cluster.owners.iter().filter(|owner| **owner == Some(member.index)).count(),
+                connections: if is_up { record.sessions } else { 0 },
+                log_tail_bytes: if is_up { record.log_tail_bytes } else { 0 },
+            }
+        };
+        let vnode = |(id, owner): (u16, &Option<WorkerIndex>)| {
+            let record =
+                cluster.members.iter().find(|member| Some(member.index) == *owner).map(|one| &one.record);
+            let listed = record.and_then(|record| record.vnodes.iter().find(|(vnode, _)| vnode.0 == id));
+            let (owner, epoch) = (record.map(|record| record.name.clone()), listed.map(|(_, epoch)| epoch.0));
+            VnodeReport { owner, epoch, pinned: cluster.pinned.contains(&VnodeId(id)) }
+        };
+        let mut cores: Vec<CoreReport> = cluster.members.iter().map(core).collect();
+        cores.sort_by(|one, other| one.name.cmp(&other.name));
+        let (primary, standbys) = replication.map(|found| (found.primary, found.standbys)).unzip();
+        Self {
+            cores,
+            vnodes: (0..=u16::MAX).zip(&cluster.owners).map(vnode).collect(),
+            unsettled: cluster.unsettled.len(),
+            in_doubt: cluster.is_in_doubt,
+            primary,
+            standbys: standbys.unwrap_or_default(),
+        }
+    }
+
+    /// Asks the core at an administration socket.
+    pub(crate) fn ask(socket: &Path) -> Result<Self> {
+        serde_json::from_str(&ask(socket, &AdminRequest::Status)?)
+            .context("the core's report makes no sense: another version?")
+    }
+
+    /// Returns a table of the cores, and a line each about the vnodes and the database.
+    pub(crate) fn summary(&self) -> String {
+        let header = ["core", "state", "vnodes", "epochs", "weight", "connections", "to replay", "address"];
+        let row = |core: &CoreReport| {
+            let own = self.vnodes.iter().filter(|vnode| vnode.owner.as_ref() == Some(&core.name));
+            let epochs = own.filter_map(|vnode| vnode.epoch);
+            let epochs =
+                epochs.clone().min().zip(epochs.max()).map(|(least, most)| format!("{least}-{most}"));
+            let CoreReport { name, address, state, weight, vnodes, connections, log_tail_bytes } = core;
+            let (epochs, tail) = (epochs.unwrap_or_default(), format!("{} KiB", log_tail_bytes / 1_024));
+            [
+                name,
+                state,
+                &vnodes.to_string(),
+                &epochs,
+                &weight.to_string(),
+                &connections.to_string(),
+                &tail,
+                address,
+            ]
+            .map(String::clone)
+        };
+        let rows: Vec<[String; 8]> =
+            [header.map(str::to_owned)].into_iter().chain(self.cores.iter().map(row)).collect();
+        let (all, unowned) =
+            (self.vnodes.len(), self.vnodes.iter().filter(|vnode| vnode.owner.is_none()).count());
+        let vnodes = match (self.in_doubt, unowned, self.unsettled) {
+            (true, ..) => {
+                "The core that was asked cannot write its heartbeats, so this may be out of date.".to_owned()
+            }
+            (_, 0, 0) => format!("All {all} vnodes are where they belong."),
+            (_, 0, moving) => format!("All {all} vnodes are served; {moving} are going to move."),
+            (_, unowned, _) => format!("{unowned} of {all} vnodes have no owner; their requests wait."),
+        };
+        let database = match (&self.primary, self.standbys.join(", ")) {
+            (None, _) => "The database does not answer.".to_owned(),
+            (Some(primary), standbys) if standbys.is_empty() => {
+                format!("Database: {primary}, without a standby.")
+            }
+            (Some(primary), standbys) => format!("Database: {primary}; standbys: {standbys}."),
+        };
+        format!("{}\n{vnodes}\n{database}", table(&rows))
+    }
+
+    /// Returns a table of the vnodes.
+    fn list(&self) -> String {
+        let row = |(number, vnode): (usize, &VnodeReport)| {
+            let epoch = vnode.epoch.map(|epoch| epoch.to_string()).unwrap_or_default();
+            let pinned = if vnode.pinned { "pinned" } else { "" }.to_owned();
+            [number.to_string(), vnode.owner.clone().unwrap_or_else(|| "none".to_owned()), epoch, pinned]
+        };
+        let header = ["vnode", "owner", "epoch", ""].map(str::to_owned);
+        table(&[header].into_iter().chain(self.vnodes.iter().enumerate().map(row)).collect::<Vec<_>>())
+    }
+}
+
+/// Returns rows as lines, with their columns aligned.
+fn table<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
+    let widths: [usize; COLUMNS] =
+        std::array::from_fn(|column| rows.iter().map(|row| row[column].len()).max().unwrap_or(0));
+    let line = |row: &[String; COLUMNS]| {
+        let mut line = String::new();
+        // Writing to a string cannot fail.
+        row.iter().zip(widths).for_each(|(cell, width)| _ = write!(line, "{cell:width$}  "));
+        line.trim_end().to_owned()
+    };
+    rows.iter().map(line).collect::<Vec<_>>().join("\n")
+}

@@ -1,0 +1,262 @@
+//! `iris dev --cluster N`: N cores and three PostgreSQL servers, each a process of its own. This process is the edge.
+//!
+//! ```text
+//! DIR/cluster/certs/     authority and certificates of the nodes, new at each start
+//! DIR/cluster/core-N/    configuration, log, pid and socket of a core
+//! DIR/cluster/db-N/      data, log, pid and socket of a database server
+//! ```
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::net::TcpListener;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
+use std::thread::JoinHandle;
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+use iris_console::print_line;
+use iris_server_files::DevFiles;
+use toml::{Table, toml};
+
+use super::databases;
+use super::processes::{Process, bound_to_this_thread, run};
+use crate::admin::cluster::Report;
+use crate::config::{self, Config, Role};
+
+/// Pause between two looks at the processes and at the state of the cluster.
+const PAUSE: Duration = Duration::from_millis(500);
+/// Number of looks after which a process that has ended is started again: long enough to watch a fail-over.
+const LOOKS_UNTIL_RESTART: u32 = 30;
+/// Name of this process in the cluster.
+const EDGE: &str = "edge";
+
+/// The cores and databases of a development cluster. They are stopped when this value is dropped.
+pub(super) struct DevCluster {
+    /// Tells the supervisor to print the state of the cluster from now on. It stops the cluster when this is dropped.
+    show: Option<SyncSender<()>>,
+    supervisor: Option<JoinHandle<()>>,
+}
+
+/// Starts the processes, and keeps them running. It has a thread of its own, with which they end.
+struct Supervisor {
+    files: DevFiles,
+    cores: Vec<Process>,
+    databases: Vec<Process>,
+    /// Processes that have ended, each with the number of looks since.
+    ended: BTreeMap<String, u32>,
+    /// Name, state and number of vnodes of each core, as they were last printed.
+    shown: Vec<(String, String, usize)>,
+}
+
+fn directory(files: &DevFiles) -> PathBuf {
+    files.directory.join("cluster")
+}
+
+/// Returns the administration socket of a running core. `None` if the directory has no running cluster.
+pub(crate) fn socket_of_a_core(files: &DevFiles) -> Option<PathBuf> {
+    let sockets = (1..=9).map(|number| directory(files).join(format!("core-{number}/admin.sock")));
+    sockets.into_iter().find(|path| Report::ask(path).is_ok())
+}
+
+impl DevCluster {
+    /// Starts the databases and cores, and changes `config` into that of their edge. `overrides` is a file whose table
+    /// `[worker]` the cores get.
+    pub(super) fn start(
+        files: &DevFiles,
+        cores: u8,
+        overrides: Option<&Path>,
+        config: &mut Config,
+    ) -> Result<Self> {
+        print_line!("Starting three PostgreSQL servers and {cores} cores in {}", directory(files).display());
+        let names: Vec<String> = (1..=cores).map(|number| format!("core-{number}")).collect();
+        // Each core keeps its port, so that the edge finds the cluster again even if all of them are killed.
+        let sockets =
+            names.iter().map(|_| TcpListener::bind("127.0.0.1:0")).collect::<Result<Vec<_>, _>>()?;
+        let addresses: Vec<String> =
+            sockets.iter().map(|one| Ok(one.local_addr()?.to_string())).collect::<Result<_>>()?;
+        let mut overrides: Table =
+            overrides.map(fs::read_to_string).transpose()?.unwrap_or_default().parse()?;
+        let worker = overrides.remove("worker").unwrap_or_else(|| Table::new().into());
+        for (name, address) in names.iter().zip(&addresses) {
+            let (home, mut table) =
+                (directory(files).join(name), core_configuration(files, name, address, config));
+            table.insert("worker".to_owned(), worker.clone());
+            fs::create_dir_all(&home).with_context(|| format!("cannot create {}", home.display()))?;
+            fs::write(home.join("iris.toml"), table.to_string())?;
+        }
+        let [ca_file, certificate_file, key_file] = node_files(files, EDGE);
+        let (node, listen, advertise) = (EDGE.to_owned(), None, None);
+        config.cluster = Some(config::Cluster {
+            node,
+            listen,
+            advertise,
+            cores: addresses,
+            weight: 1,
+            ca_file,
+            certificate_file,
+            key_file,
+        });
+        config.role = Role::Edge;
+        let ((show, is_shown), (report, started)) = (sync_channel(1), sync_channel(1));
+        let files = DevFiles::new(&files.directory)?;
+        let supervise = move || match Supervisor::start(files, &names, sockets) {
+            Ok(supervisor) => drop(report.send(Ok(())).map(|()| supervisor.run(&is_shown))),
+            Err(error) => drop(report.send(Err(error))),
+        };
+        #[allow(clippy::disallowed_methods, reason = "the binary starts its threads")]
+        let supervisor = std::thread::Builder::new().name("supervisor".to_owned()).spawn(supervise)?;
+        started.recv()??;
+        Ok(Self { show: Some(show), supervisor: Some(supervisor) })
+    }
+
+    /// Prints the state of the cluster now, and whenever it changes.
+    pub(super) fn show(&self) {
+        // If the supervisor has ended, it has printed why.
+        self.show.iter().for_each(|show| _ = show.try_send(()));
+    }
+}
+
+impl Drop for DevCluster {
+    fn drop(&mut self) {
+        self.show = None;
+        // A panic of the thread is printed already.
+        self.supervisor.take().into_iter().for_each(|thread| _ = thread.join());
+    }
+}
+
+/// Returns the certificate of the authority, and the certificate and key of a node.
+fn node_files(files: &DevFiles, node: &str) -> [PathBuf; 3] {
+    let names = ["ca.pem".to_owned(), format!("nodes/{node}.pem"), format!("nodes/{node}.key")];
+    names.map(|name| directory(files).join("certs").join(name))
+}
+
+fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Config) -> Table {
+    let text = |path: PathBuf| path.display().to_string();
+    let ([ca, certificate, key], servers) =
+        (node_files(files, name).map(text), databases::addresses(&directory(files)).map(text));
+    let (secret, master_key, servers) = (text(files.secret()), text(files.master_key()), servers.to_vec());
+    let config::Limits { messages_per_minute, messages_burst, group_members, .. } = config.limits;
+    let group_members = u32::try_from(group_members).unwrap_or(u32::MAX);
+    toml! {
+        [tokens]
+        secret_file = secret
+
+        [storage]
+        master_key_file = master_key
+
+        [storage.postgres]
+        servers = servers
+        database = "postgres"
+        user = "postgres"
+
+        [limits]
+        messages_per_minute = messages_per_minute
+        messages_burst = messages_burst
+        group_members = group_members
+
+        [admin]
+        listen = "127.0.0.1:0"
+        socket = "admin.sock"
+
+        [cluster]
+        node = name
+        listen = address
+        ca_file = ca
+        certificate_file = certificate
+        key_file = key
+    }
+}
+
+impl Supervisor {
+    /// Starts all processes, and waits until the cores are members. `sockets` keep the ports of the cores free until then.
+    fn start(files: DevFiles, names: &[String], sockets: Vec<TcpListener>) -> Result<Self> {
+        let (iris, certs) = (std::env::current_exe()?, directory(&files).join("certs"));
+        if certs.exists() {
+            fs::remove_dir_all(&certs)?;
+        }
+        let certify = |arguments: &[&str]| {
+            run(Command::new(&iris).args(["admin", "certs"]).args(arguments).arg("--dir").arg(&certs))
+        };
+        certify(&["init"])?;
+        certify(&["issue", "--role", "edge", "--node", EDGE])?;
+        let databases = databases::start(&directory(&files))?;
+        let mut supervisor =
+            Self { files, cores: Vec::new(), databases, ended: BTreeMap::new(), shown: Vec::new() };
+        for (name, socket) in names.iter().zip(sockets) {
+            certify(&["issue", "--role", "core", "--node", name])?;
+            let (home, mut command) =
+                (directory(&supervisor.files).join(name), bound_to_this_thread(&[], "KILL", &iris));
+            command.args(["serve", "--role", "core", "--config"]).arg(home.join("iris.toml"));
+            drop(socket);
+            supervisor.cores.push(Process::start(name.clone(), command, home.join("log"))?);
+        }
+        for core in &mut supervisor.cores {
+            let socket = core.log.with_file_name("admin.sock");
+            core.wait_until(false, || Report::ask(&socket).is_ok())?;
+        }
+        Ok(supervisor)
+    }
+
+    fn run(mut self, is_shown: &Receiver<()>) {
+        if is_shown.recv().is_err() {
+            return; // The edge has not started.
+        }
+        let named =
+            |process: &mut Process| format!("{} {}", process.name.clone(), process.pid().unwrap_or(0));
+        let processes: Vec<String> = self.cores.iter_mut().chain(&mut self.databases).map(named).collect();
+        print_line!(
+            "\nThis process is the edge. The others are: {}.\n\
+             Kill any of them, or freeze it with `kill -STOP`: the chat goes on. What is killed starts again after 15 s.\n\
+             Only while db-1, the primary, is away do messages wait.",
+            processes.join(", ")
+        );
+        loop {
+            self.restart_ended();
+            self.show_changes();
+            if is_shown.recv_timeout(PAUSE) == Err(RecvTimeoutError::Disconnected) {
+                return;
+            }
+        }
+    }
+
+    fn restart_ended(&mut self) {
+        for process in self.cores.iter_mut().chain(&mut self.databases) {
+            if process.pid().is_some() {
+                continue;
+            }
+            let looks = self.ended.entry(process.name.clone()).or_default();
+            *looks += 1;
+            if *looks == 1 {
+                print_line!("\n{} has ended; its log is {}", process.name, process.log.display());
+            } else if *looks > LOOKS_UNTIL_RESTART {
+                self.ended.remove(&process.name);
+                match process.restart().map(|()| process.pid().unwrap_or(0)) {
+                    Ok(pid) => print_line!("\n{} has started again, as process {pid}", process.name),
+                    Err(error) => print_line!("\n{error:#}"),
+                }
+            }
+        }
+    }
+
+    /// Prints the state of the cluster if cores or their numbers of vnodes have changed.
+    fn show_changes(&mut self) {
+        let sockets = self.cores.iter().map(|core| core.log.with_file_name("admin.sock"));
+        let Some(report) = sockets.into_iter().find_map(|socket| Report::ask(&socket).ok()) else { return }; // All are away.
+        let now: Vec<_> =
+            report.cores.iter().map(|core| (core.name.clone(), core.state.clone(), core.vnodes)).collect();
+        if now != self.shown {
+            self.shown = now;
+            print_line!("\n{}", report.summary());
+        }
+    }
+}
+
+impl Drop for Supervisor {
+    /// Stops the cores together, so that they do not pass vnodes to each other first. The databases stop after them.
+    fn drop(&mut self) {
+        self.cores.iter_mut().for_each(Process::interrupt);
+        self.cores.iter_mut().for_each(Process::wait);
+    }
+}
