@@ -106,8 +106,10 @@ impl Peers {
     pub(crate) fn update(&mut self, shared: &CoreState, status: &Arc<ClusterStatus>) {
         let before = std::mem::replace(&mut self.status, Arc::clone(status));
         self.log_changes(&before);
-        // Suspects stay in the list, so that the edges reach them as soon as they are back.
-        let members = status.members.iter().filter(|member| member.record.state != MemberState::Left);
+        // Suspects stay in the list until an operator drains them, so that the edges reach them as soon as they are back.
+        let is_gone =
+            |one: &MemberStatus| one.record.state == MemberState::Left || one.is_suspect && one.is_drained;
+        let members = status.members.iter().filter(|member| !is_gone(member));
         shared.edges.set_cores(&members.map(|member| member.record.address.clone()).collect());
         *lock(&shared.cluster.status) = Some(Arc::clone(status));
     }

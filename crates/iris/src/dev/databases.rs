@@ -72,7 +72,11 @@ impl Programs {
         let mut debian: Vec<PathBuf> = versions.map(|version| version.path().join("bin")).collect();
         debian.sort_by(|one, other| other.cmp(one));
         let path = std::env::var_os("PATH").unwrap_or_default();
-        let folder = std::env::split_paths(&path).chain(debian).find(|folder| folder.join("initdb").exists());
+        // The search path may have links to only some of the programs.
+        let initdb = std::env::split_paths(&path)
+            .chain(debian)
+            .find_map(|folder| folder.join("initdb").canonicalize().ok());
+        let folder = initdb.and_then(|initdb| initdb.parent().map(Path::to_owned));
         let missing = "a cluster needs PostgreSQL, which is not installed\n  in Debian or Ubuntu: sudo apt-get install postgresql";
         Ok(Self { folder: folder.context(missing)? })
     }

@@ -1,0 +1,139 @@
+//! Three cores on three PostgreSQL servers, as `iris dev --cluster 3` starts them: real processes that are killed and frozen
+//! while people chat. The commands are those of `docs/cluster.md`.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods)]
+
+mod support;
+
+use std::path::Path;
+
+use rustix::process::{Pid, Signal, kill_process};
+use serde_json::Value;
+use support::{Chat, DevServer, iris, run};
+
+const DOCUMENT: &str = include_str!("../../../docs/cluster.md");
+/// With these names, each core has users and conversations.
+const USERS: [&str; 6] = ["alice", "bob", "carol", "dave", "erin", "frank"];
+
+/// A cluster, and users who each write to the next one.
+struct Ring {
+    server: DevServer,
+    chats: Vec<Chat>,
+    sent: usize,
+}
+
+impl Ring {
+    fn start(directory: &Path) -> Self {
+        let server = DevServer::new(directory)
+            .with(&["--cluster", "3"])
+            .overridden("[worker]\nvnodes = 32\n")
+            .started();
+        let chats = USERS.iter().map(|user| server.chat_in("2", user, "phone")).collect();
+        Self { server, chats, sent: 0 }
+    }
+
+    /// Lets each user send some messages, without waiting for them.
+    fn send(&mut self) {
+        for (index, chat) in self.chats.iter_mut().enumerate() {
+            let to = USERS[(index + 1) % USERS.len()];
+            (self.sent..self.sent + 10).for_each(|number| chat.send(to, &number.to_string()));
+        }
+        self.sent += 10;
+    }
+
+    /// Sends messages before and after `fault`. Checks that all have arrived once and in order, and that no client has lost
+    /// its connection.
+    fn chat_through(&mut self, fault: impl FnOnce(&Self)) {
+        self.send();
+        fault(self);
+        self.send();
+        let expected: Vec<String> = (0..self.sent).map(|number| number.to_string()).collect();
+        for chat in &mut self.chats {
+            chat.wait_until("message", |message| message["text"] == expected[self.sent - 1]);
+            assert_eq!(chat.texts(), expected);
+            assert!(!chat.seen.iter().any(|event| event.get("disconnected").is_some()), "{:?}", chat.seen);
+        }
+    }
+
+    fn signal(&self, process: &str, signal: Signal) {
+        let pid =
+            std::fs::read_to_string(self.server.directory().join(format!("cluster/{process}/pid"))).unwrap();
+        kill_process(Pid::from_raw(pid.parse().unwrap()).unwrap(), signal).unwrap();
+    }
+
+    /// Runs `iris admin` at `core-1`. Returns what it has printed, as an error if it has failed.
+    fn admin(&self, command: &str) -> Result<String, String> {
+        let configuration = self.server.directory().join("cluster/core-1/iris.toml");
+        let (code, output, errors) =
+            run(iris().arg("admin").args(command.split(' ')).arg("--config").arg(configuration));
+        if code == Some(0) { Ok(output) } else { Err(errors) }
+    }
+
+    fn documented(&self, command: &str) -> String {
+        assert!(DOCUMENT.contains(&format!("iris admin {command} --config")), "{command}");
+        self.admin(command).unwrap()
+    }
+
+    fn status(&self) -> Value {
+        serde_json::from_str(&self.documented("status --json")).unwrap()
+    }
+
+    fn owners(&self) -> Vec<Value> {
+        self.status()["vnodes"].as_array().unwrap().iter().map(|vnode| vnode["owner"].clone()).collect()
+    }
+}
+
+/// ARC-3, ARC-4, NFR-8, MSG-3, MSG-4
+#[test]
+fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut ring = Ring::start(&folder.path().join("dev"));
+    ring.chat_through(|ring| {
+        let status = ring.documented("status --until-settled");
+        assert!(
+            status.contains("All 32 vnodes are where they belong") && status.contains("db-3 (quorum"),
+            "{status}"
+        );
+    });
+    let settled = ring.owners();
+    assert!(
+        ["core-1", "core-2", "core-3"].iter().all(|core| settled.contains(&(*core).into())),
+        "{settled:?}"
+    );
+
+    ring.chat_through(|ring| drop(ring.documented("move --vnode 17 --to core-2")));
+    assert!(
+        ring.documented("status --vnodes")
+            .lines()
+            .any(|line| line.starts_with("17 ") && line.contains("core-2"))
+    );
+    ring.documented("move --vnode 17 --undo");
+    ring.chat_through(|ring| drop(ring.documented("drain core-2")));
+    assert!(!ring.owners().contains(&"core-2".into()));
+    ring.chat_through(|ring| drop(ring.documented("drain core-2 --undo")));
+    ring.documented("status --until-settled");
+    assert_eq!(ring.owners(), settled);
+    assert!(ring.admin("drain core-7").unwrap_err().contains("the cluster has core-"));
+
+    ring.chat_through(|ring| ring.signal("db-2", Signal::QUIT));
+    ring.chat_through(|ring| ring.signal("core-3", Signal::STOP));
+    ring.documented("status --until-settled");
+    ring.chat_through(|ring| ring.signal("core-3", Signal::CONT));
+    ring.chat_through(|ring| ring.signal("core-2", Signal::KILL));
+    let log = std::fs::read_to_string(ring.server.directory().join("cluster/core-3/log")).unwrap();
+    assert!(log.contains("this core has lost its vnodes, and joins the cluster again"), "{log}");
+
+    // Some of these users are on another core than the one that is asked.
+    for (user, chat) in USERS.iter().zip(0..) {
+        ring.admin(&format!("revoke --user {user} --device phone")).unwrap();
+        assert_eq!(ring.chats[chat].wait_for("error")["name"], "device_revoked");
+    }
+    assert_eq!(ring.server.stop(), Some(0));
+}
+
+#[test]
+fn server_without_a_cluster_says_that_it_has_no_cores_to_show() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(folder.path());
+    let (code, _, errors) = run(iris().args(["admin", "status", "--dir"]).arg(server.directory()));
+    assert!(code == Some(1) && errors.contains("not a member of a cluster"), "{errors}");
+}
