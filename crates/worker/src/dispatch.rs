@@ -109,8 +109,9 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
         // If the user's vnode has left, the sender passes the command on to the next owner.
         Ephemeral::Admin { reply_to, command } => {
             let user = command.user().clone();
-            if vnodes.accepts(cx.config.vnodes.of_user(&user)) {
-                let id = cx.run_for(reply_to);
+            if vnodes.accepts(cx.config.vnodes.of_user(&user))
+                && let Some(id) = cx.run_for(reply_to)
+            {
                 user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
             }
         }

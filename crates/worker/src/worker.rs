@@ -225,23 +225,37 @@ impl Worker {
             storage.publish(vnodes, cx);
         }
         cx.statistics.dirty_bytes = cx.dirty_bytes as u64;
+        if vnodes.has_changed() {
+            self.announce_vnodes();
+        }
         self.finish_drain();
     }
 
-    /// Announces which vnodes this worker serves, and does the work of a member of a cluster.
+    /// Does the work of a member of a cluster.
     fn follow_owners(&mut self) {
-        let Self { vnodes, moves, membership, cx, .. } = self;
-        let served = if cx.is_serving() { vnodes.take_served() } else { None };
-        let Some(membership) = membership else {
-            return served.into_iter().for_each(|served| cx.push_output(Output::Serving(served)));
-        };
-        if let Some(served) = served {
-            moves.end_releases(vnodes, cx);
-            membership.serve(cx, served);
+        if self.vnodes.has_changed() {
+            self.announce_vnodes();
         }
-        membership.keep_alive(cx);
-        membership.place(vnodes, cx, moves);
-        moves.hurry_releases(vnodes, cx);
+        let Self { vnodes, moves, membership, cx, .. } = self;
+        if let Some(membership) = membership {
+            membership.keep_alive(cx);
+            membership.place(vnodes, cx, moves);
+            moves.hurry_releases(vnodes, cx);
+        }
+    }
+
+    /// Tells the edges and the other members which vnodes this worker serves now.
+    fn announce_vnodes(&mut self) {
+        let Self { vnodes, moves, membership, cx, .. } = self;
+        if !cx.is_serving() {
+            return;
+        }
+        let served = vnodes.take_served();
+        moves.end_releases(vnodes, cx);
+        match membership {
+            Some(membership) => membership.serve(vnodes, cx, served),
+            None => cx.push_output(Output::Serving(served)),
+        }
     }
 
     /// Returns `true` if the worker takes requests that an edge has sent to the owner of `vnode` with this `epoch`. The

@@ -17,6 +17,10 @@ pub const RANK_HEARTBEATS: u64 = 2;
 /// Heartbeats without a member joining or failing, after which vnodes are rebalanced. Rebalancing right after a crash
 /// would move most of them twice.
 pub const STABLE_HEARTBEATS: u64 = 10;
+/// Heartbeats for which a member keeps a vnode that it has released for another member, which has not taken it.
+pub const OFFER_HEARTBEATS: u64 = 60;
+/// Milliseconds for which a member does not claim a vnode whose claim has failed, so that it gets to the others.
+pub const CLAIM_PAUSE_MS: u64 = 2_000;
 /// Heartbeats between two searches for logs that nobody needs any more.
 pub const COLLECT_HEARTBEATS: u64 = 60;
 /// Vnodes that one member releases at the same time. Their requests wait until all of them are flushed.

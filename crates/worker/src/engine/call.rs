@@ -88,7 +88,7 @@ impl Call {
             Work::Check(_) => "check",
             Work::CompareAndSet(_) => "compare and set",
             Work::ReadDirectory => "read directory",
-            Work::LoadPending(_) => "load pending work",
+            Work::LoadPending(_) | Work::LoadEachPending(_) => "load pending work",
             Work::Trim { .. } => "trim",
             Work::Load { .. } => "load",
             Work::Heartbeat(_) => "heartbeat",
@@ -129,6 +129,8 @@ pub(crate) enum Work {
     ReadDirectory,
     /// Reads the pending work of vnodes.
     LoadPending(Vec<(VnodeId, RunSet)>),
+    /// Reads the pending work of vnodes, with a result for each.
+    LoadEachPending(Vec<(VnodeId, RunSet)>),
     Trim {
         log: LogId,
         before: Position,
@@ -318,6 +320,7 @@ pub(crate) enum Outcome {
     Compared(Result<Compared, StoreError>),
     Directory(Result<Vec<(String, Value)>, StoreError>),
     Pending(Result<Vec<(VnodeId, PendingRows)>, TableError>),
+    EachPending(Vec<(VnodeId, Result<PendingRows, TableError>)>),
     Loaded(Loaded),
     Flushed(Result<Vec<(VnodeId, Vec<WrittenRun>)>, StoreError>),
     Merged(Result<Vec<Merged>, StoreError>),

@@ -64,7 +64,10 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::Check(sets) => Outcome::Checked(check(&sets, engine)),
         Work::CompareAndSet(changes) => Outcome::Compared(engine.registers.compare_and_set(&changes)),
         Work::ReadDirectory => Outcome::Directory(engine.registers.scan(directory::PREFIX)),
-        Work::LoadPending(sets) => Outcome::Pending(load_pending(&sets, engine, &uncached)),
+        Work::LoadPending(sets) => Outcome::Pending(
+            load_pending(&sets, engine, &uncached).map(|(vnode, rows)| Ok((vnode, rows?))).collect(),
+        ),
+        Work::LoadEachPending(sets) => Outcome::EachPending(load_pending(&sets, engine, &uncached).collect()),
         Work::Trim { log, before } => Outcome::Done(logs.trim(log, before)),
         Work::Load { reads, owner } => load_as_owner(&reads, owner, engine, &blocks),
         Work::Heartbeat(work) => Outcome::Heartbeat(members::heartbeat(&work, engine)),
@@ -195,16 +198,15 @@ fn load_pending(
     sets: &[(VnodeId, RunSet)],
     engine: &Engine,
     blocks: &dyn Blocks,
-) -> Result<Vec<(VnodeId, PendingRows)>, TableError> {
+) -> impl Iterator<Item = (VnodeId, Result<PendingRows, TableError>)> {
     let damage = Damage::of(engine);
-    let load = |(vnode, runs): &(VnodeId, RunSet)| match pending_rows(runs, blocks) {
+    let load = move |runs: &RunSet| match pending_rows(runs, blocks) {
         Err(error) if damage.explains(&error) => {
-            let rows = readable_forwards(runs, &damage, blocks)?;
-            Ok((*vnode, PendingRows { rows, is_damaged: true }))
+            Ok(PendingRows { rows: readable_forwards(runs, &damage, blocks)?, is_damaged: true })
         }
-        rows => Ok((*vnode, PendingRows { rows: rows?, is_damaged: false })),
+        rows => Ok(PendingRows { rows: rows?, is_damaged: false }),
     };
-    sets.iter().map(load).collect()
+    sets.iter().map(move |(vnode, runs)| (*vnode, load(runs)))
 }
 
 fn pending_rows(runs: &RunSet, blocks: &dyn Blocks) -> Result<Vec<Row>, TableError> {

@@ -115,9 +115,9 @@ impl MemberRecord {
         let (name, address, weight) = (text()?, text()?, reader.u8()?);
         let state = match reader.u8()? {
             1 => MemberState::Active,
-            2 => MemberState::Leaving,
             3 => MemberState::Left,
-            _ => return Err(reader.malformed()),
+            // A member in a state of a later version is alive, but gets no vnodes.
+            _ => MemberState::Leaving,
         };
         let (process, log) = (reader.array()?, LogId(reader.array()?));
         let (sequence, sessions, log_tail_bytes) = (reader.varint()?, reader.varint()?, reader.varint()?);

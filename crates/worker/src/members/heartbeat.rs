@@ -13,6 +13,7 @@ use crate::context::{CallPurpose, Context, Phase};
 use crate::engine::call::Work;
 use crate::engine::members::{Heartbeat, HeartbeatResult, MemberRecord, MemberState, ServedVnodes};
 use crate::members::{Contact, Membership, Round, Stage};
+use crate::memory::vnodes::Vnodes;
 use crate::messages::WorkerMessage;
 use crate::output::{Output, StopReason};
 
@@ -20,7 +21,7 @@ impl Membership {
     /// Begins the next heartbeat if it is due, and acts on missed ones.
     pub(crate) fn keep_alive(&mut self, cx: &mut Context) {
         if self.stage == Stage::Proving && cx.log.is_idle() {
-            (self.stage, cx.phase, self.has_news) = (Stage::Serving, Phase::Serving, true);
+            (self.stage, cx.phase, self.is_outdated) = (Stage::Serving, Phase::Serving, true);
             cx.push_output(Output::Ready);
         }
         self.judge_contact(cx);
@@ -59,7 +60,7 @@ impl Membership {
         }
         registers.records.remove(&cx.config.index);
         self.detector.heartbeat(registers.records, began, cx.mono);
-        (self.plan, self.has_joined, self.has_news) = (registers.plan, true, true);
+        (self.plan, self.has_joined, self.is_outdated) = (registers.plan, true, true);
         if self.stage == Stage::Announcing {
             self.stage = Stage::Creating;
             cx.call(Work::CreateLog(cx.log.id), CallPurpose::Join);
@@ -88,17 +89,24 @@ impl Membership {
     /// Takes the record that another member has sent, which tells of a change sooner than its register.
     pub(crate) fn announced(&mut self, cx: &Context, member: WorkerIndex, record: MemberRecord) {
         if self.detector.announced(member, record) {
-            self.has_news = true;
+            self.is_outdated = true;
         } else {
             self.hurry(cx.mono);
         }
     }
 
-    /// Takes the changed list of the vnodes that this worker serves, and tells the other members.
-    pub(crate) fn serve(&mut self, cx: &mut Context, served: ServedVnodes) {
-        (self.served, self.has_news) = (served, true);
-        self.announce(cx);
-        self.tell_edges(cx);
+    /// Takes the changed list of the vnodes that this worker owns, and tells the other members and the edges. The edges'
+    /// list lacks the vnodes that are being released, so that their requests are held, and refused if that takes long.
+    pub(crate) fn serve(&mut self, vnodes: &Vnodes, cx: &mut Context, served: ServedVnodes) {
+        if !self.is_cut_off() {
+            cx.push_output(Output::Serving(
+                served.iter().copied().filter(|(vnode, _)| vnodes.accepts(*vnode)).collect(),
+            ));
+        }
+        if served != self.served {
+            (self.served, self.is_outdated) = (served, true);
+            self.announce(cx);
+        }
     }
 
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
@@ -172,15 +180,10 @@ impl Membership {
             Contact::Good | Contact::InDoubt => Contact::Good,
         };
         if std::mem::replace(&mut self.contact, contact) != contact {
-            self.has_news = true;
+            self.is_outdated = true;
             if contact == Contact::CutOff {
-                self.tell_edges(cx);
+                cx.push_output(Output::Serving(ServedVnodes::default()));
             }
         }
-    }
-
-    fn tell_edges(&self, cx: &mut Context) {
-        let served = if self.is_cut_off() { ServedVnodes::default() } else { Arc::clone(&self.served) };
-        cx.push_output(Output::Serving(served));
     }
 }

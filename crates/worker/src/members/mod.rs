@@ -45,8 +45,11 @@ pub(crate) struct Membership {
     alive: BTreeMap<WorkerIndex, LogId>,
     /// Vnodes that no member serves, each with the time since which that is so.
     unowned: BTreeMap<VnodeId, Monotonic>,
+    /// Vnodes that this member has released for a target that has not taken them, each with the end of the offer. If one
+    /// comes back, it stays until then. Otherwise it would move for ever while its target cannot claim it.
+    offers: BTreeMap<VnodeId, (WorkerIndex, Monotonic)>,
     /// `true` if something has happened that may change the owners or targets.
-    has_news: bool,
+    is_outdated: bool,
     /// `true` if it is time to look for vnodes to claim.
     may_claim: bool,
     /// Time of the next search for logs that nobody needs. `None` while a search is under way.
@@ -109,7 +112,8 @@ impl Membership {
             stable_since: now,
             alive: BTreeMap::new(),
             unowned: BTreeMap::new(),
-            has_news: false,
+            offers: BTreeMap::new(),
+            is_outdated: false,
             may_claim: false,
             collect_at: Some(now),
             config,
@@ -126,7 +130,7 @@ impl Membership {
     /// Begins to leave the cluster: all vnodes are released, and then the worker drains.
     pub(crate) fn leave(&mut self) {
         if self.state == MemberState::Active {
-            (self.state, self.has_news) = (MemberState::Leaving, true);
+            (self.state, self.is_outdated) = (MemberState::Leaving, true);
         }
     }
 

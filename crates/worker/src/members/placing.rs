@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use iris_store::StoreError;
 use iris_types::VnodeId;
-use iris_types::limits::{COLLECT_HEARTBEATS, RANK_HEARTBEATS, RELEASES_MAX, STABLE_HEARTBEATS};
+use iris_types::limits::{
+    COLLECT_HEARTBEATS, OFFER_HEARTBEATS, RANK_HEARTBEATS, RELEASES_MAX, STABLE_HEARTBEATS,
+};
 
 use crate::admission::send_quota::ask_new_owners;
 use crate::config::WorkerIndex;
@@ -25,7 +27,7 @@ impl Membership {
     /// Acts on everything that has become known since the last turn: sends to the new owners of vnodes, claims vnodes
     /// without an owner, and releases those that belong to other members.
     pub(crate) fn place(&mut self, vnodes: &mut Vnodes, cx: &mut Context, moves: &mut Moves) {
-        if std::mem::take(&mut self.has_news) {
+        if std::mem::take(&mut self.is_outdated) {
             let own = self.record(cx);
             self.find_owners(vnodes, cx, &own);
             self.find_targets(cx, &own);
@@ -36,6 +38,7 @@ impl Membership {
                 self.collect_logs(cx);
             }
         }
+        self.may_claim |= moves.take_has_more();
         if self.may_claim && self.may_move() && !moves.is_claiming() {
             self.may_claim = false;
             self.claim_vnodes(cx, moves);
@@ -113,29 +116,31 @@ impl Membership {
             rank.is_some_and(|rank| cx.mono.millis_since(since) >= self.millis(rank * RANK_HEARTBEATS))
         };
         let due = self.unowned.iter().filter(|(vnode, since)| is_due(**vnode, **since));
-        let wanted: Vec<VnodeId> = due.map(|(vnode, _)| *vnode).collect();
-        if !wanted.is_empty() {
-            moves.claim(cx, wanted);
-        }
+        moves.claim(cx, due.map(|(vnode, _)| *vnode).collect());
     }
 
     /// Releases some of the vnodes that belong to other members. Rebalancing waits until the members are stable, but a
     /// member that leaves, and the wishes of operators, do not.
-    fn release_vnodes(&self, cx: &mut Context, moves: &mut Moves) {
+    fn release_vnodes(&mut self, cx: &mut Context, moves: &mut Moves) {
         let own = cx.config.index;
         let is_stable = cx.mono.millis_since(self.stable_since) >= self.millis(STABLE_HEARTBEATS);
-        let is_drained = self.plan.drained.contains(&own);
-        let has_to_go = |vnode: VnodeId| match self.targets.of(vnode).filter(|target| *target != own) {
-            _ if self.state != MemberState::Active => true,
-            Some(target) => is_stable || is_drained || self.plan.pins.get(&vnode) == Some(&target),
-            None => false,
-        };
+        let (is_drained, until) =
+            (self.plan.drained.contains(&own), cx.mono.plus_millis(self.millis(OFFER_HEARTBEATS)));
+        self.offers
+            .retain(|vnode, (target, until)| *until > cx.mono && cx.owners.of(*vnode) != Some(*target));
         for (vnode, _) in self.served.iter() {
             if moves.releasing() >= RELEASES_MAX {
                 return;
             }
-            if has_to_go(*vnode) {
-                moves.release(*vnode);
+            let is_new =
+                |target: &WorkerIndex| self.offers.get(vnode).is_none_or(|(offered, _)| offered != target);
+            match self.targets.of(*vnode).filter(|target| *target != own).filter(is_new) {
+                _ if self.state != MemberState::Active => moves.release(*vnode),
+                Some(target) if is_stable || is_drained || self.plan.pins.get(vnode) == Some(&target) => {
+                    self.offers.insert(*vnode, (target, until));
+                    moves.release(*vnode);
+                }
+                Some(_) | None => {}
             }
         }
     }

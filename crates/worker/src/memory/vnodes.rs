@@ -47,7 +47,7 @@ pub(crate) struct Vnodes {
     checkpoints: BTreeSet<(u64, Position, VnodeId)>,
     /// Vnodes that are being released. They accept no new work.
     pub(crate) leaving: BTreeSet<VnodeId>,
-    /// `true` if a vnode was inserted or removed since [`Self::take_served`] was last called.
+    /// `true` if a vnode was inserted or removed, or has begun to leave, since [`Self::take_served`] was last called.
     has_changed: bool,
     /// Vnodes with rows that were committed since their last flush began.
     unflushed: BTreeSet<VnodeId>,
@@ -176,12 +176,21 @@ impl Vnodes {
         Some(hosted)
     }
 
-    /// Returns all vnodes with their epochs, if they have changed since the last call.
-    pub(crate) fn take_served(&mut self) -> Option<ServedVnodes> {
-        let all = || self.by_id.iter().flatten().map(|hosted| (hosted.id, hosted.epoch)).collect();
-        let served = self.has_changed.then(all);
+    /// Makes a vnode accept no new work.
+    pub(crate) fn begin_leaving(&mut self, vnode: VnodeId) {
+        self.leaving.insert(vnode);
+        self.has_changed = true;
+    }
+
+    /// Returns `true` if [`Self::take_served`] has a new list.
+    pub(crate) const fn has_changed(&self) -> bool {
+        self.has_changed
+    }
+
+    /// Returns all vnodes with their epochs, and ends [`Self::has_changed`].
+    pub(crate) fn take_served(&mut self) -> ServedVnodes {
         self.has_changed = false;
-        served
+        self.by_id.iter().flatten().map(|hosted| (hosted.id, hosted.epoch)).collect()
     }
 
     /// Returns `true` if a vnode is on this worker and accepts new work.

@@ -8,8 +8,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_store::{Change, Compared, StoreError, Value, Version};
-use iris_tables::RunSet;
-use iris_types::limits::{DIRECTORY_RETRY_MS, RECOVER_BYTES_MAX};
+use iris_tables::{RunSet, TableError};
+use iris_types::limits::{CLAIM_PAUSE_MS, DIRECTORY_RETRY_MS, RECOVER_BYTES_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Epoch, LogId, Monotonic, Position, RunName, VnodeId};
 use iris_vnode::ChunkNumber;
@@ -65,7 +65,7 @@ impl Claim {
     fn call(&self, cx: &mut Context) {
         let work = match self.step {
             Step::Reading(_) | Step::Verifying => Work::ReadOwnership,
-            Step::Sealing => Work::Fence(self.failed_logs().into_iter().collect()),
+            Step::Sealing => Work::Fence(self.logs_to_seal().into_iter().collect()),
             Step::Claiming => {
                 let change = |(vnode, (expected, entry)): (&VnodeId, &(Option<Version>, Entry))| Change {
                     key: directory::key(*vnode),
@@ -78,7 +78,7 @@ impl Claim {
                 let runs = |(vnode, (_, entry)): (&VnodeId, &(_, Entry))| {
                     (*vnode, RunSet::open(entry.manifest.clone()))
                 };
-                Work::LoadPending(self.entries.iter().map(runs).collect())
+                Work::LoadEachPending(self.entries.iter().map(runs).collect())
             }
             Step::Recovering | Step::Proving(_) => return cx.defect("a step of a claim without a call"),
         };
@@ -96,7 +96,7 @@ impl Claim {
     }
 
     /// Returns the logs of the vnodes that were not released.
-    fn failed_logs(&self) -> BTreeSet<LogId> {
+    fn logs_to_seal(&self) -> BTreeSet<LogId> {
         let owners = self.entries.values().map(|(_, entry)| entry.owner);
         owners.filter(|owner| !owner.is_released).map(|owner| owner.log).collect()
     }
@@ -148,8 +148,14 @@ impl Claim {
 }
 
 impl Moves {
-    /// Begins to claim vnodes. Those that a live member owns are left out.
-    pub(crate) fn claim(&mut self, cx: &mut Context, wanted: Vec<VnodeId>) {
+    /// Begins to claim some of these vnodes. Those that a live member owns, or whose last claim has just failed, are left
+    /// out.
+    pub(crate) fn claim(&mut self, cx: &mut Context, mut wanted: Vec<VnodeId>) {
+        self.paused.retain(|_, until| *until > cx.mono);
+        wanted.retain(|vnode| !self.paused.contains_key(vnode));
+        if wanted.is_empty() {
+            return;
+        }
         let claim = Claim {
             step: Step::Reading(wanted),
             retry_at: None,
@@ -195,7 +201,7 @@ impl Moves {
             }
             (Step::Reading(wanted), Outcome::Ownership(Ok(found))) => {
                 claim.entries = read_entries(cx, wanted, found.directory);
-                Ok(self.choose(vnodes, cx, &mut claim, live))
+                Ok(self.choose(cx, &mut claim, live))
             }
             (Step::Sealing, Outcome::Fenced(Ok(fenced))) => claim.recover(cx, &fenced).map(|()| true),
             (Step::Recovering, Outcome::Recovered(Ok(recovered))) => {
@@ -218,15 +224,14 @@ impl Moves {
                 (claim.entries, claim.garbage) = (read_entries(cx, &tried, found.directory), Vec::new());
                 Ok(self.keep_claimed(vnodes, cx, &mut claim))
             }
-            (Step::Claiming | Step::Verifying, _) if error.is_some() => {
+            (Step::Claiming | Step::Verifying, _) if let Some(error) = &error => {
+                cx.warn(format!("the result of a claim of vnodes is unknown: {error}"));
                 claim.retry_at = Some(cx.mono.plus_millis(DIRECTORY_RETRY_MS));
                 Ok(true)
             }
-            (Step::Loading, Outcome::Pending(Ok(found))) => {
+            (Step::Loading, Outcome::EachPending(found)) => {
                 return self.serve((vnodes, cx, storage), *claim, found);
             }
-            // The entries name this worker, and its next claim continues here.
-            (Step::Loading, Outcome::Pending(Err(error))) => Err(error.to_string()),
             _ if let Some(error) = &error => Err(error.to_string()),
             (step, _) => {
                 return cx.defect(&format!("a result of the wrong kind in step {step:?} of a claim"));
@@ -234,36 +239,41 @@ impl Moves {
         };
         match goes_on {
             Ok(goes_on) => self.claim = goes_on.then_some(claim),
-            Err(why) => cx.warn(format!("a claim of vnodes failed, and is repeated: {why}")),
+            Err(why) => {
+                claim.entries.keys().for_each(|vnode| self.pause(cx, *vnode));
+                cx.warn(format!("a claim of vnodes failed, and is repeated: {why}"));
+            }
         }
     }
 
-    /// Keeps the entries that can be claimed, and starts the next step. Returns `false` if there are none.
-    fn choose(
-        &mut self,
-        vnodes: &mut Vnodes,
-        cx: &mut Context,
-        claim: &mut Claim,
-        live: &BTreeSet<LogId>,
-    ) -> bool {
-        claim.entries.retain(|vnode, _| vnodes.get(*vnode).is_none());
-        let is_claimed = claim.entries.values().any(|(_, entry)| entry.is_owned_by(cx.log.id));
-        let is_free = |entry: &Entry| entry.owner.is_released || !live.contains(&entry.owner.log);
-        // Vnodes that cannot be loaded must not keep the others from being claimed.
-        if is_claimed && !claim.entries.values().any(|(_, entry)| is_free(entry)) {
-            return self.keep_claimed(vnodes, cx, claim);
-        }
-        claim.entries.retain(|_, (_, entry)| is_free(entry) && !entry.is_owned_by(cx.log.id));
-        claim.entries.keys().for_each(|vnode| self.give_back_checkpoint(vnodes, *vnode));
-        if claim.entries.is_empty() {
+    /// Keeps the entries that can be claimed together, and starts the next step. Returns `false` if there are none.
+    ///
+    /// A claim has released vnodes, or those of one failed owner. So a log that cannot be read holds up no other vnodes.
+    fn choose(&mut self, cx: &mut Context, claim: &mut Claim, live: &BTreeSet<LogId>) -> bool {
+        // This worker does not serve the vnode, so the engine has lost its release.
+        if let Some((vnode, _)) = claim.entries.iter().find(|(_, (_, entry))| entry.is_owned_by(cx.log.id)) {
+            cx.stop(StopReason::Superseded { key: directory::key(*vnode) });
             return false;
         }
-        if claim.failed_logs().is_empty() || is_planted(Bug::ClaimedWithoutSeal) {
+        let log_to_seal = |entry: &Entry| (!entry.owner.is_released).then_some(entry.owner.log);
+        claim.entries.retain(|_, (_, entry)| log_to_seal(entry).is_none_or(|log| !live.contains(&log)));
+        // All these vnodes have owners, of which this worker has not heard yet.
+        let Some(first) = claim.entries.values().map(|(_, entry)| log_to_seal(entry)).min() else {
+            return false;
+        };
+        self.has_more |=
+            claim.entries.extract_if(.., |_, (_, entry)| log_to_seal(entry) != first).count() > 0;
+        if first.is_none() || is_planted(Bug::ClaimedWithoutSeal) {
             claim.prove(cx);
         } else {
             claim.begin(cx, Step::Sealing);
         }
         true
+    }
+
+    /// Keeps a vnode from being claimed for a while.
+    fn pause(&mut self, cx: &Context, vnode: VnodeId) {
+        self.paused.insert(vnode, cx.mono.plus_millis(CLAIM_PAUSE_MS));
     }
 
     /// Keeps the entries that name this worker already, and starts to load their vnodes. Returns `false` if there are none.
@@ -282,27 +292,26 @@ impl Moves {
         &mut self,
         (vnodes, cx, storage): (&mut Vnodes, &mut Context, &mut Storage),
         mut claim: Claim,
-        found: Vec<(VnodeId, PendingRows)>,
+        found: Vec<(VnodeId, Result<PendingRows, TableError>)>,
     ) {
         for (vnode, rows) in found {
-            let claimed = claim.entries.remove(&vnode).zip(self.reserved.get(&vnode).copied());
-            // The entry names this worker without a claim, so the engine has lost the vnode's release.
+            let claimed = claim.entries.remove(&vnode).zip(self.reserved.remove(&vnode));
             let Some(((Some(version), entry), (position, log_bytes))) = claimed else {
-                return cx.stop(StopReason::Superseded { key: directory::key(vnode) });
+                return cx.defect("pending work of a vnode that was not claimed");
             };
             let checkpoint = Checkpoint { position, log_bytes, stream_ends: entry.stream_ends };
             let opened = Vnode::new(vnode, entry.epoch, version, checkpoint, RunSet::open(entry.manifest));
             vnodes.insert(Vnode { dedup_horizon: entry.dedup_horizon, claimed_at: cx.mono, ..opened });
-            if let Err(why) = pending::restore(vnodes, cx, vnode, rows) {
-                if let Some(refused) = vnodes.remove(vnode) {
-                    cx.forget_streams(&refused);
-                    cx.forget_parked(vnode);
-                }
-                vnodes.reserve_checkpoint(vnode, (position, log_bytes));
-                cx.warn(format!("a claimed vnode cannot be served: {why}"));
+            let restored = rows
+                .map_err(|error| error.to_string())
+                .and_then(|rows| pending::restore(vnodes, cx, vnode, rows));
+            if let Err(why) = restored {
+                // Its checkpoint would keep this worker's log from being trimmed.
+                cx.warn(format!("vnode {} cannot be served, and is released again: {why}", vnode.0));
+                self.release_at_once(vnodes, cx, vnode);
+                self.pause(cx, vnode);
                 continue;
             }
-            self.reserved.remove(&vnode);
             vnodes.count_indexes(vnode);
             storage.merging.look_at(vnode);
             storage.expiring.add(vnode);

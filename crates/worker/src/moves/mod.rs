@@ -20,8 +20,12 @@ pub(crate) struct Moves {
     releases: BTreeMap<VnodeId, Release>,
     /// One claim is under way at a time, for any number of vnodes.
     claim: Option<Box<Claim>>,
-    /// Checkpoints of vnodes that are being claimed, or that were claimed but could not be loaded. The log is not trimmed
-    /// beyond them, because the directory may name these checkpoints.
+    /// `true` if the last claim has left vnodes for the next one.
+    has_more: bool,
+    /// Vnodes whose claim has failed, each with the time from which on it is tried again.
+    paused: BTreeMap<VnodeId, Monotonic>,
+    /// Checkpoints of vnodes that are being claimed. The log is not trimmed beyond them, because the directory may name
+    /// these checkpoints.
     reserved: BTreeMap<VnodeId, ReservedCheckpoint>,
 }
 
@@ -38,6 +42,11 @@ impl Moves {
 
     pub(crate) const fn is_claiming(&self) -> bool {
         self.claim.is_some()
+    }
+
+    /// Returns `true` once after a claim that has left vnodes for the next one.
+    pub(crate) fn take_has_more(&mut self) -> bool {
+        std::mem::take(&mut self.has_more)
     }
 
     /// Returns the number of releases that are under way.

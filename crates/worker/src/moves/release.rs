@@ -40,6 +40,11 @@ impl Moves {
         self.releases.entry(vnode).or_insert(Release::Preparing);
     }
 
+    /// Releases a vnode that was just claimed, and that must not take any work.
+    pub(super) fn release_at_once(&mut self, vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
+        self.releases.insert(vnode, stop_serving(vnodes, cx, vnode));
+    }
+
     /// Makes the acknowledgements and receipts of vnodes that leave due now, because the releases wait for them.
     pub(crate) fn hurry_releases(&self, vnodes: &mut Vnodes, cx: &mut Context) {
         for release in self.releases.values() {
@@ -91,7 +96,7 @@ impl Moves {
 fn stop_serving(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Release {
     let sources: Vec<VnodeId> =
         vnodes.get(vnode).iter().flat_map(|hosted| hosted.incoming.keys()).copied().collect();
-    vnodes.leaving.insert(vnode);
+    vnodes.begin_leaving(vnode);
     sources.into_iter().for_each(|source| drop_queued_forwards(vnodes, cx, source, vnode));
     cx.forget_parked(vnode);
     cx.relays.forget(vnode);

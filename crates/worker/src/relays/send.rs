@@ -58,12 +58,12 @@ impl Context {
         }
     }
 
-    /// Returns the id under which this worker runs a command of another one. Its answer is sent back.
-    pub(crate) fn run_for(&mut self, reply_to: ReplyTo) -> AdminId {
+    /// Returns the id under which this worker runs a command of another one. Its answer is sent back. `None` if
+    /// the command is running already.
+    pub(crate) fn run_for(&mut self, reply_to: ReplyTo) -> Option<AdminId> {
         // Members begin to count at random numbers, which are far from the ids that drivers give.
         let id = AdminId(reply_to.number);
-        self.relays.running.insert(id, reply_to);
-        id
+        self.relays.running.insert(id, reply_to).is_none().then_some(id)
     }
 
     /// Returns an answer to the operator, or to the worker that has passed the command on.

@@ -48,7 +48,7 @@ pub(crate) struct ManifestChange {
     /// `true` if `added` has all rows of the frozen memory table that are still needed. The table is dropped when this
     /// change is stored.
     pub(crate) unfreezes: bool,
-    /// The worker gives the vnode up.
+    /// `true` if the worker gives the vnode up with this change.
     pub(crate) releases: bool,
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use iris_types::request::{Answer, Request};
-use iris_types::{ErrorCode, Monotonic, Timestamp, VnodeId};
+use iris_types::{ErrorCode, Monotonic, Position, Timestamp, VnodeId};
 use iris_worker::{
     AdminAnswer, AdminCommand, AdminId, ClusterStatus, Input, MemberConfig, Placement, ServedVnodes,
     StopReason, Worker, WorkerConfig, WorkerIndex, WorkerLimits, member_index,
@@ -288,6 +288,59 @@ fn log_of_a_failed_member_is_freed_only_when_all_vnodes_have_owners() {
     world.release();
     world.seconds_until(|world| sealed_bytes(world) == 0);
     assert_eq!(world.texts(&alice), ["1", "2"]);
+}
+
+#[test]
+fn log_that_cannot_be_replayed_holds_up_only_its_own_vnodes() {
+    let (mut world, alice, bob) = chatting();
+    let (before, log) = (world.owners(), world.members.status[&1].members[1].record.log);
+    world.members.frozen.extend([1, 2]);
+    let logs = world.engine.engine().logs;
+    logs.trim(log, Position(logs.seal(log).unwrap().last.0 + 1)).unwrap();
+    let is_right = |(old, new): (&Option<usize>, Option<usize>)| new == (*old != Some(1)).then_some(0);
+    world.seconds_until(|world| {
+        before.iter().zip(world.owners()).all(is_right) && !world.members.warnings.is_empty()
+    });
+    assert!(world.members.warnings[0].contains("does not hold position"), "{:?}", world.members.warnings);
+    assert_eq!((world.texts(&bob).len(), world.owner(world.count().of_user(&user(&alice)))), (2, None));
+}
+
+#[test]
+fn vnode_whose_pending_work_is_missing_is_released_again_and_holds_up_no_other() {
+    let (mut world, alice, bob) = chatting();
+    let bad = world.count().of_user(&user(&alice));
+    // The forward to bob stays pending.
+    world.members.frozen.insert(2);
+    world.send(&alice, &bob, "3");
+    world.members.frozen = [1].into();
+    world.hold = vec!["load pending work"];
+    world.seconds_until(|world| world.held.len() == 2);
+    let runs = world.engine.engine().runs;
+    runs.drop_runs(
+        &runs.list().unwrap().iter().filter(|run| run.vnode == bad).map(|run| run.name).collect::<Vec<_>>(),
+    )
+    .unwrap();
+    world.release();
+    (0..20).for_each(|_| world.pass(1_000));
+    assert!(
+        world.count().all().all(|vnode| world.owner(vnode).is_some() != (vnode == bad)),
+        "{:?}",
+        world.owners()
+    );
+    assert!((1..=20).contains(&world.members.warnings.len()), "{:?}", world.members.warnings);
+    assert!(world.statistics(|statistics| statistics.releases) > 0 && world.stops.is_empty());
+}
+
+#[test]
+fn vnodes_do_not_move_again_and_again_for_a_member_that_cannot_claim() {
+    let (mut world, ..) = chatting();
+    world.hold = vec!["create log"];
+    world.join(3);
+    (0..30).for_each(|_| world.pass(1_000));
+    let claims = world.statistics(|statistics| statistics.claims);
+    (0..30).for_each(|_| world.pass(1_000));
+    assert!(is_served(&world));
+    assert_eq!(world.statistics(|statistics| statistics.claims), claims);
 }
 
 #[test]

@@ -60,7 +60,10 @@ fn requests_are_taken_only_under_the_present_epoch_and_not_during_a_release() {
     assert!(world.workers[1].serves(vnode, epoch));
     world.hold = vec!["flush"];
     pin(&mut world, &bob, 0);
-    assert!(!world.workers[1].serves(vnode, epoch));
+    assert!(
+        !world.workers[1].serves(vnode, epoch) && world.owner(vnode).is_none(),
+        "the edges hold its requests"
+    );
     world.release();
     pin(&mut world, &bob, 1);
     assert_eq!(world.owner(vnode), Some(1));
