@@ -146,14 +146,14 @@ impl Options {
             message_reads_max: [2, 1_000, 1_000][random.usize(..3)],
         };
         if random.u8(..3) == 0 {
-            options.as_cluster(&mut random)
+            options.into_cluster(&mut random)
         } else {
             Self { move_every_ms: 0, ..options }
         }
     }
 
     /// Returns the choices for a cluster. Its processes fail one by one much more often than all together.
-    fn as_cluster(self, random: &mut fastrand::Rng) -> Self {
+    fn into_cluster(self, random: &mut fastrand::Rng) -> Self {
         Self {
             workers: random.u16(2..=3),
             heartbeat_ms: random.u64(200..=400).max(self.disk_ms_max),

@@ -82,7 +82,7 @@ impl Ring {
     }
 }
 
-/// ARC-3, ARC-4, NFR-8, MSG-3, MSG-4
+/// ARC-5, ARC-7, NFR-8, MSG-3, MSG-4
 #[test]
 fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
     let folder = tempfile::tempdir().unwrap();

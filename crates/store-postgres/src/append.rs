@@ -156,7 +156,7 @@ fn restore(session: &Session, log: LogId, kept: &KeptLog) -> Result<(), Failure>
                 }
                 tracing::error!(
                     %log, lost,
-                    "the database had lost chunks that it had acknowledged; they were written again, and nothing is missing"
+                    "the database had lost chunks that it had acknowledged; they were written again"
                 );
             }
             None => tracing::error!(

@@ -72,6 +72,9 @@ pub(crate) enum PlanChange {
     },
 }
 
+/// Function that makes a [`PlanChange`] in the stored plan.
+type PlanEdit = Box<dyn Fn(&mut Plan) + Send>;
+
 pub(crate) fn status(arguments: &cli::ClusterStatus) -> Result<()> {
     let is_done = |report: &Report| !arguments.until_settled || report.unsettled == 0 && !report.in_doubt;
     let report = wait(&arguments.server, is_done)?;
@@ -142,7 +145,7 @@ impl PlanChange {
     /// Checks the change against the cluster, and stores it. Returns a text for the operator.
     pub(crate) async fn store(self, cluster: &ClusterStatus, engine: Engine) -> Result<String> {
         let active = |member: &MemberStatus| state(member) == "active";
-        let (change, text): (Box<dyn Fn(&mut Plan) + Send>, _) = match self {
+        let (change, text): (PlanEdit, _) = match self {
             Self::Pin { vnode, .. } if usize::from(vnode) >= cluster.owners.len() => {
                 bail!("there is no vnode {vnode}: the cluster has 0 to {}", cluster.owners.len() - 1)
             }

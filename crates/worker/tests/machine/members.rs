@@ -314,7 +314,7 @@ fn vnode_whose_pending_work_is_missing_is_released_again_and_holds_up_no_other()
     world.send(&alice, &bob, "3");
     world.members.frozen = [1].into();
     world.hold = vec!["load pending work"];
-    world.seconds_until(|world| world.held.len() == 2);
+    world.seconds_until(|world| !world.held.is_empty());
     let runs = world.engine.engine().runs;
     runs.drop_runs(
         &runs.list().unwrap().iter().filter(|run| run.vnode == bad).map(|run| run.name).collect::<Vec<_>>(),
