@@ -36,7 +36,7 @@ pub(crate) enum Command {
     Doctor(Doctor),
     /// Copy the data while the server runs, or check such a copy
     Backup(Backup),
-    /// Write a backup into an empty data directory
+    /// Write a backup into an empty data directory, or finish the restore of a database
     Restore(Restore),
     /// Replace damaged parts of the data from a backup, while the server runs or while it is stopped
     Repair(Repair),
@@ -333,10 +333,17 @@ pub(crate) struct Backup {
 #[derive(Debug, Args)]
 pub(crate) struct Restore {
     /// Directory of all backups
-    pub(crate) from: PathBuf,
+    #[arg(required_unless_present = "database")]
+    pub(crate) from: Option<PathBuf>,
     /// Name of the backup [default: the newest]
     #[arg(long)]
     pub(crate) at: Option<String>,
+    /// Finish the restore of a PostgreSQL database, which its own tools have made, before any server starts with it
+    #[arg(long, conflicts_with_all = ["from", "at"])]
+    pub(crate) database: bool,
+    /// Greatest generation that a server has had, if it is newer than the backup. Each start logs its generation
+    #[arg(long, value_name = "NUMBER", default_value_t = 0, hide_default_value = true)]
+    pub(crate) after_generation: u16,
     #[command(flatten)]
     pub(crate) server: ServerSelection,
 }

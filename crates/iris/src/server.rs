@@ -16,7 +16,6 @@ use iris_core::{Core, CoreConfig, CoreEvent};
 use iris_edge::{Clock, CoreLink, Edge, EdgeLink, FailureHandler, SystemClock};
 use iris_server_files::random;
 use iris_types::limits::MEMBER_LOG_TAIL_BYTES_MAX;
-use iris_types::placement::VnodeCount;
 use iris_worker::{Rate, StopReason, WorkerLimits};
 use tokio::sync::mpsc;
 
@@ -339,11 +338,13 @@ fn start_core(
     reports: mpsc::Sender<CoreEvent>,
 ) -> Result<StopOnDrop> {
     let worker = &config.worker;
+    let cell = storage.cell(worker)?;
+    tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
     let seeds = (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?;
     let member = node.map(|node| node.member(config, storage)).transpose()?.flatten();
     let log_tail_bytes_max = if member.is_some() { MEMBER_LOG_TAIL_BYTES_MAX } else { u64::MAX };
     let core = Core::start(CoreConfig {
-        vnodes: VnodeCount::new(worker.vnodes).context("worker.vnodes: 1 to 65536")?,
+        vnodes: cell.vnodes,
         workers: worker.workers,
         limits: WorkerLimits {
             flush_bytes: worker.flush_bytes,

@@ -10,12 +10,15 @@ use std::thread::JoinHandle;
 
 use anyhow::{Context, Result, bail};
 use iris_core::{Core, CoreClock};
-use iris_server_files::read_private;
+use iris_server_files::{random, read_private};
 use iris_store::Engine;
 use iris_store::keys::{DataKey, MasterKey};
 use iris_store_local::LocalEngine;
+use iris_types::placement::VnodeCount;
+use iris_worker::{Cell, ClusterId};
 
 use crate::backup;
+use crate::clock::wall;
 use crate::config;
 use crate::data_key::{self, PUT_THE_KEY_BACK};
 use crate::import::check_imported;
@@ -46,12 +49,36 @@ impl Storage {
         Ok(storage)
     }
 
+    /// Returns the identity of the data, and creates it at the first start. No worker may start before this.
+    ///
+    /// # Errors
+    /// The data have another number of vnodes than `worker`, or the engine fails.
+    pub(crate) fn cell(&self, worker: &config::Worker) -> Result<Cell> {
+        let vnodes = VnodeCount::new(worker.vnodes).context("worker.vnodes: 1 to 65536")?;
+        Ok(Cell::read_or_create(&self.engine(), vnodes, ClusterId(*random::<8>()?), wall())?)
+    }
+
     /// Opens a store that may have only a part of the data, because an import was interrupted.
     pub(crate) fn open_unfinished(config: &config::Storage) -> Result<Self> {
-        Ok(match &config.postgres {
+        Self::checked(match &config.postgres {
             Some(postgres) => Self::Database(Database::open(config, postgres)?),
-            None => Self::Files(Files::open(config, config.directory()?)?),
+            None => {
+                let directory = config.directory()?;
+                backup::check_restored(directory)?;
+                Self::Files(Files::open(config, directory)?)
+            }
         })
+    }
+
+    /// Opens a data directory whose restore is not finished.
+    pub(crate) fn open_restored(config: &config::Storage) -> Result<Self> {
+        Self::checked(Self::Files(Files::open(config, config.directory()?)?))
+    }
+
+    /// Refuses data of a newer format, so that no command changes them.
+    fn checked(storage: Self) -> Result<Self> {
+        Cell::read(&storage.engine())?;
+        Ok(storage)
     }
 
     /// Returns the engine, which encrypts all data.

@@ -70,7 +70,7 @@ fn restored_server_has_everything_that_was_acknowledged_before_the_backup() {
     let refused = command(&server, &["restore", to]);
     assert!(refused.0 == Some(1) && refused.2.contains("is not empty"), "{refused:?}");
     std::fs::remove_dir_all(server.data()).unwrap();
-    done(&server, &["restore", to]);
+    assert!(done(&server, &["restore", to]).contains("generation 1"));
     server.restart();
     let mut bob = server.chat("bob", "b");
     let mut expected = numbered("before", 40);

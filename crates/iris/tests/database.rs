@@ -147,3 +147,35 @@ fn data_moves_between_files_and_database() {
     assert_eq!(back.chat("carol", "c").texts(), ["from the database"]);
     assert_eq!(back.stop(), Some(0));
 }
+
+#[test]
+fn restored_database_takes_the_next_generation_and_keeps_its_number_of_vnodes() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    let section = format!("[storage.postgres]\n{}\n[admin]", settings(&database));
+    let changes = [("directory = \"data\"\n", ""), ("[admin]", section.as_str())];
+    let mut server = Configured::new(folder.path(), &changes);
+    let file = server.file("iris.toml");
+    let restore =
+        |more: &[&str]| run(iris().args(["restore", "--database", "--config"]).arg(&file).args(more));
+    let (code, _, error) = restore(&[]);
+    assert!(code == Some(1) && error.contains("no server has ever started"), "{error}");
+    server.start();
+    server.chat("alice", "a").ask("send", json!({"to": "bob", "text": "only in the log"}), "sent");
+    server.signal(rustix::process::Signal::KILL);
+    for (more, generation) in [(&[][..], "generation 1"), (&["--after-generation", "6"], "generation 7")] {
+        let (code, said, error) = restore(more);
+        assert!(code == Some(0) && said.contains(generation), "{said}{error}");
+    }
+    server.start();
+    server.wait_for_log("generation 7", 1);
+    server.chat("carol", "c").ask("send", json!({"to": "bob", "text": "of generation 7"}), "sent");
+    server.signal(rustix::process::Signal::KILL);
+    server.start();
+    assert_eq!(server.chat("bob", "b").texts(), ["only in the log", "of generation 7"]);
+    assert_eq!(server.stop(), Some(0));
+    let text = std::fs::read_to_string(&file).unwrap();
+    std::fs::write(&file, text.replace("vnodes = 256", "vnodes = 8")).unwrap();
+    let (code, _, error) = run(iris().args(["serve", "--config"]).arg(&file));
+    assert!(code == Some(1) && error.contains("set vnodes = 256 in [worker]"), "{error}");
+}

@@ -51,6 +51,7 @@ pub use admin::{AdminAnswer, AdminCommand, AdminId};
 pub use config::{MemberConfig, Placement, WorkerConfig, WorkerIndex, WorkerLimits};
 pub use engine::blocks::SharedCache;
 pub use engine::call::{Call, CallId, CallQueue, CallResult};
+pub use engine::cell::{Cell, CellError, ClusterId, Generation};
 pub use engine::copy::{CopiedVnode, read_run, vnodes_without_logs};
 pub use engine::directory::{named_runs, runs};
 pub use engine::execute::execute;

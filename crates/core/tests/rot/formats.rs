@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 use iris_store_local::{Disk as _, SimDisk};
+use iris_types::placement::VnodeCount;
 use iris_types::request::{
     Answer, BlockUser, CursorCheck, HistoryFrom, ListConversations, MarkRead, ReadHistory, ReadReceipts,
     ReadRoster, Request, SendMessage, SetFlags,
@@ -16,13 +17,21 @@ use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, CreateGroup, FORMAT, Flags, GroupDescription,
     GroupTitle, HistoryEntry, InboxItem, MessageId, Offset, Policy, Seq, Target, Timestamp,
 };
+use iris_worker::{Cell, ClusterId, Generation};
 
-use crate::server::{NOON, Server, make_keys, message, sent, user};
+use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
 
 const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 /// File with what the users see of a data directory.
 const SEEN: &str = "seen.txt";
+const CELL: Cell = Cell {
+    number: 0,
+    generation: Generation(0),
+    cluster: ClusterId([0xc1; 8]),
+    vnodes: VnodeCount::new(VNODES).unwrap(),
+    created: Timestamp(NOON),
+};
 
 fn id(number: u8) -> MessageId {
     MessageId::from_parts(Timestamp(NOON), [number; 10])
@@ -46,6 +55,7 @@ fn create_group() -> Request {
 fn write(disk: &SimDisk) {
     make_keys(disk);
     let mut server = Server::start(disk, 1).unwrap();
+    Cell::read_or_create(&server.engine, CELL.vnodes, CELL.cluster, CELL.created).unwrap();
     USERS.iter().for_each(|name| drop(server.attach(name, TOKEN)));
     server.revoke("carol", REVOKED);
     server.send("alice", "bob", id(2), "good morning");
@@ -206,6 +216,7 @@ fn data_of_every_format_is_read_and_continued() {
         let directory = formats().join(format.to_string());
         let disk = load(&directory);
         let mut server = Server::start(&disk, 2).unwrap();
+        assert_eq!(Cell::read(&server.engine), Ok(Some(CELL)));
         let expected = std::fs::read_to_string(directory.join(SEEN)).unwrap();
         assert_eq!(seen(&mut server), expected, "format {format}");
         // Retries are recognised, and new messages follow on the old ones.

@@ -1,4 +1,4 @@
-//! `iris restore`: writes a backup into an empty data directory.
+//! `iris restore`: writes a backup into an empty data directory, and gives restored data their next generation.
 
 use std::fs;
 use std::path::Path;
@@ -7,13 +7,15 @@ use anyhow::{Context, Result, bail};
 use iris_console::print_line;
 use iris_server_files::write_private;
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
+use iris_worker::{Cell, Generation};
 
 use super::directory::BackupDirectory;
 use super::listed;
 use crate::cli::Restore;
+use crate::config;
 use crate::data_key;
 use crate::owner;
-use crate::storage::{REPAIR, master_key};
+use crate::storage::{REPAIR, Storage, master_key};
 
 /// Name of a file that exists in the data directory while a restore is under way.
 const UNFINISHED: &str = "restoring";
@@ -30,11 +32,35 @@ pub(crate) fn check_restored(directory: &Path) -> Result<()> {
 
 pub(crate) fn restore(arguments: &Restore) -> Result<()> {
     let storage = arguments.server.configuration()?.storage;
+    match &arguments.from {
+        Some(from) => restore_files(from, arguments, &storage),
+        None => finish_database(&storage, Generation(arguments.after_generation)),
+    }
+}
+
+/// Gives a database that its own tools have restored the next generation.
+fn finish_database(config: &config::Storage, used: Generation) -> Result<()> {
+    let mut config = config.clone();
+    let Some(postgres) = &mut config.postgres else {
+        bail!("this server has its data in files, not in PostgreSQL: run `iris restore BACKUPS`");
+    };
+    // No core of a cluster may run meanwhile either.
+    postgres.lease = iris_store_postgres::Lease::Exclusive;
+    let generation = Cell::take_next_generation(&Storage::open(&config)?.engine(), used)?;
+    print_line!(
+        "the data are now generation {generation}\n\
+         Start the server. Clients notice by themselves that messages since the backup are gone.\n\
+         What was revoked since then is valid again: repeat `iris admin revoke` for it."
+    );
+    Ok(())
+}
+
+fn restore_files(from: &Path, arguments: &Restore, storage: &config::Storage) -> Result<()> {
     let directory = storage.directory()?;
-    let backups = BackupDirectory::open(&arguments.from)?;
+    let backups = BackupDirectory::open(from)?;
     owner::check_new(directory)?;
     let name = backups.choose(arguments.at.as_deref())?;
-    let master = master_key(&storage).context("a backup needs the master key of the server that made it")?;
+    let master = master_key(storage).context("a backup needs the master key of the server that made it")?;
     let others = || {
         let names = backups.names(true).unwrap_or_default();
         format!("cannot restore the backup {name}; --at NAME takes another one of: {}", names.join(", "))
@@ -44,8 +70,9 @@ pub(crate) fn restore(arguments: &Restore) -> Result<()> {
     let own = RealDisk::open(&backups.folder(&name))?;
     let backup = Backup { shared: &backups.disk, own: &own, files: &files };
     let lost = write(&backup, &wrapped, directory, &others)?;
+    let generation = finish(storage, Generation(arguments.after_generation)).with_context(others)?;
     print_line!(
-        "restored the backup {name} to {}: {} files\n\
+        "restored the backup {name} to {}: {} files, generation {generation}\n\
          Start the server. Clients notice by themselves that messages since then are gone.\n\
          What was revoked since then is valid again: repeat `iris admin revoke` for it.",
         directory.display(),
@@ -89,9 +116,17 @@ fn write(
         RestoreError::Disk(_) => error.into(),
     })?;
     data_key::write(directory, wrapped)?;
+    Ok(lost)
+}
+
+/// Gives the restored files their generation, and then allows servers to start with them.
+fn finish(config: &config::Storage, used: Generation) -> Result<Generation> {
+    let storage = Storage::open_restored(config)?;
+    let generation = Cell::take_next_generation(&storage.engine(), used)?;
+    let disk = RealDisk::open(config.directory()?)?;
     disk.remove(UNFINISHED)?;
     disk.sync_directory("")?;
-    Ok(lost)
+    Ok(generation)
 }
 
 /// Returns the names of everything in `directory` except [`NO_DATA`].

@@ -38,7 +38,6 @@ impl Files {
     pub(super) fn open(config: &config::Storage, directory: &Path) -> Result<Self> {
         owner::check(directory)?;
         let master = master_key(config)?;
-        backup::check_restored(directory)?;
         if let Some(parent) = directory.parent() {
             std::fs::create_dir_all(parent).with_context(|| format!("cannot create {}", parent.display()))?;
         }

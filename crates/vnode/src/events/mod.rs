@@ -1,8 +1,8 @@
 //! Events: the changes that are committed. An event contains new values, never differences.
 //!
 //! A chunk is a version byte (2) and events, each: number of the vnode in this chunk, kind, length of the fields,
-//! fields. The first event of a vnode has number 0, then vnode 2 and epoch; the vnodes are numbered from 1 on in this
-//! order. For the fields see [`crate::codec`]. Kinds:
+//! fields. The first event of a vnode has number 0, then vnode 2 and its epoch without the generation; the vnodes are
+//! numbered from 1 on in this order. For the fields see [`crate::codec`]. Kinds:
 //!
 //! 1. direct message: conversation 16, lower member, higher member, side 1, seq, id 16, sent-at, body
 //! 2. inbox entry: user, offset, source, [`crate::item`]. The source is 0; or 1, the vnode 2 and the position of the

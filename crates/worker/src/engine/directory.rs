@@ -28,6 +28,16 @@ pub(crate) enum EntryError {
     Malformed(#[from] Malformed),
 }
 
+impl EntryError {
+    /// Returns the error as one of the engine, with the key of the register.
+    pub(crate) fn of_register(self, key: &str) -> StoreError {
+        match self {
+            Self::Newer => StoreError::Io(format!("{key}: {self}")),
+            Self::Malformed(_) => StoreError::Corrupt { what: format!("{key}: {self}") },
+        }
+    }
+}
+
 /// Directory entry of one vnode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Entry {
@@ -109,10 +119,7 @@ pub fn named_runs(engine: &Engine) -> Result<BTreeSet<RunName>, StoreError> {
 pub fn runs(engine: &Engine) -> Result<Vec<RunMeta>, StoreError> {
     let mut runs = Vec::new();
     for (key, value) in engine.registers.scan(PREFIX)? {
-        let entry = Entry::decode(value.bytes).map_err(|error| match error {
-            EntryError::Newer => StoreError::Io(format!("{key}: {error}")),
-            EntryError::Malformed(_) => StoreError::Corrupt { what: format!("{key}: {error}") },
-        })?;
+        let entry = Entry::decode(value.bytes).map_err(|error| error.of_register(&key))?;
         runs.extend(entry.manifest.runs());
     }
     Ok(runs)

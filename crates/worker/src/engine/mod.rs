@@ -3,6 +3,7 @@
 
 pub mod blocks;
 pub mod call;
+pub mod cell;
 pub mod copy;
 pub(crate) mod directory;
 pub mod execute;

@@ -10,6 +10,7 @@ use iris_types::{Position, VnodeId};
 use iris_vnode::{ChunkReader, Map};
 
 use crate::engine::call::{LogTail, Recover, Recovered, VnodeTail};
+use crate::engine::cell::without_generation;
 use crate::engine::execute::{log_error, put_runs};
 use crate::ids::IdGenerator;
 
@@ -50,8 +51,8 @@ impl Recovery<'_> {
         let mut reader = ChunkReader::new(bytes).map_err(malformed)?;
         while let Some((vnode, epoch, event)) = reader.next_event().map_err(malformed)? {
             // Events of earlier epochs are in the runs already. Events of later epochs cannot be in this log.
-            let counts = tails.get(&vnode).is_some_and(|tail| tail.epoch == epoch && position > tail.start);
-            if !counts {
+            let counts = |tail: &VnodeTail| without_generation(tail.epoch) == epoch && position > tail.start;
+            if !tails.get(&vnode).is_some_and(counts) {
                 continue;
             }
             let mem = self.tables.entry(vnode).or_default();

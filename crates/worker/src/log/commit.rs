@@ -7,6 +7,7 @@ use iris_vnode::{ChunkNumber, Event};
 
 use crate::context::{CallPurpose, Context};
 use crate::engine::call::Work;
+use crate::engine::cell::without_generation;
 use crate::log::state::{Chunk, CommittedPosition, InDoubt, InFlight};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
@@ -35,7 +36,7 @@ pub(crate) fn commit(
     let mono = cx.mono;
     let chunk = &mut cx.log.open;
     let before = chunk.writer.len();
-    chunk.writer.push(vnode, epoch, &event);
+    chunk.writer.push(vnode, without_generation(epoch), &event);
     let event_bytes = event.bytes().max(chunk.writer.len() - before);
     let row_bytes = event.row_bytes();
     chunk.event_bytes += event_bytes;

@@ -1,0 +1,278 @@
+//! The register `cell`, which says what the stored data are: their format, their cluster, their number of vnodes, and how
+//! often they were restored. A process reads it before it starts a worker.
+//!
+//! Layout: format 2, cell 2, generation 2, cluster id 8, number of vnodes 4, created 8, tagged fields.
+
+use std::cmp::Ordering;
+use std::fmt;
+
+use bytes::{BufMut, Bytes};
+use iris_store::{Change, Compared, Engine, StoreError, Value};
+use iris_types::placement::VnodeCount;
+use iris_types::{Epoch, FORMAT, Timestamp};
+use iris_vnode::codec::{Malformed, Reader};
+
+use crate::engine::directory::{self, Entry};
+
+const KEY: &str = "cell";
+/// Bits of an epoch that count the owners of its vnode. The generation is above them.
+const COUNT_BITS: u32 = 48;
+
+/// Identity of the stored data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cell {
+    /// Number of the cell in its cluster. The first one has 0.
+    pub number: u16,
+    pub generation: Generation,
+    pub cluster: ClusterId,
+    pub vnodes: VnodeCount,
+    pub created: Timestamp,
+}
+
+/// Random id that a cluster gets at its first start. Restores and imports keep it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ClusterId(pub [u8; 8]);
+
+/// Number that begins at 0 and grows with each restore. It is in the upper 16 bits of each epoch, so that owners of
+/// restored data have greater epochs than all owners before.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Generation(pub u16);
+
+/// Reason for which the stored data cannot be used by this process. Nothing was changed.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum CellError {
+    #[error(
+        "the data have format {0}, and this version of Iris knows format {FORMAT}: start the newer version that wrote them, \
+         or restore a backup from before the upgrade"
+    )]
+    NewerFormat(u16),
+    #[error(
+        "the data have {stored} vnodes, the configuration {configured}, and the number can never be changed: set \
+         vnodes = {stored} in [worker]"
+    )]
+    OtherVnodeCount { stored: u32, configured: u32 },
+    #[error("no server has ever started with these data: check that the configuration names the right ones")]
+    Missing,
+    #[error("another process has changed {0}: stop all servers that use these data, and try again")]
+    InUse(String),
+    #[error("all {} generations are used", u16::MAX)]
+    NoGenerationLeft,
+    #[error(transparent)]
+    Store(#[from] StoreError),
+}
+
+impl Cell {
+    /// Reads the register. `None` if no server has started with this store yet.
+    ///
+    /// # Errors
+    /// [`CellError::NewerFormat`], or the engine's error.
+    pub fn read(engine: &Engine) -> Result<Option<Self>, CellError> {
+        engine.registers.read(KEY)?.map(|value| Self::decode(value.bytes)).transpose()
+    }
+
+    /// Reads the register, or creates it with the id `cluster`. If several processes do so at once, all of them get the
+    /// same result.
+    ///
+    /// # Errors
+    /// As [`Self::read`], and [`CellError::OtherVnodeCount`].
+    pub fn read_or_create(
+        engine: &Engine,
+        vnodes: VnodeCount,
+        cluster: ClusterId,
+        now: Timestamp,
+    ) -> Result<Self, CellError> {
+        let new = Self { number: 0, generation: Generation(0), cluster, vnodes, created: now };
+        let cell = match Self::read(engine)? {
+            Some(cell) => cell,
+            None => new.create(engine)?,
+        };
+        if cell.vnodes != vnodes {
+            return Err(CellError::OtherVnodeCount { stored: cell.vnodes.get(), configured: vnodes.get() });
+        }
+        Ok(cell)
+    }
+
+    /// Creates the register, unless another process is faster. Returns its value.
+    fn create(self, engine: &Engine) -> Result<Self, CellError> {
+        // If there are directory entries without the register, they say the number. Entries that a faster process is
+        // writing may be incomplete, but it has created the register before.
+        let entries = u32::try_from(engine.registers.scan(directory::PREFIX)?.len()).ok();
+        let cell = Self { vnodes: entries.and_then(VnodeCount::new).unwrap_or(self.vnodes), ..self };
+        let change = Change { key: KEY.to_owned(), expected: None, bytes: cell.encode() };
+        match engine.registers.compare_and_set(&[change])? {
+            Compared::Set => Ok(cell),
+            Compared::Conflict { .. } => Self::read(engine)?.ok_or(CellError::Missing),
+        }
+    }
+
+    /// Returns the first generation after both the stored one and `used`.
+    ///
+    /// # Errors
+    /// [`CellError::NoGenerationLeft`].
+    pub fn generation_after(&self, used: Generation) -> Result<Generation, CellError> {
+        self.generation.max(used).0.checked_add(1).map(Generation).ok_or(CellError::NoGenerationLeft)
+    }
+
+    /// Gives restored data the first generation after both their own and `used`, and returns it. The register and the
+    /// epochs of all directory entries change in one step. No server may use the data meanwhile.
+    ///
+    /// # Errors
+    /// Any [`CellError`] except [`CellError::OtherVnodeCount`].
+    pub fn take_next_generation(engine: &Engine, used: Generation) -> Result<Generation, CellError> {
+        let Value { version, bytes } = engine.registers.read(KEY)?.ok_or(CellError::Missing)?;
+        let cell = Self::decode(bytes)?;
+        let generation = cell.generation_after(used)?;
+        let bytes = Self { generation, ..cell }.encode();
+        let mut changes = vec![Change { key: KEY.to_owned(), expected: Some(version), bytes }];
+        for (key, value) in engine.registers.scan(directory::PREFIX)? {
+            let entry = Entry::decode(value.bytes).map_err(|error| error.of_register(&key))?;
+            let bytes = Entry { epoch: generation.with_count_of(entry.epoch), ..entry }.encode();
+            changes.push(Change { key, expected: Some(value.version), bytes });
+        }
+        match engine.registers.compare_and_set(&changes)? {
+            Compared::Set => Ok(generation),
+            Compared::Conflict { key, .. } => Err(CellError::InUse(key)),
+        }
+    }
+
+    fn encode(&self) -> Bytes {
+        let mut bytes = Vec::new();
+        bytes.put_u16(FORMAT);
+        bytes.put_u16(self.number);
+        bytes.put_u16(self.generation.0);
+        bytes.put_slice(&self.cluster.0);
+        bytes.put_u32(self.vnodes.get());
+        bytes.put_u64(self.created.0);
+        bytes.into()
+    }
+
+    fn decode(bytes: Bytes) -> Result<Self, CellError> {
+        let mut reader = Reader::new(bytes, "register cell");
+        let corrupt = |error: Malformed| CellError::Store(StoreError::Corrupt { what: error.to_string() });
+        let format = reader.u16().map_err(corrupt)?;
+        match format.cmp(&FORMAT) {
+            Ordering::Less => Err(corrupt(reader.malformed())),
+            Ordering::Equal => Self::read_fields(reader).map_err(corrupt),
+            Ordering::Greater => Err(CellError::NewerFormat(format)),
+        }
+    }
+
+    fn read_fields(mut reader: Reader) -> Result<Self, Malformed> {
+        let (number, generation) = (reader.u16()?, Generation(reader.u16()?));
+        let cluster = ClusterId(reader.array()?);
+        let vnodes = VnodeCount::new(reader.u32()?).ok_or(reader.malformed())?;
+        let created = Timestamp(reader.u64()?);
+        reader.tagged().end()?;
+        Ok(Self { number, generation, cluster, vnodes, created })
+    }
+}
+
+impl Generation {
+    /// Returns the epoch of this generation that has the same count of owners as `epoch`.
+    const fn with_count_of(self, epoch: Epoch) -> Epoch {
+        Epoch((self.0 as u64) << COUNT_BITS | without_generation(epoch).0)
+    }
+}
+
+/// Returns an epoch as chunks contain it. They leave the generation out, so that they stay small, and so that a start
+/// replays a log from before a restore. The rest of an epoch is never repeated within a log.
+pub(crate) const fn without_generation(epoch: Epoch) -> Epoch {
+    Epoch(epoch.0 & ((1 << COUNT_BITS) - 1))
+}
+
+impl fmt::Display for ClusterId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:016x}", u64::from_be_bytes(self.0))
+    }
+}
+
+impl fmt::Display for Generation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use iris_store::Version;
+    use iris_store::memory::MemoryEngine;
+    use iris_types::{LogId, Position, VnodeId};
+
+    use super::*;
+    use crate::engine::directory::Owner;
+
+    fn start(engine: &Engine, vnodes: u32, id: u8) -> Result<Cell, CellError> {
+        Cell::read_or_create(engine, VnodeCount::new(vnodes).unwrap(), ClusterId([id; 8]), Timestamp(9))
+    }
+
+    fn add_entry(engine: &Engine, vnode: u16, epoch: u64) {
+        let entry = Entry {
+            epoch: Epoch(epoch),
+            owner: Owner { log: LogId([1; 16]), checkpoint: Position(1), is_released: false },
+            dedup_horizon: Timestamp(0),
+            stream_ends: <_>::default(),
+            manifest: <_>::default(),
+        };
+        let change = Change { key: directory::key(VnodeId(vnode)), expected: None, bytes: entry.encode() };
+        engine.registers.compare_and_set(&[change]).unwrap();
+    }
+
+    #[test]
+    fn register_has_its_documented_layout() {
+        let engine = MemoryEngine::new().engine();
+        start(&engine, 256, 7).unwrap();
+        let expected = [&[0, 1, 0, 0, 0, 0][..], &[7; 8], &[0, 0, 1, 0], &[0, 0, 0, 0, 0, 0, 0, 9]].concat();
+        assert_eq!(engine.registers.read(KEY).unwrap().unwrap().bytes, expected);
+    }
+
+    #[test]
+    fn process_that_loses_the_race_to_create_the_register_gets_the_value_of_the_winner() {
+        let engine = MemoryEngine::new().engine();
+        let winner = start(&engine, 4, 1).unwrap();
+        add_entry(&engine, 0, 1);
+        assert_eq!(Cell { cluster: ClusterId([2; 8]), ..winner }.create(&engine), Ok(winner));
+        assert_eq!(start(&engine, 4, 3), Ok(winner));
+    }
+
+    #[test]
+    fn other_number_of_vnodes_is_refused_and_not_stored() {
+        let engine = MemoryEngine::new().engine();
+        (0..2).for_each(|vnode| add_entry(&engine, vnode, 1));
+        for _ in 0..2 {
+            assert_eq!(start(&engine, 8, 1), Err(CellError::OtherVnodeCount { stored: 2, configured: 8 }));
+        }
+        assert!(start(&engine, 2, 1).is_ok());
+    }
+
+    #[test]
+    fn newer_format_is_refused_whatever_follows_its_number() {
+        let engine = MemoryEngine::new().engine();
+        let bytes = Bytes::copy_from_slice(&(FORMAT + 1).to_be_bytes());
+        engine.registers.compare_and_set(&[Change { key: KEY.to_owned(), expected: None, bytes }]).unwrap();
+        let refused = CellError::NewerFormat(FORMAT + 1);
+        assert_eq!(start(&engine, 4, 1), Err(refused.clone()));
+        assert_eq!(Cell::take_next_generation(&engine, Generation(0)), Err(refused));
+        assert_eq!(engine.registers.read(KEY).unwrap().unwrap().version, Version(1));
+    }
+
+    #[test]
+    fn next_generation_is_above_the_used_one_and_in_every_epoch() {
+        let engine = MemoryEngine::new().engine();
+        assert_eq!(Cell::take_next_generation(&engine, Generation(0)), Err(CellError::Missing));
+        let cell = start(&engine, 2, 1).unwrap();
+        add_entry(&engine, 0, 5);
+        add_entry(&engine, 1, 6);
+        for (used, next) in [(0, 1), (0, 2), (7, 8)] {
+            assert_eq!(Cell::take_next_generation(&engine, Generation(used)), Ok(Generation(next)));
+            assert_eq!(start(&engine, 2, 9), Ok(Cell { generation: Generation(next), ..cell }));
+            let entries = engine.registers.scan(directory::PREFIX).unwrap().into_iter();
+            let epochs: Vec<u64> =
+                entries.map(|(_, one)| Entry::decode(one.bytes).unwrap().epoch.0).collect();
+            assert_eq!(epochs, [5, 6].map(|count| u64::from(next) << 48 | count));
+        }
+        let last = Cell::take_next_generation(&engine, Generation(u16::MAX));
+        assert_eq!(last, Err(CellError::NoGenerationLeft));
+    }
+}
