@@ -14,6 +14,7 @@ use iris_worker::{AdminAnswer, AdminId, Input, Output, StopReason, Worker, Worke
 use crate::call_queues::Job;
 use crate::edges::Outbox;
 use crate::event::{Event, input_of};
+use crate::isolations::Order;
 use crate::mailbox::Mailbox;
 use crate::members::{Member, Peers};
 use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
@@ -189,6 +190,7 @@ impl Driver {
                 self.admin.insert(id);
                 Input::Admin { id, command }
             }
+            Event::Isolations(stored) => Input::Isolations(stored),
             Event::ReadOnly(on) => Input::ReadOnly(on),
             Event::Drain => Input::Drain,
         };
@@ -262,6 +264,10 @@ impl Driver {
         }
         // The worker is running, or the restart has to wait for a call.
         let Some(reason) = self.stopped.take_if(|_| self.blocking_calls == 0) else { return };
+        if matches!(reason, StopReason::Defect(_)) {
+            // The mailbox is closed only if the core stops.
+            let _ = self.shared.isolations.push_internal(Order::Add(self.worker.new_isolations()));
+        }
         let (now, mono) = (self.clock)();
         let Some(restarted) = self.worker.restart(&reason, now, mono) else {
             return (self.progress.report)(CoreEvent::Stopped(reason));

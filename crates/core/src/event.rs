@@ -23,6 +23,7 @@ pub(crate) enum Event {
         id: AdminId,
         command: AdminCommand,
     },
+    Isolations(Vec<iris_worker::Isolation>),
     ReadOnly(bool),
     Drain,
 }

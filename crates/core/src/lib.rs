@@ -9,6 +9,7 @@ mod call_queues;
 mod driver;
 mod edges;
 mod event;
+mod isolations;
 mod mailbox;
 mod members;
 mod router;
@@ -25,7 +26,7 @@ use iris_types::placement::VnodeCount;
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
 use iris_worker::{
-    AdminAnswer, AdminCommand, AdminId, Placement, Restarted, SharedCache, Statistics, StopReason,
+    AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, SharedCache, Statistics, StopReason,
     WorkerConfig, WorkerIndex, WorkerLimits,
 };
 
@@ -33,6 +34,8 @@ use crate::call_queues::CallQueues;
 use crate::driver::Driver;
 use crate::edges::Edges;
 use crate::event::Event;
+pub use crate::isolations::IsolationReply;
+use crate::isolations::{Isolations, Order};
 use crate::mailbox::{Bound, Mailbox};
 use crate::members::ClusterState;
 pub use crate::members::{Member, PacketSender};
@@ -91,6 +94,7 @@ pub(crate) struct CoreState {
     pub(crate) cluster: ClusterState,
     pub(crate) call_queues: CallQueues,
     pub(crate) statistics: Vec<Mutex<Statistics>>,
+    pub(crate) isolations: Mailbox<Order>,
     answers: Mutex<BTreeMap<AdminId, AdminReply>>,
     next_admin: AtomicU64,
 }
@@ -102,8 +106,8 @@ impl Core {
     /// Starts the threads of the core. Each worker begins to take over its vnodes.
     ///
     /// # Errors
-    /// The system's error if a thread cannot be started, or `InvalidInput` if [`CoreConfig::seeds`] has fewer values
-    /// than there are workers.
+    /// The system's error if a thread cannot be started, the engine's if the isolations cannot be read, or
+    /// `InvalidInput` if [`CoreConfig::seeds`] has fewer values than there are workers.
     pub fn start(config: CoreConfig) -> std::io::Result<Arc<Self>> {
         let placement = Placement::spread(if config.member.is_some() { 1 } else { config.workers });
         let workers = placement.workers();
@@ -118,11 +122,14 @@ impl Core {
             cluster: ClusterState::default(),
             call_queues: CallQueues::new(workers),
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
+            isolations: Mailbox::new(bound),
             answers: Mutex::default(),
             next_admin: AtomicU64::new(1),
         });
+        let isolations = Isolations::read(&config.engine, &shared).map_err(std::io::Error::other)?;
         let cache = Arc::new(SharedCache::new(config.block_cache_bytes));
         let mut threads = call_queues::start(&shared, &config.engine, &cache, &config.report)?;
+        threads.push(spawn("isolations".to_owned(), &config.report, move || isolations.run())?);
         let progress = Arc::new(driver::Progress::new(workers, Arc::clone(&config.report)));
         for ((index, mailbox), seed) in (0..workers).zip(&shared.mailboxes).zip(config.seeds) {
             let worker_config = WorkerConfig {
@@ -169,6 +176,18 @@ impl Core {
     /// Revokes a device of a user. Calls `reply` once the revocation is durable.
     pub fn revoke_device(&self, user: UserId, device: DeviceId, reply: AdminReply) {
         self.administer(&user.clone(), AdminCommand::RevokeDevice { user, device }, reply);
+    }
+
+    /// Reads the stored isolations now, and calls `reply` with them. The workers apply them to all later requests.
+    pub fn read_isolations(&self, reply: IsolationReply) {
+        // If the core has stopped, `reply` is dropped.
+        let _ = self.shared.isolations.push_internal(Order::Read(reply));
+    }
+
+    /// Ends isolations durably, and calls `reply` with them.
+    pub fn lift_isolations(&self, lift: Lift, reply: IsolationReply) {
+        // If the core has stopped, `reply` is dropped.
+        let _ = self.shared.isolations.push_internal(Order::Lift(lift, reply));
     }
 
     /// Tells the workers that the disk is nearly full (`on`), or has enough space again.
@@ -267,6 +286,7 @@ impl CoreState {
 
     fn close(&self) {
         self.mailboxes.iter().for_each(|mailbox| mailbox.close());
+        self.isolations.close();
         self.call_queues.close();
     }
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use iris_cluster::{CoreLink, EdgeLink, ToCore, ToEdge};
-use iris_core::{Core, CoreConfig, CoreEvent};
+use iris_core::{Core, CoreConfig, CoreEvent, IsolationReply};
 use iris_store::memory::{DoubtOutcome, MemoryEngine};
 use iris_store::{Change, Compared, Doubt, Engine, Registers, StoreError, Value};
 use iris_types::limits::DEFECTS_MAX;
@@ -15,8 +15,10 @@ use iris_types::placement::VnodeCount;
 use iris_types::request::{
     Answer, ConnectionId, CursorCheck, Login, Request, RequestId, SendMessage, TokenInfo,
 };
-use iris_types::{Body, BodyKind, DeviceId, InboxItem, MessageId, Monotonic, Offset, Timestamp, UserId};
-use iris_worker::{StopReason, WorkerLimits};
+use iris_types::{
+    Body, BodyKind, DeviceId, ErrorCode, InboxItem, MessageId, Monotonic, Offset, Timestamp, UserId,
+};
+use iris_worker::{Isolation, Lift, StopReason, WorkerLimits};
 
 const NOW: Timestamp = Timestamp(20_500 * 86_400_000);
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -78,7 +80,12 @@ struct Server {
 
 impl Server {
     fn start(workers: u16) -> Self {
-        let (engine, panics) = (MemoryEngine::new(), Arc::new(AtomicBool::new(false)));
+        Self::start_on(MemoryEngine::new(), workers, 1)
+    }
+
+    /// Starts a core on existing data. `life` has to differ for each start.
+    fn start_on(engine: MemoryEngine, workers: u16, life: u8) -> Self {
+        let panics = Arc::new(AtomicBool::new(false));
         let (inbox, told) = mpsc::sync_channel(1_000);
         let (report, events) = mpsc::sync_channel(1_000);
         let report = Mutex::new(report);
@@ -94,7 +101,7 @@ impl Server {
             limits: WorkerLimits::default(),
             engine: faulty,
             block_cache_bytes: 0,
-            seeds: (0..workers).map(|worker| [worker as u8 + 1; 32]).collect(),
+            seeds: (0..workers).map(|worker| [worker as u8 + 16 * life; 32]).collect(),
             clock: Arc::new(clock),
             edges: vec![Arc::new(Inbox(Mutex::new(inbox)))],
             member: None,
@@ -150,10 +157,21 @@ impl Server {
     }
 
     fn send(&self, user: &UserId, slot: u32, number: u8) {
-        let body = Body::new(BodyKind::TEXT, Bytes::copy_from_slice(&[b'0' + number])).unwrap();
+        self.send_bytes(user, slot, number, Bytes::copy_from_slice(&[b'0' + number]));
+    }
+
+    fn send_bytes(&self, user: &UserId, slot: u32, number: u8, bytes: Bytes) {
+        let body = Body::new(BodyKind::TEXT, bytes).unwrap();
         let id = MessageId::from_parts(NOW, [number; 10]);
         let send = SendMessage { id, to: user.clone().into(), previous: None, body };
         self.request(user, slot, Request::SendMessage(send));
+    }
+
+    /// Calls a function of the core that replies with isolations, and returns them.
+    fn isolations(&self, ask: impl FnOnce(&Core, IsolationReply)) -> Vec<Isolation> {
+        let (sender, receiver) = mpsc::sync_channel(1);
+        ask(&self.core, Box::new(move |answer| sender.send(answer).unwrap()));
+        receiver.recv_timeout(PATIENCE).unwrap().unwrap()
     }
 
     fn sent_seq(&self) -> u64 {
@@ -258,4 +276,49 @@ fn worker_that_keeps_stopping_is_not_restarted() {
         assert!(matches!(server.event(), CoreEvent::Restarted { .. }));
     }
     assert_eq!(server.event(), CoreEvent::Stopped(StopReason::Defect("made by a test".to_owned())));
+}
+
+#[test]
+fn request_that_panics_twice_stops_no_later_process_until_an_operator_lifts_its_isolation() {
+    let first = Server::start(1);
+    let alice = user_of(0);
+    first.send(&alice, 1, 1);
+    assert_eq!(first.sent_seq(), 1);
+    for _ in 0..2 {
+        // The decision finds that the message is a repetition, and panics when it drops the body.
+        let body = Bytes::from_owner(Fragile(b"1".to_vec(), Arc::new(AtomicBool::new(true))));
+        first.send_bytes(&alice, 1, 1, body);
+        assert!(matches!(first.event(), CoreEvent::Restarted { .. }));
+        assert!(matches!(first.next(), ToEdge::VnodesRestarted(_)));
+    }
+    let isolated = first.isolations(Core::read_isolations);
+    assert!(matches!(&isolated[..], [Isolation::Request(one)] if one.name == "send_message"), "{isolated:?}");
+    first.core.stop();
+
+    let second = Server::start_on(first.engine, 2, 2);
+    second.send(&alice, 1, 1);
+    let answer = second.answer();
+    assert!(
+        matches!(&answer, Answer::Refused { refusal, .. } if refusal.code == ErrorCode::DataCorrupt),
+        "{answer:?}"
+    );
+    second.send(&alice, 1, 2);
+    assert_eq!(second.sent_seq(), 2, "other requests are served");
+    assert_eq!(
+        second.isolations(|core, reply| core.lift_isolations(Lift::User(alice.clone()), reply)),
+        isolated
+    );
+    second.send(&alice, 1, 1);
+    assert_eq!(second.sent_seq(), 1);
+    assert_eq!(Isolation::read_all(&second.engine.engine()), Ok(Vec::new()));
+}
+
+#[test]
+fn running_core_applies_an_isolation_that_another_process_has_stored() {
+    let server = Server::start(1);
+    let alice = user_of(0);
+    let stored = Isolation::add(&server.engine.engine(), &[Isolation::User(alice.clone())]).unwrap();
+    assert_eq!(server.isolations(Core::read_isolations), stored);
+    server.send(&alice, 1, 1);
+    assert!(matches!(server.answer(), Answer::Refused { .. }));
 }

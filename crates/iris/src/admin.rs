@@ -38,6 +38,14 @@ pub(crate) enum AdminRequest {
     /// The reply is a [`cluster::Report`] as JSON.
     Status,
     Plan(cluster::PlanChange),
+    ListIsolations,
+    LiftUser {
+        user: String,
+    },
+    LiftConversation {
+        conversation: String,
+    },
+    LiftAll,
 }
 
 /// A request that takes long: a backup or a repair. The server serves other requests meanwhile.
@@ -81,6 +89,15 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Status(status) => cluster::status(status),
         Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
         Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),
+        Admin::Isolated { server } => run_request(server, &AdminRequest::ListIsolations),
+        Admin::Lift { user: Some(user), server, .. } => {
+            run_request(server, &AdminRequest::LiftUser { user: user.to_string() })
+        }
+        Admin::Lift { conversation: Some(conversation), server, .. } => {
+            run_request(server, &AdminRequest::LiftConversation { conversation: conversation.clone() })
+        }
+        Admin::Lift { all: true, server, .. } => run_request(server, &AdminRequest::LiftAll),
+        Admin::Lift { .. } => bail!("give --user, --conversation or --all"),
         Admin::Import { from, server } => crate::import::run(from, server),
         Admin::Certs(command) => crate::certs::run(command),
         Admin::Schema => Ok(iris_console::print(format_args!("{}", iris_store_postgres::SCHEMA))?),

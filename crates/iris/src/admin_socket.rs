@@ -5,11 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
-use iris_core::AdminReply;
+use iris_core::{AdminReply, IsolationReply};
 use iris_store::Engine;
 use iris_types::limits::{ACCEPT_PAUSE_MS, TOKEN_AHEAD_MS_MAX};
-use iris_types::{DeviceId, DeviceSummary, Timestamp, UserId};
-use iris_worker::AdminAnswer;
+use iris_types::{ConversationId, DeviceId, DeviceSummary, Timestamp, UserId};
+use iris_worker::{AdminAnswer, Lift};
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{UnixListener, UnixStream};
 use tokio::sync::oneshot;
@@ -102,7 +102,10 @@ impl AdminSocket {
     }
 
     async fn answer(&self, request: AdminRequest) -> AdminResponse {
-        let is_change = !matches!(request, AdminRequest::ListDevices { .. } | AdminRequest::Status);
+        let is_change = !matches!(
+            request,
+            AdminRequest::ListDevices { .. } | AdminRequest::Status | AdminRequest::ListIsolations
+        );
         reply(self.act(request).await, is_change)
     }
 
@@ -149,8 +152,37 @@ impl AdminSocket {
                     table(&devices, wall())
                 })
             }
+            AdminRequest::ListIsolations => {
+                let all = isolations(|reply| self.core.read_isolations(reply)).await?;
+                Ok(if all.is_empty() { "nothing is isolated".to_owned() } else { all.join("\n") })
+            }
+            AdminRequest::LiftUser { user } => self.lift(Lift::User(UserId::new(&user)?)).await,
+            AdminRequest::LiftConversation { conversation } => {
+                let conversation = ConversationId::parse(&conversation).context(
+                    "a conversation has 32 hexadecimal digits, as `iris admin isolated` prints them",
+                )?;
+                self.lift(Lift::Conversation(conversation)).await
+            }
+            AdminRequest::LiftAll => self.lift(Lift::All).await,
         }
     }
+
+    async fn lift(&self, lift: Lift) -> Result<String> {
+        let lifted = isolations(|reply| self.core.lift_isolations(lift, reply)).await?;
+        if lifted.is_empty() {
+            bail!("there is no such isolation: `iris admin isolated` lists all");
+        }
+        Ok(format!("served again: {}", lifted.join(", ")))
+    }
+}
+
+/// Calls a function of the core that replies with isolations, and returns each of them as text.
+async fn isolations(ask: impl FnOnce(IsolationReply)) -> Result<Vec<String>> {
+    let (sender, receiver) = oneshot::channel();
+    // If the administrator's connection has ended, nobody receives the answer.
+    ask(Box::new(move |answer| drop(sender.send(answer))));
+    let all = receiver.await.context("the server is stopping; ask again when it is back")??;
+    Ok(all.iter().map(ToString::to_string).collect())
 }
 
 /// Converts the result of an administrator's request to the reply for `iris admin`. Also logs the result, unless it is

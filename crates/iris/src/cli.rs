@@ -228,6 +228,26 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// List the users, conversations and requests that are refused because they have met a defect of Iris
+    Isolated {
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Serve again what `iris admin isolated` lists, usually after an update has repaired the defect
+    #[command(group = clap::ArgGroup::new("lifted").required(true))]
+    Lift {
+        /// This user, and all requests of the user
+        #[arg(long, group = "lifted")]
+        user: Option<UserId>,
+        /// This conversation, and all requests in it
+        #[arg(long, group = "lifted")]
+        conversation: Option<String>,
+        /// Everything that is isolated
+        #[arg(long, group = "lifted")]
+        all: bool,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
     /// Copy all data of another server, which is stopped, to this one, which has none. This moves data from a directory
     /// to PostgreSQL, or back. An interrupted import can be repeated
     Import {

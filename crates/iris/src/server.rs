@@ -386,7 +386,7 @@ fn log_restart(worker: u16, reason: &StopReason, restarted: iris_worker::Restart
     if restarted.refuses_request {
         tracing::error!(
             worker,
-            "the request that stopped it is refused with data_corrupt until the next start"
+            "the request that stopped it is refused with data_corrupt: see `iris admin isolated`"
         );
     }
 }

@@ -5,14 +5,18 @@ mod database;
 mod defects;
 mod links;
 mod members;
+mod memory;
 mod references;
+mod restores;
 
 pub use clients::*;
 pub use database::*;
 pub use defects::*;
 pub use links::*;
 pub use members::*;
+pub use memory::*;
 pub use references::*;
+pub use restores::*;
 
 // --- names and messages -----------------------------------------------------------------------------------
 

@@ -1,16 +1,16 @@
 //! Defects that stopped the worker, and the requests and forwards that are refused because of them.
 
 use std::collections::{BTreeSet, VecDeque};
-use std::mem::{Discriminant, discriminant};
 
 use iris_types::limits::{
     CONVERSATION_STOPPERS_MAX, DEFECT_WINDOW_MS, DEFECTS_MAX, DEFECTS_REMEMBERED_MAX, FORWARD_STOPS_MAX,
     REQUEST_STOPS_MAX, USER_STOPS_MAX,
 };
 use iris_types::request::Request;
-use iris_types::{ConversationId, MessageId, Monotonic, Position, UserId, VnodeId};
+use iris_types::{ConversationId, Monotonic, Position, VnodeId};
 
 use crate::commands::{ConversationCommand, QueuedCommand, UserCommand};
+use crate::engine::isolation::{Isolation, RequestIdentity};
 
 /// Work that the worker was deciding when a defect stopped it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,78 +19,123 @@ pub(crate) enum Decision {
     Forward { source: VnodeId, destination: VnodeId, position: Position },
 }
 
-/// Identity of a request. A repetition of the request has the same one.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct RequestIdentity {
-    user: UserId,
-    /// Conversation that decides the request. `None` means that the user's vnode decides it.
-    conversation: Option<ConversationId>,
-    kind: RequestKind,
-    /// Id of the requested message, or of the requested creation or change of a group. `None` for other requests.
-    id: Option<MessageId>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum RequestKind {
-    OfConversation(Discriminant<ConversationCommand>),
-    OfUser(Discriminant<Request>),
-    Login,
-    Admin,
-}
-
 /// Defects that stopped the worker since the process started.
 #[derive(Debug, Default)]
 pub(crate) struct Defects {
     /// Latest stops, oldest first, each with the request or forward that the worker was deciding. `None` means that it
     /// was doing other work.
     stops: VecDeque<(Monotonic, Option<Decision>)>,
+    /// Isolations in the store, as the driver has last read them. Any worker may have caused them.
+    stored: BTreeSet<Isolation>,
 }
 
 impl RequestIdentity {
     pub(crate) fn of_conversation(conversation: ConversationId, pending: &QueuedCommand) -> Self {
-        let kind = RequestKind::OfConversation(discriminant(&pending.command));
+        let name = name_of_command(&pending.command).into();
         let (user, id) = (pending.caller.user.clone(), pending.command.id());
-        Self { user, conversation: Some(conversation), kind, id }
+        Self { user, conversation: Some(conversation), name, id }
     }
 
     /// Returns the identity of a user's command. `None` means that the command came from another vnode, not from a
     /// user.
     pub(crate) fn of_user(command: &UserCommand) -> Option<Self> {
-        let (user, kind) = match command {
-            UserCommand::Attach { login, .. } => (&login.user, RequestKind::Login),
-            UserCommand::Register { registration, .. } => (&registration.user, RequestKind::Login),
-            UserCommand::Request { caller, request } => {
-                (&caller.user, RequestKind::OfUser(discriminant(request)))
-            }
-            UserCommand::Admin { command, .. } => (command.user(), RequestKind::Admin),
+        let (user, name) = match command {
+            UserCommand::Attach { login, .. } => (&login.user, "login"),
+            UserCommand::Register { registration, .. } => (&registration.user, "login"),
+            UserCommand::Request { caller, request } => (&caller.user, name_of_request(request)),
+            UserCommand::Admin { command, .. } => (command.user(), "admin"),
             UserCommand::AskPresence(_) | UserCommand::ShowPresence(_) | UserCommand::Permits { .. } => {
                 return None;
             }
         };
-        Some(Self { user: user.clone(), conversation: None, kind, id: None })
+        Some(Self { user: user.clone(), conversation: None, name: name.into(), id: None })
+    }
+}
+
+/// Returns the stored name of a request to a conversation.
+const fn name_of_command(command: &ConversationCommand) -> &'static str {
+    match command {
+        ConversationCommand::Send(_) => "send_message",
+        ConversationCommand::Create(_) => "create_group",
+        ConversationCommand::Change(_) => "change_group",
+        ConversationCommand::ReadHistory(_) => "read_history",
+        ConversationCommand::ReadGroup => "read_group",
+        ConversationCommand::ReadRoster(_) => "read_roster",
+        ConversationCommand::ReadReceipts(..) => "read_receipts",
+        ConversationCommand::Block(_) => "block_user",
+    }
+}
+
+/// Returns the stored name of a request.
+const fn name_of_request(request: &Request) -> &'static str {
+    match request {
+        Request::SendMessage(_) => "send_message",
+        Request::ReadInbox { .. } => "read_inbox",
+        Request::Acknowledge { .. } => "acknowledge",
+        Request::ReadHistory(_) => "read_history",
+        Request::ListConversations(_) => "list_conversations",
+        Request::ListDevices => "list_devices",
+        Request::RenameDevice(_) => "rename_device",
+        Request::RevokeDevice(_) => "revoke_device",
+        Request::CreateGroup(_) => "create_group",
+        Request::ChangeGroup(_) => "change_group",
+        Request::ReadGroup { .. } => "read_group",
+        Request::ReadRoster(_) => "read_roster",
+        Request::MarkRead(_) => "mark_read",
+        Request::ReadReceipts(_) => "read_receipts",
+        Request::SetFlags(_) => "set_flags",
+        Request::BlockUser(_) => "block_user",
+        Request::ReadSettings => "read_settings",
+        Request::ChangeSettings(_) => "change_settings",
+        Request::Watch(_) => "watch",
+        Request::ReadPresence(_) => "read_presence",
+        Request::Typing { .. } => "typing",
     }
 }
 
 impl Defects {
-    /// Returns `true` if a request is refused: because it stopped the worker too often, because its user did so with
-    /// other requests, or because several users did so in its conversation.
+    /// Returns `true` if a request is refused, because of the stops of this worker or because of a stored isolation.
     pub(crate) fn refuses(&self, request: &RequestIdentity) -> bool {
-        let stops = || {
-            self.stops.iter().filter_map(|(_, decision)| match decision {
-                Some(Decision::Request(name)) => Some(name),
-                _ => None,
-            })
-        };
-        if self.stops.is_empty() {
+        if self.stops.is_empty() && self.stored.is_empty() {
             return false;
         }
-        let is_about = |name: &&RequestIdentity| {
-            name.conversation.is_some() && name.conversation == request.conversation
-        };
-        let askers: BTreeSet<&UserId> = stops().filter(is_about).map(|name| &name.user).collect();
-        askers.len() >= CONVERSATION_STOPPERS_MAX
-            || stops().filter(|name| *name == request).count() >= REQUEST_STOPS_MAX
-            || stops().filter(|name| name.user == request.user).count() >= USER_STOPS_MAX
+        isolations_of(request).any(|isolation| self.stored.contains(&isolation) || self.is_due(&isolation))
+    }
+
+    /// Returns `true` if the stops of this worker call for an isolation: a request has stopped the worker too often, a user
+    /// has done so with different requests, or several users have done so in one conversation.
+    fn is_due(&self, isolation: &Isolation) -> bool {
+        let stops = self.stops.iter().filter_map(|(_, decision)| match decision {
+            Some(Decision::Request(request)) if isolation.covers(request) => Some(request),
+            _ => None,
+        });
+        match isolation {
+            Isolation::User(_) => stops.count() >= USER_STOPS_MAX,
+            Isolation::Conversation(_) => {
+                stops.map(|request| &request.user).collect::<BTreeSet<_>>().len() >= CONVERSATION_STOPPERS_MAX
+            }
+            Isolation::Request(_) => stops.count() >= REQUEST_STOPS_MAX,
+        }
+    }
+
+    /// Returns the isolations that the latest stop calls for.
+    pub(crate) fn isolations_of_last(&self) -> Vec<Isolation> {
+        match self.stops.back() {
+            Some((_, Some(Decision::Request(request)))) => {
+                isolations_of(request).filter(|isolation| self.is_due(isolation)).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Replaces the stored isolations. If one was lifted, the requests that it covered are no longer blamed for their stops.
+    pub(crate) fn set_stored(&mut self, stored: Vec<Isolation>) {
+        let before = std::mem::replace(&mut self.stored, stored.into_iter().collect());
+        for lifted in before.difference(&self.stored) {
+            for (_, decision) in &mut self.stops {
+                decision.take_if(|decision| matches!(decision, Decision::Request(one) if lifted.covers(one)));
+            }
+        }
     }
 
     /// Returns `true` if a forward stopped the worker so often that it is not applied any more.
@@ -122,11 +167,17 @@ impl Defects {
     }
 }
 
+/// Returns the isolations that would cover a request.
+fn isolations_of(request: &RequestIdentity) -> impl Iterator<Item = Isolation> {
+    let own = [Isolation::Request(request.clone()), Isolation::User(request.user.clone())];
+    own.into_iter().chain(request.conversation.map(Isolation::Conversation))
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use iris_types::Timestamp;
+    use iris_types::{MessageId, Timestamp, UserId};
 
     use super::*;
 
@@ -134,7 +185,7 @@ mod tests {
     fn message(user: &str, conversation: u8, number: u8) -> RequestIdentity {
         let id = Some(MessageId::from_parts(Timestamp(1), [number; 10]));
         let (user, conversation) = (UserId::new(user).unwrap(), Some(ConversationId([conversation; 16])));
-        RequestIdentity { user, conversation, kind: RequestKind::Login, id }
+        RequestIdentity { user, conversation, name: "send_message".into(), id }
     }
 
     fn after(stops: &[RequestIdentity]) -> Defects {
@@ -168,6 +219,32 @@ mod tests {
         assert!(!after(&stops[1..]).refuses(&message("mallory", 2, 99)));
         let defects = after(&stops);
         assert!(defects.refuses(&message("mallory", 2, 99)) && !defects.refuses(&message("alice", 1, 99)));
+    }
+
+    #[test]
+    fn stored_isolation_refuses_the_same_requests_in_a_worker_that_never_stopped() {
+        let mallory: Vec<_> = (1..=4).map(|number| message("mallory", number, number)).collect();
+        let cases = [
+            (vec![message("mallory", 1, 1); 2], message("mallory", 1, 1), message("mallory", 1, 2)),
+            (
+                vec![message("alice", 1, 1), message("bob", 1, 2)],
+                message("carol", 1, 3),
+                message("bob", 2, 3),
+            ),
+            (mallory, message("mallory", 9, 9), message("alice", 1, 9)),
+        ];
+        for (stops, refused, served) in cases {
+            let (mut stopped, mut next) = (after(&stops), Defects::default());
+            let stored = stopped.isolations_of_last();
+            stopped.set_stored(Vec::new());
+            assert!(stopped.refuses(&refused), "an isolation that is not stored yet was not lifted");
+            for defects in [&mut stopped, &mut next] {
+                defects.set_stored(stored.clone());
+                assert!(defects.refuses(&refused) && !defects.refuses(&served), "{stored:?}");
+                defects.set_stored(Vec::new());
+                assert!(!defects.refuses(&refused), "{stored:?} was lifted");
+            }
+        }
     }
 
     #[test]

@@ -6,6 +6,7 @@ use iris_types::{DeviceId, UserId};
 use crate::admin::{AdminCommand, AdminId};
 use crate::config::WorkerIndex;
 use crate::engine::call::{CallId, CallResult};
+use crate::engine::isolation::Isolation;
 use crate::messages::WorkerMessage;
 
 /// An input for a worker.
@@ -50,6 +51,8 @@ pub enum Input {
         id: AdminId,
         command: AdminCommand,
     },
+    /// All isolations that are stored now. Those that an earlier input had, and this one has not, were lifted.
+    Isolations(Vec<Isolation>),
     /// The disk is nearly full (`true`), or has room again (`false`).
     ReadOnly(bool),
     /// Accept no new requests, commit and flush everything, then return [`crate::output::Output::Drained`]. A member of

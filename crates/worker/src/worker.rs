@@ -22,6 +22,7 @@ use crate::delivery::streams::{confirmed, send_confirms, send_frames, take_frame
 use crate::dispatch::{admin, attach, loaded, refuse_waiter, register, take_ephemeral, user_command, wake};
 use crate::effects::run_effect;
 use crate::engine::call::{CallId, CallResult, Outcome};
+use crate::engine::isolation::Isolation;
 use crate::input::Input;
 use crate::loading::reads::issue_loads;
 use crate::log::commit::{appended, resolved};
@@ -111,7 +112,8 @@ impl Worker {
         self.cx.deciding = None;
         let Self { vnodes, membership, cx, .. } = self;
         match input {
-            // A stopped worker keeps these two for its restart and ignores everything else.
+            // A stopped worker keeps these three for its restart and ignores everything else.
+            Input::Isolations(stored) => cx.defects.set_stored(stored),
             Input::ReadOnly(on) if cx.is_stopped() => cx.read_only = on,
             Input::Drain if cx.is_stopped() => cx.drain_requested = true,
             _ if cx.is_stopped() => {}
@@ -271,6 +273,13 @@ impl Worker {
     #[cold]
     pub fn defect(&mut self, what: &str) {
         self.cx.defect(what);
+    }
+
+    /// Returns the isolations that the latest defect calls for. This worker applies them already. The driver stores them for
+    /// all others.
+    #[must_use]
+    pub fn new_isolations(&self) -> Vec<Isolation> {
+        self.cx.defects.isolations_of_last()
     }
 
     /// Returns `true` if messages are refused as `busy` at the moment.

@@ -12,9 +12,10 @@ use crate::commands::enqueue::{decode_accepted, find_accepted, find_previous, is
 use crate::commands::queue::{refuse_queue, take_front, take_queued};
 use crate::commands::{ConversationCommand, LookupResult, LookupState, QueuedCommand};
 use crate::context::Context;
-use crate::defects::{Decision, RequestIdentity};
+use crate::defects::Decision;
 use crate::delivery::streams::has_stream_capacity;
 use crate::engine::call::ReadResult;
+use crate::engine::isolation::RequestIdentity;
 use crate::loading::reads::refusal_of;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};

@@ -1,0 +1,103 @@
+//! The thread that keeps the workers' isolations and the stored ones the same: it stores those that defects call for, and
+//! passes those of other processes to the workers.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+use std::time::Duration;
+
+use iris_store::{Engine, StoreError};
+use iris_types::limits::{ISOLATIONS_MAX, ISOLATIONS_READ_MS};
+use iris_worker::{Isolation, Lift};
+
+use crate::CoreState;
+use crate::event::Event;
+use crate::mailbox::MemorySize;
+
+/// Function that is called once, with isolations or with the error of the store. It is dropped if the core stops before.
+pub type IsolationReply = Box<dyn FnOnce(Result<Vec<Isolation>, StoreError>) + Send>;
+
+/// Work for the thread.
+pub(crate) enum Order {
+    Add(Vec<Isolation>),
+    Read(IsolationReply),
+    Lift(Lift, IsolationReply),
+}
+
+impl MemorySize for Order {
+    fn bytes(&self) -> usize {
+        size_of::<Self>()
+    }
+}
+
+/// State of the thread.
+pub(crate) struct Isolations {
+    engine: Engine,
+    shared: Arc<CoreState>,
+    /// Isolations that the workers were told last.
+    told: Vec<Isolation>,
+    /// Isolations that are not stored yet.
+    new: Vec<Isolation>,
+}
+
+impl Isolations {
+    /// Reads the stored isolations, and puts them into the workers' mailboxes. So the workers get them before any request.
+    pub(crate) fn read(engine: &Engine, shared: &Arc<CoreState>) -> Result<Self, StoreError> {
+        let mut isolations =
+            Self { engine: engine.clone(), shared: Arc::clone(shared), told: Vec::new(), new: Vec::new() };
+        isolations.exchange()?;
+        Ok(isolations)
+    }
+
+    pub(crate) fn run(mut self) {
+        let mut orders = VecDeque::new();
+        let mut has_failed = false;
+        loop {
+            self.shared.isolations.take(&mut orders, None, Some(Duration::from_millis(ISOLATIONS_READ_MS)));
+            if self.shared.isolations.is_closed() {
+                return;
+            }
+            orders.drain(..).for_each(|order| self.carry_out(order));
+            let error = self.exchange().err().filter(|_| !self.new.is_empty());
+            if let Some(error) = error.as_ref().filter(|_| !has_failed) {
+                tracing::warn!(%error, "an isolation is not stored yet, so that only this process applies it");
+            }
+            has_failed = error.is_some();
+        }
+    }
+
+    fn carry_out(&mut self, order: Order) {
+        match order {
+            Order::Add(new) => {
+                self.new.extend(new);
+                self.new.truncate(ISOLATIONS_MAX);
+            }
+            Order::Read(reply) => reply(self.exchange().map(|()| self.told.clone())),
+            Order::Lift(lift, reply) => reply(self.lift(&lift)),
+        }
+    }
+
+    fn lift(&mut self, lift: &Lift) -> Result<Vec<Isolation>, StoreError> {
+        // A worker lifts only what it knows to have been stored.
+        self.exchange()?;
+        let lifted = Isolation::lift(&self.engine, lift)?;
+        self.exchange()?;
+        Ok(lifted)
+    }
+
+    /// Stores the new isolations, and tells the workers if the stored ones have changed.
+    fn exchange(&mut self) -> Result<(), StoreError> {
+        let stored = Isolation::add(&self.engine, &self.new)?;
+        self.new.clear();
+        for isolation in stored.iter().filter(|isolation| !self.told.contains(isolation)) {
+            tracing::warn!("isolated after defects, until `iris admin lift`: {isolation}");
+        }
+        if stored != self.told {
+            for mailbox in &self.shared.mailboxes {
+                // The mailbox is closed only if the core stops.
+                let _ = mailbox.push_internal(Event::Isolations(stored.clone()));
+            }
+            self.told = stored;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,8 @@
+//! Limits of the memory and the output that one user, or all connections together, can cause.
+
+/// Bytes of output that wait for slow clients, for all connections of a process together. Above this limit the connections
+/// with the most waiting output are closed. It is reached by 512 connections with a full push window.
+pub const ALL_OUTPUT_BYTES_MAX: usize = 128 * 1_024 * 1_024;
+/// Bytes that a message may bring to all its recipients together for one message of its author's send quota. A larger one
+/// counts as several. With 100 messages a minute, a user causes about 64 MiB of output a minute.
+pub const SEND_QUOTA_UNIT_BYTES: usize = 640 * 1_024;
