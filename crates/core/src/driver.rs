@@ -233,6 +233,9 @@ impl Driver {
                     self.admin.remove(&id);
                     self.shared.answer_admin(id, answer);
                 }
+                Output::Revoked(revocation) => {
+                    self.shared.on_revocation.get().into_iter().for_each(|report| report(revocation.clone()));
+                }
                 Output::DeviceRemoved { user, removed, added } => {
                     tracing::info!(%user, %removed, %added, "a user had too many devices, so the least used one was removed");
                 }

@@ -17,7 +17,7 @@ mod router;
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::thread::JoinHandle;
 
 use iris_cluster::{CoreLink, EdgeLink, LinkedCore, Routed, ToCore};
@@ -26,8 +26,8 @@ use iris_types::placement::VnodeCount;
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
 use iris_worker::{
-    AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, SharedCache, Statistics, StopReason,
-    WorkerConfig, WorkerIndex, WorkerLimits,
+    AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, Revocation, SharedCache, Statistics,
+    StopReason, WorkerConfig, WorkerIndex, WorkerLimits,
 };
 
 use crate::call_queues::CallQueues;
@@ -47,6 +47,9 @@ pub type CoreClock = Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>;
 
 /// Function that is called with each event of the core, on one of the core's threads. It must not block.
 pub type EventHandler = Arc<dyn Fn(CoreEvent) + Send + Sync>;
+
+/// Function that is called with each committed revocation, on the thread of a worker. It must not block.
+pub type RevocationHandler = Box<dyn Fn(Revocation) + Send + Sync>;
 
 /// Configuration of a core.
 pub struct CoreConfig {
@@ -95,6 +98,7 @@ pub(crate) struct CoreState {
     pub(crate) call_queues: CallQueues,
     pub(crate) statistics: Vec<Mutex<Statistics>>,
     pub(crate) isolations: Mailbox<Order>,
+    pub(crate) on_revocation: OnceLock<RevocationHandler>,
     answers: Mutex<BTreeMap<AdminId, AdminReply>>,
     next_admin: AtomicU64,
 }
@@ -123,6 +127,7 @@ impl Core {
             call_queues: CallQueues::new(workers),
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
             isolations: Mailbox::new(bound),
+            on_revocation: OnceLock::new(),
             answers: Mutex::default(),
             next_admin: AtomicU64::new(1),
         });
@@ -176,6 +181,16 @@ impl Core {
     /// Revokes a device of a user. Calls `reply` once the revocation is durable.
     pub fn revoke_device(&self, user: UserId, device: DeviceId, reply: AdminReply) {
         self.administer(&user.clone(), AdminCommand::RevokeDevice { user, device }, reply);
+    }
+
+    /// Applies a revocation again that a restore has undone. Calls `reply` once that is durable.
+    pub fn repeat_revocation(&self, revocation: Revocation, reply: AdminReply) {
+        self.administer(&revocation.user.clone(), AdminCommand::Repeat(revocation), reply);
+    }
+
+    /// Passes each later revocation to `handler`, before its request is answered. Only the first handler is used.
+    pub fn report_revocations(&self, handler: RevocationHandler) {
+        self.shared.on_revocation.get_or_init(|| handler);
     }
 
     /// Reads the stored isolations now, and calls `reply` with them. The workers apply them to all later requests.

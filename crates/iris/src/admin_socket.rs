@@ -39,6 +39,7 @@ pub(crate) struct AdminSocket {
     pub(crate) engine: Engine,
     /// `None` if a database has the data.
     pub(crate) backup: Option<Arc<backup::Source>>,
+    pub(crate) recorder: backup::Recorder,
 }
 
 impl AdminSocket {
@@ -124,7 +125,7 @@ impl AdminSocket {
                 self.core.revoke_user(user.clone(), reply);
                 receive(answer).await?;
                 tokio::time::sleep(until_new_tokens(wall())).await;
-                Ok(format!("every token issued to {user} so far is refused"))
+                Ok(self.recorded(format!("every token issued to {user} so far is refused")).await)
             }
             AdminRequest::RevokeToken { token } => {
                 let (user, facts) = iris_edge::token::inspect(&self.credentials.secret(), token.as_bytes())
@@ -132,14 +133,14 @@ impl AdminSocket {
                 let (reply, answer) = reply_channel();
                 self.core.revoke_token(user.clone(), &facts, reply);
                 receive(answer).await?;
-                Ok(format!("this token of {user} is refused"))
+                Ok(self.recorded(format!("this token of {user} is refused")).await)
             }
             AdminRequest::RevokeDevice { user, device } => {
                 let (user, device) = (UserId::new(&user)?, DeviceId::new(&device)?);
                 let (reply, answer) = reply_channel();
                 self.core.revoke_device(user.clone(), device.clone(), reply);
                 receive(answer).await.with_context(|| format!("the device {device} of {user}"))?;
-                Ok(format!("the device {device} of {user} is refused"))
+                Ok(self.recorded(format!("the device {device} of {user} is refused")).await)
             }
             AdminRequest::ListDevices { user } => {
                 let user = UserId::new(&user)?;
@@ -164,6 +165,14 @@ impl AdminSocket {
                 self.lift(Lift::Conversation(conversation)).await
             }
             AdminRequest::LiftAll => self.lift(Lift::All).await,
+        }
+    }
+
+    /// Waits until a revocation is recorded beside the backups. Returns `text`, with a warning if it is not.
+    async fn recorded(&self, text: String) -> String {
+        match self.recorder.wait().await {
+            Some(warning) => format!("{text}\nwarning: {warning}"),
+            None => text,
         }
     }
 

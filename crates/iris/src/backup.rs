@@ -4,6 +4,8 @@
 mod check;
 mod directory;
 mod restore;
+mod revocations;
+mod since;
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -25,8 +27,10 @@ use crate::data_key;
 use crate::owner;
 use crate::storage::{REPAIR, Storage};
 use directory::BackupDirectory;
+use since::Since;
 
 pub(crate) use restore::{check_restored, restore};
+pub(crate) use revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};
 
 /// Interval at which `iris backup --every` looks for a server while none is running.
 const LOOK_FOR_SERVER: Duration = Duration::from_secs(5);
@@ -56,6 +60,12 @@ impl Source {
         let backups = BackupDirectory::make(to)?;
         let known = backups.known(&self.key)?;
         backups.remove_unfinished()?;
+        Since::of(to).make()?;
+        // This comes first, so that each revocation is in the backup, or is recorded beside it.
+        if let Err(error) = revocations::record_in(&self.encrypted, to) {
+            // A server that cannot write its own disk needs a backup most.
+            tracing::error!("revocations are not recorded in {}: {error:#}", to.display());
+        }
         let name = backups.new_name(wall())?;
         let done = self.write(&backups, &name, &known);
         if done.is_err() {
@@ -72,6 +82,9 @@ impl Source {
             );
         }
         let removed = keep.map_or(Ok(0), |keep| backups.prune(keep, &self.key))?;
+        if let Some(oldest) = backups.names(true)?.first().and_then(|name| directory::time_of(name)) {
+            Since::of(to).prune(oldest)?;
+        }
         let removed = if removed > 0 { format!(", {removed} older ones removed") } else { String::new() };
         Ok(format!("backup {name} in {}: {copied}{removed}", to.display()))
     }

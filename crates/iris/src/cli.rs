@@ -361,7 +361,8 @@ pub(crate) struct Restore {
     /// Finish the restore of a PostgreSQL database, which its own tools have made, before any server starts with it
     #[arg(long, conflicts_with_all = ["from", "at"])]
     pub(crate) database: bool,
-    /// Greatest generation that a server has had, if it is newer than the backup. Each start logs its generation
+    /// Greatest generation that a server has had, if neither the backup nor the files beside it know that. Each start logs
+    /// its generation
     #[arg(long, value_name = "NUMBER", default_value_t = 0, hide_default_value = true)]
     pub(crate) after_generation: u16,
     #[command(flatten)]

@@ -22,6 +22,7 @@ use tokio::sync::mpsc;
 use self::cluster::{ClusterNode, Links};
 use self::signals::{Signal, Signals};
 use crate::admin_socket::AdminSocket;
+use crate::backup::{Recorder, has_revocations_to_repeat, repeat_revocations};
 use crate::clock::wall;
 use crate::config::Config;
 use crate::credentials::Credentials;
@@ -96,6 +97,8 @@ async fn serve(
     let inboxes = edge::inboxes(config)?;
     let queues = || inboxes.iter().map(|inbox| Arc::clone(inbox) as Arc<dyn EdgeLink>).collect();
     let storage = config.role.has_core().then(|| Storage::open(&config.storage)).transpose()?;
+    // A restore writes files only, and an import has repeated its revocations before it copies them.
+    finish_restore(config, storage.as_ref().filter(|storage| storage.local().is_some())).await?;
     // In a cluster, the edge reaches the core of its own process like any other.
     let direct = if node.is_none() { queues() } else { Vec::new() };
     let running = storage
@@ -103,6 +106,7 @@ async fn serve(
         .map(|storage| start_core(config, storage, (direct, node.as_ref()), reports))
         .transpose()?;
     let core = running.as_ref().map(|running| &running.0);
+    let recorder = Recorder::start(core.zip(storage.as_ref()))?;
     let mut links = node.map(|node| node.link(core, queues())).transpose()?.unwrap_or_default();
 
     let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
@@ -113,7 +117,7 @@ async fn serve(
         core: core.cloned(),
         statistics: crate::stats::source(data, &edge, links.edge.clone()),
     };
-    let admin_address = serve_operators(config, health, data).await?;
+    let admin_address = serve_operators(config, health, data, &recorder).await?;
     if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
         return Ok(());
     }
@@ -135,6 +139,7 @@ async fn serve(
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge)).await?;
     status.enter(Phase::Draining);
     drain((edge, core, &mut links), &mut reported, &mut signals).await;
+    recorder.wait().await.inspect(|warning| tracing::error!("{warning}"));
     drop(maintenance);
     drop(running);
     storage.iter().for_each(Storage::close);
@@ -149,6 +154,7 @@ async fn serve_operators(
     config: &Config,
     health: Health,
     data: Option<(&Arc<Core>, &Storage)>,
+    recorder: &Recorder,
 ) -> Result<SocketAddr> {
     let listener = tokio::net::TcpListener::bind(config.admin.listen)
         .await
@@ -165,6 +171,7 @@ async fn serve_operators(
             credentials,
             status,
             engine: storage.engine(),
+            recorder: recorder.clone(),
             core: Arc::clone(core),
             backup: storage.backup_source(true).map(Arc::new),
         };
@@ -200,6 +207,8 @@ pub(crate) fn try_start(config: &Config) -> Result<()> {
 /// # Errors
 /// The reason for which a server would not start.
 pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    runtime.block_on(finish_restore(config, Some(storage)))?;
     let (reports, mut reported) = mpsc::channel(64);
     let core = start_core(config, storage, (Vec::new(), None), reports)?;
     loop {
@@ -210,6 +219,21 @@ pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
             Some(CoreEvent::Stopped(reason)) => bail!("{reason}"),
             None => bail!("the core ended at its start"),
         }
+    }
+}
+
+/// Repeats the revocations that a restore has undone, if there are any. This takes a core of its own, which no edge can reach.
+async fn finish_restore(config: &Config, storage: Option<&Storage>) -> Result<()> {
+    let Some(storage) = storage else { return Ok(()) }; // There are no files.
+    if !has_revocations_to_repeat(storage)? {
+        return Ok(());
+    }
+    let (reports, mut reported) = mpsc::channel(64);
+    let core = start_core(config, storage, (Vec::new(), None), reports)?;
+    match reported.recv().await {
+        Some(CoreEvent::Ready) => repeat_revocations(storage, &core.0).await,
+        Some(CoreEvent::Stopped(reason)) => bail!("{reason}\n  {HOW_TO_START}"),
+        Some(CoreEvent::Drained | CoreEvent::Restarted { .. }) | None => bail!("the core ended at its start"),
     }
 }
 

@@ -62,7 +62,7 @@ fn restored_server_has_everything_that_was_acknowledged_before_the_backup() {
     let whole = done(&server, &["backup", "--check", to]);
     assert!(whole.contains("is whole"), "{whole}");
     let folders = std::fs::read_dir(&backups).unwrap().filter(|one| one.as_ref().unwrap().path().is_dir());
-    assert_eq!(folders.count(), 2, "one backup and the run files");
+    assert_eq!(folders.count(), 3, "one backup, the run files, and what came since");
 
     let refused = command(&server, &["restore", to]);
     assert!(refused.0 == Some(1) && refused.2.contains("stop it first"), "{refused:?}");
@@ -264,4 +264,50 @@ fn repeated_backup_leaves_the_data_to_a_server_that_starts_later() {
     server.restart();
     let made = lines.next().unwrap();
     assert!(made.contains("files, "), "{made}");
+}
+
+/// Returns the reason for which the server refuses a device that logs in with a token of its own.
+fn refusal(server: &DevServer, user: &str, device: &str) -> String {
+    server.chat(user, device).wait_until_any(&["error", "synced"], |_| true).to_string()
+}
+
+#[test]
+fn what_was_revoked_after_the_backup_stays_revoked_after_each_restore() {
+    let folder = tempfile::tempdir().unwrap();
+    let backups = folder.path().join("backups");
+    let to = backups.to_str().unwrap();
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    server.chat("alice", "old").wait_for("synced");
+    done(&server, &["backup", "--to", to]);
+    // The server remembers the directory of its backups.
+    assert_eq!(server.stop(), Some(0));
+    server.restart();
+    server.chat("alice", "new").wait_for("synced");
+    server.chat("alice", "own").ask("device_revoke", json!({"device": "new"}), "done");
+    let said = done(&server, &["admin", "revoke", "--user", "alice", "--device", "old"]);
+    assert!(!said.contains("warning"), "{said}");
+    server.kill();
+    for generation in ["generation 1", "generation 2"] {
+        std::fs::remove_dir_all(server.data()).unwrap();
+        let said = done(&server, &["restore", to]);
+        assert!(said.contains(generation) && said.contains("in force: 2"), "{said}");
+        // The first start repeats the revocations. The second one finds them in the users' rows.
+        for _ in 0..2 {
+            server.restart();
+            for device in ["old", "new"] {
+                let refusal = refusal(&server, "alice", device);
+                assert!(refusal.contains("device_revoked"), "{device}: {refusal}");
+            }
+            server.kill();
+        }
+    }
+    server.restart();
+    server.chat("bob", "b").wait_for("synced");
+    std::fs::rename(backups.join("since"), folder.path().join("aside")).unwrap();
+    let said = done(&server, &["admin", "revoke", "--user", "bob", "--device", "b"]);
+    assert!(said.contains("warning: a restore would undo"), "{said}");
+    server.kill();
+    std::fs::remove_dir_all(server.data()).unwrap();
+    let (code, _, error) = command(&server, &["restore", to]);
+    assert!(code == Some(0) && error.contains("repeat `iris admin revoke`"), "{error}");
 }

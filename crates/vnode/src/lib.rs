@@ -36,6 +36,7 @@ pub mod read_receipts;
 pub mod read_roster;
 pub mod receipts;
 pub mod rename_device;
+pub mod revocation;
 pub mod revoke_device;
 pub mod revoke_tokens;
 pub mod revoked_devices;

@@ -1,6 +1,7 @@
 //! Commands of operators about a user, and their answers.
 
 use iris_types::{DeviceId, DeviceSummary, Refusal, Timestamp, UserId};
+use iris_vnode::revocation::Revocation;
 
 /// Number that the driver gives an admin command. The answer has the same number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -17,6 +18,8 @@ pub enum AdminCommand {
     ListDevices { user: UserId },
     /// Revokes one of the user's devices, as the user can do as well.
     RevokeDevice { user: UserId, device: DeviceId },
+    /// Applies a revocation again that a restore has undone.
+    Repeat(Revocation),
 }
 
 impl AdminCommand {
@@ -27,7 +30,8 @@ impl AdminCommand {
             Self::RevokeUser { user }
             | Self::RevokeToken { user, .. }
             | Self::ListDevices { user }
-            | Self::RevokeDevice { user, .. } => user,
+            | Self::RevokeDevice { user, .. }
+            | Self::Repeat(Revocation { user, .. }) => user,
         }
     }
 }

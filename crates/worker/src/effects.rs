@@ -30,6 +30,7 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
         Effect::Push { slot, entry, except } => push_to_connections(vnodes, cx, slot, &entry, except),
         Effect::ReevaluatePresence { slot, about } => reevaluate_presence(vnodes, cx, slot, about.as_ref()),
         Effect::Revoke { user, except } => close_revoked(vnodes, cx, &user, except),
+        Effect::Revoked(revocation) => cx.push_output(Output::Revoked(*revocation)),
         Effect::Close { session, code } => cx.push_output(Output::Close { session, code }),
         Effect::CloseDeviceConnection { user, device } => end_device(vnodes, cx, &user, &device),
         Effect::Admin { id, answer } => cx.answer_admin(id, answer),

@@ -59,6 +59,7 @@ pub use engine::isolation::{Isolation, Lift, RequestIdentity};
 pub use engine::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_plan, member_index};
 pub use ephemeral::Ephemeral;
 pub use input::Input;
+pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::token_bucket::Rate;
 pub use members::status::{ClusterStatus, MemberStatus};
 pub use messages::{Confirm, MessageAnswer, MessagePart, MessageQuery, StreamFrame, WorkerMessage};

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use iris_types::request::{Answer, ConnectionId, RequestId};
 use iris_types::{DeviceId, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId};
+use iris_vnode::revocation::Revocation;
 
 use crate::admin::{AdminAnswer, AdminId};
 use crate::config::WorkerIndex;
@@ -69,6 +70,8 @@ pub enum Output {
         removed: DeviceId,
         added: DeviceId,
     },
+    /// A revocation is committed. This comes before the answer to its request.
+    Revoked(Revocation),
     /// The takeover is finished, and requests are served.
     Ready,
     /// All vnodes whose requests the worker takes from now on. Edges in other processes route by it.

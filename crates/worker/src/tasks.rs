@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 use iris_types::request::{Answer, ConnectionId, RequestId, TokenInfo};
 use iris_types::{DeviceId, ErrorCode, Offset, Position, UserId, VnodeId};
 use iris_vnode::deliver::NewEntry;
+use iris_vnode::revocation::Revocation;
 
 use crate::admin::AdminAnswer;
 use crate::admin::AdminId;
@@ -46,6 +47,8 @@ pub(crate) enum Effect {
         user: UserId,
         except: Option<ConnectionId>,
     },
+    /// Tells the driver of a revocation.
+    Revoked(Box<Revocation>),
     /// Closes a connection whose session is not registered.
     Close {
         session: ConnectionId,

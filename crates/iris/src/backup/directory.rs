@@ -2,7 +2,8 @@
 //! backup also has a folder of its own, named after its time. The last file that is written to a folder is `list`: it
 //! names all files of the backup and is encrypted with the data key.
 //!
-//! If the server has lost data, the backup lacks it, too. The name of such a backup ends in `-incomplete`.
+//! If the server has lost data, the backup lacks it, too. The name of such a backup ends in `-incomplete`. The folder
+//! `since` has what a restore must not undo (`since.rs`).
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -202,7 +203,7 @@ fn name_of(at: Timestamp) -> Result<String> {
 }
 
 /// Returns the time in the name of a backup, or `None` if `name` is not the name of a backup.
-fn time_of(name: &str) -> Option<Timestamp> {
+pub(super) fn time_of(name: &str) -> Option<Timestamp> {
     let time = name.strip_suffix(INCOMPLETE).unwrap_or(name);
     let parsed = jiff::civil::DateTime::strptime(TIME, time).ok()?;
     let at = parsed.to_zoned(jiff::tz::TimeZone::UTC).ok()?.timestamp().as_millisecond();

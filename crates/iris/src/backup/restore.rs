@@ -4,13 +4,14 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_line;
+use iris_console::{print_error, print_line};
 use iris_server_files::write_private;
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
-use iris_worker::{Cell, Generation};
+use iris_worker::{Cell, CellError, Generation, Revocation};
 
-use super::directory::BackupDirectory;
-use super::listed;
+use super::directory::{BackupDirectory, time_of};
+use super::since::Since;
+use super::{listed, revocations};
 use crate::cli::Restore;
 use crate::config;
 use crate::data_key;
@@ -70,14 +71,23 @@ fn restore_files(from: &Path, arguments: &Restore, storage: &config::Storage) ->
     let own = RealDisk::open(&backups.folder(&name))?;
     let backup = Backup { shared: &backups.disk, own: &own, files: &files };
     let lost = write(&backup, &wrapped, directory, &others)?;
-    let generation = finish(storage, Generation(arguments.after_generation)).with_context(others)?;
+    let since = Since::of(from).after(time_of(&name).unwrap_or_default(), &key);
+    let used = Generation(arguments.after_generation);
+    let generation = finish(storage, from, used, &since.revocations).with_context(others)?;
     print_line!(
         "restored the backup {name} to {}: {} files, generation {generation}\n\
          Start the server. Clients notice by themselves that messages since then are gone.\n\
-         What was revoked since then is valid again: repeat `iris admin revoke` for it.",
+         Revocations that are recorded beside the backups stay in force: {}.",
         directory.display(),
-        files.len()
+        files.len(),
+        since.revocations.len()
     );
+    if !since.unreadable.is_empty() {
+        print_error!(
+            "iris: others may be lost, so repeat `iris admin revoke` for what was revoked after the backup:{}",
+            listed(&since.unreadable)
+        );
+    }
     if !lost.is_empty() {
         bail!(
             "a part of these files is lost in the backup, and the server will refuse requests that need it:{}\n  other \
@@ -119,10 +129,24 @@ fn write(
     Ok(lost)
 }
 
-/// Gives the restored files their generation, and then allows servers to start with them.
-fn finish(config: &config::Storage, used: Generation) -> Result<Generation> {
+/// Gives the restored files their generation and the revocations to repeat, and then allows servers to start with them.
+fn finish(
+    config: &config::Storage,
+    backups: &Path,
+    used: Generation,
+    revocations: &[Revocation],
+) -> Result<Generation> {
     let storage = Storage::open_restored(config)?;
-    let generation = Cell::take_next_generation(&storage.engine(), used)?;
+    let (engine, since) = (storage.engine(), Since::of(backups));
+    let (cell, used) = (Cell::read(&engine)?.ok_or(CellError::Missing)?, used.max(since.last_generation()));
+    // Backups on a disk that can only be read are restored, too.
+    let used = since.reserve_generation(&cell, used).unwrap_or_else(|error| {
+        print_error!("iris: {error:#}\n  give another restore of these backups --after-generation");
+        used
+    });
+    let generation = Cell::take_next_generation(&engine, used)?;
+    revocations::record_in(&engine, &std::path::absolute(backups)?)?;
+    revocations::store(&engine, revocations)?;
     let disk = RealDisk::open(config.directory()?)?;
     disk.remove(UNFINISHED)?;
     disk.sync_directory("")?;

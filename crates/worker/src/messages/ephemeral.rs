@@ -10,6 +10,7 @@ use iris_types::{
     Timestamp, Typing, UserId,
 };
 use iris_vnode::codec::{Malformed, Reader, put_name, put_varint};
+use iris_vnode::revocation::Revocation;
 
 use crate::admin::{AdminAnswer, AdminCommand};
 use crate::config::WorkerIndex;
@@ -238,6 +239,10 @@ impl Field for AdminCommand {
             Self::RevokeToken { user, token, expires_at } => put!(into, &1_u64, user, token, expires_at),
             Self::ListDevices { user } => put!(into, &2_u64, user),
             Self::RevokeDevice { user, device } => put!(into, &3_u64, user, device),
+            Self::Repeat(revocation) => {
+                put!(into, &4_u64, &revocation.user);
+                revocation.put_without_user(into);
+            }
         }
     }
 
@@ -247,6 +252,7 @@ impl Field for AdminCommand {
             (1, user) => Ok(Self::RevokeToken { user, token: get(reader)?, expires_at: get(reader)? }),
             (2, user) => Ok(Self::ListDevices { user }),
             (3, user) => Ok(Self::RevokeDevice { user, device: get(reader)? }),
+            (4, user) => Revocation::read_of(user, reader).map(Self::Repeat),
             _ => Err(reader.malformed()),
         }
     }

@@ -1,6 +1,7 @@
 //! Admin commands: revoke tokens, list devices, revoke devices.
 
 use iris_types::{DeviceId, UserId};
+use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::{ChunkNumber, revoke_tokens};
 
 use crate::admin::AdminAnswer;
@@ -26,14 +27,14 @@ pub(crate) fn run_admin(
     let Some((vnode, sessions, state)) = loaded else {
         return cx.defect("an admin command for a user who is not loaded");
     };
-    let (user, event) = match command {
+    let (user, event, revoked) = match command {
         AdminCommand::RevokeUser { user } => {
             let event = revoke_tokens::revoke_user(state, &user, times, chunk);
-            (user, event)
+            (user, event, Revoked::AllTokens)
         }
         AdminCommand::RevokeToken { user, token, expires_at } => {
             let event = revoke_tokens::revoke_token(state, &user, (token, expires_at), times.now, chunk);
-            (user, event)
+            (user, event, Revoked::Token { id: token, expires_at })
         }
         AdminCommand::ListDevices { .. } => {
             let (items, seen) = devices_of(state, sessions);
@@ -42,8 +43,22 @@ pub(crate) fn run_admin(
         AdminCommand::RevokeDevice { user, device } => {
             return revoke_device(vnodes, cx, slot, id, &user, &device);
         }
+        AdminCommand::Repeat(revocation) => {
+            for event in revocation.repeat(state, times.now, chunk) {
+                commit(vnodes, cx, vnode, event, None);
+            }
+            vnodes.look_at_cursors(vnode, slot);
+            if let Revoked::Device(device) = &revocation.revoked {
+                end_revoked(cx, &revocation.user, device, None, chunk);
+            } else {
+                cx.after_commit(chunk, Effect::Revoke { user: revocation.user, except: None });
+            }
+            return cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
+        }
     };
     commit(vnodes, cx, vnode, event, None);
+    let revocation = Revocation { user: user.clone(), at: times.now, revoked };
+    cx.after_commit(chunk, Effect::Revoked(Box::new(revocation)));
     cx.after_commit(chunk, Effect::Revoke { user, except: None });
     cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
 }

@@ -4,6 +4,7 @@
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, ConnectionId, RevokeDevice};
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
+use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::{ChunkNumber, Event, revoke_device};
 
 use crate::commands::Caller;
@@ -56,11 +57,16 @@ pub(crate) fn commit_revocation(
     let state = user.state.as_mut().ok_or(ErrorCode::Unavailable)?;
     let events = revoke_device::decide(state, &name, device, times, chunk)?;
     let after = state.devices_last_change;
+    let revoked = Revoked::Device(device.clone());
+    let revocation = events.is_some().then(|| Box::new(Revocation { user: name, at: times.now, revoked }));
     for event in events.into_iter().flatten() {
         let is_left_out = matches!(event, Event::RevokedDevices { .. });
         if !(is_left_out && is_planted(Bug::RevocationNotStored)) {
             commit(vnodes, cx, vnode, event, None);
         }
+    }
+    if let Some(revocation) = revocation {
+        cx.after_commit(after, Effect::Revoked(revocation));
     }
     vnodes.look_at_cursors(vnode, slot);
     Ok(after)

@@ -1,0 +1,232 @@
+//! Keeps revocations in force across a restore. A running server records each one beside its backups. A restore puts those
+//! after its backup into registers, and the next start repeats them before it accepts clients.
+
+use std::collections::BTreeMap;
+use std::ffi::OsStr;
+use std::os::unix::ffi::OsStrExt as _;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail};
+use bytes::Bytes;
+use iris_core::Core;
+use iris_store::{Change, Compared, Engine};
+use iris_types::limits::{
+    BACKUP_DIRECTORIES_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX, REVOCATIONS_RETRY_MS,
+    REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX,
+};
+use iris_worker::{AdminAnswer, Revocation};
+use tokio::sync::oneshot;
+
+use super::Source;
+use super::since::Since;
+use crate::storage::Storage;
+
+/// Key of the register with the directories of backups, the one that was used last first. A zero byte separates them.
+const DIRECTORIES: &str = "backups";
+/// Prefix of the keys of the registers with revocations that a start has to repeat.
+const TO_REPEAT: &str = "revocations/";
+
+/// Records the revocations of a running server beside its backups.
+#[derive(Clone)]
+pub(crate) struct Recorder {
+    /// Queue of the thread that writes. `None` if the process has no data, or if a database has them,
+    /// because the server does not know its backups.
+    orders: Option<SyncSender<Order>>,
+}
+
+enum Order {
+    Record(Revocation),
+    /// Requests the reasons for which earlier revocations are not recorded.
+    Report(oneshot::Sender<Vec<String>>),
+}
+
+impl Recorder {
+    /// Starts a thread that records all later revocations of the core.
+    pub(crate) fn start(data: Option<(&Arc<Core>, &Storage)>) -> Result<Self> {
+        let Some((core, source)) =
+            data.and_then(|(core, storage)| Some((core, storage.backup_source(true)?)))
+        else {
+            return Ok(Self { orders: None });
+        };
+        let (orders, received) = mpsc::sync_channel(REVOCATIONS_WAITING_MAX);
+        // Nobody waits for the end of this thread, because the disk of the backups may hang.
+        #[allow(
+            clippy::disallowed_methods,
+            reason = "the binary starts its threads; this one ends by itself"
+        )]
+        std::thread::Builder::new()
+            .name("revocations".to_owned())
+            .spawn(move || record(&source, &received))?;
+        let sender = orders.clone();
+        core.report_revocations(Box::new(move |revocation| {
+            if sender.try_send(Order::Record(revocation)).is_err() {
+                tracing::error!(
+                    "a revocation is not recorded, because the disk of the backups does not answer"
+                );
+            }
+        }));
+        Ok(Self { orders: Some(orders) })
+    }
+
+    /// Waits until all revocations so far are recorded. Returns a warning for the operator if they are not.
+    pub(crate) async fn wait(&self) -> Option<String> {
+        let (sender, receiver) = oneshot::channel();
+        // If the queue is full, the sender is dropped, and the receiver gets an error.
+        let _ = self.orders.as_ref()?.try_send(Order::Report(sender));
+        let problems = match tokio::time::timeout(Duration::from_millis(REVOCATIONS_WAIT_MS), receiver).await
+        {
+            Ok(Ok(problems)) => problems,
+            Ok(Err(_)) | Err(_) => vec!["the disk of the backups does not answer".to_owned()],
+        };
+        let problems = (!problems.is_empty()).then(|| problems.join("; "))?;
+        Some(format!("a restore would undo revocations that are not recorded beside the backups: {problems}"))
+    }
+}
+
+/// Writes revocations to all directories of backups, until all senders are gone.
+fn record(source: &Source, orders: &Receiver<Order>) {
+    let mut waiting: BTreeMap<PathBuf, Vec<Revocation>> = BTreeMap::new();
+    loop {
+        let first = match orders.recv_timeout(Duration::from_millis(REVOCATIONS_RETRY_MS)) {
+            Err(RecvTimeoutError::Disconnected) => return,
+            first => first.ok(),
+        };
+        let (mut new, mut reports) = (Vec::new(), Vec::new());
+        for order in first.into_iter().chain(orders.try_iter().take(REVOCATIONS_WAITING_MAX)) {
+            match order {
+                Order::Record(revocation) => new.push(revocation),
+                Order::Report(report) => reports.push(report),
+            }
+        }
+        let problems = write(source, &mut waiting, &new).unwrap_or_else(|error| vec![format!("{error:#}")]);
+        if !new.is_empty() && !problems.is_empty() {
+            tracing::warn!("a revocation is not recorded beside the backups yet: {}", problems.join("; "));
+        }
+        // If the operator has stopped waiting, nobody gets the report.
+        reports.into_iter().for_each(|report| drop(report.send(problems.clone())));
+    }
+}
+
+/// Adds `new` to the revocations that wait for each directory, and writes them. Returns the errors of directories.
+fn write(
+    source: &Source,
+    waiting: &mut BTreeMap<PathBuf, Vec<Revocation>>,
+    new: &[Revocation],
+) -> Result<Vec<String>> {
+    let directories = directories(&source.encrypted)?;
+    waiting.retain(|directory, _| directories.contains(directory));
+    let mut problems = Vec::new();
+    for directory in directories {
+        let since = Since::of(&directory);
+        let revocations = waiting.entry(directory.clone()).or_default();
+        revocations.extend_from_slice(new);
+        match if revocations.is_empty() { Ok(()) } else { since.add(revocations, &source.key) } {
+            Ok(()) => revocations.clear(),
+            Err(error) => problems.push(format!("{error:#}")),
+        }
+        if revocations.len() > REVOCATIONS_WAITING_MAX {
+            revocations.truncate(REVOCATIONS_WAITING_MAX);
+            tracing::error!(
+                "a revocation will never be recorded in {}: make a new backup",
+                directory.display()
+            );
+        }
+    }
+    Ok(problems)
+}
+
+fn directories(engine: &Engine) -> Result<Vec<PathBuf>> {
+    let bytes = engine.registers.read(DIRECTORIES)?.map(|value| value.bytes).unwrap_or_default();
+    let paths = bytes.split(|byte| *byte == 0).filter(|path| !path.is_empty());
+    Ok(paths.map(|path| PathBuf::from(OsStr::from_bytes(path))).collect())
+}
+
+/// Makes the server record later revocations in a directory of backups. The path has to be absolute.
+pub(super) fn record_in(engine: &Engine, directory: &Path) -> Result<()> {
+    loop {
+        let stored = engine.registers.read(DIRECTORIES)?;
+        let others = directories(engine)?;
+        let all = std::iter::once(directory)
+            .chain(others.iter().map(PathBuf::as_path).filter(|one| *one != directory));
+        let paths: Vec<&[u8]> =
+            all.take(BACKUP_DIRECTORIES_MAX).map(|path| path.as_os_str().as_bytes()).collect();
+        let bytes = Bytes::from(paths.join(&0));
+        if stored.as_ref().is_some_and(|stored| stored.bytes == bytes) {
+            return Ok(());
+        }
+        let change =
+            Change { key: DIRECTORIES.to_owned(), expected: stored.map(|value| value.version), bytes };
+        // After a conflict with another backup, the next round adds to its list.
+        if engine.registers.compare_and_set(&[change])? == Compared::Set {
+            return Ok(());
+        }
+    }
+}
+
+/// Stores revocations that the next start has to repeat, in addition to those that are stored already.
+pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
+    let first = engine.registers.scan(TO_REPEAT)?.len();
+    for (number, part) in (first..).zip(revocations.chunks(REVOCATIONS_PER_REGISTER_MAX)) {
+        let bytes = Revocation::encode_all(part);
+        set(engine, Change { key: format!("{TO_REPEAT}{number:06}"), expected: None, bytes })?;
+    }
+    Ok(())
+}
+
+/// Returns `true` if a restore has undone revocations that no start has repeated yet.
+pub(crate) fn has_revocations_to_repeat(storage: &Storage) -> Result<bool> {
+    let none = Revocation::encode_all(&[]);
+    Ok(storage.engine().registers.scan(TO_REPEAT)?.iter().any(|(_, value)| value.bytes != none))
+}
+
+/// Repeats the revocations that a restore has undone. The core has to be ready, and no client may be served before.
+/// Revocations of users whose rows cannot be read are kept for the next start, which follows each repair.
+pub(crate) async fn repeat_revocations(storage: &Storage, core: &Arc<Core>) -> Result<()> {
+    let engine = storage.engine();
+    for (key, value) in engine.registers.scan(TO_REPEAT)? {
+        let all =
+            Revocation::decode_all(value.bytes).with_context(|| format!("cannot read the register {key}"))?;
+        let ask = |revocation: &Revocation| {
+            let (sender, receiver) = oneshot::channel();
+            // If the start has failed meanwhile, nobody receives the answer.
+            core.repeat_revocation(revocation.clone(), Box::new(move |answer| drop(sender.send(answer))));
+            receiver
+        };
+        let (answers, mut left): (Vec<_>, Vec<Revocation>) = (all.iter().map(ask).collect(), Vec::new());
+        for (revocation, answer) in all.iter().zip(answers) {
+            // A worker that stops for good, for example because the disk is full, answers nothing.
+            let answer = tokio::time::timeout(Duration::from_millis(REVOCATIONS_REPEAT_MS_MAX), answer).await;
+            let advice = "cannot store a revocation from before the restore: check the disk, and start again";
+            match answer.context(advice)?.context(advice)? {
+                AdminAnswer::Done | AdminAnswer::Devices(_) => {}
+                AdminAnswer::Refused(refusal) if refusal.code == iris_types::ErrorCode::DataCorrupt => {
+                    tracing::error!(user = %revocation.user, "a revocation waits until the user's data are repaired");
+                    left.push(revocation.clone());
+                }
+                AdminAnswer::Refused(refusal) => {
+                    bail!(
+                        "cannot repeat a revocation from before the restore ({refusal}): start the server again"
+                    )
+                }
+            }
+        }
+        if left != all {
+            tracing::info!("repeated {} revocations that the restore had undone", all.len() - left.len());
+            set(
+                &engine,
+                Change { key, expected: Some(value.version), bytes: Revocation::encode_all(&left) },
+            )?;
+        }
+    }
+    Ok(())
+}
+
+fn set(engine: &Engine, change: Change) -> Result<()> {
+    match engine.registers.compare_and_set(&[change])? {
+        Compared::Set => Ok(()),
+        Compared::Conflict { key, .. } => bail!("another process has changed {key}"),
+    }
+}

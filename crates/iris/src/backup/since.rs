@@ -1,0 +1,147 @@
+//! The folder `since` beside the backups. It has what a restore must not undo: revocations, and the generations that restores
+//! have taken.
+//!
+//! Its files are written once, so they need no lock, and damage of one harms no other. `revoked-MILLISECONDS-RANDOM` is a
+//! list of revocations, encrypted with the data key. `generation-NUMBER` is empty.
+
+use std::fs;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result};
+use iris_server_files::{hexadecimal, random, write_private};
+use iris_store::encryption::{decrypt_file, encrypt_file};
+use iris_store::keys::DataKey;
+use iris_store_local::{Disk as _, RealDisk};
+use iris_types::Timestamp;
+use iris_types::limits::REVOCATIONS_MARGIN_MS;
+use iris_worker::{Cell, Generation, Revocation};
+
+const SINCE: &str = "since";
+const REVOKED: &str = "revoked-";
+const GENERATION: &str = "generation-";
+
+/// The folder `since` of one directory of backups.
+pub(super) struct Since {
+    folder: PathBuf,
+}
+
+/// The revocations that a restore has found.
+#[derive(Default)]
+pub(super) struct Found {
+    pub(super) revocations: Vec<Revocation>,
+    /// Descriptions of what could not be read. Revocations may be missing then.
+    pub(super) unreadable: Vec<String>,
+}
+
+impl Since {
+    pub(super) fn of(backups: &Path) -> Self {
+        Self { folder: backups.join(SINCE) }
+    }
+
+    /// Creates the folder if necessary.
+    pub(super) fn make(&self) -> Result<()> {
+        RealDisk::open(&self.folder).with_context(|| format!("cannot write {}", self.folder.display()))?;
+        Ok(())
+    }
+
+    /// Records revocations durably. Fails if the folder is missing, because then its disk may not be mounted.
+    pub(super) fn add(&self, revocations: &[Revocation], key: &DataKey) -> Result<()> {
+        let newest = revocations.iter().map(|revocation| revocation.at).max().unwrap_or_default();
+        let name = format!("{REVOKED}{}-{}", newest.0, hexadecimal(&*random::<8>()?).as_str());
+        let bytes = encrypt_file(key, &name, *random::<12>()?, &Revocation::encode_all(revocations))?;
+        write_private(&self.folder.join(name), &bytes)
+    }
+
+    /// Returns the revocations that a backup of the time `made` may lack.
+    pub(super) fn after(&self, made: Timestamp, key: &DataKey) -> Found {
+        let mut found = Found::default();
+        let names = self.names().unwrap_or_else(|error| {
+            found.unreadable.push(format!("{error:#}"));
+            Vec::new()
+        });
+        for name in names.iter().filter(|name| is_contained(name, made) == Some(false)) {
+            let file = self.folder.join(name);
+            let read =
+                || anyhow::Ok(Revocation::decode_all(decrypt_file(key, name, fs::read(&file)?)?.into())?);
+            match read() {
+                Ok(revocations) => found.revocations.extend(revocations),
+                Err(error) => found.unreadable.push(format!("{}: {error:#}", file.display())),
+            }
+        }
+        found
+    }
+
+    /// Removes the revocations that are contained in the oldest backup, which is of the time `made`.
+    pub(super) fn prune(&self, made: Timestamp) -> Result<()> {
+        for name in self.names()?.iter().filter(|name| is_contained(name, made) == Some(true)) {
+            fs::remove_file(self.folder.join(name))?;
+        }
+        Ok(())
+    }
+
+    /// Returns the greatest generation that a restore has taken, as far as the folder can be read.
+    pub(super) fn last_generation(&self) -> Generation {
+        let number = |name: &String| name.strip_prefix(GENERATION)?.parse().ok().map(Generation);
+        self.names().unwrap_or_default().iter().filter_map(number).max().unwrap_or_default()
+    }
+
+    /// Records that a restore of `cell` takes the first free generation after `used`. Returns the generation before that one.
+    /// Restores that run at the same time get different ones.
+    pub(super) fn reserve_generation(&self, cell: &Cell, mut used: Generation) -> Result<Generation> {
+        let context = || format!("cannot write {}", self.folder.display());
+        loop {
+            let next = cell.generation_after(used)?;
+            match fs::File::create_new(self.folder.join(format!("{GENERATION}{next}"))) {
+                Err(error) if error.kind() == ErrorKind::AlreadyExists => used = next,
+                created => {
+                    created.with_context(context)?;
+                    RealDisk::open(&self.folder)?.sync_directory("").with_context(context)?;
+                    return Ok(used);
+                }
+            }
+        }
+    }
+
+    fn names(&self) -> Result<Vec<String>> {
+        let name =
+            |entry: std::io::Result<fs::DirEntry>| Ok(entry?.file_name().to_string_lossy().into_owned());
+        let names: std::io::Result<_> = fs::read_dir(&self.folder).and_then(|all| all.map(name).collect());
+        names.with_context(|| format!("cannot read {}", self.folder.display()))
+    }
+}
+
+/// Returns `true` if a backup of the time `made` has all revocations of a file. `None` if `name` is not that of a finished
+/// file with revocations.
+fn is_contained(name: &str, made: Timestamp) -> Option<bool> {
+    let (newest, rest) = name.strip_prefix(REVOKED)?.split_once('-')?;
+    let newest = Timestamp(newest.parse().ok()?);
+    (!rest.contains('.')).then_some(made.millis_since(newest) > REVOCATIONS_MARGIN_MS)
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use iris_types::UserId;
+    use iris_worker::Revoked;
+
+    use super::*;
+
+    #[test]
+    fn only_revocations_from_long_before_the_oldest_backup_are_left_out_and_removed() {
+        let (folder, key) =
+            (tempfile::tempdir().unwrap(), DataKey::new([7; 32], iris_store::keys::KeyEpoch(1)));
+        let since = Since::of(folder.path());
+        let of = |at| {
+            [Revocation { user: UserId::new("bob").unwrap(), at: Timestamp(at), revoked: Revoked::AllTokens }]
+        };
+        assert!(since.add(&of(5), &key).is_err(), "the folder is missing");
+        since.make().unwrap();
+        [5, 6].into_iter().for_each(|at| since.add(&of(at), &key).unwrap());
+        let made = Timestamp(6 + REVOCATIONS_MARGIN_MS);
+        assert_eq!(since.after(made, &key).revocations, of(6));
+        since.prune(made).unwrap();
+        assert_eq!(since.after(Timestamp(0), &key).revocations, of(6));
+    }
+}

@@ -1,0 +1,155 @@
+//! Revocations as facts that are kept apart from the users' rows, so that they can be repeated after a restore.
+//!
+//! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
+//! 16, expires-at; 3 a device: its name.
+
+use bytes::{BufMut, Bytes};
+use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_types::{DeviceId, Timestamp, UserId};
+
+use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
+use crate::events::Event;
+use crate::{ChunkNumber, UserState, attach, revoke_tokens};
+
+/// A committed revocation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Revocation {
+    pub user: UserId,
+    pub at: Timestamp,
+    pub revoked: Revoked,
+}
+
+/// The credentials that a [`Revocation`] refuses.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Revoked {
+    /// All tokens that were issued up to the revocation.
+    AllTokens,
+    Token {
+        id: [u8; 16],
+        expires_at: Timestamp,
+    },
+    Device(DeviceId),
+}
+
+impl Revocation {
+    /// Applies the revocation again, with its own date, so that later tokens stay valid. A device is refused even if the user
+    /// does not have it, because it may have been registered after the backup. Returns the events, for one chunk.
+    pub fn repeat(&self, state: &mut UserState, now: Timestamp, chunk: ChunkNumber) -> Vec<Event> {
+        let (user, at) = (&self.user, self.at.min(now));
+        match &self.revoked {
+            Revoked::AllTokens => {
+                let devices = state.devices.get_or_insert_default();
+                devices.revoked_before = devices.revoked_before.max(at.plus_millis(TOKEN_AHEAD_MS_MAX));
+                vec![attach::devices_event(state, user, now, chunk)]
+            }
+            Revoked::Token { id, expires_at } => {
+                vec![revoke_tokens::revoke_token(state, user, (*id, *expires_at), now, chunk)]
+            }
+            Revoked::Device(device) => {
+                state.devices.get_or_insert_default().list.retain(|registered| registered.name != *device);
+                let revoked = state.revoked.get_or_insert_default();
+                if !revoked.contains(device) {
+                    revoked.list.push((device.clone(), at));
+                    // The first server has forgotten the oldest ones, too, to make room for this one.
+                    revoked.list.sort_by_key(|(_, at)| *at);
+                    revoked.list.drain(..revoked.list.len().saturating_sub(REVOKED_DEVICES_MAX));
+                }
+                let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };
+                std::iter::once(revoked).chain(attach::devices_events(state, user, now, chunk)).collect()
+            }
+        }
+    }
+
+    #[must_use]
+    pub fn encode_all(all: &[Self]) -> Bytes {
+        let mut bytes = Vec::new();
+        put_varint(&mut bytes, all.len() as u64);
+        for revocation in all {
+            put_name(&mut bytes, revocation.user.as_bytes());
+            revocation.put_without_user(&mut bytes);
+        }
+        bytes.into()
+    }
+
+    /// Writes the fields behind the user.
+    pub fn put_without_user(&self, bytes: &mut Vec<u8>) {
+        put_date(bytes, self.at);
+        match &self.revoked {
+            Revoked::AllTokens => bytes.put_u8(1),
+            Revoked::Token { id, expires_at } => {
+                bytes.put_u8(2);
+                bytes.put_slice(id);
+                put_date(bytes, *expires_at);
+            }
+            Revoked::Device(device) => {
+                bytes.put_u8(3);
+                put_name(bytes, device.as_bytes());
+            }
+        }
+    }
+
+    /// Reads a list of revocations.
+    ///
+    /// # Errors
+    /// [`Malformed`].
+    pub fn decode_all(bytes: Bytes) -> Result<Vec<Self>, Malformed> {
+        let mut reader = Reader::new(bytes, "list of revocations");
+        let all = (0..reader.count()?)
+            .map(|_| Self::read_of(reader.user()?, &mut reader))
+            .collect::<Result<_, _>>()?;
+        reader.tagged().end()?;
+        Ok(all)
+    }
+
+    /// Reads what [`Self::put_without_user`] has written.
+    ///
+    /// # Errors
+    /// [`Malformed`].
+    pub fn read_of(user: UserId, reader: &mut Reader) -> Result<Self, Malformed> {
+        let at = reader.date()?;
+        let revoked = match reader.u8()? {
+            1 => Revoked::AllTokens,
+            2 => Revoked::Token { id: reader.array()?, expires_at: reader.date()? },
+            3 => Revoked::Device(reader.device()?),
+            _ => return Err(reader.malformed()),
+        };
+        Ok(Self { user, at, revoked })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use iris_types::Offset;
+    use iris_types::request::TokenInfo;
+
+    use super::*;
+
+    const AT: Timestamp = Timestamp(1_000_000);
+    const NOW: Timestamp = Timestamp(9_000_000);
+
+    fn token(id: u8, issued_at: Timestamp) -> TokenInfo {
+        TokenInfo { id: [id; 16], issued_at, expires_at: NOW, is_bound: true }
+    }
+
+    #[test]
+    fn repeated_revocations_refuse_what_they_refused_and_no_later_token() {
+        let phone = DeviceId::new("phone").unwrap();
+        let all = [
+            Revoked::AllTokens,
+            Revoked::Token { id: [2; 16], expires_at: NOW },
+            Revoked::Device(phone.clone()),
+        ]
+        .map(|revoked| Revocation { user: UserId::new("alice").unwrap(), at: AT, revoked });
+        assert_eq!(Revocation::decode_all(Revocation::encode_all(&all)).unwrap(), all);
+        let mut state = UserState::new(Offset::ZERO, Offset::ZERO, None);
+        for revocation in all.iter().chain(&all) {
+            revocation.repeat(&mut state, NOW, ChunkNumber::default());
+        }
+        let later = AT.plus_millis(TOKEN_AHEAD_MS_MAX + 1);
+        assert!(state.is_revoked(&token(1, AT)) && state.is_revoked(&token(2, later)));
+        assert!(!state.is_revoked(&token(1, later)));
+        assert_eq!(state.revoked.unwrap().list, [(phone, AT)]);
+    }
+}
