@@ -207,7 +207,7 @@ fn repeat(server: &ServerSelection, job: &Job, every: Duration) -> ! {
 
 /// Runs `iris repair`.
 pub(crate) fn repair(arguments: &Repair) -> Result<()> {
-    let from = std::path::absolute(&arguments.from)?;
+    let from = std::path::absolute(arguments.from.as_deref().context("give --from DIRECTORY")?)?;
     act(&arguments.server, &Job::Repair { from: from.clone() }, |source| source.repair(&from))
 }
 

@@ -372,8 +372,14 @@ pub(crate) struct Restore {
 #[derive(Debug, Args)]
 pub(crate) struct Repair {
     /// Directory of all backups
-    #[arg(long)]
-    pub(crate) from: PathBuf,
+    #[arg(long, required_unless_present = "give_up")]
+    pub(crate) from: Option<PathBuf>,
+    /// Without any backup: print what is lost, and whom that concerns. The server must be stopped
+    #[arg(long, conflicts_with = "from")]
+    pub(crate) give_up: bool,
+    /// With --give-up: go on without the lost data for ever, so that everybody is served again
+    #[arg(long, requires = "give_up", conflicts_with = "from")]
+    pub(crate) accept_loss: bool,
     #[command(flatten)]
     pub(crate) server: ServerSelection,
 }

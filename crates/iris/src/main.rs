@@ -16,6 +16,7 @@ mod data_key;
 mod descriptors;
 mod dev;
 mod doctor;
+mod give_up;
 mod health;
 mod import;
 mod master_key;
@@ -62,6 +63,9 @@ fn main() -> ExitCode {
         Command::Doctor(arguments) => doctor::run(arguments),
         Command::Backup(arguments) => backup::run(arguments),
         Command::Restore(arguments) => backup::restore(arguments),
+        Command::Repair(arguments) if arguments.give_up => {
+            give_up::run(&arguments.server, arguments.accept_loss)
+        }
         Command::Repair(arguments) => backup::repair(arguments),
         Command::Bench(scenario) => iris_bench::run(scenario),
     };

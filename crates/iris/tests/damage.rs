@@ -159,3 +159,39 @@ fn advice_about_lost_runs_and_registers_helps() {
     server.restart();
     assert_eq!(served(&server, "restored"), PEOPLE, "{advice}");
 }
+
+#[test]
+fn advice_about_lost_runs_helps_without_a_backup() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    assert_eq!(served(&server, "lost"), PEOPLE);
+    assert_eq!(server.stop(), Some(0));
+    server.restart();
+    assert_eq!(served(&server, "only in the log"), PEOPLE);
+    let give_up =
+        |server: &DevServer| run(iris().args(["repair", "--give-up", "--dir"]).arg(server.directory()));
+    assert!(give_up(&server).2.contains("stop it first"));
+    server.kill();
+    for file in files(&server.data().join("runs")) {
+        damage(&file, 20, 1 << 20);
+    }
+    let (code, said, error) = give_up(&server);
+    assert!(code == Some(1) && said.contains("person3") && error.contains("--accept-loss"), "{said}{error}");
+    let (code, advice) = verify(&server);
+    assert_eq!(code, Some(1), "{advice}");
+    follow(&advice, "repair --give-up", folder.path());
+    let (code, findings) = verify(&server);
+    assert_eq!(code, Some(0), "{findings}");
+    assert!(!files(&server.data().join("quarantine")).is_empty());
+    server.restart();
+    assert_eq!(served(&server, "given up"), PEOPLE);
+    let mut chat = server.chat("person1", "a");
+    chat.command(&json!({"history": {"with": "person0", "limit": 1}}));
+    assert_eq!(chat.wait_for("history_end")["count"], 1);
+    let (code, said, error) = run(iris()
+        .args(["backup", "--to"])
+        .arg(folder.path().join("b"))
+        .arg("--dir")
+        .arg(server.directory()));
+    assert_eq!(code, Some(0), "{said}{error}");
+}

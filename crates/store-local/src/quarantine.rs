@@ -4,7 +4,7 @@
 //! chunk before the damage, and all later segments are moved, too. The names of the files in the quarantine tell a
 //! later start that the operator has accepted the loss.
 //!
-//! Run files are never moved. Each contains runs of many vnodes, and a server still serves the intact ones.
+//! Run files are not moved here. Each contains runs of many vnodes, and a server still serves the intact ones.
 
 use std::collections::BTreeSet;
 

@@ -68,7 +68,7 @@ impl RunBuilder {
 }
 
 /// Builds one run of at most about `RUN_BYTES_MAX` bytes.
-struct PartBuilder {
+pub(crate) struct PartBuilder {
     meta: RunMeta,
     blocks: Vec<Bytes>,
     /// Block of rows that is being filled. The index will list it under the key `separator`, with a filter over
@@ -84,7 +84,7 @@ struct PartBuilder {
 }
 
 impl PartBuilder {
-    fn new(meta: RunMeta) -> Self {
+    pub(crate) fn new(meta: RunMeta) -> Self {
         Self {
             meta,
             blocks: Vec::new(),
@@ -105,7 +105,7 @@ impl PartBuilder {
         !self.has_room_in_block(key, value) && self.meta.bytes + self.rows.length() as u64 >= RUN_BYTES_MAX
     }
 
-    fn push(&mut self, key: &[u8], value: &[u8]) {
+    pub(crate) fn push(&mut self, key: &[u8], value: &[u8]) {
         if !self.has_room_in_block(key, value) {
             self.close_rows();
         }
@@ -125,7 +125,7 @@ impl PartBuilder {
         self.meta.rows += 1;
     }
 
-    fn finish(mut self) -> BuiltRun {
+    pub(crate) fn finish(mut self) -> BuiltRun {
         let mut node = Vec::new();
         let levels = if self.blocks.is_empty() {
             put_node(&mut node, &self.prefixes, &self.rows.take());

@@ -132,7 +132,7 @@ impl Run {
         if is_whole { Ok(places) } else { Err(TableError::malformed(self.last_block(), what)) }
     }
 
-    fn children(&self, at: BlockRef, node: Node) -> Result<Vec<BlockRef>, TableError> {
+    pub(crate) fn children(&self, at: BlockRef, node: Node) -> Result<Vec<BlockRef>, TableError> {
         let malformed = |what| TableError::malformed(at, what);
         let mut row = Rows::first(node.rows).map_err(malformed)?;
         let mut children = vec![self.child(at, &row)?];

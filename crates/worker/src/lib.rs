@@ -55,6 +55,7 @@ pub use engine::cell::{Cell, CellError, ClusterId, Generation};
 pub use engine::copy::{CopiedVnode, read_run, vnodes_without_logs};
 pub use engine::directory::{named_runs, runs};
 pub use engine::execute::execute;
+pub use engine::give_up::{GiveUp, Loss};
 pub use engine::isolation::{Isolation, Lift, RequestIdentity};
 pub use engine::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_plan, member_index};
 pub use ephemeral::Ephemeral;

@@ -64,7 +64,8 @@ fn advice(file: &str, directory: &Path, server: &str) -> String {
     match file.split('/').next() {
         Some("runs") => format!(
             "`iris repair --from BACKUPS{server}` gets the lost part back from a backup. Until then the server refuses \
-             requests that need it with `data_corrupt`, and serves all others"
+             requests that need it with `data_corrupt`, and serves all others. If no backup has it, \
+             `iris repair --give-up --accept-loss{server}` serves everybody again without it"
         ),
         Some("logs" | "mark") => format!(
             "start the server: after a clean stop it needs nothing of this file. If the start is refused: {restore}; \

@@ -254,6 +254,8 @@ pub fn read_members(rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<(Membe
             let last = match head {
                 None => Seq::ZERO,
                 Some((last, Some(found))) if found == names => last,
+                // An operator has given up the head, and only its seq was found again. A group would have further rows.
+                Some((last, None)) if rows.peek().is_none() => last,
                 Some(_) => return Err(Malformed("users in a conversation's head")),
             };
             let [lower, higher] = names;

@@ -7,6 +7,7 @@ pub mod cell;
 pub mod copy;
 pub(crate) mod directory;
 pub mod execute;
+pub mod give_up;
 pub mod isolation;
 pub mod members;
 pub(crate) mod merge;

@@ -1,0 +1,71 @@
+//! Finds the run files that have lost a part, and moves them to the quarantine after an operator has given that part up.
+
+use std::collections::BTreeSet;
+
+use iris_store::StoreError;
+use iris_types::RunName;
+
+use crate::durable::lock;
+use crate::engine::LocalEngine;
+use crate::parity::Page;
+use crate::quarantine_directory;
+use crate::run_file::{self, RUNS};
+use crate::run_repair::open_pages;
+
+/// Run files with damage that parity cannot repair.
+#[derive(Clone, Debug, Default)]
+pub struct LossyFiles {
+    numbers: Vec<u64>,
+    /// Runs that the engine reads from these files. Many of them may be intact.
+    pub runs: BTreeSet<RunName>,
+}
+
+impl LossyFiles {
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.numbers.is_empty()
+    }
+}
+
+impl LocalEngine {
+    /// Reads all run files, and returns those that have lost a part.
+    ///
+    /// # Errors
+    /// The directory cannot be read.
+    pub fn lossy_files(&self) -> Result<LossyFiles, StoreError> {
+        let disk = &*self.shared.disk;
+        let mut numbers = Vec::new();
+        for number in disk.list(RUNS)?.iter().filter_map(|short| run_file::parse_name(short)) {
+            let is_whole = self.shared.runs_ref().files.contains_key(&number)
+                && open_pages(disk, &run_file::name(number))?.is_ok_and(|pages| {
+                    (0..pages.layout.pages()).all(|page| !matches!(pages.page(page), Page::Lost))
+                });
+            numbers.extend((!is_whole).then_some(number));
+        }
+        let table = self.shared.runs_ref();
+        let runs =
+            table.runs.iter().filter(|(_, run)| numbers.contains(&run.file)).map(|(name, _)| *name).collect();
+        Ok(LossyFiles { numbers, runs })
+    }
+
+    /// Moves these files to the quarantine, and returns their new names. No manifest may name one of their runs any more.
+    ///
+    /// # Errors
+    /// A file cannot be moved.
+    pub fn set_aside(&self, files: &LossyFiles) -> Result<Vec<String>, StoreError> {
+        let _writer = lock(&self.shared.runs_writer);
+        let short = |number: &u64| run_file::name(*number).rsplit('/').next().unwrap_or_default().to_owned();
+        let shorts: Vec<String> = files.numbers.iter().map(short).collect();
+        let kept = quarantine_directory::move_files(&*self.shared.disk, RUNS, &shorts)?;
+        let mut table = self.shared.runs_mut();
+        table.drop_runs(&files.runs.iter().copied().collect::<Vec<_>>());
+        for number in &files.numbers {
+            table.close(*number);
+            table.files.remove(number);
+            self.shared.damaged_files.forget(*number);
+        }
+        drop(table);
+        lock(&self.shared.unreadable).clear();
+        Ok(kept)
+    }
+}

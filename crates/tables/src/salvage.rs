@@ -1,0 +1,106 @@
+//! Saves the readable rows of a damaged run.
+
+use iris_types::{BlockRef, RunName};
+
+use crate::block::Rows;
+use crate::build::PartBuilder;
+use crate::index::Node;
+use crate::run::Run;
+use crate::{Blocks, BuiltRun, RunMeta, TableError};
+
+/// Returns a run with the name `name` that can take the place of the run `meta`, and has all of its rows that can be read.
+/// `None` if there are none. A lost block of the index takes the rows below it along.
+///
+/// # Errors
+/// [`TableError::Io`], because a retry may read more.
+pub fn salvage(meta: RunMeta, name: RunName, blocks: &dyn Blocks) -> Result<Option<BuiltRun>, TableError> {
+    let run = Run::new(meta);
+    let Some((root, node)) = unless_lost(run.open(blocks))? else { return Ok(None) };
+    let copy = PartBuilder::new(RunMeta { name, rows: 0, blocks: 0, bytes: 0, root_bytes: 0, ..meta });
+    let mut salvage = Salvage { run: &run, blocks, copy, is_empty: true };
+    unless_lost(salvage.add(run.last_block(), node, root.levels))?;
+    Ok((!salvage.is_empty).then(|| salvage.copy.finish()))
+}
+
+struct Salvage<'a> {
+    run: &'a Run,
+    blocks: &'a dyn Blocks,
+    copy: PartBuilder,
+    is_empty: bool,
+}
+
+impl Salvage<'_> {
+    /// Copies the readable rows below a node, which is `levels` levels above them.
+    fn add(&mut self, at: BlockRef, node: Node, levels: u8) -> Result<(), TableError> {
+        let Some(level) = levels.checked_sub(1) else { return self.add_rows(at, node) };
+        for child in self.run.children(at, node)? {
+            let node = self.run.read_node(child, level, self.blocks);
+            unless_lost(node.and_then(|node| self.add(child, node, level)))?;
+        }
+        Ok(())
+    }
+
+    fn add_rows(&mut self, at: BlockRef, node: Node) -> Result<(), TableError> {
+        let malformed = |what| TableError::malformed(at, what);
+        let mut row = Rows::first(node.rows).map_err(malformed)?;
+        loop {
+            self.copy.push(row.key(), row.value());
+            self.is_empty = false;
+            if !row.next().map_err(malformed)? {
+                return Ok(());
+            }
+        }
+    }
+}
+
+/// Returns `None` instead of an error that says that data are lost.
+fn unless_lost<T>(read: Result<T, TableError>) -> Result<Option<T>, TableError> {
+    match read {
+        Err(TableError::Corrupt { .. } | TableError::Missing { .. }) => Ok(None),
+        read => read.map(Some),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use bytes::Bytes;
+
+    use super::*;
+    use crate::{BlockError, BlockKind, Manifest, MemTable, RunSet, Table, Window};
+
+    /// A run of which one block cannot be read.
+    struct Damaged<'a>(&'a BuiltRun, u32, BlockError);
+
+    impl Blocks for Damaged<'_> {
+        fn read(&self, blocks: &[BlockRef], kind: BlockKind) -> Vec<Result<Bytes, BlockError>> {
+            let read = blocks.iter().zip(self.0.read(blocks, kind));
+            read.map(|(at, block)| if at.number == self.1 { Err(self.2.clone()) } else { block }).collect()
+        }
+    }
+
+    #[test]
+    fn copy_has_exactly_the_rows_that_can_be_read() {
+        let mut mem = MemTable::new();
+        let keys: Vec<Vec<u8>> = (0..400).map(|number| format!("user{number:03}\0\x02").into()).collect();
+        keys.iter().for_each(|key| mem.put(Table::Users, Window(0), key, &[7; 100]));
+        let run = mem.build_runs(&mut || RunName([1; 16]), 5).remove(0);
+        let set = |meta| RunSet::open(Manifest::default().change(&[], [meta]));
+        assert!(run.meta.blocks > 4);
+        for lost in 0..run.meta.blocks {
+            let damaged = Damaged(&run, lost, BlockError::Corrupt(String::new()));
+            let copy = salvage(run.meta, RunName([2; 16]), &damaged).unwrap();
+            assert_eq!(copy.is_none(), lost + 1 == run.meta.blocks, "only the root takes all rows along");
+            for (copy, key) in copy.iter().flat_map(|copy| keys.iter().map(move |key| (copy, key))) {
+                let before = set(run.meta).get(Table::Users, key, &damaged).ok().flatten();
+                assert_eq!(
+                    (set(copy.meta).get(Table::Users, key, copy).unwrap(), copy.meta.age),
+                    (before, 5)
+                );
+            }
+            let failing = Damaged(&run, lost, BlockError::Io(String::new()));
+            assert!(salvage(run.meta, RunName([2; 16]), &failing).is_err());
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! Brings conversation lists up to date from the conversations. After a gap, a device learns from its list which conversations
+//! it has to read again.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_store::StoreError;
+use iris_tables::{MemTable, Table, Window};
+use iris_types::{ConversationId, ConversationTitle, MembershipStatus, Offset, Seq, UserId, VnodeId};
+use iris_vnode::page::Row;
+use iris_vnode::rows::{self, ConversationListRow, LastMessage, ListRowKind, MessageRow};
+use iris_vnode::{Malformed, Members};
+
+use super::draft::{Draft, malformed};
+use super::streams::under_way;
+use super::users::{put_gap, read_state};
+
+/// Corrects the lists of vnodes that have lost rows of them, and of the vnodes in `missed`, whose users may have missed forwards.
+/// Users of the latter whose lists were behind get a gap.
+pub(super) fn correct(draft: &mut Draft<'_>, missed: &BTreeSet<VnodeId>) -> Result<(), StoreError> {
+    let homes = &draft.with_loss(Table::ConversationLists) | missed;
+    let mut corrected: BTreeMap<VnodeId, MemTable> = BTreeMap::new();
+    let (mut gaps, coming) = (BTreeSet::new(), under_way(draft)?);
+    for vnode in draft.vnodes.keys().filter(|_| !homes.is_empty()) {
+        for found in
+            draft.rows(*vnode, Table::Conversations)?.chunk_by(|(a, _), (b, _)| a.get(..16) == b.get(..16))
+        {
+            let Listed { id, last, members } = read_conversation(found).map_err(malformed)?;
+            for (user, with) in
+                members.into_iter().filter(|(user, _)| homes.contains(&draft.count.of_user(user)))
+            {
+                let (home, key) =
+                    (draft.count.of_user(&user), rows::list_key(&user, id, ListRowKind::LastMessage));
+                let listed =
+                    draft.get(home, Table::ConversationLists, &key)?.map(ConversationListRow::decode);
+                let listed = listed.transpose().map_err(malformed)?.map_or(Seq::ZERO, |row| row.last);
+                if (listed.0..last.0).all(|before| coming.contains(&(user.clone(), id, Seq(before + 1)))) {
+                    continue; // The list is up to date, or will be when the forwards have arrived.
+                }
+                let message =
+                    draft.get(*vnode, Table::Messages, &rows::message_key(id, last))?.map(MessageRow::decode);
+                let sent_at =
+                    message.transpose().map_err(malformed)?.map_or(draft.now, |message| message.sent_at);
+                let (standing, message) = (MembershipStatus::Member, LastMessage::Reference { sent_at });
+                let row = ConversationListRow { with, standing, last, message }.encode();
+                corrected.entry(home).or_default().put(
+                    Table::ConversationLists,
+                    Window::default(),
+                    &key,
+                    &row,
+                );
+                gaps.extend(missed.contains(&home).then_some(user));
+            }
+        }
+    }
+    for user in gaps {
+        let home = draft.count.of_user(&user);
+        let last = read_state(draft, home, &user)?.last;
+        put_gap(corrected.entry(home).or_default(), &user, Offset(last.0.saturating_add(1)));
+        draft.loss.gaps.insert(user);
+    }
+    corrected.iter().try_for_each(|(vnode, rows)| draft.add(*vnode, rows))
+}
+
+/// A conversation as the lists of its members should have it.
+struct Listed {
+    id: ConversationId,
+    last: Seq,
+    members: Vec<(UserId, ConversationTitle)>,
+}
+
+/// Reads a conversation from all its rows.
+fn read_conversation(found: &[Row]) -> Result<Listed, Malformed> {
+    let (key, value) = found.first().ok_or(Malformed("rows of a conversation"))?;
+    let id = ConversationId(*key.first_chunk().ok_or(Malformed("key of a conversation"))?);
+    // A direct conversation has no head before its first message.
+    let head =
+        (*key == rows::conversation_key(id)).then(|| rows::read_conversation(value.clone())).transpose()?;
+    let (members, last) = rows::read_members(found.to_vec(), head.and_then(|(_, names)| names))?;
+    let members = match members {
+        Members::Direct(direct) => {
+            let sides = [(&direct.lower, &direct.higher), (&direct.higher, &direct.lower)];
+            sides.map(|(user, other)| (user.clone(), ConversationTitle::User(other.clone()))).into()
+        }
+        Members::Group(group) => group
+            .members()
+            .map(|(user, _)| (user.clone(), ConversationTitle::Group(group.info.title.clone())))
+            .collect(),
+        Members::NotCreated => Vec::new(),
+    };
+    Ok(Listed { id, last, members })
+}

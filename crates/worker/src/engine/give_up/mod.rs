@@ -1,0 +1,74 @@
+//! Gives up lost parts of runs for ever, while no server runs: `iris repair --give-up`.
+//!
+//! The readable rows of damaged runs are copied. Without the lost rows, older versions of them would count again, so the rows of
+//! everybody concerned are corrected from what other tables know. All of this is written as new runs, which become valid by one
+//! compare-and-set. So a crash leaves the data as they were, or repaired.
+
+mod conversations;
+mod draft;
+mod lists;
+mod streams;
+mod traces;
+mod users;
+
+use std::collections::BTreeSet;
+
+use iris_store::{Change, Compared, Engine, StoreError};
+use iris_types::placement::VnodeCount;
+use iris_types::{RunName, Timestamp};
+
+use draft::Draft;
+pub use draft::Loss;
+
+use crate::engine::blocks::SharedCache;
+use crate::engine::directory;
+use crate::ids::IdGenerator;
+
+/// A repair that is written but not valid yet. If it is dropped, the next start deletes its runs.
+#[derive(Debug)]
+pub struct GiveUp {
+    pub loss: Loss,
+    changes: Vec<Change>,
+}
+
+impl GiveUp {
+    /// Prepares directory entries that name neither missing runs nor those in `damaged`. Also writes the tails of logs as runs,
+    /// as a start does. `seed` has to be random.
+    ///
+    /// # Errors
+    /// Any [`StoreError`]. Nothing is lost then.
+    pub fn prepare(
+        engine: &Engine,
+        count: VnodeCount,
+        damaged: &BTreeSet<RunName>,
+        (seed, now): ([u8; 32], Timestamp),
+    ) -> Result<Self, StoreError> {
+        let cache = SharedCache::new(iris_types::limits::BLOCK_CACHE_BYTES);
+        let mut draft = Draft::read(engine, &cache, count, IdGenerator::new(seed), now)?;
+        draft.replay_logs()?;
+        draft.salvage(damaged)?;
+        let missed = streams::close_holes(&mut draft)?;
+        users::correct(&mut draft)?;
+        conversations::correct(&mut draft)?;
+        conversations::restore_message_ids(&mut draft)?;
+        lists::correct(&mut draft, &missed)?;
+        let change = |(vnode, one): (_, draft::DraftVnode)| {
+            let entry = directory::Entry { manifest: one.runs.manifest().clone(), ..one.entry };
+            Change { key: directory::key(vnode), expected: Some(one.version), bytes: entry.encode() }
+        };
+        Ok(Self { loss: draft.loss, changes: draft.vnodes.into_iter().map(change).collect() })
+    }
+
+    /// Makes the repair valid. It cannot be undone.
+    ///
+    /// # Errors
+    /// Any [`StoreError`].
+    pub fn commit(&self, engine: &Engine) -> Result<(), StoreError> {
+        match engine.registers.compare_and_set(&self.changes)? {
+            Compared::Set => Ok(()),
+            Compared::Conflict { key, .. } => {
+                Err(StoreError::Io(format!("another process has changed {key}")))
+            }
+        }
+    }
+}

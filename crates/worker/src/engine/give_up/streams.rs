@@ -1,0 +1,69 @@
+//! Lets streams go on whose unconfirmed forwards are lost.
+
+use std::collections::BTreeSet;
+
+use iris_store::StoreError;
+use iris_tables::{MemTable, Table, Window};
+use iris_types::{ConversationId, InboxItem, Position, Seq, UserId, VnodeId};
+use iris_vnode::Forward;
+use iris_vnode::rows::{self, PendingWork};
+use iris_vnode::stream_ends::StreamProgress;
+
+use super::draft::{Draft, malformed};
+
+/// Gives the remaining forwards of each stream its last positions, and lets both ends count the positions before as done.
+/// Returns the vnodes whose users may have missed a forward.
+pub(super) fn close_holes(draft: &mut Draft<'_>) -> Result<BTreeSet<VnodeId>, StoreError> {
+    // Parked forwards for a vnode's own users are in the same table.
+    let mut missed = draft.with_loss(Table::Pending);
+    for source in missed.clone() {
+        let mut moved = MemTable::new();
+        for (destination, end) in draft.vnode(source)?.entry.stream_ends.clone().iter() {
+            let done = end.confirmed.max(draft.vnode(destination)?.entry.stream_ends.get(source).applied);
+            let key_after =
+                |position: u64| rows::forward_key(destination, Position(position.saturating_add(1)));
+            let left = draft.scan(source, Table::Pending, &(key_after(done.0)..key_after(end.sent.0)))?;
+            let confirmed = Position(end.sent.0.saturating_sub(left.len() as u64));
+            for (position, (_, forward)) in (confirmed.0..).zip(&left).filter(|_| confirmed > done) {
+                moved.put(Table::Pending, Window::default(), &key_after(position), forward);
+            }
+            missed.extend((confirmed > done).then_some(destination));
+            let outgoing = StreamProgress::Outgoing { destination, sent: end.sent, confirmed };
+            for (vnode, progress) in
+                [(source, outgoing), (destination, StreamProgress::Incoming { source, applied: confirmed })]
+            {
+                draft.vnodes.entry(vnode).and_modify(|one| one.entry.stream_ends.record(progress));
+            }
+        }
+        draft.add(source, &moved)?;
+    }
+    Ok(missed)
+}
+
+/// Returns the messages that are still on their way, each as its recipient, conversation and seq.
+pub(super) fn under_way(draft: &Draft<'_>) -> Result<BTreeSet<(UserId, ConversationId, Seq)>, StoreError> {
+    let mut found = BTreeSet::new();
+    for vnode in draft.vnodes.keys() {
+        for (key, value) in draft.rows(*vnode, Table::Pending)? {
+            let is_waiting = match PendingWork::read(&key).map_err(malformed)? {
+                PendingWork::Forward { destination, position } => {
+                    position > draft.vnode(destination)?.entry.stream_ends.get(*vnode).applied
+                }
+                PendingWork::Parked { .. } => true,
+                PendingWork::Receipts(_) | PendingWork::Dropped(_) => false,
+            };
+            match is_waiting.then(|| Forward::decode(value)).transpose().map_err(malformed)? {
+                Some(Forward::Entry { to, item: InboxItem::Message(message) }) => {
+                    found.insert((to, message.conversation, message.seq));
+                }
+                Some(Forward::Group { message, recipients }) => {
+                    found.extend(
+                        recipients.into_iter().map(|one| (one.user, message.conversation, message.seq)),
+                    );
+                }
+                _ => {}
+            }
+        }
+    }
+    Ok(found)
+}

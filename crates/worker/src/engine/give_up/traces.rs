@@ -1,0 +1,131 @@
+//! Finds what the messages of a conversation, and the lists of its members, say about it.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use iris_store::StoreError;
+use iris_tables::Table;
+use iris_types::{
+    Change, ConversationId, ConversationTitle, GroupTitle, MembershipStatus, Policy, Role, Seq, UserId,
+    VnodeId,
+};
+use iris_vnode::rows::{self, ConversationListRow, ListRowKind, MessageRow};
+use iris_vnode::{Author, Malformed};
+
+use super::draft::{Draft, malformed};
+use crate::memory::direct_ids::ordered;
+
+/// Everything that other tables say about a conversation.
+#[derive(Default)]
+pub(super) struct Traces {
+    pub(super) last: Seq,
+    /// The members of a direct conversation. The other fields are for a group.
+    pub(super) names: Option<[UserId; 2]>,
+    pub(super) title: Newest<GroupTitle>,
+    pub(super) policy: Newest<Policy>,
+    pub(super) owner: Newest<UserId>,
+    /// The last message at which the membership of each user is known, and that membership.
+    pub(super) members: BTreeMap<UserId, (Seq, MembershipStatus)>,
+}
+
+/// The value that was noted with the greatest seq.
+pub(super) struct Newest<T>(Option<(Seq, T)>);
+
+/// Returns the known conversations of the vnodes that have lost rows of conversations.
+pub(super) fn find_traces(
+    draft: &Draft<'_>,
+) -> Result<BTreeMap<VnodeId, BTreeMap<ConversationId, Traces>>, StoreError> {
+    let mut found: BTreeMap<VnodeId, BTreeMap<ConversationId, Traces>> = BTreeMap::new();
+    for vnode in draft.with_loss(Table::Conversations) {
+        let conversations = found.entry(vnode).or_default();
+        for table in [Table::Conversations, Table::Messages] {
+            draft.visit(vnode, table, |key, value| {
+                if let Some((id, rest)) = key.split_first_chunk() {
+                    let traces = conversations.entry(ConversationId(*id)).or_default();
+                    if let (Table::Messages, Ok(seq)) = (table, rest.try_into()) {
+                        traces.note_message(Seq(u64::from_be_bytes(seq)), Bytes::copy_from_slice(value));
+                    }
+                }
+            })?;
+        }
+    }
+    for vnode in draft.vnodes.keys().filter(|_| !found.is_empty()).copied().collect::<Vec<_>>() {
+        for (key, value) in draft.rows(vnode, Table::ConversationLists)? {
+            // The row has other state of the user.
+            let Some((user, id, ListRowKind::LastMessage)) = rows::split_list_key(&key) else { continue };
+            let user = UserId::from_bytes(user).map_err(|_| malformed(Malformed("conversation list key")))?;
+            let row = ConversationListRow::decode(value).map_err(malformed)?;
+            let home =
+                row.with.user().map_or(draft.count.of_group(id), |other| draft.count.of_direct(&user, other));
+            if let Some(conversations) = found.get_mut(&home) {
+                conversations.entry(id).or_default().note_list(user, row);
+            }
+        }
+    }
+    Ok(found)
+}
+
+impl Traces {
+    fn note_list(&mut self, user: UserId, row: ConversationListRow) {
+        self.last = self.last.max(row.last);
+        match row.with {
+            ConversationTitle::User(other) => self.names = Some(ordered(&user, &other)),
+            ConversationTitle::Group(title) => {
+                self.title.note(row.last, title);
+                self.note_member(user, row.last, row.standing);
+            }
+        }
+    }
+
+    fn note_message(&mut self, seq: Seq, row: Bytes) {
+        self.last = self.last.max(seq);
+        // A direct message does not name its author.
+        let Ok(MessageRow { author: Author::Member(author), body, .. }) = MessageRow::decode(row) else {
+            return;
+        };
+        let mut standing = MembershipStatus::Member;
+        match Change::from_body(&body) {
+            Ok(Change::Created(title)) => {
+                self.title.note(seq, title);
+                self.owner.note(seq, author.clone());
+            }
+            Ok(Change::Invited(user)) => self.note_member(user, seq, MembershipStatus::Invited),
+            Ok(Change::Added(user)) => self.note_member(user, seq, MembershipStatus::Member),
+            Ok(Change::Removed(user)) => self.note_member(user, seq, MembershipStatus::Gone),
+            Ok(Change::Left(successor)) => {
+                standing = MembershipStatus::Gone;
+                successor.into_iter().for_each(|successor| self.owner.note(seq, successor));
+            }
+            Ok(Change::Renamed(title)) => self.title.note(seq, title),
+            Ok(Change::Role(Role::Owner, user)) => self.owner.note(seq, user),
+            Ok(Change::Policy(policy)) => self.policy.note(seq, policy),
+            Ok(Change::Joined | Change::Described(_) | Change::Role(..)) | Err(_) => {}
+        }
+        self.note_member(author, seq, standing);
+    }
+
+    fn note_member(&mut self, user: UserId, seq: Seq, standing: MembershipStatus) {
+        let known = self.members.entry(user).or_insert((seq, standing));
+        if known.0 < seq {
+            *known = (seq, standing);
+        }
+    }
+}
+
+impl<T: Clone> Newest<T> {
+    fn note(&mut self, seq: Seq, value: T) {
+        if self.0.as_ref().is_none_or(|(known, _)| *known < seq) {
+            self.0 = Some((seq, value));
+        }
+    }
+
+    pub(super) fn value(&self) -> Option<T> {
+        self.0.as_ref().map(|(_, value)| value.clone())
+    }
+}
+
+impl<T> Default for Newest<T> {
+    fn default() -> Self {
+        Self(None)
+    }
+}

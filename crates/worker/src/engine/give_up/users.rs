@@ -1,0 +1,106 @@
+//! Corrects users whose state or inbox has lost rows.
+
+use std::collections::BTreeMap;
+
+use iris_store::StoreError;
+use iris_tables::{MemTable, Table, Window};
+use iris_types::{Offset, UserId, VnodeId};
+use iris_vnode::{UserState, rows};
+
+use super::draft::{Draft, malformed};
+
+/// Offsets that an inbox skips if its last offset is lost. No user gets so many entries, so no offset is used twice.
+const SKIPPED_OFFSETS: u64 = 1 << 32;
+
+pub(super) fn correct(draft: &mut Draft<'_>) -> Result<(), StoreError> {
+    for vnode in &draft.with_loss(Table::Users) | &draft.with_loss(Table::Inbox) {
+        let mut corrected = MemTable::new();
+        for (user, in_inbox) in known_users(draft, vnode)? {
+            if draft.is_concerned(vnode, Table::Users, &rows::user_range(&user))? {
+                correct_state(draft, vnode, &user, in_inbox, &mut corrected)?;
+                draft.loss.users.insert(user.clone());
+                draft.loss.gaps.insert(user);
+            } else if let Some(lost) = last_lost_entry(draft, vnode, &user)? {
+                put(&mut corrected, &rows::trimmed_key(user.as_bytes()), &rows::offset_value(lost));
+                draft.loss.gaps.insert(user);
+            }
+        }
+        draft.add(vnode, &corrected)?;
+    }
+    Ok(())
+}
+
+/// Returns the users of whom a vnode has any row, each with the greatest offset in the user's inbox.
+fn known_users(draft: &Draft<'_>, vnode: VnodeId) -> Result<BTreeMap<UserId, Offset>, StoreError> {
+    let mut users: BTreeMap<UserId, Offset> = BTreeMap::new();
+    for table in [Table::Users, Table::ConversationLists, Table::Inbox] {
+        draft.visit(vnode, table, |key, _| {
+            let name = key.split(|byte| *byte == 0).next().and_then(|name| UserId::from_bytes(name).ok());
+            let offset =
+                rows::split_inbox_key(key).filter(|_| table == Table::Inbox).map(|(_, offset)| offset);
+            if let Some(greatest) = name.map(|name| users.entry(name).or_default()) {
+                *greatest = offset.unwrap_or_default().max(*greatest);
+            }
+        })?;
+    }
+    Ok(users)
+}
+
+/// Lets a user go on behind every offset that a device can have. Refuses all present tokens, because revocations may be lost.
+fn correct_state(
+    draft: &Draft<'_>,
+    vnode: VnodeId,
+    user: &UserId,
+    in_inbox: Offset,
+    corrected: &mut MemTable,
+) -> Result<(), StoreError> {
+    let found = draft.scan(vnode, Table::Users, &rows::user_range(user))?;
+    let (devices_key, cursors_key) = (rows::devices_key(user), rows::cursors_key(user));
+    let others =
+        found.iter().filter(|(key, _)| *key != devices_key && *key != cursors_key).cloned().collect();
+    let state = rows::read_user(others).map_err(malformed)?;
+    // The rows of devices and cursors may be of different times. Then the devices register again at their next login.
+    let mut devices = rows::read_user(found).ok().and_then(|state| state.devices).unwrap_or_default();
+    // A conversation that has lost all its rows begins anew. Devices may still have its messages, and would take the new ones
+    // for repetitions. A device that the server does not know is told to start over.
+    if [Table::Messages, Table::Conversations].iter().all(|table| !draft.with_loss(*table).is_empty()) {
+        devices.list.clear();
+    }
+    devices.revoked_before = devices.revoked_before.max(draft.now);
+    let known = state.last.max(state.trimmed).max(in_inbox).max(devices.greatest_cursor());
+    put(corrected, &devices_key, &devices.encode());
+    put(corrected, &cursors_key, &devices.encode_cursors());
+    put_gap(corrected, user, Offset(known.0.saturating_add(SKIPPED_OFFSETS)));
+    Ok(())
+}
+
+/// Returns the offset of the last lost entry of an inbox, or `None` if no entry is lost that a device could still read.
+fn last_lost_entry(draft: &Draft<'_>, vnode: VnodeId, user: &UserId) -> Result<Option<Offset>, StoreError> {
+    let state = read_state(draft, vnode, user)?;
+    let key_after = |offset: Offset| rows::inbox_key(user, Offset(offset.0.saturating_add(1)));
+    let keys = key_after(state.trimmed)..key_after(state.last);
+    if !draft.is_concerned(vnode, Table::Inbox, &keys)? {
+        return Ok(None);
+    }
+    let mut lost = state.last;
+    for (key, _) in draft.scan(vnode, Table::Inbox, &keys)?.iter().rev() {
+        if *key == rows::inbox_key(user, lost) {
+            lost = Offset(lost.0.saturating_sub(1));
+        }
+    }
+    Ok((lost > state.trimmed).then_some(lost))
+}
+
+pub(super) fn read_state(draft: &Draft<'_>, vnode: VnodeId, user: &UserId) -> Result<UserState, StoreError> {
+    rows::read_user(draft.scan(vnode, Table::Users, &rows::user_range(user))?).map_err(malformed)
+}
+
+/// Makes `last` the last offset of an inbox, and all entries up to it a gap.
+pub(super) fn put_gap(corrected: &mut MemTable, user: &UserId, last: Offset) {
+    put(corrected, &rows::last_offset_key(user), &rows::offset_value(last));
+    put(corrected, &rows::trimmed_key(user.as_bytes()), &rows::offset_value(last));
+}
+
+fn put(corrected: &mut MemTable, key: &[u8], value: &[u8]) {
+    corrected.put(Table::Users, Window::default(), key, value);
+}

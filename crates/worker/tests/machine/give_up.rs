@@ -1,0 +1,56 @@
+//! An operator gives up forwards that were lost before their destination had them.
+
+use std::collections::BTreeSet;
+
+use iris_tables::Table;
+use iris_types::request::{Answer, CursorCheck, InboxPage, ListConversations, Request};
+use iris_types::{Offset, Timestamp};
+use iris_worker::{GiveUp, WorkerLimits, runs};
+
+use crate::world::{World, text_of, user};
+
+fn inbox(world: &mut World, name: &str) -> InboxPage {
+    match world.ask(name, Request::ReadInbox { after: Offset::ZERO, check: CursorCheck::PreviousPage }) {
+        Answer::InboxPage(page) => page,
+        other => panic!("{other:?}"),
+    }
+}
+
+#[test]
+fn stream_goes_on_after_a_lost_forward_and_its_recipient_sees_a_gap() {
+    for lost in 0..3 {
+        let mut world = World::new(2, WorkerLimits::default());
+        let (count, names) = (world.count(), || (0..1_000).map(|number| format!("user{number}")));
+        let from = names().find(|name| count.of_user(&user(name)).0 % 2 == 0).unwrap();
+        // One stream leads from their conversations on the first worker to their inboxes on the second one.
+        let is_on_the_stream = |name: &String| *name > from && count.of_user(&user(name)).0 == 1;
+        let recipients: Vec<String> = names().filter(is_on_the_stream).take(3).collect();
+        // Each forward stays in a run of its own.
+        world.hold = vec!["merge"];
+        world.workers[1].defect("it takes no forwards");
+        for to in &recipients {
+            world.send(&from, to, "first");
+            world.settle();
+        }
+        world.stops.clear();
+        let engine = world.engine.engine();
+        let pending: Vec<_> =
+            runs(&engine).unwrap().into_iter().filter(|run| run.table == Table::Pending).collect();
+        assert_eq!(pending.iter().map(|run| run.rows).collect::<Vec<_>>(), [1; 3]);
+        engine.runs.drop_runs(&[pending[lost].name]).unwrap();
+        let repair =
+            GiveUp::prepare(&engine, count, &BTreeSet::new(), ([99; 32], Timestamp(world.now))).unwrap();
+        repair.commit(&engine).unwrap();
+        assert_eq!(repair.loss.gaps, [user(&recipients[lost])].into());
+        world.restart_without_cache();
+        for (number, to) in recipients.iter().enumerate() {
+            let list = world.ask(to, Request::ListConversations(ListConversations { after: None, limit: 9 }));
+            assert!(matches!(&list, Answer::Conversations(page) if page.items.len() == 1), "{list:?}");
+            world.send(&from, to, "second");
+            let page = inbox(&mut world, to);
+            let texts: Vec<_> = page.entries.iter().map(|entry| text_of(entry)).collect();
+            assert_eq!(page.gap.is_some(), number == lost);
+            assert_eq!(texts, ["first", "second"][usize::from(number == lost)..]);
+        }
+    }
+}
