@@ -39,5 +39,8 @@ pub struct EdgeConfig {
     /// Greatest number of open connections. Each needs a file descriptor. Further clients wait until a connection is
     /// closed. The number is divided equally among the event loops.
     pub connections_max: usize,
+    /// Greatest number of bytes that wait for slow clients, over all connections. Above it the slowest are closed. The number
+    /// is divided equally among the event loops.
+    pub output_bytes_max: usize,
     pub on_failure: FailureHandler,
 }

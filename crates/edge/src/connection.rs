@@ -95,6 +95,12 @@ impl Connection {
         (wanted != before).then_some(wanted.into())
     }
 
+    /// Returns the bytes of output that wait for the client.
+    pub(crate) fn waiting_output(&mut self) -> usize {
+        let unsent = if self.has_ended() { 0 } else { self.unsent.capacity() };
+        unsent + self.machine().map_or(0, |machine| machine.pending_output_bytes())
+    }
+
     /// Reads from the socket once, and processes every complete TLS record.
     pub(crate) fn read(&mut self, context: &mut LoopContext) {
         let mut input = std::mem::take(&mut context.input);
@@ -483,12 +489,5 @@ impl Connection {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn browser_support_does_not_enlarge_other_connections() {
-        // 704 bytes for the keys, 328 for the protocol, 56 to register the session again, and 8 for the reservation.
-        assert!(size_of::<Connection>() <= 1_184, "{} bytes", size_of::<Connection>());
-    }
-}
+#[path = "connection_tests.rs"]
+mod tests;

@@ -18,6 +18,10 @@ pub struct Statistics {
     pub sessions: u64,
     /// Connections from which nothing is read now, because too much output waits for the client.
     pub reading_paused: u64,
+    /// Bytes of output that wait for clients now.
+    pub output_waiting: u64,
+    /// Connections that were closed because too much output waited for all clients together.
+    pub closed_slow: u64,
     pub accepted: u64,
     pub handshakes_done: u64,
     pub handshakes_failed: u64,
@@ -78,7 +82,8 @@ macro_rules! summed {
 
 summed! {
     connections, handshakes_in_flight, sessions, reading_paused, accepted, handshakes_done, handshakes_failed, bytes_received,
-    bytes_sent, records_received, records_sent, writes, submitted, refused_busy, rate_limited, websockets, turns
+    bytes_sent, records_received, records_sent, writes, submitted, refused_busy, rate_limited, websockets, turns,
+    output_waiting, closed_slow
 }
 
 impl Counters {

@@ -26,6 +26,7 @@ use crate::loop_context::LoopContext;
 use crate::pace::Turn;
 use crate::refusals::RefusalReason;
 use crate::slab::{Key, Slab};
+use crate::waiting_output::WaitingOutput;
 use crate::web::Service;
 
 /// Greatest number of sockets that one turn processes.
@@ -46,6 +47,7 @@ pub(crate) struct EventLoop {
     /// Listening sockets. Empty after the order to drain.
     acceptors: Vec<Acceptor>,
     connections_max: usize,
+    waiting_output: WaitingOutput,
     inbox: Arc<EdgeInbox>,
     core: Arc<dyn CoreLink>,
     control: Arc<Control>,
@@ -85,6 +87,7 @@ impl EventLoop {
             number,
             acceptors,
             connections_max: (config.connections_max / config.inboxes.len()).max(1),
+            waiting_output: WaitingOutput::new(config.output_bytes_max / config.inboxes.len()),
             epoll,
             inbox,
             core,
@@ -153,6 +156,7 @@ impl EventLoop {
         self.submit();
         self.handle_inbox();
         self.flush()?;
+        self.end_slowest();
         self.watch_listeners()?;
         self.publish();
         Ok(())
@@ -353,6 +357,7 @@ impl EventLoop {
             let Some(connection) = self.slab.at(key) else { continue }; // The connection is already removed.
             connection.is_flush_scheduled = false;
             connection.flush(&mut self.context);
+            self.waiting_output.set(key, connection.waiting_output());
             if connection.has_ended() {
                 self.slab.remove(key);
                 continue;
@@ -364,6 +369,16 @@ impl EventLoop {
         }
         self.flush_queue = flush_queue;
         Ok(())
+    }
+
+    /// Ends the slowest connections if too much output waits for all together.
+    fn end_slowest(&mut self) {
+        for key in self.waiting_output.take_slowest() {
+            self.slab.at(key).into_iter().for_each(|connection| connection.end(&mut self.context));
+            self.slab.remove(key);
+            self.context.totals.closed_slow += 1;
+        }
+        self.context.totals.output_waiting = self.waiting_output.bytes() as u64;
     }
 
     fn publish(&mut self) {

@@ -39,6 +39,7 @@ mod slab;
 mod stage;
 pub mod tls;
 pub mod token;
+mod waiting_output;
 pub mod web;
 
 pub use admission::AdmissionLimits;

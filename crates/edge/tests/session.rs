@@ -236,6 +236,28 @@ fn client_that_does_not_read_is_not_read_either() {
 }
 
 #[test]
+fn slowest_client_is_closed_when_too_much_output_waits_for_all_together() {
+    let max = 3 * iris_types::limits::OUTPUT_BYTES_MAX / 2;
+    let world = World::with_output_bound(max);
+    let mut reader = Client::live(&world, "carol", Versions::ALL);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Client::login(&world, name, Versions::ALL));
+    alice.ask_until_read_no_further(&world);
+    assert_eq!(world.edge.statistics().closed_slow, 0);
+    bob.ask_until(|| {
+        let statistics = world.edge.statistics();
+        assert!(statistics.output_waiting <= max as u64, "{statistics:?}");
+        statistics.closed_slow > 0
+    });
+    world.core.wait_for_detach("alice");
+    reader.machine.ping(iris_types::Monotonic(0));
+    reader.flush();
+    reader.wait(|event| matches!(event, ClientEvent::Pong));
+    assert_eq!(world.edge.statistics().connections, 2);
+    drop(bob);
+    world.wait_for("nothing waits", |statistics| statistics.output_waiting == 0);
+}
+
+#[test]
 fn drain_notifies_clients_then_closes_them() {
     let world = World::new();
     let mut alice = Client::live(&world, "alice", Versions::ALL);

@@ -133,6 +133,8 @@ fn edge_figures(figures: &iris_edge::Statistics) -> Value {
         "submitted": figures.submitted,
         "refused_busy": figures.refused_busy,
         "rate_limited": figures.rate_limited,
+        "output_waiting": figures.output_waiting,
+        "closed_slow": figures.closed_slow,
         "websockets": figures.websockets,
         "turns": figures.turns,
         "event_loop_cpu_us": figures.event_loop_cpu_us,

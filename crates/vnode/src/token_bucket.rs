@@ -43,6 +43,12 @@ impl TokenBucket {
         granted
     }
 
+    /// Takes `count` tokens, even if the bucket has fewer. It is refilled by the missing ones before it has a token again.
+    pub fn overdraw(&mut self, count: u32, rate: Rate, now: Monotonic) {
+        self.fill(rate, now);
+        self.taken = self.taken.saturating_add(u64::from(count) * PARTS);
+    }
+
     /// Returns the milliseconds until a token is available, 0 if there is one.
     #[must_use]
     pub fn retry_after_ms(&mut self, rate: Rate, now: Monotonic) -> u32 {

@@ -148,10 +148,15 @@ impl Client {
 
     /// Sends requests without reading answers, until the server stops reading because its output is at the limit.
     pub fn ask_until_read_no_further(&mut self, world: &World) {
+        self.ask_until(|| world.edge.statistics().reading_paused > 0);
+    }
+
+    /// Sends requests without reading answers, until `is_done` returns `true`.
+    pub fn ask_until(&mut self, is_done: impl Fn() -> bool) {
         self.stream.socket.set_nonblocking(true).unwrap();
         #[allow(clippy::disallowed_methods, reason = "a test waits only so long")]
         let began = std::time::Instant::now();
-        while world.edge.statistics().reading_paused == 0 {
+        while !is_done() {
             assert!(began.elapsed() < PATIENCE, "still read");
             if self.stream.tls.wants_write() {
                 let _ = self.stream.tls.write_tls(&mut self.stream.socket);

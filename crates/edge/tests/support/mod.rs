@@ -57,6 +57,7 @@ pub struct World {
 /// Settings of an edge that differ between tests.
 struct Setup {
     connections_max: usize,
+    output_bytes_max: usize,
     event_loops: u16,
     protocol: ServerConfig,
     web: Vec<WebListener>,
@@ -68,6 +69,7 @@ impl Default for Setup {
     fn default() -> Self {
         Self {
             connections_max: usize::MAX,
+            output_bytes_max: iris_types::limits::ALL_OUTPUT_BYTES_MAX,
             event_loops: 1,
             protocol: ServerConfig::default(),
             web: Vec::new(),
@@ -133,7 +135,8 @@ impl World {
     }
 
     fn start(setup: Setup, wrap: impl FnOnce(Arc<FakeCore>) -> Arc<dyn CoreLink>) -> Self {
-        let Setup { connections_max, event_loops, protocol, web, admission, proxies } = setup;
+        let Setup { connections_max, output_bytes_max, event_loops, protocol, web, admission, proxies } =
+            setup;
         let (authority, tls) = material();
         let inboxes = EdgeInbox::for_loops(event_loops).unwrap();
         let core = Arc::new(FakeCore::new(inboxes.clone()));
@@ -150,12 +153,18 @@ impl World {
             protocol: Arc::new(protocol),
             clock: clock.clone(),
             connections_max,
+            output_bytes_max,
             proxies: Arc::new(proxies),
             admission,
             on_failure: Arc::new(move |reason| failed.lock().unwrap().push(reason)),
         };
         let edge = Edge::start(config, wrap(core.clone())).unwrap();
         Self { edge, core, clock, authority, failures }
+    }
+
+    /// Starts an edge in which at most `output_bytes_max` bytes wait for all clients together.
+    pub fn with_output_bound(output_bytes_max: usize) -> Self {
+        Self::start(Setup { output_bytes_max, ..Setup::default() }, |core| core)
     }
 
     pub fn address(&self) -> SocketAddr {

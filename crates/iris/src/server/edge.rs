@@ -62,6 +62,7 @@ pub(super) fn start(
         protocol: Arc::new(protocol),
         clock: Arc::new(SystemClock::new()),
         connections_max,
+        output_bytes_max: iris_types::limits::ALL_OUTPUT_BYTES_MAX,
         proxies: Arc::new(config.proxies.clone().into()),
         admission: AdmissionLimits {
             connections_per_minute: config.limits.connections_per_minute,

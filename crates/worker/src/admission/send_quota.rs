@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_types::limits::SEND_QUOTA_AHEAD;
+use iris_types::limits::{SEND_QUOTA_AHEAD, SEND_QUOTA_UNIT_BYTES};
 use iris_types::{ErrorCode, Refusal, UserId, VnodeId};
 
 use crate::context::Context;
@@ -49,13 +49,16 @@ pub(crate) fn permit(
     QuotaDecision::Refused(Refusal::after(ErrorCode::RateLimited, retry_after_ms))
 }
 
-/// Subtracts a message from the quota of `user`.
-pub(crate) fn consume_quota(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) {
+/// Subtracts a message from the quota of `user`. `bytes` is the size of its body for all recipients together. A message with
+/// many counts as several, and the user's next one waits until that is made up for.
+pub(crate) fn consume_quota(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, bytes: usize) {
+    let count = u32::try_from(bytes.div_ceil(SEND_QUOTA_UNIT_BYTES).max(1)).unwrap_or(u32::MAX);
     let (rate, mono) = (cx.config.limits.messages, cx.mono);
     if let Some(state) = vnodes.user_slot_mut(user) {
-        state.send_quota.take(1, rate, mono);
+        state.send_quota.overdraw(count, rate, mono);
     } else if let Some(lease) = cx.send_quotas.leases.get_mut(user) {
-        lease.left = lease.left.saturating_sub(1);
+        lease.owed += count.saturating_sub(lease.left.max(1));
+        lease.left = lease.left.saturating_sub(count);
     }
 }
 
@@ -90,7 +93,8 @@ pub(crate) fn permits_granted(
     // The worker has restarted, or nobody waited and the permits were dropped.
     let Some(lease) = cx.send_quotas.leases.get_mut(user) else { return };
     lease.asked = None;
-    lease.left += granted;
+    lease.left += granted.saturating_sub(lease.owed);
+    lease.owed = lease.owed.saturating_sub(granted);
     lease.refused_until = mono.plus_millis(u64::from(retry_after_ms));
     for key in std::mem::take(&mut lease.waiting) {
         if let Some(slot) = vnodes.conversation_index.get(&key).copied() {

@@ -39,6 +39,8 @@ impl SendQuotas {
 #[derive(Debug, Default)]
 pub(super) struct QuotaGrant {
     pub(super) left: u32,
+    /// Permits that a large message has taken beyond those that were left. The next ones are used up for it.
+    pub(super) owed: u32,
     /// Time at which the user's worker was asked how many more messages the user may send. `None` means that no answer
     /// is expected.
     pub(super) asked: Option<Monotonic>,

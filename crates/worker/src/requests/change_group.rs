@@ -94,7 +94,7 @@ fn commit_change(
     let chunk = cx.log.open_chunk_number();
     cx.statistics.sends += 1;
     cx.note_arrival(caller.arrived);
-    consume_quota(vnodes, cx, &caller.user);
+    consume_quota(vnodes, cx, &caller.user, 0);
     let delivered = deliver_group_message(vnodes, cx, slot, None, event, Some(recipients), chunk);
     for event in events {
         let is_left_out = matches!(event, Event::Member { .. }) && is_planted(Bug::MemberNotStored);

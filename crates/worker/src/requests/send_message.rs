@@ -60,7 +60,14 @@ fn commit_send(
 ) {
     cx.statistics.sends += 1;
     cx.note_arrival(caller.arrived);
-    consume_quota(vnodes, cx, &caller.user);
+    let recipients = match event.authorship {
+        Authorship::Direct { .. } => 2,
+        Authorship::Group { .. } => {
+            let conversation = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref());
+            conversation.and_then(|conversation| conversation.group()).map_or(1, |group| group.joined)
+        }
+    };
+    consume_quota(vnodes, cx, &caller.user, event.body.bytes().len() * recipients);
     let delivered = match event.authorship.clone() {
         Authorship::Direct { lower, higher, .. } => {
             deliver_direct_message(vnodes, cx, slot, caller, event, [lower, higher], chunk)

@@ -68,3 +68,24 @@ fn send_limit_holds_over_several_workers() {
         assert!((3..=3 + 9).contains(&taken), "{taken} messages over {workers} workers");
     }
 }
+
+#[test]
+fn large_message_to_many_counts_as_several_on_any_worker() {
+    let names: Vec<String> = (1..100).map(|number| format!("member{number}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let mut is_remote = [false; 2];
+    for author in ["a", "b", "c", "d"] {
+        let mut world = world(2);
+        let group = world.group(author, iris_types::Policy::ADMINS_ADD, &names);
+        let homes = [world.count().of_group(group), world.count().of_user(&crate::world::user(author))];
+        is_remote[usize::from(world.worker_with(homes[0]) != world.worker_with(homes[1]))] = true;
+        let mut taken = 0;
+        for _ in 0..30 {
+            // For 100 members, this counts as five messages.
+            taken += u32::from(world.say(author, group, &"x".repeat(32_000)).is_ok());
+            world.pass(1_000);
+        }
+        assert!((6..=7).contains(&taken), "{author}: {taken} in 30 s, at one small message a second");
+    }
+    assert_eq!(is_remote, [true; 2]);
+}
