@@ -195,3 +195,40 @@ fn advice_about_lost_runs_helps_without_a_backup() {
         .arg(server.directory()));
     assert_eq!(code, Some(0), "{said}{error}");
 }
+
+fn crc32c(bytes: &[u8]) -> u32 {
+    let bit = |sum: u32, _| (sum >> 1) ^ (0x82f6_3b78 * (sum & 1));
+    !bytes.iter().fold(!0, |sum, byte| (0..8).fold(sum ^ u32::from(*byte), bit))
+}
+
+#[test]
+fn file_of_a_newer_version_is_not_taken_for_damage_by_any_command() {
+    let folder = tempfile::tempdir().unwrap();
+    let (server, backups) = with_backup(folder.path(), false);
+    let file = files(&server.data().join("runs")).pop().unwrap();
+    let mut bytes = std::fs::read(&file).unwrap();
+    // The version of the format, and the checksum of the header.
+    bytes[5] += 1;
+    let checksum = crc32c(&bytes[..52]);
+    bytes[52..56].copy_from_slice(&checksum.to_be_bytes());
+    std::fs::write(&file, &bytes).unwrap();
+    let (backups, name) =
+        (backups.to_str().unwrap(), file.strip_prefix(server.data()).unwrap().to_str().unwrap());
+    let commands = [
+        &["dev", "--listen", "127.0.0.1:0"][..],
+        &["doctor", "--verify"],
+        &["backup", "--to", backups],
+        &["repair", "--from", backups],
+        &["repair", "--give-up", "--accept-loss"],
+        &["admin", "quarantine", "--accept-loss", "--file", name],
+    ];
+    for arguments in commands {
+        let (code, said, error) = run(iris().args(arguments).arg("--dir").arg(server.directory()));
+        let text = said + &error;
+        assert!(code == Some(1) && text.contains("start the newer version"), "{arguments:?}: {text}");
+        assert!(
+            !text.contains("--accept-loss") && std::fs::read(&file).unwrap() == bytes,
+            "{arguments:?}: {text}"
+        );
+    }
+}

@@ -11,10 +11,7 @@ pub enum OpenError {
     Locked,
     #[error("the disk: {0}")]
     Disk(String),
-    #[error(
-        "refusing to start: {0}\n  `iris doctor --verify` reads everything, lists what is damaged and says what to do \
-         about it"
-    )]
+    #[error("refusing to start: {0}\n  {advice}", advice = .0.advice())]
     Refused(Finding),
 }
 
@@ -60,6 +57,20 @@ pub enum Reason {
 impl Finding {
     pub(crate) fn new(reason: Reason, file: &str, offset: u64, detail: impl Into<String>) -> Self {
         Self { reason, file: file.to_owned(), offset, detail: detail.into() }
+    }
+
+    /// Returns what an operator should do first about a start that this finding prevents.
+    #[must_use]
+    pub const fn advice(&self) -> &'static str {
+        match self.reason {
+            Reason::TooNew => {
+                "nothing is damaged: start the newer version of Iris that wrote the data, or restore a backup from before \
+                 the upgrade"
+            }
+            _ => {
+                "`iris doctor --verify` reads everything, lists what is damaged and says what to do about it"
+            }
+        }
     }
 
     /// Returns `true` for damage that a faulty disk can cause. Other damage shows that somebody has exchanged files.

@@ -23,7 +23,7 @@ use crate::run_file;
 use crate::scan::{Scan, Step};
 use crate::segment::{self, LOGS, SegmentHeader};
 use crate::verify::verify;
-use crate::{Config, Disk, DiskError, Finding, OpenError, block};
+use crate::{Config, Disk, DiskError, Finding, OpenError, Reason, block};
 
 /// Result of moving a damaged file to the quarantine.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -60,6 +60,9 @@ pub enum QuarantineError {
 /// Any [`QuarantineError`].
 pub fn quarantine(disk: &dyn Disk, config: &Config, name: &str) -> Result<QuarantineReport, QuarantineError> {
     let report = verify(disk)?;
+    if let Some(newer) = report.findings.iter().find(|finding| finding.reason == Reason::TooNew) {
+        return Err(OpenError::Refused(newer.clone()).into());
+    }
     if name == REGISTERS || report.findings.iter().any(|finding| finding.file == REGISTERS) {
         return Err(QuarantineError::Registers);
     }

@@ -17,7 +17,7 @@ use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, CreateGroup, FORMAT, Flags, GroupDescription,
     GroupTitle, HistoryEntry, InboxItem, MessageId, Offset, Policy, Seq, Target, Timestamp,
 };
-use iris_worker::{Cell, ClusterId, Generation};
+use iris_worker::{Cell, ClusterId, Generation, Isolation};
 
 use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
@@ -56,6 +56,7 @@ fn write(disk: &SimDisk) {
     make_keys(disk);
     let mut server = Server::start(disk, 1).unwrap();
     Cell::read_or_create(&server.engine, CELL.vnodes, CELL.cluster, CELL.created).unwrap();
+    Isolation::add(&server.engine, &[Isolation::User(user("mallory"))]).unwrap();
     USERS.iter().for_each(|name| drop(server.attach(name, TOKEN)));
     server.revoke("carol", REVOKED);
     server.send("alice", "bob", id(2), "good morning");
@@ -217,6 +218,7 @@ fn data_of_every_format_is_read_and_continued() {
         let disk = load(&directory);
         let mut server = Server::start(&disk, 2).unwrap();
         assert_eq!(Cell::read(&server.engine), Ok(Some(CELL)));
+        assert_eq!(Isolation::read_all(&server.engine), Ok(vec![Isolation::User(user("mallory"))]));
         let expected = std::fs::read_to_string(directory.join(SEEN)).unwrap();
         assert_eq!(seen(&mut server), expected, "format {format}");
         // Retries are recognised, and new messages follow on the old ones.

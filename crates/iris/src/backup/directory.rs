@@ -147,7 +147,10 @@ impl BackupDirectory {
         };
         let encrypted = fs::read(&file).with_context(advice)?;
         let text = decrypt_file(key, &context(name), encrypted).with_context(advice)?;
-        parse(&String::from_utf8(text).with_context(advice)?).with_context(advice)
+        // The list is intact and of this server, because it could be decrypted.
+        String::from_utf8(text).ok().and_then(|text| parse(&text)).with_context(|| {
+            format!("the backup {name} was written by a newer version of Iris: use that version")
+        })
     }
 
     /// Writes the list of a backup's files. Only a backup with this list counts as finished.

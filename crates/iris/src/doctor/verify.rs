@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use iris_console::print_line;
-use iris_store_local::{Config, OpenError, RealDisk};
+use iris_store_local::{Config, OpenError, RealDisk, Reason};
 
 use super::Finding;
 use crate::owner;
@@ -42,6 +42,9 @@ pub(super) fn data(directory: &Path, server: &str) -> Finding {
     let listed = |findings: &[iris_store_local::Finding]| -> String {
         findings.iter().map(|finding| format!("\n           {finding}")).collect()
     };
+    if let Some(newer) = report.findings.iter().find(|finding| finding.reason == Reason::TooNew) {
+        return Finding::bad(WHAT, format!("{seen}; {newer}"), newer.advice());
+    }
     if report.findings.is_empty() && report.harmless.is_empty() {
         return Finding::good(WHAT, seen);
     }

@@ -15,6 +15,9 @@ use crate::entry_body::{EntryBody, StoredItem, StoredMessage};
 use crate::page::Row;
 use crate::{UserConversation, item};
 
+/// Bit of a [`ConversationListRow`] that has no preview. The end of the row must not say this, because later fields go there.
+const NO_PREVIEW: u8 = 0x80;
+
 #[must_use]
 pub fn inbox_key(user: &UserId, offset: Offset) -> Bytes {
     build(user.as_bytes().len() + 9, |bytes| put_inbox_key(bytes, user, offset))
@@ -53,8 +56,8 @@ pub fn read_inbox(key: &[u8], value: Bytes, owner: &UserId) -> Result<StoredEntr
 /// Row of the conversation list about the last message of a conversation. Each new message replaces the row without
 /// reading it. So the state that the user changes is in a row of its own ([`UserConversation`]).
 ///
-/// Layout: seq, membership (1 byte), title, time of the message. If the row contains a preview, it follows: author
-/// (empty: the other user of a direct conversation), kind (1 byte), length, text.
+/// Layout: seq, membership (1 byte, plus 128 if the row has no preview), title, time of the message. If the row contains a
+/// preview, it follows: author (empty: the other user of a direct conversation), kind (1 byte), length, text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConversationListRow {
     pub with: ConversationTitle,
@@ -88,7 +91,8 @@ impl ConversationListRow {
 
     pub fn put(&self, bytes: &mut Vec<u8>) {
         put_varint(bytes, self.last.0);
-        bytes.put_u8(self.standing.number());
+        let is_reference = matches!(self.message, LastMessage::Reference { .. });
+        bytes.put_u8(self.standing.number() | if is_reference { NO_PREVIEW } else { 0 });
         put_conversation_title(bytes, &self.with);
         match &self.message {
             LastMessage::Preview(Preview { from, sent_at, kind, text }) => {
@@ -112,15 +116,25 @@ impl ConversationListRow {
     /// [`Malformed`].
     pub fn decode(value: Bytes) -> Result<Self, Malformed> {
         let mut reader = Reader::new(value, "conversation list row");
+        let row = Self::read(&mut reader)?;
+        reader.end()?;
+        Ok(row)
+    }
+
+    /// Reads the fields that every version writes.
+    ///
+    /// # Errors
+    /// [`Malformed`].
+    pub fn read(reader: &mut Reader) -> Result<Self, Malformed> {
         let last = reader.seq()?;
-        let standing = MembershipStatus::from_number(reader.u8()?).ok_or(reader.malformed())?;
+        let flags = reader.u8()?;
+        let standing = MembershipStatus::from_number(flags & !NO_PREVIEW).ok_or(reader.malformed())?;
         let (with, sent_at) = (reader.conversation_title()?, reader.date()?);
-        if reader.is_empty() {
+        if flags & NO_PREVIEW > 0 {
             return Ok(Self { with, standing, last, message: LastMessage::Reference { sent_at } });
         }
         let from = reader.optional_user()?.or_else(|| with.user().cloned()).ok_or(reader.malformed())?;
         let (kind, text) = (BodyKind(reader.u8()?), reader.sized()?);
-        reader.end()?;
         if text.len() > PREVIEW_BYTES_MAX {
             return Err(reader.malformed());
         }

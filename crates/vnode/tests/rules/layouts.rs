@@ -388,6 +388,30 @@ fn rows_with_a_field_of_a_newer_version_are_refused() {
     assert!(rows::read_conversation(newer(rows::group_head_value(Seq(1)))).is_err());
 }
 
+/// A later version reads the fields of this one, and then its own. So a row must say by itself where its fields end.
+#[test]
+fn list_row_gains_a_field_without_a_migration() {
+    for message in [inbox_message(true), referring(inbox_message(true))] {
+        let row = rows::ConversationListRow::of(&message, MembershipStatus::Member);
+        let read_as_later_version = |bytes: &[u8]| {
+            let mut reader = iris_vnode::codec::Reader::new(bytes.to_vec().into(), "later row");
+            let known = rows::ConversationListRow::read(&mut reader).unwrap();
+            let mut fields = reader.tagged();
+            let added = fields.take(1).unwrap().map(|mut field| field.rest());
+            fields.end().unwrap();
+            (known, added)
+        };
+        let mut bytes = row.encode().to_vec();
+        assert_eq!(read_as_later_version(&bytes), (row.clone(), None));
+        put_tagged(&mut bytes, 1, &[0; 48]);
+        assert_eq!(read_as_later_version(&bytes), (row, Some(Bytes::from_static(&[0; 48]))));
+        assert!(
+            rows::ConversationListRow::decode(bytes.into()).is_err(),
+            "this version would lose the field"
+        );
+    }
+}
+
 #[test]
 fn contradictory_recipient_flags_are_malformed() {
     let forward = Forward::Group { message: group_message("hello"), recipients: recipients() }.encode();

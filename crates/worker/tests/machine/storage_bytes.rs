@@ -133,5 +133,5 @@ fn bytes_of_a_message_to_500_members() {
     };
     let [large, usual] = [BODY_BYTES_MAX, 200].map(|bytes| measure_in_group(&body(bytes)));
     assert!(large[1] <= 100_000, "{large:?}");
-    assert_eq!([large, usual], [[39_091, 39_657], [6_521, 6_951]], "log, runs");
+    assert_eq!([large, usual], [[39_091, 39_654], [6_521, 6_948]], "log, runs");
 }
