@@ -30,7 +30,9 @@ pub(crate) fn prepare(session: &Session) -> Result<Option<Problem>, Failure> {
 
 /// Returns the version of the tables, or `None` if there are none.
 fn version(session: &Session) -> Result<Option<i32>, Failure> {
-    let tables = session.query("SELECT to_regclass('iris.version') IS NOT NULL", &[], 0)?;
+    // `to_regclass` would answer from a cache, which stays as it is while a transaction waits for an advisory lock.
+    let exists = "SELECT EXISTS (SELECT FROM pg_tables WHERE schemaname = 'iris' AND tablename = 'version')";
+    let tables = session.query(exists, &[], 0)?;
     if !get::<bool>(&tables, 0)? {
         return Ok(None);
     }

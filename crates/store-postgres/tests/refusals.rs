@@ -53,6 +53,24 @@ fn role_without_rights_is_told_to_ask_the_owner() {
 }
 
 #[test]
+fn servers_that_start_together_on_an_empty_database_are_not_refused() {
+    let server = PostgresServer::start("");
+    // The lock is held until both have found no tables, and wait for it in order to create them.
+    let hold = format!(
+        "DO $$ BEGIN PERFORM pg_advisory_lock({}); \
+         WHILE (SELECT count(*) FROM pg_locks WHERE NOT granted) < 2 LOOP PERFORM pg_sleep(0.01); END LOOP; END $$",
+        i64::from_be_bytes(*b"iristabl")
+    );
+    std::thread::scope(|scope| {
+        scope.spawn(|| server.query(&hold));
+        server.wait_until("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'", "1");
+        for _ in 0..2 {
+            scope.spawn(|| open(config(&[&server])));
+        }
+    });
+}
+
+#[test]
 fn second_server_learns_who_uses_the_database() {
     let server = PostgresServer::start("");
     let first = open(config(&[&server]));
