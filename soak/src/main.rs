@@ -3,6 +3,7 @@
 //! They are not part of the product. `iris-bench` generates the load, and the checkers of `iris-history` verify what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
 
+mod chaos;
 mod crash;
 mod document;
 mod fill;
@@ -43,6 +44,7 @@ fn run(scenario: Scenario) -> Result<()> {
             options.load.program = Some(iris);
             fill::fill(&options)?.publish(options.load.json.as_deref())
         }
+        Scenario::Chaos(options) => chaos::run(&options, &iris),
         Scenario::Document(options) => document::write(&options),
     }
 }

@@ -20,6 +20,9 @@ pub(crate) enum Scenario {
     Fill(Fill),
     /// Write a document from the JSON results of benchmarks
     Document(Document),
+    /// Cause faults in a cluster of real processes, and check that no message is lost, duplicated or out of order
+    #[command(hide = true, override_usage = "cargo xtask chaos [OPTIONS]")]
+    Chaos(crate::chaos::Options),
 }
 
 #[derive(Debug, Args)]

@@ -8,6 +8,7 @@
 //! - [`build`]: builds that the steps share.
 
 mod build;
+mod chaos;
 mod dependencies;
 mod figures;
 mod fuzz;
@@ -54,6 +55,9 @@ enum Task {
     Fuzz(fuzz::Arguments),
     /// Run a benchmark of `iris bench`, or one of this repository: crash, fill, document.
     Bench(Passed),
+    /// Cause faults in a cluster of real processes, as root: `cargo xtask chaos --minutes 10 --seed 1`.
+    #[command(disable_help_flag = true)]
+    Chaos(Passed),
     /// Check the licences and sources of all dependencies by the rules in `deny.toml`, and that every dependency is
     /// used.
     Deny,
@@ -99,6 +103,7 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
         Task::Sim(passed) => run_program(&build::simulator(root)?, root, &passed.arguments),
         Task::Fuzz(arguments) => fuzz::run(root, arguments),
         Task::Bench(passed) => bench(root, &passed.arguments),
+        Task::Chaos(passed) => chaos::run(root, &passed.arguments),
         Task::Deny => dependencies::check(root),
         Task::Advisories => dependencies::advisories(root),
         Task::Figures => figures::run(root),

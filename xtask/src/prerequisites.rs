@@ -30,13 +30,17 @@ pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Installs the missing programs. If that is not allowed, returns the command that installs them.
 pub(crate) fn install(root: &Path) -> Result<Outcome> {
-    let packages: Vec<&str> = PROGRAMS
+    Ok(install_programs(PROGRAMS).and(install_wasm_target(root)))
+}
+
+/// Installs those programs of a list like [`PROGRAMS`] that are missing.
+pub(crate) fn install_programs(programs: &[(&str, &str, &str)]) -> Outcome {
+    let packages: Vec<&str> = programs
         .iter()
         .filter(|(name, ask, _)| !is_present(name, ask))
         .map(|(_, _, package)| *package)
         .collect();
-    let programs = if packages.is_empty() { Outcome::PASSED } else { install_packages(&packages) };
-    Ok(programs.and(install_wasm_target(root)))
+    if packages.is_empty() { Outcome::PASSED } else { install_packages(&packages) }
 }
 
 fn install_packages(packages: &[&str]) -> Outcome {

@@ -4,6 +4,7 @@
 //! decides what the devices send, and observes what they receive.
 
 use std::collections::BTreeSet;
+use std::net::SocketAddr;
 use std::os::fd::OwnedFd;
 
 use anyhow::{Context, Result};
@@ -62,6 +63,8 @@ pub struct Access {
 /// The load generator with all of its devices.
 pub struct Generator {
     access: Access,
+    /// Addresses that devices use in turn. If there are none, they use the one in `access`.
+    servers: Vec<SocketAddr>,
     epoll: OwnedFd,
     events: Vec<Event>,
     devices: Vec<Device>,
@@ -84,6 +87,8 @@ struct Device {
     secured: bool,
     listens_for_room: bool,
     connect_at: Option<Monotonic>,
+    /// Number of connections that the client core has begun since its start.
+    attempts: usize,
     /// Time at which a connection is closed if its TLS handshake is not done.
     give_up_at: Option<Monotonic>,
     timer: Option<Monotonic>,
@@ -96,6 +101,7 @@ impl Generator {
     pub fn new(access: Access, clock: Stopwatch, seed: u64) -> Result<Self> {
         Ok(Self {
             access,
+            servers: Vec::new(),
             epoll: epoll::create(CreateFlags::CLOEXEC).context("no epoll")?,
             events: Vec::with_capacity(EVENTS_PER_TURN),
             devices: Vec::new(),
@@ -119,6 +125,7 @@ impl Generator {
             secured: false,
             listens_for_room: false,
             connect_at: None,
+            attempts: 0,
             give_up_at: None,
             timer: None,
             touched: false,
@@ -135,6 +142,7 @@ impl Generator {
         let device = &mut self.devices[index];
         let config = Config { window, versions, ..Config::new(device.user.clone(), device.name.clone()) };
         device.core = Some(ClientCore::new(config, restored, seed));
+        device.attempts = 0;
         self.touch(index);
     }
 
@@ -158,6 +166,12 @@ impl Generator {
                 self.touched.push(index);
             }
         }
+    }
+
+    /// Spreads the devices over several servers with the same certificate. A device takes the next one for each new
+    /// connection, as in the Rust SDK.
+    pub fn spread_over(&mut self, servers: Vec<SocketAddr>) {
+        self.servers = servers;
     }
 
     pub fn core(&mut self, index: usize) -> Option<&mut ClientCore> {
@@ -343,6 +357,10 @@ impl Generator {
         }
         device.connect_at = None;
         disconnect(&mut device.transport, index, app);
+        if let Some(place) = (index + device.attempts).checked_rem(self.servers.len()) {
+            self.access.endpoint.address = self.servers[place];
+        }
+        device.attempts += 1;
         match Transport::open(&self.access.endpoint, index) {
             Ok(transport) => {
                 let flags = EventFlags::IN | EventFlags::OUT;

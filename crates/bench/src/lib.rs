@@ -30,7 +30,7 @@ pub mod run_seed;
 pub mod schedule;
 pub mod tally;
 pub mod target;
-mod tls;
+pub mod tls;
 mod traffic;
 pub mod transport;
 

@@ -16,7 +16,7 @@ use rustls_pki_types::{CertificateDer, ServerName, UnixTime};
 
 /// Returns the TLS settings of the clients. `authorities` is a PEM file with the certificate authorities that they
 /// trust.
-pub(crate) fn client_config(authorities: &Path) -> Result<Arc<ClientConfig>> {
+pub fn client_config(authorities: &Path) -> Result<Arc<ClientConfig>> {
     let mut roots = RootCertStore::empty();
     let read = || format!("cannot read the authority {}", authorities.display());
     for certificate in CertificateDer::pem_file_iter(authorities).with_context(read)? {

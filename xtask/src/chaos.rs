@@ -1,0 +1,94 @@
+//! Installs what the scenario `chaos` of `soak/` needs, and runs it.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::Duration;
+
+use anyhow::Result;
+
+use crate::outcome::Outcome;
+use crate::{build, prerequisites, process};
+
+/// Programs and files that a run needs, each with an argument that shows if it is installed, and its Debian package.
+const PROGRAMS: &[(&str, &str, &str)] = &[
+    ("pg_lsclusters", "--help", "postgresql"),
+    ("etcd", "--version", "etcd-server"),
+    ("ip", "-Version", "iproute2"),
+    ("nft", "--version", "nftables"),
+    ("openssl", "version", "openssl"),
+    ("ls", "/usr/share/doc/libfaketime", "libfaketime"),
+    ("ls", "/usr/lib/python3/dist-packages/pip", "python3-pip"),
+    ("ls", "/usr/lib/python3/dist-packages/psycopg2", "python3-psycopg2"),
+];
+/// Version of Patroni. That of Debian 12 has no `synchronous_mode: quorum`.
+const PATRONI: &str = "4.1.5";
+/// Succeeds if this user can create namespaces, mounts, a bridge and rules for packets.
+const PROBE: &str = "mount -t tmpfs run /run && ip netns add one && ip link add lan type bridge && ip link add type veth \
+                     && nft add table ip cuts";
+/// Arguments of the run in the test command. Its faults leave the primary alone, because a fail-over takes long.
+const BRIEF: &str = "--seed 1 --only kill-edge,cut-edge,kill-core,kill-standby --out";
+const LIMIT: Duration = Duration::from_secs(600);
+
+/// Runs the scenario with the user's arguments.
+pub(crate) fn run(root: &Path, arguments: &[String]) -> Result<Outcome> {
+    prepared(root, |mut command| {
+        Ok(if command.args(arguments).status()?.success() { Outcome::PASSED } else { Outcome::FAILED })
+    })
+}
+
+/// Runs a few faults. No time can fail this run.
+pub(crate) fn briefly(root: &Path) -> Result<Outcome> {
+    prepared(root, |mut command| {
+        command.args(BRIEF.split(' ')).arg(process::target_directory(root).join("chaos-test"));
+        process::run(command, LIMIT)
+    })
+}
+
+/// Calls `work` with the command of the scenario, unless something is missing.
+fn prepared(root: &Path, work: impl FnOnce(Command) -> Result<Outcome>) -> Result<Outcome> {
+    let not_permitted = || {
+        Outcome::Skipped(
+            "root, with the right to create namespaces, bridges and nftables (in Docker: --privileged)"
+                .to_owned(),
+        )
+    };
+    if !succeeds_in_namespaces("true") {
+        return Ok(not_permitted());
+    }
+    if let skipped @ Outcome::Skipped(_) = prerequisites::install_programs(PROGRAMS) {
+        return Ok(skipped);
+    }
+    if !succeeds_in_namespaces(PROBE) {
+        return Ok(not_permitted());
+    }
+    let Some(patroni) = install_patroni(root)? else {
+        return Ok(Outcome::Skipped(format!("Patroni {PATRONI} from PyPI, which pip could not install")));
+    };
+    let mut command = Command::new(build::program(root, "iris-soak")?);
+    command.current_dir(root).args(["chaos", "--patroni"]).arg(patroni);
+    work(command)
+}
+
+fn succeeds_in_namespaces(script: &str) -> bool {
+    let mut command = Command::new("unshare");
+    command
+        .args(["--net", "--ipc", "--pid", "--mount-proc", "--fork", "sh", "-c", script])
+        .stderr(Stdio::null());
+    command.status().is_ok_and(|status| status.success())
+}
+
+/// Installs Patroni for the system's Python into the target directory. Returns its directory, or `None` if pip fails.
+fn install_patroni(root: &Path) -> Result<Option<PathBuf>> {
+    let directory = process::target_directory(root).join(format!("patroni-{PATRONI}"));
+    if !directory.exists() {
+        let (unfinished, mut pip) =
+            (directory.with_file_name("patroni-unfinished"), Command::new("/usr/bin/python3"));
+        pip.args(["-m", "pip", "install", "--quiet", "--upgrade", "--root-user-action=ignore", "--target"]);
+        pip.arg(&unfinished).arg(format!("patroni[etcd3]=={PATRONI}"));
+        if process::run(pip, LIMIT)?.is_failed() {
+            return Ok(None);
+        }
+        std::fs::rename(unfinished, &directory)?;
+    }
+    Ok(Some(directory))
+}
