@@ -137,7 +137,7 @@ impl Routes {
         }
         round.missing.remove(&event_loop);
         if let Some(Round { current, .. }) = self.round.take_if(|round| round.missing.is_empty()) {
-            current.iter().for_each(|vnode| self.owners.renew_lease(*vnode));
+            current.iter().for_each(|vnode| self.owners.note_registration(*vnode));
             let opened = current.into_iter().filter_map(|vnode| Some((vnode, self.owners.of(vnode)?.link)));
             self.outgoing.release(&opened.collect());
             self.begin_round();
@@ -152,7 +152,11 @@ impl Routes {
                 self.choose_owners(now);
             }
             ToEdge::Answer { session, id, answer } => {
-                if self.outgoing.answered(link, *session, *id, answer) {
+                if let Some((vnode, place)) = self.outgoing.answered(link, *session, *id, answer) {
+                    // The request has followed the registrations to the present owner, which therefore has them.
+                    if place == Place::Sent(link) {
+                        self.owners.renew_lease(vnode);
+                    }
                     self.note_answer(*session, *id, answer);
                     self.to_edge.push(message);
                 } else if self.is_home_of(*session, link) {
@@ -203,18 +207,22 @@ impl Routes {
     /// Refuses requests that were held for too long, and closes the connections that no revocation could reach for too
     /// long.
     pub fn handle_deadline(&mut self, now: Monotonic) {
-        while let Some((session, id)) = self.outgoing.expire(now) {
-            let answer =
-                Answer::Refused { refusal: ErrorCode::Unavailable.into(), server_time: Timestamp(0) };
-            self.note_answer(session, id, &answer);
-            self.to_edge.push(ToEdge::Answer { session, id, answer });
-        }
+        self.refuse_expired(now);
         let ended = self.owners.end_leases(now);
         if !ended.is_empty() {
             let closed = self.sessions.iter().filter(|(_, one)| one.is_accepted && ended.contains(&one.home));
             let code = ErrorCode::Unavailable;
             self.to_edge.extend(closed.map(|(session, _)| ToEdge::Close { session: *session, code }));
             self.choose_owners(now);
+        }
+    }
+
+    fn refuse_expired(&mut self, now: Monotonic) {
+        while let Some((session, id)) = self.outgoing.expire(now) {
+            let answer =
+                Answer::Refused { refusal: ErrorCode::Unavailable.into(), server_time: Timestamp(0) };
+            self.note_answer(session, id, &answer);
+            self.to_edge.push(ToEdge::Answer { session, id, answer });
         }
     }
 
@@ -268,6 +276,8 @@ impl Routes {
             return;
         }
         self.outgoing.take_back(&changed, now);
+        // The next owner may come before the caller looks at the deadline.
+        self.refuse_expired(now);
         self.registrations.retain(|_, queue| {
             queue.retain(|(vnode, _)| !changed.contains_key(vnode));
             !queue.is_empty()
@@ -277,7 +287,7 @@ impl Routes {
         }
         self.unregistered.retain(|vnode| !changed.contains_key(vnode));
         self.unregistered
-            .extend(changed.iter().filter(|(_, has_owner)| **has_owner).map(|(vnode, _)| *vnode));
+            .extend(changed.iter().filter(|(_, change)| change.has_owner).map(|(vnode, _)| *vnode));
         self.begin_round();
     }
 

@@ -10,7 +10,7 @@ use iris_types::limits::{HELD_REQUEST_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX, LI
 use iris_types::request::{Answer, AnswerKind, ConnectionId, Request, RequestId};
 use iris_types::{Monotonic, VnodeId};
 
-use super::owners::LinkId;
+use super::owners::{LinkId, OwnerChange};
 use crate::ToCore;
 
 /// Share of all room that vnodes without an owner may take: a half. The rest is for the other vnodes.
@@ -38,6 +38,9 @@ struct Message {
     place: Place,
     /// Id of the awaited answer. `None` if there is no answer, or if the connection has ended.
     answer: Option<RequestId>,
+    /// Time at which the message was first held. Only an owner that stays resets it, because the message may never have
+    /// reached the others.
+    held_since: Option<Monotonic>,
 }
 
 /// Progress of a message on its way to a core.
@@ -84,7 +87,8 @@ impl Outgoing {
         self.last += 1;
         let heap = if let ToCore::Request { request, .. } = &content { request.heap_bytes() } else { 0 };
         let (bytes, answer) = (size_of::<Message>() + heap, answer_id(&content));
-        self.insert(self.last, Message { content, vnode, bytes, place, answer });
+        let held_since = if let Place::Held { since, .. } = place { Some(since) } else { None };
+        self.insert(self.last, Message { content, vnode, bytes, place, answer, held_since });
     }
 
     pub(super) fn has_queued(&self, link: LinkId) -> bool {
@@ -103,21 +107,25 @@ impl Outgoing {
         Some(next)
     }
 
-    /// Removes the request that a core has answered. Returns `false` if no such answer is awaited from this link.
+    /// Removes the request that a core has answered. Returns its vnode and its last place, `None` if no such answer
+    /// is awaited from this link.
     pub(super) fn answered(
         &mut self,
         link: LinkId,
         session: ConnectionId,
         id: RequestId,
         answer: &Answer,
-    ) -> bool {
+    ) -> Option<(VnodeId, Place)> {
         let mut candidates = self.unanswered.range((session, id, 0)..=(session, id, u64::MAX));
         let answered = candidates.find(|(.., number)| {
             self.messages.get(number).is_some_and(|message| {
                 message.place.sent_to() == Some(link) && fits(&message.content, answer)
             })
         });
-        answered.copied().and_then(|(.., number)| self.remove(number)).is_some()
+        answered
+            .copied()
+            .and_then(|(.., number)| self.remove(number))
+            .map(|message| (message.vnode, message.place))
     }
 
     /// Forgets the requests of a closed connection. Those that are about to be sent are still sent, as if the connection
@@ -145,14 +153,23 @@ impl Outgoing {
         syncs.into_iter().for_each(|number| drop(self.remove(number)));
     }
 
-    /// Takes back the messages of vnodes whose owner has changed. `changed` says for each of them if it has an owner now.
-    /// Messages without an answer are dropped: the registration of the sessions stands for them.
-    pub(super) fn take_back(&mut self, changed: &BTreeMap<VnodeId, bool>, now: Monotonic) {
+    /// Takes back the messages of vnodes whose owner has changed. Messages without an answer are dropped: the registration
+    /// of the sessions stands for them.
+    pub(super) fn take_back(&mut self, changed: &BTreeMap<VnodeId, OwnerChange>, now: Monotonic) {
         for number in self.numbers(|message| changed.contains_key(&message.vnode)) {
-            if let Some(message) = self.remove(number).filter(|message| message.answer.is_some()) {
-                let held = Place::Held { since: now, sent_to: message.place.sent_to() };
-                let place = if changed.get(&message.vnode) == Some(&true) { Place::Waiting } else { held };
-                self.insert(number, Message { place, ..message });
+            if let Some(mut message) = self.remove(number).filter(|message| message.answer.is_some())
+                && let Some(change) = changed.get(&message.vnode)
+            {
+                message.held_since.take_if(|_| change.was_stable);
+                message.place = if change.has_owner {
+                    Place::Waiting
+                } else {
+                    Place::Held {
+                        since: *message.held_since.get_or_insert(now),
+                        sent_to: message.place.sent_to(),
+                    }
+                };
+                self.insert(number, message);
             }
         }
     }

@@ -87,6 +87,14 @@ impl Edge {
         self.0.receive(link, ToEdge::Serving(list), now);
     }
 
+    /// Opens a link to the core that serves both vnodes, and sends what waits for it.
+    fn link(&mut self, link: LinkId, now: Monotonic) {
+        self.serving(link, &[(0, 5), (1, 5)], now);
+        self.0.register(0, vec![registration(session(0)), registration(session(1))]);
+        self.sent(link);
+        assert_eq!(self.heard(), ["register [0, 1]"]);
+    }
+
     fn submit(&mut self, message: ToCore) -> bool {
         let mut batch = vec![message];
         self.0.submit(&mut batch, START);
@@ -194,6 +202,54 @@ fn vnode_without_an_owner_refuses_its_requests_and_then_closes_its_users() {
     }
     edge.answer(A, 0, 1, Answer::Done);
     assert_eq!((edge.heard().len(), edge.0.deadline()), (0, None));
+}
+
+#[test]
+fn links_that_break_again_and_again_extend_no_bound() {
+    for life_ms in [200, 5_000] {
+        let (mut edge, mut heard) = (Edge::new(), Vec::new());
+        edge.ask(0, 1);
+        edge.0.link_lost(A, START);
+        for (number, lost_ms) in (10..).zip((life_ms..=LINK_LOSS_MS_MAX).step_by(life_ms as usize)) {
+            edge.link(LinkId(number), START.plus_millis(lost_ms - life_ms));
+            edge.0.handle_deadline(START.plus_millis(lost_ms));
+            edge.0.link_lost(LinkId(number), START.plus_millis(lost_ms));
+            heard.extend(edge.heard().into_iter().map(|text| format!("{text} at {lost_ms}")));
+        }
+        assert_eq!(heard, ["unavailable 1 at 15000", "close 0 at 20000", "close 1 at 20000"]);
+    }
+}
+
+#[test]
+fn owner_that_stays_resets_both_bounds() {
+    for lost_ms in [14_000, 60_000] {
+        let mut edge = Edge::new();
+        edge.ask(0, 1);
+        edge.0.link_lost(A, START);
+        edge.link(B, START.plus_millis(1_000));
+        let lost = START.plus_millis(lost_ms);
+        edge.0.handle_deadline(lost);
+        edge.0.link_lost(B, lost);
+        edge.0.handle_deadline(lost.plus_millis(HELD_REQUEST_MS_MAX - 1));
+        assert_eq!(edge.heard(), NOTHING);
+    }
+}
+
+#[test]
+fn late_owner_keeps_the_connections_of_the_vnodes_for_which_it_answers() {
+    let mut edge = Edge::new();
+    edge.ask(1, 1);
+    edge.sent(A);
+    edge.serving(A, &[], START);
+    // An answer of the earlier owner proves nothing.
+    edge.answer(A, 1, 1, Answer::Done);
+    edge.heard();
+    edge.link(B, START.plus_millis(LINK_LOSS_MS_MAX - 100));
+    edge.ask(0, 2);
+    edge.sent(B);
+    edge.answer(B, 0, 2, Answer::Done);
+    edge.0.handle_deadline(START.plus_millis(LINK_LOSS_MS_MAX));
+    assert_eq!(edge.heard(), ["answer 2", "close 1"]);
 }
 
 #[test]

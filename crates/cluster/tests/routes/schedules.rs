@@ -281,6 +281,7 @@ fn run(seed: u64) -> usize {
         .into_iter()
         .for_each(|session| world.close(session));
     world.settle();
+    world.routes.handle_deadline(world.now.plus_millis(LINK_LOSS_MS_MAX));
     assert!(world.routes.is_empty() && world.routes.deadline().is_none(), "{:?}", world.routes);
     world.answers
 }
