@@ -153,15 +153,17 @@ impl CoreEnd {
     /// Moves output for the edge to `out`. Returns `true` if more output waits, because this was as much as is written
     /// at once.
     pub fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic) -> bool {
-        if self.kept.is_empty() {
-            self.connection.give_credit();
-        }
         while self.connection.may_send()
             && let Some(message) = self.to_edge.pop_front()
         {
             self.note_login(&message);
             let writer = &mut self.writer;
             self.connection.send(|out| writer.put(out, &message));
+        }
+        // An edge that takes no answers gets no credit for further requests. An edge gives credit in any case, so the two
+        // ends cannot block each other.
+        if self.kept.is_empty() && self.to_edge.is_empty() {
+            self.connection.give_credit();
         }
         let is_full = self.connection.is_full();
         self.connection.transmit(out, now);
@@ -190,17 +192,11 @@ impl CoreEnd {
         ended.chain(self.sessions.iter().map(|(id, session)| session.detach(*id))).collect()
     }
 
-    /// Forgets the sessions of vnodes that the core begins to serve, because the edge registers them again. If the epoch is
-    /// the same as before, the core may still know them, and their ends did not reach it meanwhile. So they are ended.
+    /// Ends the sessions of vnodes that the core does not serve any more, because the edge registers them with the next
+    /// owner. A core that only pauses still knows them, and their ends would not reach it meanwhile.
     fn note_serving(&mut self, serving: BTreeMap<VnodeId, Epoch>) {
-        self.sessions.retain(|id, session| {
-            let (vnode, epoch) = session.home;
-            let new = serving.get(&vnode).filter(|new| self.serving.get(&vnode) != Some(new));
-            if new == Some(&epoch) {
-                self.received.push(session.detach(*id));
-            }
-            new.is_none()
-        });
+        let ended = self.sessions.extract_if(.., |_, one| serving.get(&one.home.0) != Some(&one.home.1));
+        self.received.extend(ended.map(|(id, session)| session.detach(id)));
         self.serving = serving;
     }
 

@@ -1,12 +1,13 @@
 //! One connection between two processes, the same at both ends: greeting, frames, heartbeats and credit.
 //!
 //! Each end may send only as many bytes of messages as the other end has room for. When the other end has processed
-//! some, it gives new credit. Greeting, credit and heartbeats need none.
+//! some, it gives new credit. Greeting, credit and heartbeats need none. An end that sends more loses the connection.
 
 use iris_protocol::DecodeError;
 use iris_protocol::wire::{Reader, put_u32};
 use iris_types::limits::{
-    LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS, LINK_OUTPUT_BYTES_MAX, LINK_SILENCE_MS_MAX, LINK_WINDOW_BYTES,
+    CORE_MESSAGE_BYTES_MAX, LINK_FRAME_BYTES_MAX, LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS,
+    LINK_OUTPUT_BYTES_MAX, LINK_SILENCE_MS_MAX, LINK_WINDOW_BYTES,
 };
 use iris_types::{Monotonic, Timestamp};
 
@@ -15,6 +16,8 @@ use crate::frame::{Envelope, FrameError, HEADER_BYTES, kind, put_frame, split};
 
 /// Share of the window that is processed before the other end gets new credit: a quarter.
 const CREDIT_PARTS: usize = 4;
+/// Bytes that the other end may send without new credit: the window, and a last message with the headers of its frames.
+const UNCREDITED_BYTES_MAX: usize = LINK_WINDOW_BYTES + CORE_MESSAGE_BYTES_MAX + LINK_FRAME_BYTES_MAX;
 
 /// Reason why a connection between two processes has to be closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -31,6 +34,10 @@ pub enum LinkError {
     Placement,
     #[error("no sign of life from the other end")]
     Silent,
+    #[error("the other end sends more than its credit allows")]
+    Credit,
+    #[error("another link leads to the same process")]
+    Duplicate,
 }
 
 /// State of a connection between two processes.
@@ -41,7 +48,8 @@ pub(crate) struct PeerConnection {
     partial: Vec<u8>,
     output: Vec<u8>,
     /// Bytes of messages that the other end accepts at the moment. A message may exceed them, so that any size is sent.
-    credit: usize,
+    /// The number is negative then.
+    credit: i64,
     /// Bytes of received messages for which the other end has no new credit yet.
     processed: usize,
     opened_at: Monotonic,
@@ -124,7 +132,7 @@ impl PeerConnection {
                 if lowest > VERSIONS.1 || highest < VERSIONS.0 {
                     return Err(LinkError::Version { lowest, highest });
                 }
-                self.credit = usize::try_from(hello.window).unwrap_or(usize::MAX);
+                self.credit = hello.window.into();
                 self.peer = Some(hello);
                 return Ok(Some(Incoming::Hello(hello)));
             }
@@ -133,13 +141,16 @@ impl PeerConnection {
                 let mut reader = Reader::new(payload);
                 let bytes =
                     reader.u32().and_then(|bytes| reader.finish().map(|()| bytes)).map_err(invalid)?;
-                self.credit = self.credit.saturating_add(usize::try_from(bytes).unwrap_or(usize::MAX));
+                self.credit = self.credit.saturating_add(bytes.into());
             }
             (kind::HEARTBEAT, _) => {}
-            _ if kind::OPTIONAL.contains(&kind) => {}
             _ => {
                 self.processed += HEADER_BYTES + payload.len();
-                return Ok(Some(Incoming::Message { kind, payload }));
+                if self.processed > UNCREDITED_BYTES_MAX {
+                    return Err(LinkError::Credit);
+                }
+                // A frame that is skipped has cost its sender credit, too.
+                return Ok((!kind::OPTIONAL.contains(&kind)).then_some(Incoming::Message { kind, payload }));
             }
         }
         Ok(None)
@@ -159,7 +170,7 @@ impl PeerConnection {
     pub(crate) fn send(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
         let before = self.output.len();
         write(&mut self.output);
-        self.credit = self.credit.saturating_sub(self.output.len() - before);
+        self.credit = self.credit.saturating_sub_unsigned((self.output.len() - before) as u64);
     }
 
     /// Gives the other end new credit for the messages that were processed.

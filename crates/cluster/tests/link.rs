@@ -297,13 +297,13 @@ fn messages_with_another_epoch_do_not_reach_the_core() {
 }
 
 #[test]
-fn sessions_are_ended_when_the_core_serves_the_same_epoch_again() {
+fn sessions_are_ended_when_their_vnode_leaves_the_core() {
     let mut pair = Pair::open();
     pair.submit(vec![registration(1)]);
     pair.run();
-    pair.tell(ToEdge::Serving([].into()));
-    pair.submit(vec![ToCore::Detach { session: session(1), user: user("alice") }]);
     pair.tell(serving(1));
+    assert_eq!(pair.to_core.len(), 1, "the vnode stays");
+    pair.tell(ToEdge::Serving([].into()));
     let got = contents(std::mem::take(&mut pair.to_core));
     assert!(matches!(got[..], [ToCore::Register { .. }, ToCore::Detach { .. }]), "{got:?}");
     assert!(pair.cut().is_empty());
