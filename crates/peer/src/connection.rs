@@ -40,6 +40,8 @@ pub(crate) enum PeerError {
     Role(NodeRole),
     #[error("{0} nodes of its role are connected already")]
     TooMany(usize),
+    #[error("too many handshakes are under way, and no address has more of them")]
+    Evicted,
     #[error(transparent)]
     Link(#[from] LinkError),
 }

@@ -18,6 +18,7 @@ use tokio::task::AbortHandle;
 use tokio::time::sleep;
 
 use crate::connection::{self, End, PeerError, Stream};
+use crate::handshakes::to_evict;
 use crate::names::NodeRole;
 use crate::node::{Node, Tasks, Thread, lock};
 
@@ -48,6 +49,8 @@ struct Shared {
 #[derive(Default)]
 struct Refusals {
     count: u64,
+    /// Those of them whose handshake had to make room for another one.
+    evicted: u64,
     next_line_at: Monotonic,
 }
 
@@ -73,20 +76,22 @@ impl CoreListener {
 
 impl Shared {
     async fn listen(self: Arc<Self>, listener: TcpListener) {
-        let mut handshakes: VecDeque<AbortHandle> = VecDeque::new();
+        let mut handshakes: VecDeque<(SocketAddr, AbortHandle)> = VecDeque::new();
         loop {
             let Ok((socket, address)) = listener.accept().await else {
                 // The process has no descriptor left at the moment, or the other end has given up.
                 sleep(Duration::from_millis(ACCEPT_PAUSE_MS)).await;
                 continue;
             };
-            handshakes.retain(|handshake| !handshake.is_finished());
+            handshakes.retain(|(_, handshake)| !handshake.is_finished());
             if handshakes.len() >= LINK_HANDSHAKES_MAX
-                && let Some(oldest) = handshakes.pop_front()
+                && let Some(position) = to_evict(handshakes.iter().map(|(from, _)| from.ip()))
+                && let Some((from, handshake)) = handshakes.remove(position)
             {
-                oldest.abort();
+                handshake.abort();
+                self.log_refusal(from, &PeerError::Evicted);
             }
-            handshakes.push_back(self.tasks.spawn(Arc::clone(&self).shake_hands(socket, address)));
+            handshakes.push_back((address, self.tasks.spawn(Arc::clone(&self).shake_hands(socket, address))));
         }
     }
 
@@ -144,10 +149,11 @@ impl Shared {
     fn log_refusal(&self, address: SocketAddr, error: &PeerError) {
         let (mut refusals, now) = (lock(&self.refusals), self.config.node.now());
         refusals.count += 1;
+        refusals.evicted += u64::from(matches!(error, PeerError::Evicted));
         if now >= refusals.next_line_at {
-            let count = std::mem::take(&mut refusals.count);
+            let Refusals { count, evicted, .. } = std::mem::take(&mut *refusals);
             refusals.next_line_at = now.plus_millis(LINK_REFUSAL_LOG_MS);
-            tracing::warn!(count, "refused a connection from {address} at cluster.listen: {error}");
+            tracing::warn!(count, evicted, "refused a connection from {address} at cluster.listen: {error}");
         }
     }
 }

@@ -62,6 +62,10 @@ struct State {
 struct Link {
     wake: Arc<Notify>,
     members: Arc<[String]>,
+    /// Random id of the core's process.
+    process: [u8; 16],
+    /// Channel without messages, which is closed when the link ends.
+    open: watch::Sender<()>,
 }
 
 impl EdgeLinks {
@@ -175,6 +179,11 @@ impl Shared {
         let wake = Arc::new(Notify::new());
         let mut link = OpenLink { shared: self, address, end, wake: &wake, id: None, received: Vec::new() };
         let error = connection::run(&self.node, stream, &mut link, &wake).await;
+        if let (PeerError::Link(LinkError::Duplicate), Some(hello)) = (&error, link.end.core()) {
+            tracing::info!("the core at {address} is linked already, under another address");
+            self.end_of_link(hello.process).await;
+            return PeerError::Closed;
+        }
         if let Some(id) = link.id {
             retries.reset();
             lock(&self.state).links.remove(&id);
@@ -183,9 +192,30 @@ impl Shared {
         error
     }
 
-    /// Adds a link whose core has greeted.
-    fn add_link(&self, vnodes: VnodeCount, wake: Arc<Notify>) -> Result<LinkId, LinkError> {
+    /// Waits until the link to a process has ended, if there is one.
+    async fn end_of_link(&self, process: [u8; 16]) {
+        let open = lock(&self.state)
+            .links
+            .values()
+            .find(|link| link.process == process)
+            .map(|link| link.open.subscribe());
+        if let Some(mut open) = open {
+            // The only result is that the channel is closed.
+            let _ = open.changed().await;
+        }
+    }
+
+    /// Adds a link whose core has greeted, unless that core has one already.
+    fn add_link(
+        &self,
+        process: [u8; 16],
+        vnodes: VnodeCount,
+        wake: Arc<Notify>,
+    ) -> Result<LinkId, LinkError> {
         let mut state = lock(&self.state);
+        if state.links.values().any(|link| link.process == process) {
+            return Err(LinkError::Duplicate);
+        }
         if state.routes.get_or_insert_with(|| Routes::new(vnodes, self.inboxes.len() as u16)).vnodes()
             != vnodes
         {
@@ -193,7 +223,7 @@ impl Shared {
         }
         state.last_link = state.last_link.wrapping_add(1);
         let id = LinkId(state.last_link);
-        state.links.insert(id, Link { wake, members: Arc::new([]) });
+        state.links.insert(id, Link { wake, members: Arc::new([]), process, open: watch::Sender::new(()) });
         self.has_greeted.send_replace(true);
         Ok(id)
     }
@@ -225,7 +255,7 @@ impl End for OpenLink<'_> {
     fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
         self.end.receive(bytes, now, &mut self.received)?;
         if let (None, Some(vnodes), Some(hello)) = (self.id, self.end.vnodes(), self.end.core()) {
-            self.id = Some(self.shared.add_link(vnodes, Arc::clone(self.wake))?);
+            self.id = Some(self.shared.add_link(hello.process, vnodes, Arc::clone(self.wake))?);
             tracing::info!("linked to the core at {}", self.address);
             self.shared.node.compare_clocks(self.address, hello);
         }

@@ -12,6 +12,7 @@ mod connection;
 mod core_listener;
 mod core_sender;
 mod edge_links;
+mod handshakes;
 mod identity;
 mod names;
 mod node;

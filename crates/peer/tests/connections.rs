@@ -46,6 +46,7 @@ fn node() -> Node {
 /// Passes on to the test what a listener gives to its core.
 struct Workers {
     edges: Sender<Arc<dyn EdgeLink>>,
+    disconnected: Sender<()>,
     routed: Sender<Routed>,
 }
 
@@ -55,7 +56,9 @@ impl LinkedCore for Workers {
         1
     }
 
-    fn disconnect_edge(&self, _edge: u32) {}
+    fn disconnect_edge(&self, _edge: u32) {
+        let _ = self.disconnected.send(());
+    }
 
     fn submit_routed(&self, batch: &mut Vec<Routed>) {
         batch.drain(..).for_each(|routed| drop(self.routed.send(routed)));
@@ -66,22 +69,30 @@ struct Core {
     address: String,
     _listener: CoreListener,
     edges: Receiver<Arc<dyn EdgeLink>>,
+    disconnected: Receiver<()>,
     routed: Receiver<Routed>,
     messages: Receiver<Vec<u8>>,
 }
 
 fn core(node: &Node, address: &str) -> Core {
     let socket = TcpListener::bind(address).unwrap();
-    let (edges, routed, messages) = (channel(), channel(), channel());
+    let (edges, disconnected, routed, messages) = (channel(), channel(), channel(), channel());
     let config = CoreListenerConfig {
         node: node.clone(),
         vnodes: VnodeCount::new(1).unwrap(),
-        core: Arc::new(Workers { edges: edges.0, routed: routed.0 }),
+        core: Arc::new(Workers { edges: edges.0, disconnected: disconnected.0, routed: routed.0 }),
         on_message: Arc::new(move |message| drop(messages.0.send(message))),
     };
     let address = socket.local_addr().unwrap().to_string();
     let listener = CoreListener::start(socket, config).unwrap();
-    Core { address, _listener: listener, edges: edges.1, routed: routed.1, messages: messages.1 }
+    Core {
+        address,
+        _listener: listener,
+        edges: edges.1,
+        disconnected: disconnected.1,
+        routed: routed.1,
+        messages: messages.1,
+    }
 }
 
 struct Inbox(Sender<ToEdge>);
@@ -95,7 +106,7 @@ impl EdgeLink for Inbox {
 #[test]
 fn edge_finds_a_core_through_another_and_follows_the_vnode_there() {
     let node = node();
-    let (first, second) = (core(&node, "127.0.0.1:0"), core(&node, "127.0.0.1:0"));
+    let [first, second] = [2, 3].map(|id| core(&Node { process: [id; 16], ..node.clone() }, "127.0.0.1:0"));
     let (inbox, heard) = channel();
     let links = EdgeLinks::start(node, vec![first.address.clone()], vec![Arc::new(Inbox(inbox))]).unwrap();
     let serving = |epoch| ToEdge::Serving([(VnodeId(0), Epoch(epoch))].into());
@@ -118,6 +129,22 @@ fn edge_finds_a_core_through_another_and_follows_the_vnode_there() {
     assert_eq!((again.epoch, links.status().links), (Epoch(2), 2));
     to_edge.deliver(&mut vec![ToEdge::Answer { session: again.message.session(), id, answer: Answer::Done }]);
     assert!(matches!(next(&heard), ToEdge::Answer { id: RequestId(7), .. }));
+}
+
+#[test]
+fn second_address_of_a_core_is_linked_only_when_the_first_link_ends() {
+    let node = node();
+    // Both listeners greet as the same process.
+    let [first, second] = [(); 2].map(|()| core(&node, "127.0.0.1:0"));
+    let (inbox, heard) = channel();
+    let links = EdgeLinks::start(node, vec![first.address.clone()], vec![Arc::new(Inbox(inbox))]).unwrap();
+    next(&first.edges).deliver(&mut vec![ToEdge::Cores([second.address.clone()].into())]);
+    next(&second.edges);
+    next(&second.disconnected);
+    assert_eq!(links.status().links, 1);
+    drop(first);
+    next(&second.edges).deliver(&mut vec![ToEdge::Serving([(VnodeId(0), Epoch(1))].into())]);
+    assert!(matches!(next(&heard), ToEdge::RegisterSessions(_)));
 }
 
 #[test]
