@@ -5,7 +5,9 @@ mod databases;
 mod processes;
 
 use std::collections::BTreeMap;
+use std::fs::{self, File, TryLockError};
 use std::net::SocketAddr;
+use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use iris_console::print_line;
@@ -52,6 +54,7 @@ const DEMO_USERS: [&str; 3] = ["alice", "bob", "carol"];
 
 pub(crate) fn run(arguments: &Dev) -> Result<()> {
     let files = DevFiles::new(&arguments.dir)?;
+    let _lock = lock(&files.directory)?;
     files.prepare()?;
     Ready::remove(&files.ready())?;
     let plain = PlainWeb { port: arguments.http_port() };
@@ -69,11 +72,25 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
     result
 }
 
+/// Creates the directory, and locks it until the result is dropped or this process ends. Programs that this process starts
+/// do not inherit the lock, because the standard library closes its files in them.
+fn lock(directory: &Path) -> Result<File> {
+    let shown = directory.display();
+    fs::create_dir_all(directory).with_context(|| format!("cannot create {shown}"))?;
+    let opened = File::open(directory).with_context(|| format!("cannot open {shown}"))?;
+    match opened.try_lock() {
+        Ok(()) => Ok(opened),
+        Err(TryLockError::WouldBlock) => {
+            bail!("another `iris dev` uses {shown}\n  stop it, or give another --dir")
+        }
+        Err(TryLockError::Error(error)) => Err(error).with_context(|| format!("cannot lock {shown}")),
+    }
+}
+
 fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
     let overrides: Overrides = match &arguments.overrides {
         Some(file) => {
-            let text =
-                std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
+            let text = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
             toml::from_str(&text).with_context(|| format!("in {}", file.display()))?
         }
         None => Overrides::default(),

@@ -249,6 +249,22 @@ fn strangers_keep_nobody_out_of_their_address() {
     drop(strangers);
 }
 
+#[test]
+fn second_development_server_in_a_directory_is_refused_and_changes_nothing() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    let files = || ["ready.json", "server.pem"].map(|name| std::fs::read(server.directory().join(name)).ok());
+    let before = files();
+    for more in [&[][..], &["--cluster", "3"]] {
+        let (code, _, error) =
+            run(iris().args(["dev", "--listen", "127.0.0.1:0", "--dir"]).arg(server.directory()).args(more));
+        assert!(code == Some(1) && error.contains("another `iris dev` uses"), "{error}");
+    }
+    assert!(files() == before && !server.directory().join("cluster").exists());
+    server.kill();
+    server.restart();
+}
+
 /// Other users of the machine cannot even list the files.
 #[test]
 fn the_data_directory_is_its_owners() {
