@@ -88,9 +88,12 @@ async fn serve(
 ) -> Result<()> {
     // Signals are handled before anything else, because a signal without a handler would end the process at once.
     let mut signals = Signals::new()?;
+    let status = Arc::new(Status::new());
+    // An edge never blocks at its start, so it stops by itself.
+    let watched = config.role.has_core().then(|| Arc::clone(&status));
+    signals::watch(move || watched.is_some_and(|status| status.phase() == Phase::Starting))?;
     let connections_max = crate::descriptors::connections_max()?;
     let credentials = Arc::new(Credentials::read(config)?);
-    let status = Arc::new(Status::new());
     let (reports, mut reported) = mpsc::channel(64);
     let on_failure = failure_handler(reports.clone());
     let node = ClusterNode::open(config, &credentials, (clock_of_the_core(), Arc::clone(&on_failure)))?;
@@ -138,7 +141,7 @@ async fn serve(
     log_start(&addresses);
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge)).await?;
     status.enter(Phase::Draining);
-    drain((edge, core, &mut links), &mut reported, &mut signals).await;
+    drain((edge, core, &mut links), &mut reported).await;
     recorder.wait().await.inspect(|warning| tracing::error!("{warning}"));
     drop(maintenance);
     drop(running);
@@ -323,12 +326,11 @@ fn fail(reason: &StopReason) -> ! {
     std::process::exit(1);
 }
 
-/// Stops the server cleanly: tells clients to reconnect later, then commits and flushes. A second signal ends this at
-/// once, which is safe because acknowledged messages are already durable.
+/// Stops the server cleanly: tells clients to reconnect later, then commits and flushes. Ends the process if that takes
+/// too long, which is safe because acknowledged messages are already durable.
 async fn drain(
     (edge, core, links): (Option<&Edge>, Option<&Arc<Core>>, &mut Links),
     reported: &mut mpsc::Receiver<CoreEvent>,
-    signals: &mut Signals,
 ) {
     let work = async {
         if let Some(edge) = edge {
@@ -349,9 +351,10 @@ async fn drain(
             }
         }
     };
-    tokio::select! {
-        _ = tokio::time::timeout(FLUSH_GRACE, work) => {}
-        () = signals.stop() => tracing::warn!("second signal: stopping without the last flush"),
+    if tokio::time::timeout(FLUSH_GRACE, work).await.is_err() {
+        tracing::warn!("stopping without the last flush, which has not ended in {FLUSH_GRACE:?}");
+        // The threads of the core may be waiting for the database, so they cannot be joined.
+        std::process::exit(0);
     }
 }
 

@@ -1,5 +1,7 @@
 //! Signals of the operator to a running server.
 
+use std::sync::mpsc::sync_channel;
+
 use anyhow::Result;
 
 /// A request of the operator to the running server, sent as a signal.
@@ -35,7 +37,35 @@ impl Signals {
         }
     }
 
-    pub(super) async fn stop(&mut self) {
+    async fn stop(&mut self) {
         while !matches!(self.next().await, Signal::Stop) {}
     }
+}
+
+/// Starts a thread that ends the process at the second signal to stop, or at the first one if `is_starting` holds. It has
+/// its own runtime, because the server's thread may be waiting for the database. Such an end is as safe as a kill: all
+/// that was acknowledged is durable.
+pub(super) fn watch(is_starting: impl FnOnce() -> bool + Send + 'static) -> Result<()> {
+    let (report, started) = sync_channel(1);
+    let listen = || {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let signals = runtime.block_on(async { Signals::new() })?;
+        anyhow::Ok((runtime, signals))
+    };
+    #[allow(clippy::disallowed_methods, reason = "the binary starts its threads")]
+    std::thread::Builder::new().name("signals".to_owned()).spawn(move || match listen() {
+        Ok((runtime, mut signals)) => {
+            drop(report.send(Ok(())));
+            runtime.block_on(signals.stop());
+            if is_starting() {
+                tracing::info!("stopped during the start");
+            } else {
+                runtime.block_on(signals.stop());
+                tracing::warn!("second signal: stopping without the last flush");
+            }
+            std::process::exit(0);
+        }
+        Err(error) => drop(report.send(Err(error))),
+    })?;
+    started.recv()?
 }

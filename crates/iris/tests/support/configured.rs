@@ -89,8 +89,8 @@ impl Configured {
         std::fs::write(self.file("iris.toml"), text).unwrap();
     }
 
-    /// Starts the server and waits until it is ready. Then writes its ports into the configuration, for `iris doctor`.
-    pub fn start(&mut self) {
+    /// Starts the process without waiting until the server is ready. Returns its output.
+    pub fn launch(&mut self) -> Receiver<String> {
         self.write_configuration(&self.configuration);
         let log = std::fs::OpenOptions::new().create(true).append(true).open(self.file("log")).unwrap();
         let mut command = iris();
@@ -98,6 +98,12 @@ impl Configured {
         let mut child = command.stdout(Stdio::piped()).stderr(log).spawn().unwrap();
         let lines = lines_of(child.stdout.take().unwrap());
         self.child = Some(child);
+        lines
+    }
+
+    /// Starts the server and waits until it is ready. Then writes its ports into the configuration, for `iris doctor`.
+    pub fn start(&mut self) {
+        let lines = self.launch();
         let line = lines.recv_timeout(PATIENCE);
         let line = line.unwrap_or_else(|error| panic!("{error}: {}", self.log()));
         let words = line.split([' ', ';', '/']).filter_map(|word| word.parse().ok());
