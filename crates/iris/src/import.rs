@@ -11,7 +11,7 @@ use iris_console::print_line;
 use iris_store::{Change, Compared, Engine, NewRun, RunInfo};
 use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{BlockRef, RunName};
-use iris_worker::{read_run, vnodes_without_logs};
+use iris_worker::{CopiedVnode, read_run, vnodes_without_logs};
 
 use crate::cli::ServerSelection;
 use crate::server;
@@ -23,6 +23,11 @@ const UNFINISHED: &[u8] = b"unfinished";
 const WHOLE: &[u8] = b"whole";
 /// Registers that are set with one statement.
 const REGISTERS_PER_CHANGE: usize = 32;
+/// Error for a source that has nothing to copy.
+const NO_DATA: &str =
+    "the other server has no data\n  check --from, and the section [storage] of that configuration";
+/// Advice for an operator whose target has to be empty.
+const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CASCADE in the database";
 
 /// Returns an error if the store has only a part of the data of another one.
 pub(crate) fn check_imported(engine: &Engine) -> Result<()> {
@@ -45,12 +50,23 @@ pub(crate) fn run(from: &Path, to: &ServerSelection) -> Result<()> {
     if from.worker.vnodes != to.worker.vnodes {
         bail!("the number of vnodes can never be changed: set vnodes = {} in [worker]", from.worker.vnodes);
     }
+    // Opening a store and flushing it would create what is missing, so each step is checked before the next.
+    if !Storage::exists(&from.storage).context("cannot read the data of the other server")? {
+        bail!(NO_DATA);
+    }
     let source =
         Storage::open(&from.storage).context("cannot read the data of the other server: stop it first")?;
-    let target = Storage::open_unfinished(&to.storage).context("cannot write the data")?;
+    if source.engine().registers.scan("vnode/")?.is_empty() {
+        bail!(NO_DATA);
+    }
     // After this everything is in runs, also if the other server was killed.
     server::flush(&from, &source).context("cannot start with the data of the other server")?;
-    let copied = copy(&source, &target.engine())?;
+    let vnodes = vnodes_without_logs(&source.engine())?;
+    if vnodes.iter().all(|one| one.runs.is_empty()) {
+        bail!(NO_DATA);
+    }
+    let target = Storage::open_unfinished(&to.storage).context("cannot write the data")?;
+    let copied = copy(&source, vnodes, &target)?;
     source.close();
     target.close();
     print_line!(
@@ -60,12 +76,8 @@ pub(crate) fn run(from: &Path, to: &ServerSelection) -> Result<()> {
     Ok(())
 }
 
-fn copy(source: &Storage, to: &Engine) -> Result<String> {
-    let from = &source.engine();
-    let vnodes = vnodes_without_logs(from)?;
-    if vnodes.is_empty() {
-        bail!("the other server has no data");
-    }
+fn copy(source: &Storage, vnodes: Vec<CopiedVnode>, target: &Storage) -> Result<String> {
+    let (from, to) = (&source.engine(), &target.engine());
     begin(to)?;
     let mut copy = Copy { to, found: BTreeMap::new(), waiting: Vec::new(), bytes: 0, written: 0 };
     copy.found = to.runs.list()?.into_iter().map(|run| (run.name, run)).collect();
@@ -88,11 +100,37 @@ fn copy(source: &Storage, to: &Engine) -> Result<String> {
     }
     let count = vnodes.len();
     values.extend(vnodes.into_iter().map(|one| (one.key, one.entry)));
-    let values: Vec<_> = values.into_iter().collect();
-    values.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
+    let list: Vec<_> = values.clone().into_iter().collect();
+    list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
+    compare(target, &runs, &values)?;
     set(to, &[(REGISTER.to_owned(), WHOLE.into())])?;
     let mib = bytes.div_ceil(1 << 20);
     Ok(format!("copied {count} vnodes with {} runs, {mib} MiB ({written} runs were new)", runs.len()))
+}
+
+/// Returns an error unless the target has exactly these runs and registers. An earlier attempt may have left others, and a
+/// database may have lost some at a fail-over.
+fn compare(
+    target: &Storage,
+    runs: &BTreeSet<RunName>,
+    values: &BTreeMap<String, bytes::Bytes>,
+) -> Result<()> {
+    let to = target.engine();
+    let found: BTreeSet<RunName> = to.runs.list()?.into_iter().map(|run| run.name).collect();
+    if let Some(name) = found.symmetric_difference(runs).next() {
+        bail!("only one of the two stores has the run {name}\n  run `iris admin import` again");
+    }
+    let keys: BTreeSet<String> = target.registers()?.into_iter().chain(values.keys().cloned()).collect();
+    for key in keys.iter().filter(|key| *key != REGISTER) {
+        if !values.contains_key(key)
+            || to.registers.read(key)?.map(|value| value.bytes).as_ref() != values.get(key)
+        {
+            bail!(
+                "the register {key} differs from that of the other server\n  to begin anew: {HOW_TO_EMPTY}"
+            );
+        }
+    }
+    Ok(())
 }
 
 /// Marks the store as unfinished, unless it is already. Refuses a store that has data of its own.
@@ -101,10 +139,7 @@ fn begin(to: &Engine) -> Result<()> {
         return Ok(());
     }
     if !to.registers.scan("vnode/")?.is_empty() || !to.runs.list()?.is_empty() {
-        bail!(
-            "there are data already, which an import would replace\n  if they can go: move the directory away, or run \
-             DROP SCHEMA iris CASCADE in the database"
-        );
+        bail!("there are data already, which an import would replace\n  if they can go: {HOW_TO_EMPTY}");
     }
     set(to, &[(REGISTER.to_owned(), UNFINISHED.into())])
 }
@@ -160,7 +195,11 @@ impl Copy<'_> {
             if read.len() != run.blocks.len()
                 || read.iter().zip(&run.blocks).any(|(read, block)| read.as_ref() != Ok(block))
             {
-                bail!("the run {} is not what was written", run.name);
+                // The run cannot be replaced: its name determines key and nonces, so a store takes each name only once.
+                bail!(
+                    "the run {} differs from that of the other server\n  to begin anew: {HOW_TO_EMPTY}",
+                    run.name
+                );
             }
         }
         Ok(())

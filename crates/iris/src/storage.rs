@@ -42,6 +42,14 @@ pub(crate) enum Storage {
 }
 
 impl Storage {
+    /// Returns `true` if a store has been opened before. Creates nothing, as opening it would.
+    pub(crate) fn exists(config: &config::Storage) -> Result<bool> {
+        match &config.postgres {
+            Some(postgres) => database::has_data_key(postgres),
+            None => Ok(data_key::exists(config.directory()?)),
+        }
+    }
+
     /// Opens a store, which has to be whole.
     pub(crate) fn open(config: &config::Storage) -> Result<Self> {
         let storage = Self::open_unfinished(config)?;

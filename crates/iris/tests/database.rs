@@ -94,6 +94,55 @@ fn operator_is_told_about_the_database() {
     assert!(findings.contains("-> start the version of Iris that belongs to them"), "{findings}");
 }
 
+#[test]
+fn signals_stop_a_server_whose_database_is_away() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut database = PostgresServer::start("");
+    let section = format!("[storage.postgres]\n{}\n[admin]", settings(&database));
+    let mut server = Configured::new(folder.path(), &[("directory = \"data\"\n", ""), ("[admin]", &section)]);
+    server.start();
+    let mut alice = server.chat("alice", "a");
+    alice.ask("send", json!({"to": "bob", "text": "not flushed yet"}), "sent");
+    database.kill();
+    server.signal(rustix::process::Signal::INT);
+    alice.wait_for("disconnected");
+    assert_eq!(server.stop(), Some(0));
+    assert!(server.log().contains("second signal"), "{}", server.log());
+    server.launch();
+    server.wait_for_log("waiting for the database", 1);
+    assert_eq!(server.stop(), Some(0));
+    assert!(server.log().contains("stopped during the start"), "{}", server.log());
+}
+
+fn import(from: &Configured, to: &Configured) -> (Option<i32>, String, String) {
+    let (from, to) = (from.file("iris.toml"), to.file("iris.toml"));
+    run(iris().args(["admin", "import", "--from"]).arg(from).arg("--config").arg(to))
+}
+
+#[test]
+fn import_from_a_server_without_data_is_refused_and_creates_nothing() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    let section = format!("[storage.postgres]\n{}\n[admin]", settings(&database));
+    let mut files = Configured::new(&folder.path().join("files"), &[]);
+    let tables = Configured::new(
+        &folder.path().join("tables"),
+        &[("directory = \"data\"\n", ""), ("[admin]", &section)],
+    );
+    let refused = |from: &Configured, to: &Configured| {
+        let (code, _, error) = import(from, to);
+        assert!(code == Some(1) && error.contains("the other server has no data"), "{error}");
+    };
+    refused(&files, &tables);
+    refused(&tables, &files);
+    assert!(!files.file("data").exists());
+    files.start();
+    assert_eq!(files.stop(), Some(0));
+    refused(&files, &tables);
+    // This fails if the schema exists.
+    database.query("CREATE SCHEMA iris");
+}
+
 /// MSG-2, NFR-8: whoever began on one machine moves to PostgreSQL, and back, with everything that was acknowledged.
 #[test]
 fn data_moves_between_files_and_database() {
@@ -115,10 +164,6 @@ fn data_moves_between_files_and_database() {
     }
     // The log has what was not flushed.
     old.signal(rustix::process::Signal::KILL);
-    let import = |from: &Configured, to: &Configured| {
-        let (from, to) = (from.file("iris.toml"), to.file("iris.toml"));
-        run(iris().args(["admin", "import", "--from"]).arg(from).arg("--config").arg(to))
-    };
     // The first attempt ends after the runs. No server starts then, and the second attempt goes on. The tables are made by
     // `iris doctor`, which opens the database as a server does.
     let (code, _, error) = run(iris().args(["doctor", "--config"]).arg(new.file("iris.toml")));
@@ -130,6 +175,11 @@ fn data_moves_between_files_and_database() {
     assert_eq!(code, Some(1));
     assert!(error.contains("the import into this store was interrupted"), "{error}");
     database.query("ALTER TABLE iris.register DROP CONSTRAINT broken");
+    // A register that the other server does not have keeps the copy from being whole.
+    database.query("INSERT INTO iris.register VALUES ('stray', 1, '')");
+    let (code, _, error) = import(&old, &new);
+    assert!(code == Some(1) && error.contains("the register stray differs"), "{error}");
+    database.query("DELETE FROM iris.register WHERE key = 'stray'");
     let (code, said, error) = import(&old, &new);
     assert_eq!(code, Some(0), "{error}");
     assert!(said.contains("copied 256 vnodes") && said.contains("(0 runs were new)"), "{said}");

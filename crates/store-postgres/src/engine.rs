@@ -62,6 +62,16 @@ impl PostgresEngine {
         })))
     }
 
+    /// Returns `true` if a database has the tables of Iris. Creates nothing.
+    ///
+    /// # Errors
+    /// Any [`OpenError`].
+    pub fn has_tables(config: Config) -> Result<bool, OpenError> {
+        let servers = Arc::new(Servers::new(config)?);
+        servers.connect()?;
+        Ok(Pool::new(servers, 1).until_answered(|session, _| schema::exists(session))?)
+    }
+
     /// Returns this engine as the three traits of a storage engine. They share its connections.
     #[must_use]
     pub fn engine(&self) -> Engine {

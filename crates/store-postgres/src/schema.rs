@@ -51,3 +51,8 @@ fn create(session: &Session) -> Result<i32, Failure> {
     session.batch("COMMIT")?;
     Ok(VERSION)
 }
+
+/// Returns `true` if there are tables, of any version.
+pub(crate) fn exists(session: &Session) -> Result<bool, Failure> {
+    Ok(version(session)?.is_some())
+}

@@ -74,6 +74,13 @@ pub(crate) fn check(postgres: &config::Postgres) -> Result<String> {
     Ok(format!("{} at {}", postgres.database, servers.join(", ")))
 }
 
+/// Returns `true` if the database has a data key. Creates nothing.
+pub(super) fn has_data_key(postgres: &config::Postgres) -> Result<bool> {
+    let login = login(postgres)?;
+    Ok(PostgresEngine::has_tables(login.clone())?
+        && connect(&login)?.engine().registers.read(data_key::REGISTER)?.is_some())
+}
+
 /// Waits until the database can be used. After a boot, or during a fail-over, that takes a while.
 fn connect(login: &Config) -> Result<PostgresEngine> {
     for look in 1.. {
