@@ -1,10 +1,14 @@
-//! An operator gives up forwards that were lost before their destination had them.
+//! An operator gives up forwards that were lost before their destination had them, and blocks that fail only once.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
+use bytes::Bytes;
+use iris_store::{Engine, NewRun, RunInfo, Runs, StoreError};
 use iris_tables::Table;
 use iris_types::request::{Answer, CursorCheck, InboxPage, ListConversations, Request};
-use iris_types::{Offset, Timestamp};
+use iris_types::{BlockRef, Offset, RunName, Timestamp};
 use iris_worker::{GiveUp, WorkerLimits, runs};
 
 use crate::world::{World, text_of, user};
@@ -53,4 +57,49 @@ fn stream_goes_on_after_a_lost_forward_and_its_recipient_sees_a_gap() {
             assert_eq!(texts, ["first", "second"][usize::from(number == lost)..]);
         }
     }
+}
+
+/// Runs whose first read reports damage.
+struct FailsOnce(Arc<dyn Runs>, AtomicBool);
+
+impl Runs for FailsOnce {
+    fn put(&self, runs: &[NewRun]) -> Result<(), StoreError> {
+        self.0.put(runs)
+    }
+
+    fn get(&self, blocks: &[BlockRef]) -> Vec<Result<Bytes, StoreError>> {
+        if self.1.swap(true, Ordering::SeqCst) {
+            return self.0.get(blocks);
+        }
+        blocks.iter().map(|at| Err(StoreError::Corrupt { what: format!("{at:?}") })).collect()
+    }
+
+    fn list(&self) -> Result<Vec<RunInfo>, StoreError> {
+        self.0.list()
+    }
+
+    fn drop_runs(&self, names: &[RunName]) -> Result<(), StoreError> {
+        self.0.drop_runs(names)
+    }
+
+    fn has_unreadable_files(&self) -> Result<bool, StoreError> {
+        self.0.has_unreadable_files()
+    }
+}
+
+#[test]
+fn user_is_corrected_if_a_lost_block_can_be_read_at_the_next_attempt() {
+    let mut world = World::new(1, WorkerLimits::default());
+    world.send("alice", "alice", "first");
+    world.settle();
+    let (before, engine) = (inbox(&mut world, "alice").last, world.engine.engine());
+    let of_users = runs(&engine).unwrap().into_iter().filter(|run| run.table == Table::Users);
+    let damaged = of_users.map(|run| run.name).collect();
+    let engine = Engine { runs: Arc::new(FailsOnce(Arc::clone(&engine.runs), false.into())), ..engine };
+    let repair = GiveUp::prepare(&engine, world.count(), &damaged, ([99; 32], Timestamp(world.now))).unwrap();
+    assert!(repair.loss.rows > 0);
+    assert_eq!(repair.loss.users, [user("alice")].into());
+    repair.commit(&engine).unwrap();
+    world.restart_without_cache();
+    assert!(inbox(&mut world, "alice").last > before);
 }

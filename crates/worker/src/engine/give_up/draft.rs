@@ -14,6 +14,7 @@ use iris_types::{ConversationId, LogId, Position, RunName, Timestamp, UserId, Vn
 use iris_vnode::Malformed;
 use iris_vnode::page::Row;
 
+use super::lost_blocks::LostBlocks;
 use crate::engine::blocks::{EngineBlocks, SharedCache};
 use crate::engine::call::{LogTail, Recover, VnodeTail};
 use crate::engine::directory::{self, Entry};
@@ -47,6 +48,7 @@ pub struct Loss {
 pub(super) struct Draft<'a> {
     engine: &'a Engine,
     blocks: EngineBlocks<'a>,
+    lost_blocks: LostBlocks,
     names: IdGenerator,
     pub(super) count: VnodeCount,
     pub(super) now: Timestamp,
@@ -84,7 +86,16 @@ impl<'a> Draft<'a> {
             );
         }
         let blocks = EngineBlocks { runs: engine.runs.as_ref(), cache: Some(cache) };
-        Ok(Self { engine, blocks, names, count, now, vnodes, loss: Loss::default() })
+        Ok(Self {
+            engine,
+            blocks,
+            lost_blocks: LostBlocks::default(),
+            names,
+            count,
+            now,
+            vnodes,
+            loss: Loss::default(),
+        })
     }
 
     /// Writes the tails of the logs as runs, and moves the checkpoints behind them. Otherwise the next start would put their
@@ -122,6 +133,7 @@ impl<'a> Draft<'a> {
     /// Replaces the runs in `damaged`, and those that the engine does not have, by copies of their readable rows.
     pub(super) fn salvage(&mut self, damaged: &BTreeSet<RunName>) -> Result<(), StoreError> {
         let stored: BTreeSet<RunName> = self.engine.runs.list()?.iter().map(|run| run.name).collect();
+        let blocks = self.lost_blocks.recording(&self.blocks);
         for (vnode, one) in &mut self.vnodes {
             let (mut kept, mut copies): (Vec<RunMeta>, _) = (Vec::new(), Vec::new());
             for run in one.runs.manifest().runs() {
@@ -129,7 +141,7 @@ impl<'a> Draft<'a> {
                 if let Some(old) =
                     run.filter(|run| damaged.contains(&run.name) || !stored.contains(&run.name))
                 {
-                    let copy = salvage(old, self.names.run(), &self.blocks).map_err(unreadable)?;
+                    let copy = salvage(old, self.names.run(), &blocks).map_err(unreadable)?;
                     run = copy.as_ref().map(|copy| copy.meta);
                     copies.extend(copy);
                     if let lost @ 1.. = old.rows.saturating_sub(run.map_or(0, |run| run.rows)) {
@@ -170,7 +182,7 @@ impl<'a> Draft<'a> {
             &keys.end,
             Direction::Forward,
             ALL,
-            &self.blocks,
+            &self.lost_blocks.replaying(&self.blocks),
         ) {
             Ok(_) => Ok(false),
             Err(TableError::Corrupt { .. } | TableError::Missing { .. }) => Ok(true),

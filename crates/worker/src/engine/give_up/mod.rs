@@ -7,6 +7,7 @@
 mod conversations;
 mod draft;
 mod lists;
+mod lost_blocks;
 mod streams;
 mod traces;
 mod users;
