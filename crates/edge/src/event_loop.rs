@@ -356,8 +356,15 @@ impl EventLoop {
         for key in flush_queue.drain(..) {
             let Some(connection) = self.slab.at(key) else { continue }; // The connection is already removed.
             connection.is_flush_scheduled = false;
+            let sent_before = self.context.totals.bytes_sent;
             connection.flush(&mut self.context);
-            self.waiting_output.set(key, connection.waiting_output());
+            let has_progressed = self.context.totals.bytes_sent > sent_before;
+            self.waiting_output.set(
+                key,
+                connection.waiting_output(),
+                has_progressed,
+                self.context.now.monotonic,
+            );
             if connection.has_ended() {
                 self.slab.remove(key);
                 continue;
