@@ -1,6 +1,7 @@
 //! The server's side of `iris admin`: a Unix socket that only the server's user can open.
 
 use std::io::{self, Write as _};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -82,13 +83,13 @@ impl AdminSocket {
 
     /// Executes a long job, such as a backup, on a separate thread, so that other requests do not have to wait.
     fn start(&self, job: Job, stream: UnixStream) -> Result<()> {
-        let source = self.backup.clone();
+        let (source, core) = (self.backup.clone(), Arc::clone(&self.core));
         let mut stream = stream.into_std()?;
         stream.set_nonblocking(false)?;
         let answer = move || {
             let done = source.context(IN_A_DATABASE).and_then(|source| match job {
                 Job::BackUp { to, keep } => source.back_up(&to, keep),
-                Job::Repair { from } => source.repair(&from),
+                Job::Repair { from } => repair(&source, &core, &from),
             });
             let reply = reply(done, true);
             // If the administrator has stopped the command, the reply cannot be sent. The result is also in the log.
@@ -181,8 +182,40 @@ impl AdminSocket {
         if lifted.is_empty() {
             bail!("there is no such isolation: `iris admin isolated` lists all");
         }
-        Ok(format!("served again: {}", lifted.join(", ")))
+        let text = format!("served again: {}", lifted.join(", "));
+        match &self.backup {
+            Some(source) => repeat_left_revocations(source, &self.core, text).await,
+            // Only a restore of files leaves revocations to repeat.
+            None => Ok(text),
+        }
     }
+}
+
+/// Repairs the files of the running server. Its users can log in again at once, so this also repeats their revocations.
+fn repair(source: &backup::Source, core: &iris_core::Core, from: &Path) -> Result<String> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
+    match source.repair(from) {
+        Ok(text) => runtime.block_on(repeat_left_revocations(source, core, text)),
+        // A repair that fails may have brought a part back.
+        Err(error) => bail!(runtime.block_on(repeat_left_revocations(source, core, format!("{error:#}")))?),
+    }
+}
+
+/// Repeats the revocations that a restore has undone and that the start could not repeat. Returns `text`, with a warning if some
+/// are still left.
+async fn repeat_left_revocations(
+    source: &backup::Source,
+    core: &iris_core::Core,
+    text: String,
+) -> Result<String> {
+    backup::repeat_revocations(&source.encrypted, core).await.with_context(|| text.clone())?;
+    if backup::has_revocations_to_repeat(&source.encrypted)? {
+        return Ok(format!(
+            "{text}\nwarning: some revocations that the restore has undone are not in force yet; the log names their \
+             users, and each start tries again"
+        ));
+    }
+    Ok(text)
 }
 
 /// Calls a function of the core that replies with isolations, and returns each of them as text.

@@ -13,6 +13,7 @@ use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{BlockRef, RunName};
 use iris_worker::{CopiedVnode, read_run, vnodes_without_logs};
 
+use crate::backup::has_revocations_to_repeat;
 use crate::cli::ServerSelection;
 use crate::server;
 use crate::storage::Storage;
@@ -61,6 +62,13 @@ pub(crate) fn run(from: &Path, to: &ServerSelection) -> Result<()> {
     }
     // After this everything is in runs, also if the other server was killed.
     server::flush(&from, &source).context("cannot start with the data of the other server")?;
+    // A server on a database would never repeat them.
+    if has_revocations_to_repeat(&source.engine())? {
+        bail!(
+            "the other server cannot repeat revocations that its restore has undone\n  repair it (`iris doctor --verify` says \
+             how), or lift what `iris admin isolated` lists, and import again"
+        );
+    }
     let vnodes = vnodes_without_logs(&source.engine())?;
     if vnodes.iter().all(|one| one.runs.is_empty()) {
         bail!(NO_DATA);

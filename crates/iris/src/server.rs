@@ -228,13 +228,13 @@ pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
 /// Repeats the revocations that a restore has undone, if there are any. This takes a core of its own, which no edge can reach.
 async fn finish_restore(config: &Config, storage: Option<&Storage>) -> Result<()> {
     let Some(storage) = storage else { return Ok(()) }; // There are no files.
-    if !has_revocations_to_repeat(storage)? {
+    if !has_revocations_to_repeat(&storage.engine())? {
         return Ok(());
     }
     let (reports, mut reported) = mpsc::channel(64);
     let core = start_core(config, storage, (Vec::new(), None), reports)?;
     match reported.recv().await {
-        Some(CoreEvent::Ready) => repeat_revocations(storage, &core.0).await,
+        Some(CoreEvent::Ready) => repeat_revocations(&storage.engine(), &core.0).await,
         Some(CoreEvent::Stopped(reason)) => bail!("{reason}\n  {HOW_TO_START}"),
         Some(CoreEvent::Drained | CoreEvent::Restarted { .. }) | None => bail!("the core ended at its start"),
     }

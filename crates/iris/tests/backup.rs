@@ -291,6 +291,7 @@ fn what_was_revoked_after_the_backup_stays_revoked_after_each_restore() {
         std::fs::remove_dir_all(server.data()).unwrap();
         let said = done(&server, &["restore", to]);
         assert!(said.contains(generation) && said.contains("in force: 2"), "{said}");
+        assert!(said.contains(&format!("only as far as they were recorded in {to}")), "{said}");
         // The first start repeats the revocations. The second one finds them in the users' rows.
         for _ in 0..2 {
             server.restart();
@@ -310,4 +311,52 @@ fn what_was_revoked_after_the_backup_stays_revoked_after_each_restore() {
     std::fs::remove_dir_all(server.data()).unwrap();
     let (code, _, error) = command(&server, &["restore", to]);
     assert!(code == Some(0) && error.contains("repeat `iris admin revoke`"), "{error}");
+}
+
+#[test]
+fn revocation_of_a_damaged_user_prevents_an_import_and_is_repeated_by_the_repair() {
+    let folder = tempfile::tempdir().unwrap();
+    let to = folder.path().join("backups");
+    let to = to.to_str().unwrap();
+    let [mut server, mut other] = ["dev", "other"].map(|name| DevServer::start(&folder.path().join(name)));
+    send(&mut server.chat("alice", "a"), "bob", numbered("message", 5));
+    assert_eq!((server.stop(), other.stop()), (Some(0), Some(0)));
+    done(&server, &["backup", "--to", to]);
+    server.restart();
+    server.chat("bob", "stolen").wait_for("synced");
+    done(&server, &["admin", "revoke", "--user", "bob", "--device", "stolen"]);
+    server.kill();
+    std::fs::remove_dir_all(server.data()).unwrap();
+    done(&server, &["restore", to]);
+    for file in files(&server.data().join("runs")) {
+        // Damages the first page, and the last page, which contains parity.
+        flip(&file, 60);
+        flip(&file, std::fs::metadata(&file).unwrap().len() as usize - 50);
+    }
+    let (code, _, error) =
+        command(&other, &["admin", "import", "--from", server.directory().to_str().unwrap()]);
+    assert!(code == Some(1) && error.contains("cannot repeat revocations"), "{error}");
+    server.restart();
+    let said = done(&server, &["repair", "--from", to]);
+    assert!(said.contains("repaired: runs/") && !said.contains("warning"), "{said}");
+    let refusal = refusal(&server, "bob", "stolen");
+    assert!(refusal.contains("device_revoked"), "{refusal}");
+}
+
+#[test]
+fn backup_of_data_with_which_no_core_has_started_is_restored() {
+    let folder = tempfile::tempdir().unwrap();
+    let to = folder.path().join("backups");
+    let to = to.to_str().unwrap();
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    assert_eq!(server.stop(), Some(0));
+    let (keys, away) = (server.data().join("keys"), folder.path().join("away"));
+    std::fs::rename(server.data(), &away).unwrap();
+    std::fs::create_dir(server.data()).unwrap();
+    std::fs::rename(away.join("keys"), keys).unwrap();
+    done(&server, &["backup", "--to", to]);
+    std::fs::remove_dir_all(server.data()).unwrap();
+    assert!(done(&server, &["restore", to]).contains("generation 1"));
+    server.restart();
+    server.chat("bob", "b").wait_for("synced");
 }

@@ -10,7 +10,7 @@ use iris_types::request::Request;
 use iris_types::{ConversationId, Monotonic, Position, VnodeId};
 
 use crate::commands::{ConversationCommand, QueuedCommand, UserCommand};
-use crate::engine::isolation::{Isolation, RequestIdentity};
+use crate::engine::isolation::{ADMIN, Isolation, RequestIdentity};
 
 /// Work that the worker was deciding when a defect stopped it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ impl RequestIdentity {
             UserCommand::Attach { login, .. } => (&login.user, "login"),
             UserCommand::Register { registration, .. } => (&registration.user, "login"),
             UserCommand::Request { caller, request } => (&caller.user, name_of_request(request)),
-            UserCommand::Admin { command, .. } => (command.user(), "admin"),
+            UserCommand::Admin { command, .. } => (command.user(), ADMIN),
             UserCommand::AskPresence(_) | UserCommand::ShowPresence(_) | UserCommand::Permits { .. } => {
                 return None;
             }
@@ -170,7 +170,8 @@ impl Defects {
 /// Returns the isolations that would cover a request.
 fn isolations_of(request: &RequestIdentity) -> impl Iterator<Item = Isolation> {
     let own = [Isolation::Request(request.clone()), Isolation::User(request.user.clone())];
-    own.into_iter().chain(request.conversation.map(Isolation::Conversation))
+    let all = own.into_iter().chain(request.conversation.map(Isolation::Conversation));
+    all.filter(|isolation| isolation.covers(request))
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, bail};
 use iris_console::{print_error, print_line};
 use iris_server_files::write_private;
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
-use iris_worker::{Cell, CellError, Generation, Revocation};
+use iris_worker::{Cell, Generation, Revocation};
 
 use super::directory::{BackupDirectory, time_of};
 use super::since::Since;
@@ -32,10 +32,10 @@ pub(crate) fn check_restored(directory: &Path) -> Result<()> {
 }
 
 pub(crate) fn restore(arguments: &Restore) -> Result<()> {
-    let storage = arguments.server.configuration()?.storage;
+    let config = arguments.server.configuration()?;
     match &arguments.from {
-        Some(from) => restore_files(from, arguments, &storage),
-        None => finish_database(&storage, Generation(arguments.after_generation)),
+        Some(from) => restore_files(from, arguments, &config),
+        None => finish_database(&config.storage, Generation(arguments.after_generation)),
     }
 }
 
@@ -56,12 +56,13 @@ fn finish_database(config: &config::Storage, used: Generation) -> Result<()> {
     Ok(())
 }
 
-fn restore_files(from: &Path, arguments: &Restore, storage: &config::Storage) -> Result<()> {
-    let directory = storage.directory()?;
+fn restore_files(from: &Path, arguments: &Restore, config: &config::Config) -> Result<()> {
+    let directory = config.storage.directory()?;
     let backups = BackupDirectory::open(from)?;
     owner::check_new(directory)?;
     let name = backups.choose(arguments.at.as_deref())?;
-    let master = master_key(storage).context("a backup needs the master key of the server that made it")?;
+    let master =
+        master_key(&config.storage).context("a backup needs the master key of the server that made it")?;
     let others = || {
         let names = backups.names(true).unwrap_or_default();
         format!("cannot restore the backup {name}; --at NAME takes another one of: {}", names.join(", "))
@@ -73,14 +74,16 @@ fn restore_files(from: &Path, arguments: &Restore, storage: &config::Storage) ->
     let lost = write(&backup, &wrapped, directory, &others)?;
     let since = Since::of(from).after(time_of(&name).unwrap_or_default(), &key);
     let used = Generation(arguments.after_generation);
-    let generation = finish(storage, from, used, &since.revocations).with_context(others)?;
+    let generation = finish(config, from, used, &since.revocations).with_context(others)?;
     print_line!(
         "restored the backup {name} to {}: {} files, generation {generation}\n\
          Start the server. Clients notice by themselves that messages since then are gone.\n\
-         Revocations that are recorded beside the backups stay in force: {}.",
+         Revocations that are recorded beside the backups stay in force: {}.\n\
+         They are known only as far as they were recorded in {}: repeat `iris admin revoke` for any other.",
         directory.display(),
         files.len(),
-        since.revocations.len()
+        since.revocations.len(),
+        from.display()
     );
     if !since.unreadable.is_empty() {
         print_error!(
@@ -131,14 +134,16 @@ fn write(
 
 /// Gives the restored files their generation and the revocations to repeat, and then allows servers to start with them.
 fn finish(
-    config: &config::Storage,
+    config: &config::Config,
     backups: &Path,
     used: Generation,
     revocations: &[Revocation],
 ) -> Result<Generation> {
-    let storage = Storage::open_restored(config)?;
+    let storage = Storage::open_restored(&config.storage)?;
     let (engine, since) = (storage.engine(), Since::of(backups));
-    let (cell, used) = (Cell::read(&engine)?.ok_or(CellError::Missing)?, used.max(since.last_generation()));
+    // A backup without the register gets it as at a start. The others need no configuration with their number of vnodes.
+    let cell = Cell::read(&engine)?.map_or_else(|| storage.cell(&config.worker), Ok)?;
+    let used = used.max(since.last_generation());
     // Backups on a disk that can only be read are restored, too.
     let used = since.reserve_generation(&cell, used).unwrap_or_else(|error| {
         print_error!("iris: {error:#}\n  give another restore of these backups --after-generation");
@@ -147,7 +152,7 @@ fn finish(
     let generation = Cell::take_next_generation(&engine, used)?;
     revocations::record_in(&engine, &std::path::absolute(backups)?)?;
     revocations::store(&engine, revocations)?;
-    let disk = RealDisk::open(config.directory()?)?;
+    let disk = RealDisk::open(config.storage.directory()?)?;
     disk.remove(UNFINISHED)?;
     disk.sync_directory("")?;
     Ok(generation)

@@ -177,15 +177,15 @@ pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
 }
 
 /// Returns `true` if a restore has undone revocations that no start has repeated yet.
-pub(crate) fn has_revocations_to_repeat(storage: &Storage) -> Result<bool> {
+pub(crate) fn has_revocations_to_repeat(engine: &Engine) -> Result<bool> {
     let none = Revocation::encode_all(&[]);
-    Ok(storage.engine().registers.scan(TO_REPEAT)?.iter().any(|(_, value)| value.bytes != none))
+    Ok(engine.registers.scan(TO_REPEAT)?.iter().any(|(_, value)| value.bytes != none))
 }
 
-/// Repeats the revocations that a restore has undone. The core has to be ready, and no client may be served before.
-/// Revocations of users whose rows cannot be read are kept for the next start, which follows each repair.
-pub(crate) async fn repeat_revocations(storage: &Storage, core: &Arc<Core>) -> Result<()> {
-    let engine = storage.engine();
+/// Repeats the revocations that a restore has undone. The core has to be ready. A start does this before it serves a client.
+/// Revocations that are refused with `data_corrupt` are kept for the next call: after a repair, after the end of an isolation,
+/// or at the next start.
+pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<()> {
     for (key, value) in engine.registers.scan(TO_REPEAT)? {
         let all =
             Revocation::decode_all(value.bytes).with_context(|| format!("cannot read the register {key}"))?;
@@ -215,10 +215,7 @@ pub(crate) async fn repeat_revocations(storage: &Storage, core: &Arc<Core>) -> R
         }
         if left != all {
             tracing::info!("repeated {} revocations that the restore had undone", all.len() - left.len());
-            set(
-                &engine,
-                Change { key, expected: Some(value.version), bytes: Revocation::encode_all(&left) },
-            )?;
+            set(engine, Change { key, expected: Some(value.version), bytes: Revocation::encode_all(&left) })?;
         }
     }
     Ok(())

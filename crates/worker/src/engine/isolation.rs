@@ -17,11 +17,13 @@ use iris_types::{ConversationId, MessageId, UserId};
 use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 
 const KEY: &str = "isolated";
+/// The [`RequestIdentity::name`] of all commands of operators.
+pub(crate) const ADMIN: &str = "admin";
 
 /// Requests that are refused with `data_corrupt`, because such requests have stopped a worker.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Isolation {
-    /// All requests of a user.
+    /// All requests of a user. An operator can still revoke the user's tokens and devices.
     User(UserId),
     /// All requests that a conversation decides.
     Conversation(ConversationId),
@@ -55,7 +57,7 @@ impl Isolation {
     /// Returns `true` if the request is refused because of this isolation.
     pub(crate) fn covers(&self, request: &RequestIdentity) -> bool {
         match self {
-            Self::User(user) => request.user == *user,
+            Self::User(user) => request.user == *user && request.name != ADMIN,
             Self::Conversation(conversation) => request.conversation == Some(*conversation),
             Self::Request(isolated) => request == isolated,
         }

@@ -11,7 +11,7 @@ use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::list_devices::devices_of;
-use crate::requests::revoke_device::{commit_revocation, end_revoked};
+use crate::requests::revoke_device::{Report, commit_revocation, end_revoked};
 use crate::tasks::Effect;
 
 pub(crate) fn run_admin(
@@ -71,7 +71,7 @@ fn revoke_device(
     user: &UserId,
     device: &DeviceId,
 ) {
-    match commit_revocation(vnodes, cx, slot, device) {
+    match commit_revocation(vnodes, cx, slot, device, Report::Always) {
         Ok(after) => {
             end_revoked(cx, user, device, None, after);
             cx.after_commit(after, Effect::Admin { id, answer: AdminAnswer::Done });

@@ -27,7 +27,7 @@ pub(crate) fn revoke_device(
     if let Some(refusal) = cx.change_refusal() {
         return cx.refuse(caller, refusal, ChunkNumber::default());
     }
-    match commit_revocation(vnodes, cx, slot, &revoke.device) {
+    match commit_revocation(vnodes, cx, slot, &revoke.device, Report::IfNew) {
         Ok(after) => {
             // A device that revokes itself gets this answer before its connection is closed.
             cx.answer(caller, Answer::Done, after);
@@ -44,12 +44,22 @@ pub(crate) fn revoke_device(
     }
 }
 
+/// The cases in which a revocation is reported, so that it is recorded beside the backups.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Report {
+    /// Only if the device was not revoked before, so that a user cannot fill the disk of the backups.
+    IfNew,
+    /// Also if it was revoked before, because the first report may not have been recorded.
+    Always,
+}
+
 /// Revokes a device. Returns the chunk whose commit the answer has to wait for.
 pub(crate) fn commit_revocation(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     slot: UserRef,
     device: &DeviceId,
+    report: Report,
 ) -> Result<ChunkNumber, ErrorCode> {
     let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
     let user = vnodes.users.get_mut(slot).ok_or(ErrorCode::Unavailable)?;
@@ -58,7 +68,8 @@ pub(crate) fn commit_revocation(
     let events = revoke_device::decide(state, &name, device, times, chunk)?;
     let after = state.devices_last_change;
     let revoked = Revoked::Device(device.clone());
-    let revocation = events.is_some().then(|| Box::new(Revocation { user: name, at: times.now, revoked }));
+    let is_reported = events.is_some() || report == Report::Always;
+    let revocation = is_reported.then(|| Box::new(Revocation { user: name, at: times.now, revoked }));
     for event in events.into_iter().flatten() {
         let is_left_out = matches!(event, Event::RevokedDevices { .. });
         if !(is_left_out && is_planted(Bug::RevocationNotStored)) {

@@ -5,7 +5,7 @@ use iris_types::request::{
     RevokeDevice,
 };
 use iris_types::{DeviceLabel, ErrorCode, Offset, Timestamp};
-use iris_worker::{AdminAnswer, AdminCommand, Input, WorkerLimits};
+use iris_worker::{AdminAnswer, AdminCommand, Input, Isolation, Revocation, Revoked, WorkerLimits};
 
 use crate::world::*;
 
@@ -174,6 +174,33 @@ fn operator_lists_and_revokes_devices() {
     assert_eq!(world.admin.pop(), Some(AdminAnswer::Refused(ErrorCode::UnknownDevice.into())));
     world.revoke(AdminCommand::ListDevices { user: user("nobody") });
     assert_eq!(names(&mut world), []);
+}
+
+#[test]
+fn operator_revokes_devices_of_an_isolated_user() {
+    let mut world = world(1, WorkerLimits::default());
+    world.tell_user("a", Input::Isolations(vec![Isolation::User(user("a"))]));
+    assert_eq!(refused(ask(&mut world, PHONE, Request::ListDevices)), Some(ErrorCode::DataCorrupt));
+    world.revoke(AdminCommand::RevokeDevice { user: user("a"), device: device("phone") });
+    let (at, revoked) = (Timestamp(world.now), Revoked::Device(device("laptop")));
+    world.revoke(AdminCommand::Repeat(Revocation { user: user("a"), at, revoked }));
+    assert_eq!(world.admin, [AdminAnswer::Done, AdminAnswer::Done]);
+    world.tell_user("a", Input::Isolations(Vec::new()));
+    for who in [PHONE, LAPTOP] {
+        assert_eq!(refused(attach(&mut world, who)), Some(ErrorCode::DeviceRevoked));
+    }
+}
+
+#[test]
+fn repeated_revocation_of_a_device_is_reported_again_only_for_an_operator() {
+    let mut world = world(1, WorkerLimits::default());
+    for _ in 0..2 {
+        assert_eq!(ask(&mut world, LAPTOP, revoke("phone")), Answer::Done);
+    }
+    assert_eq!(world.revoked.len(), 1);
+    world.revoke(AdminCommand::RevokeDevice { user: user("a"), device: device("phone") });
+    let reported: Vec<_> = world.revoked.iter().map(|one| &one.revoked).collect();
+    assert_eq!(reported, [&Revoked::Device(device("phone")); 2]);
 }
 
 #[test]
