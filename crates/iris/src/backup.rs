@@ -24,6 +24,7 @@ use crate::admin::{Job, give_job};
 use crate::cli::{Backup, Repair, ServerSelection};
 use crate::clock::wall;
 use crate::data_key;
+use crate::data_turn::DataTurn;
 use crate::owner;
 use crate::storage::{REPAIR, Storage};
 use directory::BackupDirectory;
@@ -182,7 +183,7 @@ pub(crate) fn run(arguments: &Backup) -> Result<()> {
 }
 
 /// Asks the server for a backup after each interval, for ever. If no server is running, waits for one. It does not open
-/// the data directory itself, because this would prevent the server's start.
+/// the data directory itself, because the server's start would have to wait for it.
 fn repeat(server: &ServerSelection, job: &Job, every: Duration) -> ! {
     // This clock is monotonic. If the wall clock were used and set back, the next backup would be late by as much.
     let clock = SystemClock::new();
@@ -216,19 +217,30 @@ pub(crate) fn repair(arguments: &Repair) -> Result<()> {
 fn act(server: &ServerSelection, job: &Job, here: impl FnOnce(&Source) -> Result<String>) -> Result<()> {
     let text = match give_job(server, job)? {
         Some(text) => text,
-        None => {
-            let config = server.configuration()?.storage;
-            let directory = config.directory()?;
-            owner::check(directory)?;
-            if !data_key::exists(directory) {
-                bail!("no server runs, and {} has no data key: is this its directory?", directory.display());
-            }
-            let storage = Storage::open(&config)?;
-            let text = storage.backup_source(false).context("no files").and_then(|source| here(&source));
-            storage.close();
-            text?
-        }
+        None => act_without_server(server, job, here)?,
     };
     print_line!("{text}");
     Ok(())
+}
+
+fn act_without_server(
+    server: &ServerSelection,
+    job: &Job,
+    here: impl FnOnce(&Source) -> Result<String>,
+) -> Result<String> {
+    let config = server.configuration()?.storage;
+    let directory = config.directory()?;
+    owner::check(directory)?;
+    if !data_key::exists(directory) {
+        bail!("no server runs, and {} has no data key: is this its directory?", directory.display());
+    }
+    let _turn = DataTurn::wait(Some(directory));
+    // A server may have started during the wait.
+    if let Some(text) = give_job(server, job)? {
+        return Ok(text);
+    }
+    let storage = Storage::open(&config)?;
+    let text = storage.backup_source(false).context("no files").and_then(|source| here(&source));
+    storage.close();
+    text
 }

@@ -13,6 +13,7 @@ mod clock;
 mod config;
 mod credentials;
 mod data_key;
+mod data_turn;
 mod descriptors;
 mod dev;
 mod doctor;

@@ -26,6 +26,7 @@ use crate::backup::{Recorder, has_revocations_to_repeat, repeat_revocations};
 use crate::clock::wall;
 use crate::config::Config;
 use crate::credentials::Credentials;
+use crate::data_turn::DataTurn;
 use crate::dev::PlainWeb;
 use crate::health::{self, Health};
 use crate::status::{Phase, Status};
@@ -86,7 +87,9 @@ async fn serve(
     plain: Option<&PlainWeb>,
     serving: impl FnOnce(&Serving) -> Result<()>,
 ) -> Result<()> {
-    // Signals are handled before anything else, because a signal without a handler would end the process at once.
+    // Nothing is open during this wait, so a signal may end the process.
+    let turn = DataTurn::wait(config.storage.directory.as_deref().filter(|_| config.role.has_core()));
+    // Signals are handled before anything is opened, because a signal without a handler would end the process at once.
     let mut signals = Signals::new()?;
     let status = Arc::new(Status::new());
     // An edge never blocks at its start, so it stops by itself.
@@ -121,6 +124,7 @@ async fn serve(
         statistics: crate::stats::source(data, &edge, links.edge.clone()),
     };
     let admin_address = serve_operators(config, health, data, &recorder).await?;
+    drop(turn);
     if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
         return Ok(());
     }

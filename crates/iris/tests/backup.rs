@@ -3,7 +3,7 @@
 
 mod support;
 
-use std::io::{BufRead as _, BufReader};
+use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::Child;
 
@@ -80,6 +80,7 @@ fn restored_server_has_everything_that_was_acknowledged_before_the_backup() {
     // Alice's device has received messages that the restored server has lost. It still continues.
     send(&mut alice, "bob", ["again".to_owned()]);
     bob.wait_until("message", |message| message["text"] == "again");
+    assert_eq!(alice.seen.iter().filter(|event| event.get("restored").is_some()).count(), 1);
 }
 
 #[test]
@@ -359,4 +360,53 @@ fn backup_of_data_with_which_no_core_has_started_is_restored() {
     assert!(done(&server, &["restore", to]).contains("generation 1"));
     server.restart();
     server.chat("bob", "b").wait_for("synced");
+}
+
+fn server_that_starts_during_a_backup_waits_for_it() {
+    let folder = tempfile::tempdir().unwrap();
+    let to = folder.path().join("backups");
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    assert_eq!(server.stop(), Some(0));
+    done(&server, &["backup", "--to", to.to_str().unwrap()]);
+    // The next backup reads the list of this one after it has opened the data. A pipe in its place holds it there.
+    let list = files(&to).into_iter().find(|file| file.ends_with("list")).unwrap();
+    let contents = std::fs::read(&list).unwrap();
+    std::fs::remove_file(&list).unwrap();
+    rustix::fs::mkfifoat(rustix::fs::CWD, &list, rustix::fs::Mode::RWXU).unwrap();
+    let mut command = iris();
+    command.args(["backup", "--to"]).arg(&to).arg("--dir").arg(server.directory());
+    let mut backup = Running(command.spawn().unwrap());
+    let mut pipe = std::fs::File::options().write(true).open(&list).unwrap();
+    server.launch();
+    server.wait_for_line("waiting until it is done");
+    pipe.write_all(&contents).unwrap();
+    drop(pipe);
+    assert!(backup.0.wait().unwrap().success());
+    server.wait_until_ready();
+    send(&mut server.chat("alice", "a"), "bob", numbered("message", 1));
+}
+
+/// The device's cursor is a valid offset again when it comes back, but that of another entry.
+#[test]
+fn device_that_was_away_during_a_restore_is_told_and_misses_nothing() {
+    let folder = tempfile::tempdir().unwrap();
+    let to = folder.path().join("backups");
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    let (mut alice, mut bob) = (server.chat("alice", "a"), server.chat("bob", "b"));
+    send(&mut alice, "bob", numbered("saved", 2));
+    done(&server, &["backup", "--to", to.to_str().unwrap()]);
+    send(&mut alice, "bob", numbered("lost", 3));
+    bob.wait_until("message", |message| message["text"] == "lost 2");
+    assert_eq!(bob.quit().1, Some(0));
+    server.kill();
+    std::fs::remove_dir_all(server.data()).unwrap();
+    done(&server, &["restore", to.to_str().unwrap()]);
+    server.restart();
+    send(&mut alice, "bob", numbered("new", 8));
+    let mut bob = server.chat("bob", "b");
+    if !bob.texts().contains(&"new 7".to_owned()) {
+        bob.wait_until("message", |message| message["text"] == "new 7");
+    }
+    assert_eq!(bob.texts(), numbered("new", 8));
+    assert_eq!(bob.seen.iter().filter(|event| event.get("restored").is_some()).count(), 1);
 }

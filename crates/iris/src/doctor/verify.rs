@@ -7,6 +7,7 @@ use iris_console::print_line;
 use iris_store_local::{Config, OpenError, RealDisk, Reason};
 
 use super::Finding;
+use crate::data_turn::DataTurn;
 use crate::owner;
 
 const WHAT: &str = "data";
@@ -21,6 +22,7 @@ pub(super) fn data(directory: &Path, server: &str) -> Finding {
     if let Err(error) = owner::check(directory) {
         return Finding::bad(WHAT, "not read", format!("{error:#}"));
     }
+    let _turn = DataTurn::wait(Some(directory));
     let disk = match RealDisk::open(directory) {
         Ok(disk) => disk,
         Err(error) => {
