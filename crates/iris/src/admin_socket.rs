@@ -31,6 +31,9 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It leaves time for a commit and, after a revocation, for the
 /// wait until new tokens are accepted.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
+/// Niceness of the thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
+/// clients. With much less, it would hold the store's locks for too long on a busy machine.
+const BACKUP_NICENESS: i32 = 10; // layout
 
 /// Serves the requests of `iris admin`. Contains the parts of the server that they need.
 pub(crate) struct AdminSocket {
@@ -88,7 +91,11 @@ impl AdminSocket {
         stream.set_nonblocking(false)?;
         let answer = move || {
             let done = source.context(IN_A_DATABASE).and_then(|source| match job {
-                Job::BackUp { to, keep } => source.back_up(&to, keep),
+                Job::BackUp { to, keep } => {
+                    // On Linux, this changes only the calling thread. If it fails, the thread keeps its priority.
+                    let _ = rustix::process::setpriority_process(None, BACKUP_NICENESS);
+                    source.back_up(&to, keep)
+                }
                 Job::Repair { from } => repair(&source, &core, &from),
             });
             let reply = reply(done, true);
