@@ -110,34 +110,29 @@ impl Storage {
         if !self.merging.running.is_empty() || cx.read_only || cx.is_full {
             return;
         }
-        let (mut merges, mut bytes) = (Vec::new(), 0);
+        let mut plans = Vec::new();
         for vnode in std::mem::take(&mut self.merging.candidates) {
             if self.merging.unpublished.contains(&vnode) {
-                continue;
-            }
-            if bytes >= MERGE_BATCH_BYTES {
-                self.merging.candidates.insert(vnode);
                 continue;
             }
             let may_merge = !self.merging.paused.contains(&vnode) || self.publishing.needs_merge(vnode);
             // The next owner of a vnode merges its runs, unless they are too many for its directory entry.
             let Some(hosted) = vnodes.get(vnode).filter(|_| may_merge) else { continue };
-            let runs = hosted.runs.clone();
-            for plan in plan_merges(runs.manifest()) {
-                if self.merging.is_blocked(vnode, plan.table, plan.window) {
-                    continue;
-                }
-                if bytes > 0 && bytes + plan.bytes > MERGE_BATCH_BYTES {
-                    self.merging.candidates.insert(vnode);
-                    break;
-                }
-                bytes += plan.bytes.max(1);
-                self.merging.running.push((vnode, plan.clone()));
-                let (runs, names) = (runs.clone(), cx.names.fork());
-                // The directory may not know later confirms yet, and a start would then miss the forwards.
-                let stream_ends = hosted.checkpoint.stream_ends.clone();
-                merges.push(Merge { vnode, runs, plan, names, stream_ends });
-            }
+            let is_possible = |plan: &MergePlan| !self.merging.is_blocked(vnode, plan.table, plan.window);
+            plans.extend(
+                plan_merges(hosted.runs.manifest()).into_iter().filter(is_possible).map(|plan| (vnode, plan)),
+            );
+        }
+        let postponed = postpone(&mut plans);
+        self.merging.candidates.extend(postponed.iter().map(|(vnode, _)| vnode));
+        let mut merges = Vec::with_capacity(plans.len());
+        for (vnode, plan) in plans {
+            let Some(hosted) = vnodes.get(vnode) else { return cx.defect("a merge without its vnode") };
+            self.merging.running.push((vnode, plan.clone()));
+            let (runs, names) = (hosted.runs.clone(), cx.names.fork());
+            // The directory may not know later confirms yet, and a start would then miss the forwards.
+            let stream_ends = hosted.checkpoint.stream_ends.clone();
+            merges.push(Merge { vnode, runs, plan, names, stream_ends });
         }
         if !merges.is_empty() {
             cx.call(Work::Merge(merges), CallPurpose::Merge);
@@ -196,5 +191,55 @@ impl Storage {
     fn maintain_later(&mut self, cx: &Context, vnodes: &[VnodeId]) {
         self.merging.candidates.extend(vnodes);
         self.merging.retry_at = Some(cx.mono.plus_millis(RETRY_MS));
+    }
+}
+
+/// Removes and returns the merges that do not fit into one call. Those that read the fewest bytes for each run that they
+/// remove stay, ascending by vnode. At least one stays.
+///
+/// Under full load there are more merges than time for them, and every further run slows down the look-ups of its
+/// vnode. If vnodes were taken in their order, the last ones would never have their turn.
+fn postpone(plans: &mut Vec<(VnodeId, MergePlan)>) -> Vec<(VnodeId, MergePlan)> {
+    plans.sort_by_key(|(_, plan)| plan.bytes / (plan.inputs.len() as u64).saturating_sub(1).max(1));
+    let mut bytes = 0;
+    let fits = |(_, plan): &&(VnodeId, MergePlan)| {
+        let is_first = bytes == 0;
+        bytes += plan.bytes.max(1);
+        is_first || bytes <= MERGE_BATCH_BYTES
+    };
+    let count = plans.iter().take_while(fits).count();
+    let postponed = plans.split_off(count);
+    plans.sort_by_key(|(vnode, plan)| (*vnode, plan.bytes, plan.table, plan.window));
+    postponed
+}
+
+#[cfg(test)]
+mod tests {
+    use iris_types::RunName;
+
+    use super::*;
+
+    /// Returns the vnodes whose merges stay. Each merge is given by its number of runs and its bytes, and its index is
+    /// its vnode.
+    fn staying(merges: &[(usize, u64)]) -> Vec<u16> {
+        let plan = |(runs, bytes): (usize, u64)| MergePlan {
+            inputs: vec![RunName([0; 16]); runs],
+            table: Table::Users,
+            window: Window(0),
+            level: 1,
+            bytes,
+            has_oldest: false,
+        };
+        let mut plans: Vec<_> = (0..).map(VnodeId).zip(merges.iter().copied().map(plan)).collect();
+        assert_eq!(postpone(&mut plans).len() + plans.len(), merges.len());
+        plans.iter().map(|(vnode, _)| vnode.0).collect()
+    }
+
+    #[test]
+    fn merges_that_remove_most_runs_for_their_bytes_come_first_in_any_vnode() {
+        let half = MERGE_BATCH_BYTES / 2;
+        assert_eq!(staying(&[(2, half), (4, half), (8, half), (32, half)]), [2, 3]);
+        assert_eq!(staying(&[(8, half), (8, half), (4, 1_000)]), [0, 2]);
+        assert_eq!(staying(&[(2, 4 * half), (2, 3 * half)]), [1], "one merge may be larger than a call");
     }
 }
