@@ -3,7 +3,7 @@
 //! Nothing is changed if the check finds damage that prevents a start. If a crash interrupts a repair, the next start
 //! repeats it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, RwLock};
 
@@ -130,7 +130,8 @@ fn build(
     }
     let runs = build_runs(&*disk, found.runs, &journal)?;
     if found.unreadable_runs.is_empty() {
-        journal.catalog.dropped.retain(|name| runs.files.values().any(|file| file.names.contains(name)));
+        let in_files: BTreeSet<_> = runs.files.values().flat_map(|file| &file.names).collect();
+        journal.catalog.dropped.retain(|name| in_files.contains(name));
     }
     let logs: BTreeMap<LogId, Arc<Log>> = found
         .logs
