@@ -1,8 +1,8 @@
 //! Threads that carry out the calls of the workers to the storage engine.
 //!
 //! Each worker's log has its own thread, because every commit waits for an append. All workers share the other threads.
-//! Reads and writes have different threads, so that no page waits for a long write. Merges run at a lower priority,
-//! because nobody waits for them.
+//! Reads and writes have different threads, so that no read waits for a long write. Pages have threads of their own, so
+//! that they do not wait behind the reads of many messages. Merges run at a lower priority, because nobody waits for them.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Condvar, Mutex};
@@ -15,9 +15,10 @@ use rustix::process::setpriority_process;
 use crate::event::Event;
 use crate::{CoreState, EventHandler, lock, spawn};
 
-/// Number of threads per processor that read rows and pages. They spend most of their time waiting for the disk.
+/// Number of threads per processor that read rows for decisions, and of those that read pages. They spend most of their
+/// time waiting for the disk.
 const READERS_PER_PROCESSOR: usize = 2; // layout
-/// Least number of threads that read rows and pages.
+/// Least number of threads of each of these two kinds.
 const READERS_MIN: usize = 4; // layout
 /// Number of threads that write flushes and registers.
 const WRITERS: usize = 2; // layout
@@ -36,6 +37,7 @@ pub(crate) struct Job {
 pub(crate) struct CallQueues {
     logs: Vec<Arc<JobQueue>>,
     reads: Arc<JobQueue>,
+    pages: Arc<JobQueue>,
     writes: Arc<JobQueue>,
     heartbeats: Arc<JobQueue>,
     background: Arc<JobQueue>,
@@ -59,6 +61,7 @@ impl CallQueues {
         Self {
             logs: (0..workers).map(|_| Arc::default()).collect(),
             reads: Arc::default(),
+            pages: Arc::default(),
             writes: Arc::default(),
             heartbeats: Arc::default(),
             background: Arc::default(),
@@ -68,6 +71,7 @@ impl CallQueues {
     pub(crate) fn submit(&self, job: Job) {
         let queue = match job.call.queue() {
             CallQueue::Log => self.logs.get(usize::from(job.worker.0)).unwrap_or(&self.writes),
+            CallQueue::Read if job.call.reads_for_pages() => &self.pages,
             CallQueue::Read => &self.reads,
             CallQueue::Write => &self.writes,
             CallQueue::Heartbeat => &self.heartbeats,
@@ -79,16 +83,16 @@ impl CallQueues {
     /// Removes the calls of a worker that no thread has begun. A restart of the worker has to wait for calls of some
     /// kinds ([`CallQueue::hinders_restart`]). Returns how many of these were removed.
     pub(crate) fn withdraw(&self, worker: WorkerIndex) -> usize {
-        let queues = self.logs.iter().chain([&self.reads, &self.writes, &self.heartbeats, &self.background]);
-        let withdrawn = queues.flat_map(|queue| queue.withdraw(worker));
+        let withdrawn = self.all().flat_map(|queue| queue.withdraw(worker));
         withdrawn.filter(|job| job.call.queue().hinders_restart()).count()
     }
 
     pub(crate) fn close(&self) {
-        self.logs
-            .iter()
-            .chain([&self.reads, &self.writes, &self.heartbeats, &self.background])
-            .for_each(|queue| queue.close());
+        self.all().for_each(|queue| queue.close());
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Arc<JobQueue>> {
+        self.logs.iter().chain([&self.reads, &self.pages, &self.writes, &self.heartbeats, &self.background])
     }
 }
 
@@ -161,6 +165,7 @@ pub(crate) fn start(
     let processors = std::thread::available_parallelism().map_or(1, usize::from);
     for number in 0..READERS_MIN.max(processors * READERS_PER_PROCESSOR) {
         start(format!("read-{number}"), &queues.reads, 0)?;
+        start(format!("page-{number}"), &queues.pages, 0)?;
     }
     for number in 0..WRITERS {
         start(format!("write-{number}"), &queues.writes, 0)?;

@@ -49,6 +49,15 @@ pub enum CallQueue {
     Background,
 }
 
+/// Kind of work that waits for the reads of a call.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum ReadsFor {
+    /// Pages of histories, inboxes and conversation lists.
+    Pages,
+    /// Messages, logins and other changes.
+    Decisions,
+}
+
 impl CallQueue {
     /// Returns `true` if a worker must not restart while a call of this queue is under way. See
     /// [`crate::worker::Worker::restart`].
@@ -72,6 +81,13 @@ impl Call {
             | Work::CollectLogs { .. } => CallQueue::Background,
             _ => CallQueue::Write,
         }
+    }
+
+    /// Returns `true` for a call of [`CallQueue::Read`] that reads for pages. A driver should not let it wait behind the
+    /// other reads, of which a worker has thousands when it gets messages for users who are not in memory.
+    #[must_use]
+    pub const fn reads_for_pages(&self) -> bool {
+        matches!(self.0, Work::Load { kind: ReadsFor::Pages, .. })
     }
 
     /// Returns the name of the call for traces.
@@ -140,6 +156,7 @@ pub(crate) enum Work {
     Load {
         reads: Vec<Read>,
         owner: Option<LogId>,
+        kind: ReadsFor,
     },
     Heartbeat(Box<Heartbeat>),
     ReadOwnership,

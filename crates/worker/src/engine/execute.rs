@@ -69,7 +69,7 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         ),
         Work::LoadEachPending(sets) => Outcome::EachPending(load_pending(&sets, engine, &uncached).collect()),
         Work::Trim { log, before } => Outcome::Done(logs.trim(log, before)),
-        Work::Load { reads, owner } => load_as_owner(&reads, owner, engine, &blocks),
+        Work::Load { reads, owner, .. } => load_as_owner(&reads, owner, engine, &blocks),
         Work::Heartbeat(work) => Outcome::Heartbeat(members::heartbeat(&work, engine)),
         Work::ReadOwnership => Outcome::Ownership(ownership::read_ownership(engine)),
         Work::Fence(logs) => Outcome::Fenced(ownership::fence(&logs, engine)),

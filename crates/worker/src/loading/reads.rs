@@ -4,8 +4,9 @@ use iris_tables::{Direction, TableError, overlay};
 use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::page::Row;
 
+use crate::commands::ConversationCommand;
 use crate::context::{CallPurpose, Context};
-use crate::engine::call::{Read, ReadWhat, Work};
+use crate::engine::call::{Read, ReadWhat, ReadsFor, Work};
 use crate::loading::state::LoadPurpose;
 use crate::memory::vnodes::Vnodes;
 
@@ -42,15 +43,37 @@ pub(crate) fn push_read(
 }
 
 pub(crate) fn issue_loads(vnodes: &mut Vnodes, cx: &mut Context) {
-    let mut reads = std::mem::take(&mut cx.loading.reads).into_iter().peekable();
+    let mut reads = std::mem::take(&mut cx.loading.reads);
+    let for_pages = reads.extract_if(.., |(purpose, _)| is_for_page(vnodes, purpose)).collect();
+    issue(cx, for_pages, ReadsFor::Pages);
+    issue(cx, reads, ReadsFor::Decisions);
+    cx.statistics.waiting = cx.loading.waiting as u64;
+    cx.statistics.state_bytes = vnodes.state_bytes() as u64;
+}
+
+fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
+    let mut reads = reads.into_iter().peekable();
     while reads.peek().is_some() {
         let (targets, reads) = reads.by_ref().take(READS_PER_CALL).unzip();
         cx.statistics.loads += 1;
         let owner = cx.is_member.then_some(cx.log.id);
-        cx.call(Work::Load { reads, owner }, CallPurpose::Load(targets));
+        cx.call(Work::Load { reads, owner, kind }, CallPurpose::Load(targets));
     }
-    cx.statistics.waiting = cx.loading.waiting as u64;
-    cx.statistics.state_bytes = vnodes.state_bytes() as u64;
+}
+
+/// Returns `true` if a page waits for the read: for its own rows, or for the conversation whose history it shows.
+fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
+    match purpose {
+        LoadPurpose::Page(_) | LoadPurpose::Message { .. } => true,
+        LoadPurpose::Conversation { slot, .. } => {
+            let next = vnodes.conversations.get(*slot).and_then(|state| state.queue.front());
+            next.is_some_and(|next| matches!(next.command, ConversationCommand::ReadHistory(_)))
+        }
+        LoadPurpose::User { .. }
+        | LoadPurpose::UserConversation { .. }
+        | LoadPurpose::AcknowledgedEntries { .. }
+        | LoadPurpose::Dedup { .. } => false,
+    }
 }
 
 #[cfg(test)]
