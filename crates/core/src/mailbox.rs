@@ -4,6 +4,12 @@ use std::collections::VecDeque;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+/// Greatest number of requests that the reader takes at once. The others stay in the mailbox, where its limit counts
+/// them. If the reader took all, twice the limit could be in memory.
+const REQUESTS_PER_TAKE: usize = 1_024; // layout
+/// Number of requests for which an empty mailbox keeps its memory.
+const REQUESTS_KEPT_ROOM: usize = 32 * REQUESTS_PER_TAKE; // layout
+
 /// Queue of events for one thread. Senders never wait: requests for which there is no room stay with them.
 pub(crate) struct Mailbox<T> {
     queue: Mutex<Queue<T>>,
@@ -32,6 +38,19 @@ struct Queue<T> {
     /// Results of calls, events from other workers, and commands of operators.
     internal: VecDeque<T>,
     closed: bool,
+}
+
+impl<T: MemorySize> Queue<T> {
+    fn move_requests(&mut self, to: &mut VecDeque<T>) {
+        let count = self.requests.len().min(REQUESTS_PER_TAKE);
+        let bytes: usize = self.requests.iter().take(count).map(T::bytes).sum();
+        self.request_bytes -= bytes;
+        to.extend(self.requests.drain(..count));
+        if self.requests.is_empty() {
+            // A burst may have left room for tens of megabytes.
+            self.requests.shrink_to(REQUESTS_KEPT_ROOM);
+        }
+    }
 }
 
 /// The mailbox is closed. Nobody reads its events any more.
@@ -94,8 +113,8 @@ impl<T: MemorySize> Mailbox<T> {
         Ok(())
     }
 
-    /// Moves all waiting events into `internal`, and all waiting requests into `requests` unless that is `None`. If
-    /// there are none, waits for the first one, but not longer than `time_left`.
+    /// Moves all waiting events into `internal`, and up to [`REQUESTS_PER_TAKE`] requests into `requests` unless that is
+    /// `None`. If there are none, waits for the first one, but not longer than `time_left`.
     pub(crate) fn take(
         &self,
         internal: &mut VecDeque<T>,
@@ -115,8 +134,7 @@ impl<T: MemorySize> Mailbox<T> {
         }
         internal.append(&mut queue.internal);
         if let Some(requests) = requests {
-            requests.append(&mut queue.requests);
-            queue.request_bytes = 0;
+            queue.move_requests(requests);
         }
     }
 
@@ -172,6 +190,15 @@ mod tests {
         assert_eq!(taken(&mailbox), [vec![9], vec![1, 2, 3, 5]]);
         assert_eq!(mailbox.push_while_room(&mut batch), 1);
         assert_eq!(taken(&mailbox), [vec![], vec![4]]);
+    }
+
+    #[test]
+    fn requests_that_were_not_taken_count_towards_the_limit() {
+        let mailbox = Mailbox::new(Bound { items: usize::MAX, bytes: 3 * REQUESTS_PER_TAKE });
+        let push_many = || mailbox.push_while_room(&mut vec![1_u32; 9 * REQUESTS_PER_TAKE]);
+        assert_eq!(push_many(), 3 * REQUESTS_PER_TAKE);
+        assert_eq!(taken(&mailbox)[1].len(), REQUESTS_PER_TAKE);
+        assert_eq!(push_many(), REQUESTS_PER_TAKE);
     }
 
     #[test]

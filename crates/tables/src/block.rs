@@ -31,6 +31,8 @@ const ROW_OVERHEAD_BYTES: usize = 12;
 pub(crate) struct Malformed(pub(crate) &'static str);
 
 const BAD_GROUP: Malformed = Malformed("a group of rows that is not where the block says");
+/// Length that few keys exceed. It is only used to allocate memory once.
+const USUAL_KEY_BYTES: usize = 64; // layout
 const BAD_ROW: Malformed = Malformed("a row that is longer than its block");
 
 /// Builds one block after the other from rows in ascending order of their keys.
@@ -253,7 +255,8 @@ impl Rows {
     }
 
     fn at_group(block: Block, group: usize) -> Result<Self, Malformed> {
-        let mut rows = Self { block, group, keys: Vec::new(), rows: Vec::new(), place: 0 };
+        let (keys, rows) = (Vec::with_capacity(GROUP_ROWS * USUAL_KEY_BYTES), Vec::with_capacity(GROUP_ROWS));
+        let mut rows = Self { block, group, keys, rows, place: 0 };
         rows.decode()?;
         Ok(rows)
     }

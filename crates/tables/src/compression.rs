@@ -21,7 +21,8 @@ const LZ4_HEADER_BYTES: usize = 5;
 pub(crate) fn pack(plain: &[u8]) -> Bytes {
     let compressed = (plain.len() <= COMPRESSED_BLOCK_BYTES_MAX).then(|| compress(plain));
     if let Some(compressed) = compressed.filter(|stored| stored.len() < plain.len() - plain.len() / 8) {
-        return compressed.into();
+        // A copy, because the buffer has room for the worst case, and a merge keeps many blocks in memory.
+        return Bytes::copy_from_slice(&compressed);
     }
     let mut stored = Vec::with_capacity(1 + plain.len());
     stored.push(PLAIN);

@@ -34,6 +34,8 @@ pub(crate) struct Root {
     /// Filter over the prefixes of all keys in the run. It is empty if every prefix must be considered possible. Only
     /// small runs have it here. In other runs the filters are in the index.
     pub(crate) filter: Box<[u8]>,
+    /// Offset of the top node of the index in the run's last block.
+    node_at: usize,
 }
 
 impl Root {
@@ -54,10 +56,16 @@ impl Root {
         if first_key > last_key || levels > LEVELS_MAX {
             return Err(Malformed("a root that contradicts itself"));
         }
-        let node = Node::open(&block.slice(block.len() - reader.left()..))?;
+        let node_at = block.len() - reader.left();
+        let node = Node::open(&block.slice(node_at..))?;
         let is_kept = levels < 2 && node.filter.len() <= ROOT_FILTER_BYTES_MAX;
         let filter = if is_kept { node.filter.as_ref().into() } else { Box::default() };
-        Ok((Self { first_key: first_key.into(), last_key: last_key.into(), levels, filter }, node))
+        Ok((Self { first_key: first_key.into(), last_key: last_key.into(), levels, filter, node_at }, node))
+    }
+
+    /// Returns the top node of the index from the last block of this root's run.
+    pub(crate) fn node(&self, block: &Bytes) -> Result<Node, Malformed> {
+        Node::open(&block.slice_ref(block.get(self.node_at..).ok_or(TOO_SHORT)?))
     }
 
     /// Returns `false` if the run certainly has no row with this prefix.

@@ -72,6 +72,9 @@ impl Run {
     pub(crate) fn open(&self, blocks: &dyn Blocks) -> Result<(&Root, Node), TableError> {
         let at = self.last_block();
         let block = read_block(at, BlockKind::Index, blocks)?;
+        if let Some(root) = self.root.get() {
+            return Ok((root, root.node(&block).map_err(|what| TableError::malformed(at, what))?));
+        }
         let (root, node) = Root::read(&self.meta, &block).map_err(|what| TableError::malformed(at, what))?;
         // Two threads may read the root at the same time. `get_or_init` keeps the first result and returns it to both.
         Ok((self.root.get_or_init(|| root), node))

@@ -99,6 +99,10 @@ impl UserConversation {
             self.read = last;
             self.own_ranges.remove(0);
         }
+        if self.own_ranges.is_empty() {
+            // Frees the memory, because a worker has many user conversations, and most of them have no such ranges.
+            self.own_ranges = Vec::new();
+        }
     }
 
     /// Checks that the messages in `older_own` fit between the read marker and the first of [`Self::own_ranges`]. Used
