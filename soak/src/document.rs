@@ -28,6 +28,9 @@ How to read the figures:
 - Floors are measured right after the run: write of 4 KiB and fdatasync on the server's disk, a plain TCP echo at
   the run's rate, AES-256-GCM over one body.
 - Of kernel memory, half is the server's: both ends of every connection are on this machine, with the same objects.
+- `write_bytes` in `/proc/PID/io` overstates what the log writes several times over: Linux counts a whole folio of the page
+  cache, up to 256 KiB here, for each append that changes a part of it. The disk gets only the changed pages of 4 KiB, as
+  its own counters in `/sys/block` show.
 ";
 
 /// Writes `docs/performance.md`, or the file that the options name.
@@ -83,6 +86,7 @@ fn title(scenario: &str, rate: &str, connections: &str) -> String {
         "throughput" => format!("Throughput, {connections} connections"),
         "latency" => format!("Latency at {rate} messages/s, {connections} connections"),
         "connections" => format!("{connections} connections at rest"),
+        "backup" => format!("Backups at {rate} messages/s, {connections} connections"),
         "crash" => "Crashes".to_owned(),
         other => other.to_owned(),
     }

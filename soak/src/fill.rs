@@ -1,7 +1,10 @@
 //! `cargo xtask bench fill`: fills a server with many users and messages, and measures its disk space and memory.
 //!
-//! With `--spawn` it also measures how long the server takes to start after a stop and after a kill. Then it measures a
-//! load that needs old data, which is not in memory.
+//! With `--spawn` it also measures how long the server takes to start after a kill at full load and after a stop. Then
+//! it measures a load that needs old data, which is neither in the server's memory nor in that of the system.
+
+use std::fs::{self, File};
+use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use iris_bench::clock::Stopwatch;
@@ -11,7 +14,7 @@ use iris_bench::progress::Progress;
 use iris_bench::report::Report;
 use iris_bench::run_seed::{run_name, seed};
 use iris_bench::schedule::Schedule;
-use iris_bench::tally::Window;
+use iris_bench::tally::{Latency, Window};
 use iris_bench::target::{Target, directory_bytes};
 use iris_bench::{load, machine, process};
 use iris_client_core::Restored;
@@ -25,10 +28,17 @@ use crate::options::Fill;
 const IN_FLIGHT: usize = 100_000;
 /// Number of messages per second after the restart, if the options give no rate. They go to random users.
 const RATE: f64 = 10_000.0;
+/// Divisor of the rate for the first measurement after the restart. With it, a small machine has time to
+/// spare, so that pages wait for the disk and not for a processor.
+const LIGHT_LOAD_DIVISOR: f64 = 10.0;
 /// Number of history queries per second after the restart.
 const PAGES_PER_SECOND: f64 = 20.0;
 /// Number of users who send messages after the restart.
 const SENDERS_AFTER: usize = 1_000;
+/// Number of equal parts of the messages, for each of which the throughput is reported.
+const PARTS: u64 = 10;
+/// Time in microseconds for which the full load goes on after the last part, until the server is killed.
+const KILL_AFTER_US: u64 = 5_000_000;
 const LOGINS_AT_ONCE: usize = 128;
 /// Time in microseconds without progress after which the scenario fails.
 const WAIT_US_MAX: u64 = 60_000_000;
@@ -94,11 +104,8 @@ impl Run {
         let from_us = self.clock.micros();
         self.filler.quota = messages;
         (0..self.names.len()).for_each(|index| self.generator.touch(index));
-        self.wait_until(
-            "filling",
-            |filler| filler.quota == 0 && filler.is_answered(),
-            |filler| format!("{} of {messages} acknowledged", filler.tally.acked),
-        )?;
+        let rates = self.fill_in_parts(messages)?;
+        self.wait_for_answers()?;
         #[allow(clippy::cast_precision_loss)] // far below 2^52
         let (seconds, acked) = ((self.clock.micros() - from_us) as f64 / 1e6, self.filler.tally.acked as f64);
         #[allow(clippy::cast_precision_loss)] // far below 2^52
@@ -109,6 +116,11 @@ impl Run {
             .put("connections", self.names.len())
             .put("acked", self.filler.tally.acked)
             .put("acked_per_second", acked / seconds)
+            .put(
+                "acked_per_second_by_tenth",
+                rates.iter().map(|rate| format!("{rate:.0}")).collect::<Vec<_>>().join(" "),
+            )
+            .put("last_tenth_to_first", rates.last().zip(rates.first()).map(|(last, first)| last / first))
             .put("server_cpu_us_per_message", cpu_us / acked.max(1.0))
             .put("lost", messages - self.filler.tally.acked)
             .put("filled", self.disk_and_memory()?)
@@ -117,17 +129,43 @@ impl Run {
         Ok(())
     }
 
-    /// Measures how long the server takes to start after a clean stop, and after a kill.
+    /// Waits until `messages` are acknowledged. Returns the messages per second in each of [`PARTS`] parts. The first
+    /// part is the load on an empty store, and the last one is the same load on the full store.
+    fn fill_in_parts(&mut self, messages: u64) -> Result<Vec<f64>> {
+        let mut rates = Vec::new();
+        for part in 1..=PARTS {
+            let (clock, before) = (Stopwatch::start(), self.filler.tally.acked);
+            self.wait_until(
+                "filling",
+                |filler| filler.tally.acked + filler.tally.errors >= messages * part / PARTS,
+                |filler| format!("{} of {messages} acknowledged", filler.tally.acked),
+            )?;
+            #[allow(clippy::cast_precision_loss)] // far below 2^52
+            rates.push((self.filler.tally.acked - before) as f64 / clock.seconds());
+        }
+        Ok(rates)
+    }
+
+    /// Measures how long the server takes to start after a kill at full load, and after a clean stop.
     fn restart(&mut self, report: &mut Report) -> Result<()> {
+        self.filler.quota = u64::MAX;
+        (0..self.names.len()).for_each(|index| self.generator.touch(index));
+        let kill_at_us = self.clock.micros() + KILL_AFTER_US;
+        while self.clock.micros() < kill_at_us {
+            self.turn(20_000)?;
+        }
+        self.filler.quota = 0;
+        let tail = self.target.statistics()?.pointer("/worker/log_tail_bytes").cloned();
         let own = self.target.own().context("not our own server")?;
-        own.stop()?;
-        let clock = Stopwatch::start();
-        own.start()?;
-        report.put("ready_seconds_after_stop", clock.seconds());
         own.kill()?;
         let clock = Stopwatch::start();
+        let pid = own.start()?.pid;
+        report.put("ready_seconds_after_kill", clock.seconds()).put("log_tail_bytes_at_kill", tail);
+        report.put("server_resident_bytes_max_after_kill", resident_bytes_max(pid)?);
+        own.stop()?;
+        let clock = Stopwatch::start();
         let ready = own.start()?;
-        report.put("ready_seconds_after_kill", clock.seconds());
+        report.put("ready_seconds_after_stop", clock.seconds());
         self.target.ready = ready;
         Ok(())
     }
@@ -139,9 +177,15 @@ impl Run {
         self.filler.forget_devices();
         let senders = self.names.len().min(SENDERS_AFTER);
         self.log_in(senders)?;
+        remove_from_page_cache(&self.target.ready.data_dir.join("runs"))?;
+        let (rate, mut cold) = (load.rate.unwrap_or(RATE), self.remembered_of(senders));
+        let mut cold_later = cold.split_off(cold.len() / 2);
+        self.mixed_load(load.seconds, rate / LIGHT_LOAD_DIVISOR, senders, &mut cold)?;
+        self.wait_for_answers()?;
+        let pages_at_light_load = std::mem::replace(&mut self.filler.pages, Latency::new()?);
         let from_us = self.clock.micros();
         self.filler.tally.window = Window::new(from_us, from_us + load.seconds * 1_000_000)?;
-        let resident_max = self.mixed_load(load, senders)?;
+        self.mixed_load(load.seconds, rate, senders, &mut cold_later)?;
         self.wait_for_answers()?;
         let again = self.repeat_remembered(senders)?;
         let window = &self.filler.tally.window;
@@ -152,8 +196,8 @@ impl Run {
                 "connections": senders,
                 "acked_per_second": window.per_second(window.acked),
                 "send_to_ack_ms": window.send_to_ack.json(),
-                "server_resident_bytes_max": resident_max,
                 "cold_page_ms": self.filler.pages.json(),
+                "cold_page_ms_at_a_tenth_of_the_load": pages_at_light_load.json(),
                 "cold_pages_empty": self.filler.empty_pages,
                 "old_ids_repeated": again,
                 "old_ids_forgotten": self.filler.forgotten,
@@ -163,12 +207,18 @@ impl Run {
         Ok(())
     }
 
-    fn mixed_load(&mut self, load: &Load, senders: usize) -> Result<u64> {
+    /// Sends `rate` messages per second, and reads the conversations of the remembered messages in `cold`.
+    fn mixed_load(
+        &mut self,
+        seconds: u64,
+        rate: f64,
+        senders: usize,
+        cold: &mut Vec<(usize, usize)>,
+    ) -> Result<()> {
         let start_us = self.clock.micros();
-        let mut sends = Schedule::new(load.rate.unwrap_or(RATE), start_us);
+        let mut sends = Schedule::new(rate, start_us);
         let mut pages = Schedule::new(PAGES_PER_SECOND, start_us);
-        let (mut resident_max, mut cold) = (0, self.remembered_of(senders));
-        while self.clock.micros() < start_us + load.seconds * 1_000_000 {
+        while self.clock.micros() < start_us + seconds * 1_000_000 {
             let now_us = self.clock.micros();
             while let Some(intended_us) = sends.due(now_us) {
                 let index = self.random.usize(..senders);
@@ -187,20 +237,17 @@ impl Run {
                 }
             }
             self.generator.turn(now_us + sends.wait_us(now_us), &mut self.filler)?;
-            let (pid, tally) = (self.target.pid(), &self.filler.tally);
-            self.progress.show_line(|| {
-                resident_max = process::resident_bytes(pid).unwrap_or(0).max(resident_max);
-                format!("{} acknowledged, server has {} MiB", tally.acked, resident_max >> 20)
-            });
+            let acked = self.filler.tally.acked;
+            self.progress.show_line(|| format!("{acked} acknowledged"));
         }
-        Ok(resident_max)
+        Ok(())
     }
 
     /// Returns the remembered messages of the first `senders` users in random order, each with the index of its sender.
     fn remembered_of(&mut self, senders: usize) -> Vec<(usize, usize)> {
         let numbered = self.filler.remembered.iter().enumerate();
         let mut list: Vec<_> = numbered
-            .filter(|(_, message)| message.sender < senders)
+            .filter(|(_, message)| message.sender < senders && message.is_acknowledged())
             .map(|(which, message)| (message.sender, which))
             .collect();
         self.random.shuffle(&mut list);
@@ -281,6 +328,23 @@ impl Run {
             "log_bytes": directory_bytes(&data.join("logs"))?,
             "data_bytes": directory_bytes(data)?,
             "server_resident_bytes": process::resident_bytes(self.target.pid())?,
+            "server_resident_bytes_max": resident_bytes_max(self.target.pid())?,
         }))
     }
+}
+
+/// Returns the greatest resident memory that a process has had since its start, in bytes.
+fn resident_bytes_max(pid: u32) -> Result<u64> {
+    let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
+    Ok(process::kilobytes(&status, "VmHWM:").context("a strange status file")? * 1_024)
+}
+
+/// Makes the system forget the contents of the files in a directory, so that the next read of them goes to the disk.
+fn remove_from_page_cache(directory: &Path) -> Result<()> {
+    for entry in fs::read_dir(directory)? {
+        // The server may have removed the file since the directory was listed.
+        let Ok(file) = File::open(entry?.path()) else { continue };
+        rustix::fs::fadvise(&file, 0, None, rustix::fs::Advice::DontNeed)?;
+    }
+    Ok(())
 }

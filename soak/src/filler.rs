@@ -69,6 +69,13 @@ struct Sender {
     synced: bool,
 }
 
+impl Remembered {
+    /// Returns `true` if the server has acknowledged the message.
+    pub(crate) const fn is_acknowledged(&self) -> bool {
+        self.place.is_some()
+    }
+}
+
 impl Recipients {
     fn name(&self, number: u32) -> Option<UserId> {
         UserId::new(&format!("fill-{}-{number}", self.run)).ok()
@@ -96,7 +103,7 @@ impl Filler {
             random: fastrand::Rng::with_seed(seed),
             recipients,
             senders: std::iter::repeat_with(Sender::default).take(senders).collect(),
-            filling: vec![b'.'; body_bytes],
+            filling: vec![0; body_bytes],
         })
     }
 
@@ -105,6 +112,8 @@ impl Filler {
     pub(crate) fn send(&mut self, index: usize, core: &mut ClientCore, intended_us: u64, now: Now) -> bool {
         let Some(to) = self.recipients.name(self.random.u32(..self.recipients.count)) else { return false };
         let tag = MessageTag { intended_us, sender: u32::try_from(index).unwrap_or(u32::MAX), number: 0 };
+        // Encrypted bodies cannot be compressed, so these are random.
+        self.random.fill(&mut self.filling);
         let Some(body) = tag.body(&self.filling) else { return false };
         let mut remembered = None;
         let mut id = None;

@@ -1,9 +1,11 @@
-//! Test scenarios that use the real binary: `cargo xtask bench crash | fill | document`.
+//! Test scenarios that use the real binary: `cargo xtask bench backup | crash | fill | document`.
 //!
 //! They are not part of the product. `iris-bench` generates the load, and the checkers of `iris-history` verify what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
 
 mod chaos;
+mod backup;
+mod chatters;
 mod crash;
 mod document;
 mod fill;
@@ -34,6 +36,10 @@ fn run(scenario: Scenario) -> Result<()> {
         bail!("{} is missing: build package iris with the same profile", iris.display());
     }
     match scenario {
+        Scenario::Backup(mut options) => {
+            options.load.program = Some(iris);
+            backup::backup(&options)?.publish(options.load.json.as_deref())
+        }
         Scenario::Crash(mut options) => {
             options.load.program = Some(iris);
             let report = crash::crash(&options)?;

@@ -14,6 +14,8 @@ pub(crate) struct Options {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Scenario {
+    /// Measure how much backups delay messages, then restore the last backup and check that nothing is missing
+    Backup(Backup),
     /// Kill a server repeatedly under load, and check that no message is lost, duplicated or out of order
     Crash(Crash),
     /// Fill a server with many users and messages. With --spawn, also measure it after a restart
@@ -23,6 +25,16 @@ pub(crate) enum Scenario {
     /// Cause faults in a cluster of real processes, and check that no message is lost, duplicated or out of order
     #[command(hide = true, override_usage = "cargo xtask chaos [OPTIONS]")]
     Chaos(crate::chaos::Options),
+}
+
+#[derive(Debug, Args)]
+#[command(mut_arg("seconds", |seconds| seconds.default_value("60").help("Length of each period in seconds")))]
+pub(crate) struct Backup {
+    #[command(flatten)]
+    pub(crate) load: Load,
+    /// Number of pairs of periods, one without backups and one with them
+    #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) pairs: u32,
 }
 
 #[derive(Debug, Args)]
@@ -45,7 +57,7 @@ pub(crate) struct Fill {
     #[arg(long, default_value_t = 500_000)]
     pub(crate) recipients: u32,
     /// Number of messages
-    #[arg(long, default_value_t = 5_000_000)]
+    #[arg(long, default_value_t = 10_000_000)]
     pub(crate) messages: u64,
 }
 
