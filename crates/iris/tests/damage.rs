@@ -57,6 +57,8 @@ fn damage_of_any_file_after_a_clean_stop_harms_nobody() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = DevServer::start(&folder.path().join("dev")).overridden("segment_bytes = 65536\n");
     assert_eq!(served(&server, "hello"), PEOPLE);
+    let (_, advice) = verify(&server);
+    assert!(advice.contains("stop the server to verify its data"), "{advice}");
     assert_eq!(server.stop(), Some(0));
     let kinds = ["keys", "keys.copy", "logs", "mark", "registers", "registers.copy", "runs"];
     for (kind, length) in kinds.into_iter().zip([1, 80, 1 << 20, 4_096, 1 << 20, 1, 1]) {
@@ -231,4 +233,47 @@ fn file_of_a_newer_version_is_not_taken_for_damage_by_any_command() {
             "{arguments:?}: {text}"
         );
     }
+}
+
+/// Returns the number of users who can read the message that they have sent to the next one.
+fn with_history(server: &DevServer) -> usize {
+    let can_read = |n: &usize| {
+        let mut chat = server.chat(&format!("person{n}"), "a");
+        let with = format!("person{}", (n + 1) % PEOPLE);
+        chat.ask("history", json!({"with": with, "limit": 5}), "history_end")["count"] == 1
+    };
+    (0..PEOPLE).filter(can_read).count()
+}
+
+#[test]
+fn damage_beyond_parity_harms_only_its_conversation_until_the_repair() {
+    const PAGE_BYTES: usize = 4_096;
+    let folder = tempfile::tempdir().unwrap();
+    let (mut server, backups) = (DevServer::start(&folder.path().join("dev")), folder.path().join("backups"));
+    // The text cannot be compressed, so each of the messages fills several pages of the run file.
+    let mut random = fastrand::Rng::with_seed(1);
+    let text: String = std::iter::repeat_with(|| random.alphanumeric()).take(30_000).collect();
+    for n in 0..PEOPLE {
+        let message = json!({"to": format!("person{}", (n + 1) % PEOPLE), "text": text});
+        server.chat(&format!("person{n}"), "a").ask("send", message, "sent");
+    }
+    assert_eq!(server.stop(), Some(0));
+    let (code, ..) = run(iris().args(["backup", "--to"]).arg(&backups).arg("--dir").arg(server.directory()));
+    assert_eq!(code, Some(0));
+    let length = |file: &PathBuf| std::fs::metadata(file).unwrap().len() as usize;
+    let file = files(&server.data().join("runs")).into_iter().max_by_key(length).unwrap();
+    let pages = length(&file) / PAGE_BYTES;
+    // Every seventeenth page is parity. Pages whose distance is the number of parity pages share one of them.
+    for page in [pages / 4, pages / 4 + pages.div_ceil(17)] {
+        damage(&file, page * PAGE_BYTES, 1);
+    }
+    let (code, advice) = verify(&server);
+    assert_eq!(code, Some(1), "{advice}");
+    server.restart();
+    let readers = with_history(&server);
+    assert!((PEOPLE - 2..PEOPLE).contains(&readers), "{readers}");
+    assert_eq!(server.stop(), Some(0));
+    follow(&advice, "repair", &backups);
+    server.restart();
+    assert_eq!(with_history(&server), PEOPLE);
 }
