@@ -10,15 +10,25 @@ use iris_worker::WorkerLimits;
 use crate::groups::refs;
 use crate::world::*;
 
-const USERS: usize = 200;
 /// Each user writes to the next six users, and is written to by the six before.
 const CONTACTS: usize = 6;
-const MESSAGES: usize = 3_000;
-/// Milliseconds between two messages.
-const INTERVAL: u64 = 1_000;
+const DAY_MS: u64 = 24 * 3_600_000;
+
+/// Size of a measurement.
+struct Scale {
+    users: usize,
+    vnodes: u32,
+    messages: u64,
+    /// Milliseconds between two messages.
+    interval_ms: u64,
+}
+
+const SMALL: Scale = Scale { users: 200, vnodes: 16, messages: 3_000, interval_ms: 1_000 };
+/// A server with the default number of vnodes, at 17 messages a second.
+const LARGE: Scale = Scale { users: 2_000, vnodes: 256, messages: 60_000, interval_ms: 60 };
 
 fn name(user: usize) -> String {
-    format!("user-{:04}", user % USERS)
+    format!("user-{user:04}")
 }
 
 /// Returns a body like that of an encrypted message of ordinary length.
@@ -49,18 +59,19 @@ fn last_received(world: &World, user: &str) -> u64 {
     pushed.chain(sent).max().map_or(0, |offset| offset.0)
 }
 
-/// Sends messages for 50 minutes, between users who acknowledge what they receive. Returns the bytes for each message:
-/// in the log, in the runs at the end, and in all runs that were written.
-fn measure(is_away: fn(usize) -> bool, body: fn(&mut Rng) -> Body) -> [u64; 3] {
+/// Sends messages for about an hour, between users who acknowledge what they receive. Returns the bytes for each
+/// message: in the log, in the runs at the end, in all runs that were written, and in the runs after inbox entries and
+/// message ids have expired. The last figure is the number of runs that were written.
+fn measure(scale: &Scale, is_away: fn(usize) -> bool, body: fn(&mut Rng) -> Body) -> [u64; 5] {
     let mut random = Rng::with_seed(1);
     let mut world = World::unstarted(WorkerLimits::default());
-    world.vnodes = 16;
+    world.vnodes = scale.vnodes;
     world.start(1);
-    (0..USERS).filter(|user| !is_away(*user)).for_each(|user| drop(world.attach(&name(user))));
+    (0..scale.users).filter(|user| !is_away(*user)).for_each(|user| drop(world.attach(&name(user))));
     let mut sent = 0;
-    while sent < MESSAGES {
-        let (from, to) = (random.usize(0..USERS), random.usize(1..=CONTACTS));
-        let to = (from + to) % USERS;
+    while sent < scale.messages {
+        let (from, to) = (random.usize(0..scale.users), random.usize(1..=CONTACTS));
+        let to = (from + to) % scale.users;
         if is_away(from) {
             continue; // Users who are away write nothing.
         }
@@ -77,27 +88,40 @@ fn measure(is_away: fn(usize) -> bool, body: fn(&mut Rng) -> Body) -> [u64; 3] {
         }
         world.pushes.clear();
         world.answers.clear();
-        world.pass(INTERVAL);
+        world.pass(scale.interval_ms);
     }
     world.settle();
     world.settle();
-    let runs: u64 = world.engine.list().unwrap().iter().map(|run| run.bytes).sum();
-    let messages = MESSAGES as u64;
+    let at_rest = bytes_in_runs(&world);
     let log = world.statistics(|statistics| statistics.chunk_bytes);
     let written = world.statistics(|statistics| statistics.run_bytes);
-    [log, runs, written].map(|bytes| bytes / messages)
+    let runs = world.statistics(|statistics| statistics.runs);
+    (0..32).for_each(|_| world.pass(DAY_MS));
+    world.settle();
+    let [log, at_rest, written, expired] =
+        [log, at_rest, written, bytes_in_runs(&world)].map(|bytes| bytes / sent);
+    [log, at_rest, written, expired, runs]
+}
+
+fn bytes_in_runs(world: &World) -> u64 {
+    world.engine.list().unwrap().iter().map(|run| run.bytes).sum()
+}
+
+/// Returns the figures of [`measure`] with everybody online, with half of the users away, and for plain text.
+fn figures(scale: &Scale) -> [[u64; 5]; 3] {
+    let is_away = |user: usize| user.is_multiple_of(2);
+    [measure(scale, |_| false, encrypted), measure(scale, is_away, encrypted), measure(scale, is_away, text)]
 }
 
 /// Sends one message to a group of 500 members. Returns the bytes of the log and of the runs that it adds.
 fn measure_in_group(body: &Body) -> [u64; 2] {
     let mut world = World::new(1, WorkerLimits::default());
-    let names: Vec<String> = (0..500).map(name_of_member).collect();
+    let names: Vec<String> = (0..500).map(name).collect();
     let group = world.group(&names[0], Policy::ADMINS_ADD, &refs(&names[1..]));
     let bytes = |world: &mut World| {
         world.settle();
         world.settle();
-        let runs: u64 = world.engine.list().unwrap().iter().map(|run| run.bytes).sum();
-        [world.statistics(|statistics| statistics.chunk_bytes), runs]
+        [world.statistics(|statistics| statistics.chunk_bytes), bytes_in_runs(world)]
     };
     let [log, runs] = bytes(&mut world);
     let send = SendMessage { body: body.clone(), ..to_group(world.id(), group, "x") };
@@ -106,21 +130,18 @@ fn measure_in_group(body: &Body) -> [u64; 2] {
     [log_after - log, runs_after - runs]
 }
 
-fn name_of_member(member: usize) -> String {
-    format!("user-{member:04}")
-}
-
 /// The figures are exact. They may be lowered, and should not grow.
 #[test]
 fn bytes_of_a_message() {
-    let everybody_online = measure(|_| false, encrypted);
-    let half_away = measure(|user| user.is_multiple_of(2), encrypted);
-    let text = measure(|user| user.is_multiple_of(2), text);
-    assert_eq!(
-        [everybody_online, half_away, text],
-        [[500, 396, 555], [448, 539, 654], [296, 237, 472]],
-        "log, runs, written"
-    );
+    let expected = [[500, 396, 555, 363, 638], [448, 539, 654, 344, 641], [296, 237, 472, 158, 643]];
+    assert_eq!(figures(&SMALL), expected, "log, at rest, written, after 32 days, runs");
+}
+
+#[test]
+#[ignore = "takes a minute: cargo test --package iris-worker bytes_of_a_message -- --ignored"]
+fn bytes_of_a_message_on_a_larger_server() {
+    let expected = [499, 361, 504, 336, 11_163];
+    assert_eq!(measure(&LARGE, |_| false, encrypted), expected, "log, at rest, written, after 32 days, runs");
 }
 
 /// Each member has a reference to the body, which is stored once.
