@@ -3,8 +3,8 @@
 //! They are not part of the product. `iris-bench` generates the load, and the checkers of `iris-history` verify what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
 
-mod chaos;
 mod backup;
+mod chaos;
 mod chatters;
 mod crash;
 mod document;

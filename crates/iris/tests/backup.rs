@@ -362,6 +362,7 @@ fn backup_of_data_with_which_no_core_has_started_is_restored() {
     server.chat("bob", "b").wait_for("synced");
 }
 
+#[test]
 fn server_that_starts_during_a_backup_waits_for_it() {
     let folder = tempfile::tempdir().unwrap();
     let to = folder.path().join("backups");
