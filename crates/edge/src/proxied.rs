@@ -42,8 +42,8 @@ impl Proxy {
 
 impl Stage {
     /// Reads the [`ProxyHeader`] that a proxy sends before TLS, and counts the connection against the client's address
-    /// in it. Returns the length of the header (0 if none has to arrive), and the [`Reservation`] that records the
-    /// count. Returns `None` if the header is incomplete.
+    /// in it. Returns `None` while the header is incomplete. Otherwise returns its length, and the [`Reservation`] of the
+    /// client's address if it names one. A connection that is not from a proxy has no header, so the length is 0.
     ///
     /// # Errors
     /// [`Rejected`] if the header is malformed, or the client has too many connections.

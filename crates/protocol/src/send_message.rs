@@ -110,8 +110,8 @@ pub(crate) fn put_send(out: &mut Vec<u8>, request: RequestId, message: &SendMess
 /// 4   16 message id
 /// 20  16 conversation
 /// 36  8  seq: the message's place in the conversation
-/// 44  8  time of the commit, Unix milliseconds
-/// 52  8  offset of the message in the sender's own inbox; 0 when the entry is sent separately
+/// 44  8  time at which the server accepted the message, Unix milliseconds
+/// 52  8  offset of the message in the sender's own inbox, or 0: then the device gets that entry by push or sync
 /// 60     tagged fields
 /// ```
 impl Payload for Sent {

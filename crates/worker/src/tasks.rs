@@ -49,7 +49,7 @@ pub(crate) enum Effect {
     },
     /// Tells the driver of a revocation.
     Revoked(Box<Revocation>),
-    /// Closes a connection whose session is not registered.
+    /// Closes a connection that an edge wanted to register, because its token or device is revoked, or its device is unknown.
     Close {
         session: ConnectionId,
         code: ErrorCode,

@@ -8,6 +8,7 @@ mod http;
 mod keys;
 mod links;
 mod manifest;
+mod packets;
 mod proxy;
 mod rows;
 mod runs;
@@ -26,6 +27,7 @@ pub const ALL: &[Target] = &[
     Target { name: "server_session", run: server_session::run, seeds: server_session::seeds },
     Target { name: "client_session", run: client_session::run, seeds: client_session::seeds },
     Target { name: "links", run: links::run, seeds: links::seeds },
+    Target { name: "packets", run: packets::run, seeds: packets::seeds },
     Target { name: "http", run: http::run, seeds: http::seeds },
     Target { name: "upgrade", run: upgrade::run, seeds: upgrade::seeds },
     Target { name: "proxy", run: proxy::run, seeds: proxy::seeds },

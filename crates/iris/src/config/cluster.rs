@@ -175,6 +175,20 @@ mod tests {
     }
 
     #[test]
+    fn documented_configuration_makes_a_member_with_both_roles() {
+        let text = include_str!("../../../../docs/cluster.md")
+            .split("```toml")
+            .nth(1)
+            .unwrap()
+            .split("```")
+            .next()
+            .unwrap();
+        let config = Config::parse(text, Path::new("iris.toml")).unwrap();
+        assert!(config.clone().with_role(Role::All).unwrap().is_member());
+        assert!(!config.is_member(), "a command that changes the data must not run beside cores");
+    }
+
+    #[test]
     fn each_role_names_what_it_misses() {
         let without = |key: &str| printed().replace(&format!("\n{key}"), &format!("\n# {key}"));
         for (text, role, told) in [
