@@ -71,7 +71,7 @@ impl fmt::Display for Finding {
 /// Files and addresses of the server that is being checked.
 pub(crate) struct Places {
     pub(crate) storage: Storage,
-    /// `None` for a core.
+    /// Files of the certificate and key that clients are shown. `None` for a core without an edge, which has no clients.
     pub(crate) tls: Option<Tls>,
     pub(crate) cluster: Option<Cluster>,
     pub(crate) tokens: Tokens,

@@ -16,7 +16,8 @@ use crate::presence::state::{ConnectionSubscriptions, WatchKey, WatcherLease};
 use crate::receipts::recent_entries::RecentEntries;
 use crate::receipts::state::AckTimer;
 
-/// Bytes that the name and the index entries of a user or conversation take in memory, roughly.
+/// Estimated bytes of memory that a loaded user or conversation needs besides its struct: its name, and its place in the map
+/// by which it is found.
 pub(crate) const OVERHEAD_BYTES: usize = 160; // layout
 
 /// Bytes of a loaded user, roughly.

@@ -166,7 +166,8 @@ impl Moves {
         self.claim = Some(Box::new(claim));
     }
 
-    /// Repeats a step whose result is unknown, or sends the claim to the directory once the own log is proven.
+    /// Repeats a step whose result is unknown when that is due. Or writes the claim to the directory, once a commit has shown
+    /// that this worker's log is not sealed ([`Step::Proving`]).
     pub(super) fn continue_claim(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         let Some(claim) = self.claim.as_mut() else { return }; // No claim is under way.
         if claim.retry_at.take_if(|at| *at <= cx.mono).is_some() {
