@@ -115,6 +115,34 @@ pub enum Request {
 }
 
 impl Request {
+    /// Returns the name of this kind of request. Isolations are stored with it, so it never changes.
+    #[must_use]
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::SendMessage(_) => "send_message",
+            Self::ReadInbox { .. } => "read_inbox",
+            Self::Acknowledge { .. } => "acknowledge",
+            Self::ReadHistory(_) => "read_history",
+            Self::ListConversations(_) => "list_conversations",
+            Self::ListDevices => "list_devices",
+            Self::RenameDevice(_) => "rename_device",
+            Self::RevokeDevice(_) => "revoke_device",
+            Self::CreateGroup(_) => "create_group",
+            Self::ChangeGroup(_) => "change_group",
+            Self::ReadGroup { .. } => "read_group",
+            Self::ReadRoster(_) => "read_roster",
+            Self::MarkRead(_) => "mark_read",
+            Self::ReadReceipts(_) => "read_receipts",
+            Self::SetFlags(_) => "set_flags",
+            Self::BlockUser(_) => "block_user",
+            Self::ReadSettings => "read_settings",
+            Self::ChangeSettings(_) => "change_settings",
+            Self::Watch(_) => "watch",
+            Self::ReadPresence(_) => "read_presence",
+            Self::Typing { .. } => "typing",
+        }
+    }
+
     /// Returns the vnode that decides this request of `user`: the conversation's vnode if the decision depends on state
     /// that all members share, otherwise the user's.
     #[must_use]

@@ -6,10 +6,9 @@ use iris_types::limits::{
     CONVERSATION_STOPPERS_MAX, DEFECT_WINDOW_MS, DEFECTS_MAX, DEFECTS_REMEMBERED_MAX, FORWARD_STOPS_MAX,
     REQUEST_STOPS_MAX, USER_STOPS_MAX,
 };
-use iris_types::request::Request;
 use iris_types::{ConversationId, Monotonic, Position, VnodeId};
 
-use crate::commands::{ConversationCommand, QueuedCommand, UserCommand};
+use crate::commands::{QueuedCommand, UserCommand};
 use crate::engine::isolation::{ADMIN, Isolation, RequestIdentity};
 
 /// Work that the worker was deciding when a defect stopped it.
@@ -31,7 +30,7 @@ pub(crate) struct Defects {
 
 impl RequestIdentity {
     pub(crate) fn of_conversation(conversation: ConversationId, pending: &QueuedCommand) -> Self {
-        let name = name_of_command(&pending.command).into();
+        let name = pending.command.name().into();
         let (user, id) = (pending.caller.user.clone(), pending.command.id());
         Self { user, conversation: Some(conversation), name, id }
     }
@@ -42,54 +41,13 @@ impl RequestIdentity {
         let (user, name) = match command {
             UserCommand::Attach { login, .. } => (&login.user, "login"),
             UserCommand::Register { registration, .. } => (&registration.user, "login"),
-            UserCommand::Request { caller, request } => (&caller.user, name_of_request(request)),
+            UserCommand::Request { caller, request } => (&caller.user, request.name()),
             UserCommand::Admin { command, .. } => (command.user(), ADMIN),
             UserCommand::AskPresence(_) | UserCommand::ShowPresence(_) | UserCommand::Permits { .. } => {
                 return None;
             }
         };
         Some(Self { user: user.clone(), conversation: None, name: name.into(), id: None })
-    }
-}
-
-/// Returns the stored name of a request to a conversation.
-const fn name_of_command(command: &ConversationCommand) -> &'static str {
-    match command {
-        ConversationCommand::Send(_) => "send_message",
-        ConversationCommand::Create(_) => "create_group",
-        ConversationCommand::Change(_) => "change_group",
-        ConversationCommand::ReadHistory(_) => "read_history",
-        ConversationCommand::ReadGroup => "read_group",
-        ConversationCommand::ReadRoster(_) => "read_roster",
-        ConversationCommand::ReadReceipts(..) => "read_receipts",
-        ConversationCommand::Block(_) => "block_user",
-    }
-}
-
-/// Returns the stored name of a request.
-const fn name_of_request(request: &Request) -> &'static str {
-    match request {
-        Request::SendMessage(_) => "send_message",
-        Request::ReadInbox { .. } => "read_inbox",
-        Request::Acknowledge { .. } => "acknowledge",
-        Request::ReadHistory(_) => "read_history",
-        Request::ListConversations(_) => "list_conversations",
-        Request::ListDevices => "list_devices",
-        Request::RenameDevice(_) => "rename_device",
-        Request::RevokeDevice(_) => "revoke_device",
-        Request::CreateGroup(_) => "create_group",
-        Request::ChangeGroup(_) => "change_group",
-        Request::ReadGroup { .. } => "read_group",
-        Request::ReadRoster(_) => "read_roster",
-        Request::MarkRead(_) => "mark_read",
-        Request::ReadReceipts(_) => "read_receipts",
-        Request::SetFlags(_) => "set_flags",
-        Request::BlockUser(_) => "block_user",
-        Request::ReadSettings => "read_settings",
-        Request::ChangeSettings(_) => "change_settings",
-        Request::Watch(_) => "watch",
-        Request::ReadPresence(_) => "read_presence",
-        Request::Typing { .. } => "typing",
     }
 }
 

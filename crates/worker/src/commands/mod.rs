@@ -127,6 +127,20 @@ pub(crate) enum ConversationCommand {
 }
 
 impl ConversationCommand {
+    /// Returns the name of the request that this command is made of, as `Request::name` does.
+    pub(crate) const fn name(&self) -> &'static str {
+        match self {
+            Self::Send(_) => "send_message",
+            Self::Create(_) => "create_group",
+            Self::Change(_) => "change_group",
+            Self::ReadHistory(_) => "read_history",
+            Self::ReadGroup => "read_group",
+            Self::ReadRoster(_) => "read_roster",
+            Self::ReadReceipts(..) => "read_receipts",
+            Self::Block(_) => "block_user",
+        }
+    }
+
     /// Returns `true` if the command can only be decided after its author was loaded.
     pub(crate) const fn needs_author(&self) -> bool {
         match self {
