@@ -32,7 +32,7 @@ const REST: Timespec = Timespec { tv_sec: 0, tv_nsec: 1_000_000 };
 
 /// The behaviour of a scenario's devices. `index` is the number of a device, as [`Generator::add`] returns it.
 pub trait Application {
-    /// `true` if the generator has to call [`Self::sent`].
+    /// `true` if the generator has to decode the frames that devices send, and to pass them to [`Self::sent`].
     const SEES_SENT_FRAMES: bool;
 
     /// Handles a frame that a device has received, before the client core processes it.
@@ -43,8 +43,8 @@ pub trait Application {
     fn event(&mut self, index: usize, event: &ClientEvent, at_us: u64);
     /// Handles data that the client core stores. When this method returns, the core considers the data as durable.
     fn store(&mut self, _who: usize, _operations: Vec<StoreOperation>) {}
-    /// Gives the client core of a device new messages or queries to send. The generator calls this method before each
-    /// turn of the client core.
+    /// Lets the scenario give the client core of a device new messages or queries to send. The generator calls this
+    /// method before each turn of the client core.
     fn refill(&mut self, _who: usize, _core: &mut ClientCore, _now: Now) {}
     /// Handles the loss of an established connection.
     fn closed(&mut self, _who: usize) {}

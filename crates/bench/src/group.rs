@@ -38,7 +38,8 @@ struct Seen {
 struct Count {
     group: ConversationId,
     members: Vec<Seen>,
-    /// Time at which each unsettled message was to be sent, by the index of its sender and the number of the message.
+    /// Time in microseconds at which each unsettled message was to be sent, by the index of its sender and the number
+    /// of the message.
     intended: HashMap<(usize, u64), u64>,
     sent: u32,
     send_to_receive: Latency,

@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 
 use crate::process::kilobytes;
 
-/// A slab cache counts as memory of the connections if it has grown by at least this number of objects per connection.
-/// Each end of a connection needs at least one object of every kind, and both ends are on this machine. Smaller growth
-/// has other causes.
+/// Least number of new objects per connection for which a slab cache counts as memory of the connections. Each end of a
+/// connection needs at least one object of every kind, and both ends are on this machine, so smaller growth has other
+/// causes.
 const OBJECTS_PER_CONNECTION_MIN: u64 = 1;
 
 /// Slab caches that connections do not use. They grow because of other processes.

@@ -57,7 +57,7 @@ pub struct Tally {
     pub sent: u64,
     pub acked: u64,
     pub shown: u64,
-    /// Number of messages and connections that were refused for good, and of received messages that nobody has sent.
+    /// Number of failed messages, of refused logins and connections, and of received messages that nobody has sent.
     pub errors: u64,
     /// Number of lost connections.
     pub disconnects: u64,

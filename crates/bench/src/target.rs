@@ -19,7 +19,7 @@ use crate::options::Load;
 use crate::tls;
 use crate::transport::Endpoint;
 
-/// Maximum number of seconds until a new server is ready.
+/// Maximum number of seconds to wait until a server that the benchmark has started is ready, or has stopped.
 const START_S_MAX: f64 = 60.0;
 /// Interval at which the benchmark checks the server's process and files while it waits for them.
 const LOOK: Duration = Duration::from_millis(2);

@@ -90,8 +90,8 @@ impl Traffic {
         })
     }
 
-    /// Sends a message from the user `index` to the next of the [`PEERS`] users to whom this user writes in turn.
-    /// Returns `false` if the client core refused the message.
+    /// Sends a message from the user `index` to one of its [`PEERS`] recipients, which it takes in rotation. Returns
+    /// `false` if the client core refused the message.
     pub(crate) fn send(&mut self, index: usize, core: &mut ClientCore, intended_us: u64, now: Now) -> bool {
         let users = self.users.len();
         let user = &self.users[index];

@@ -185,8 +185,8 @@ impl ClientCore {
         offset.map_or(Ok(()), |offset| self.inbox.take_own_entry(offset, id, &mut self.outputs))
     }
 
-    /// Settles a message that this device has sent, because the inbox contains it. This also works if the answer was
-    /// lost.
+    /// Settles a message of this device as sent, because its entry has arrived in the user's inbox. This also works if
+    /// the server's answer to the send was lost.
     fn own_entry(&mut self, own: &CommittedSend) {
         if let Some(number) = self.outbox.find(own.id, own.conversation, &self.config.user) {
             self.settle_sent(number, own);

@@ -45,7 +45,7 @@ pub struct ClientCore {
     pub(crate) watch: Watch,
     pub(crate) typing_users: TypingUsers,
     pub(crate) outputs: TurnOutputs,
-    /// Number of messages that may wait for their answers on this connection: the least of the client's and the
+    /// Number of messages that may wait for their answers on this connection: the smaller of the client's and the
     /// server's limit.
     pub(crate) window: usize,
 }
@@ -122,8 +122,8 @@ impl ClientCore {
     }
 
     /// Records that the operations of the [`Output::Store`] with this token, and of all earlier ones, are durable.
-    /// `repeated` has the offsets of messages that the application already got before the server was restored,
-    /// ascending. They are not delivered again.
+    /// `repeated` has the ascending offsets of stored messages that the application had already got before the server
+    /// was restored from a backup. They are not delivered again.
     pub fn stored(&mut self, token: StoreToken, repeated: &[Offset]) {
         for after in self.outputs.stored(token) {
             match after {

@@ -95,7 +95,8 @@ pub enum ClientEvent {
     Typing(Typing),
     /// The server has refused a query for good.
     QueryFailed { query: QueryNumber, refusal: Refusal },
-    /// The server has refused the login or closed the connection with this reason. The client connects again by itself.
+    /// The server has refused the login or a sync, or has closed the connection, with this reason. The client tries
+    /// again by itself.
     Refused(Refusal),
     /// The server has refused the device for good. The client does not connect again.
     Stopped(Refusal),

@@ -28,8 +28,9 @@ pub(crate) enum Plan {
     Backward(Backward),
 }
 
-/// The newest messages of a group. A member may not see all of them, so the first one to read cannot be computed. The
-/// query reads backward until it has found enough messages. Then it reads those again for which the memory had no room.
+/// State of a query for the newest messages of a group. A member may not see all of them, so the first `seq` to read
+/// cannot be computed. The query reads backward until it has found enough messages, and then reads those again for
+/// which the memory had no room.
 #[derive(Debug)]
 pub(crate) struct Backward {
     from: HistoryFrom,
@@ -44,10 +45,11 @@ pub(crate) struct Backward {
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum More {
-    /// The query reads towards newer messages. The last page tells if there are more.
+    /// The query reads from a given `seq` towards newer messages. Its last page tells if the history has even newer
+    /// ones.
     Ahead,
     /// The query asks for the newest messages, or for the last ones before a given `seq`. The value is `true` if the
-    /// history also has older messages than the requested ones. The first pages have shown this.
+    /// history also has older messages than the requested ones, which the query has learnt from an earlier page.
     Before(bool),
 }
 
@@ -126,8 +128,8 @@ impl Plan {
 }
 
 impl Backward {
-    /// Adds a page with older messages. Returns the next [`Plan`] if the search backward has ended, but newer messages
-    /// were dropped to save memory: it reads these again.
+    /// Adds a page with older messages. The `Step` has the messages for the application once the backward reading has
+    /// ended. If newer messages were dropped to save memory, also returns the [`Plan`] that reads them again.
     fn step(&mut self, mut page: Vec<HistoryEntry>, page_more: bool) -> (Option<Plan>, Step) {
         let wanted = self.limit - self.count;
         let surplus = (page.len() as u64).saturating_sub(wanted) as usize;
@@ -152,7 +154,7 @@ impl Backward {
         (Some(next), Step { entries, ended: None })
     }
 
-    /// Adds a page before the messages found so far. If they use too much memory, drops the newest ones.
+    /// Puts a page of older messages in front of those in `held`. If they use too much memory, drops the newest ones.
     fn hold(&mut self, mut page: Vec<HistoryEntry>) {
         let bytes = |entry: &HistoryEntry| ENTRY_BYTES + entry.body.bytes().len();
         self.held_bytes += page.iter().map(bytes).sum::<usize>();
@@ -166,8 +168,9 @@ impl Backward {
     }
 }
 
-/// Searches a page of history for the message `send`. Returns `None` if an older page can contain it, and sets `before`
-/// to the `seq` before which that page ends. The search ends at messages that are certainly older than `send`.
+/// Searches a page of history for the message `send`, and returns if it was committed, is missing, or cannot be
+/// determined. Returns `None` if an older page can contain it, and sets `before` to the `seq` before which that page
+/// ends. The search ends at messages that are certainly older than `send`.
 pub(crate) fn search_page(
     send: &InDoubt,
     before: &mut Option<Seq>,

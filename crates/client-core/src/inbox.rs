@@ -17,7 +17,7 @@ use crate::conversations::Conversations;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{ClientEvent, StoreOperation, UndeliveredEntry};
 
-/// Number of bytes by which an inbox entry without a message increases [`Inbox::unacknowledged_bytes`].
+/// Assumed size in bytes of an inbox entry that is not a message. It counts towards [`Inbox::unacknowledged_bytes`].
 const SMALL_ENTRY_BYTES: usize = 64;
 
 /// Progress of the device through the user's inbox. The offsets are those of the local database. They continue when the
@@ -42,7 +42,7 @@ pub(crate) struct Inbox {
     acknowledged: Offset,
     /// Bytes of the entries that were received since the last acknowledgement.
     unacknowledged_bytes: usize,
-    /// Time at which the first entry was stored that is not acknowledged. `None` if there is none.
+    /// Time since which stored entries wait for their acknowledgement to the server. `None` if none is waiting.
     unacknowledged_since: Option<Monotonic>,
     /// Offsets of entries that the application has received but not processed, ascending.
     unprocessed: VecDeque<Offset>,
@@ -225,7 +225,8 @@ impl Inbox {
         self.advance(self.local(offset), Some(Fingerprint::of_message(id)), outputs).map(drop)
     }
 
-    /// Skips a message that the application already got before the server was restored.
+    /// Stops waiting for the application to process the message at `offset`. It is not delivered, because the
+    /// application already got it before the server was restored from a backup.
     pub(crate) fn skip(&mut self, offset: Offset) {
         if let Ok(at) = self.unprocessed.binary_search(&offset) {
             self.unprocessed.remove(at);

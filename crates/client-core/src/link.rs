@@ -11,7 +11,8 @@ use crate::backoff::RetryDelay;
 #[derive(Debug, Default)]
 pub(crate) struct Link {
     state: State,
-    /// Number of failed or ended connections. Begins again with each one that lasted for [`STABLE_CONNECTION_MS`].
+    /// Number of failed or ended connections, on which the delay before the next one depends. It is reset by a
+    /// connection that has lasted for [`STABLE_CONNECTION_MS`].
     failures: u32,
     /// Number of logins that were repeated without a delay, since the last successful login.
     repeats: u32,
@@ -154,7 +155,8 @@ impl Link {
         self.state = State::Stopped;
     }
 
-    /// Returns `true` if the application was not told yet that there is no connection. It has to be told now.
+    /// Returns `true` if the caller has to report the loss of the connection to the application. This is the case only
+    /// once until the next login.
     pub(crate) fn must_report_loss(&mut self) -> bool {
         !std::mem::replace(&mut self.loss_reported, true)
     }

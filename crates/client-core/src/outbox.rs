@@ -24,7 +24,8 @@ use crate::{
 #[derive(Debug, Default)]
 pub(crate) struct Outbox {
     sends: BTreeMap<MessageNumber, Pending>,
-    /// Finds a message by its id. If the application has given several messages the same id, only the first is here.
+    /// Numbers of the messages, by message id. If the application has given several the same id, only the first is
+    /// here.
     by_id: HashMap<MessageId, MessageNumber, FixedState>,
     lanes: HashMap<Target, Lane, FixedState>,
     /// Messages that can be sent now, in the order in which the application has sent them.
@@ -153,7 +154,7 @@ impl Outbox {
         Ok(number)
     }
 
-    /// Puts a message into the queue, because the device has stored its latest state.
+    /// Puts a message into the queue for sending, because the local database has now stored it, or its new id.
     pub(crate) fn row_stored(&mut self, number: MessageNumber) {
         if matches!(self.state(number), Some(State::Accepting | State::StoringId)) {
             self.set_state(number, State::Waiting);
@@ -161,7 +162,8 @@ impl Outbox {
         }
     }
 
-    /// Opens all lanes after a login, and puts all waiting messages into the queue. They keep their ids.
+    /// Opens the lanes after a login, except those that wait for a search of the history. Puts all waiting messages
+    /// into the queue with their ids unchanged.
     pub(crate) fn resume(&mut self) {
         self.timers.clear();
         self.lanes
@@ -331,7 +333,7 @@ impl Outbox {
         true
     }
 
-    /// Returns the time at which the next closed lane opens, `None` if none is closed.
+    /// Returns the time at which the next lane opens that was closed by a refusal, `None` if no lane waits for a retry.
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
         self.timers.first().map(|(at, _)| *at)
     }

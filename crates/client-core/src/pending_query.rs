@@ -114,7 +114,8 @@ impl PendingQueries {
         self.last
     }
 
-    /// Adds a query. [`crate::read_mark`] and [`crate::watch`] process read markers and watched users instead.
+    /// Adds a query and returns its number. Read markers and lists of watched users do not come here, but go to
+    /// [`crate::read_mark`] and [`crate::watch`].
     pub(crate) fn ask(&mut self, query: Query) -> Result<QueryNumber, QueryError> {
         if self.queries.len() >= QUERIES_MAX {
             return Err(QueryError::TooMany);

@@ -35,7 +35,8 @@ enum State {
     /// The marker is sent at this time, because the server has refused it temporarily, or because the previous one was
     /// sent a short time ago.
     At(Monotonic),
-    /// The server has confirmed the marker. A new one for this conversation has to wait until this time.
+    /// The server has confirmed the marker. To limit their rate, the next marker for this conversation is not sent
+    /// before this time.
     Paused(Monotonic),
 }
 

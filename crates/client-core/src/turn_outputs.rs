@@ -76,7 +76,8 @@ impl TurnOutputs {
         done
     }
 
-    /// Combines the collected changes into one [`Output::Store`]. Returns the steps that do not have to wait for it.
+    /// Combines the changes of this turn into one [`Output::Store`], for which the collected steps then wait. Returns
+    /// these steps instead if nothing is to be stored and no earlier store is under way, so that they can run now.
     pub(crate) fn finish(&mut self) -> Vec<AfterStored> {
         if let Some(cursor) = self.cursor.take() {
             self.operations.push(StoreOperation::SetCursor(cursor));

@@ -16,7 +16,8 @@ pub(crate) struct Watch {
     items: Vec<PresenceTarget>,
     number: ListNumber,
     state: State,
-    /// Queries that are answered once the server has confirmed their list, each with the number of the list.
+    /// Queries with which the application has set a list of watched users, each with the number of that list. They are
+    /// answered once the server has confirmed or refused it.
     queries: Vec<(QueryNumber, ListNumber)>,
     refusals: u32,
 }
@@ -45,7 +46,7 @@ impl Watch {
         Ok(())
     }
 
-    /// Returns `true` if no query waits for an answer.
+    /// Returns `true` if the application waits for no answer about a list of watched users.
     pub(crate) fn is_idle(&self) -> bool {
         self.queries.is_empty()
     }

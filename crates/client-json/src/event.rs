@@ -50,7 +50,8 @@ pub enum Event {
         members: u32,
         by: Vec<Reader>,
     },
-    /// Answer to a command: only the id of a group that it has created, or id and `details` of one that it reads.
+    /// Answer to the command `group_create`, with only the id of the new group, or to the command `group`, with
+    /// `details` as well.
     #[serde(skip_deserializing)]
     Group {
         group: String,
@@ -345,7 +346,7 @@ pub struct SettingsFields {
     pub read_receipts: bool,
     pub last_seen: String,
     pub typing: bool,
-    /// Time of the change. Left out if the event answers a command.
+    /// Time at which the settings were changed. Left out if the event answers a command that only reads them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<u64>,
 }

@@ -101,7 +101,8 @@ impl TryFrom<UnsentRow> for UnsentMessage {
     }
 }
 
-/// Converts the id of a conversation and its target from the JSON of a database row into Rust types.
+/// Parses a stored row that tells by which target requests name a conversation. Returns the id of the conversation and
+/// that target.
 ///
 /// # Errors
 /// [`InvalidRow`] if one of them is not valid.

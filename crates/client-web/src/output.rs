@@ -40,7 +40,7 @@ pub enum OutputJson {
     },
 }
 
-/// Says which query a list of events answers, and if the answer is complete with them.
+/// Number of the query that a list of events answers, and a flag that says if these events complete the answer.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct AnswerJson {
     query: u64,

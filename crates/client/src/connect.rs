@@ -25,7 +25,8 @@ use crate::{ConnectError, Options, TokenError, TokenSource, Trust};
 pub(crate) struct Connector {
     /// The servers in a random order, so that clients spread over them.
     servers: Arc<[Server]>,
-    /// Place in `servers` of the one to try first. It follows the last one that was used, because that one has failed.
+    /// Index in `servers` of the server to try first. It is the one after the server of the previous connection,
+    /// because that server may have failed.
     first: Arc<AtomicUsize>,
     tls: TlsConnector,
     token: TokenSource,
@@ -60,7 +61,7 @@ impl Connector {
         })
     }
 
-    /// Waits until `at`. Then gets a token and opens a connection.
+    /// Waits until `at`. Then gets a token for the login, opens a connection, and returns both.
     pub(crate) async fn connect(self, at: Instant) -> Result<(Transport, Bytes), ConnectError> {
         tokio::time::sleep_until(at.into()).await;
         let token = self.token().await?;

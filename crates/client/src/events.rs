@@ -222,8 +222,8 @@ impl Drop for FinishOnDrop {
 }
 
 impl State {
-    /// Drops the oldest event that the application can miss. Drops presence and typing notices first, because the next
-    /// event about the same user replaces them.
+    /// Drops one event from a full queue: the oldest presence or typing notice, because later ones replace these. If
+    /// there is none, drops the oldest event that needs no confirmation and is no answer.
     fn drop_oldest(&mut self) {
         let is_droppable = |event: &Event| event.mark().is_none() && !is_answer(event);
         let oldest = self.events.iter().position(is_soon_replaced);

@@ -19,18 +19,18 @@ use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
 #[derive(Debug)]
 pub struct BetweenCores {
     connection: PeerConnection,
-    /// Parts of a message whose last part has not arrived.
+    /// Bytes received so far of a message whose last part has not arrived.
     partial: Vec<u8>,
 }
 
 impl BetweenCores {
-    /// Begins to use a network connection. `process` is a random id of this process.
+    /// Creates the state machine for a new network connection. `process` is a random id of this process.
     #[must_use]
     pub fn new(process: [u8; 16], clock: Timestamp, now: Monotonic) -> Self {
         Self { connection: PeerConnection::new(&greeting(process, clock), now), partial: Vec::new() }
     }
 
-    /// Returns `true` once the other core has greeted.
+    /// Returns `true` once the other core's greeting, the frame Hello, has arrived.
     #[must_use]
     pub const fn is_open(&self) -> bool {
         self.connection.peer().is_some()
@@ -103,7 +103,7 @@ fn put_parts(out: &mut Vec<u8>, mut message: &[u8]) {
     }
 }
 
-/// Returns the bytes of a part, and `true` if it is the last one of its message.
+/// Reads a frame with a part of a message. Returns `true` if it is the last part of the message, and the part's bytes.
 fn read_part(kind: u8, payload: &[u8]) -> Result<(bool, &[u8]), FrameError> {
     if kind != kind::MESSAGE_PART {
         return Err(FrameError::Kind(kind));

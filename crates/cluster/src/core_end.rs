@@ -16,7 +16,8 @@ use crate::{Routed, ToCore, ToEdge};
 /// Request id in the answer to a login.
 const LOGIN: RequestId = RequestId(0);
 
-/// The core's end of a link. See the documentation of the module.
+/// The core's end of the link to an edge in another process: a state machine that lives as long as the network
+/// connection.
 #[derive(Debug)]
 pub struct CoreEnd {
     /// Number of the edge in the core, for [`ConnectionId::edge`].
@@ -24,14 +25,15 @@ pub struct CoreEnd {
     vnodes: VnodeCount,
     connection: PeerConnection,
     writer: Writer,
-    /// Vnodes that the core serves, as the edge is told.
+    /// Vnodes that the core serves, with their epochs, from the latest `ToEdge::Serving` for the edge.
     serving: BTreeMap<VnodeId, Epoch>,
     sessions: BTreeMap<ConnectionId, Session>,
-    /// Messages for the core.
+    /// Messages from the edge that the caller has not yet taken for the core.
     received: Vec<Routed>,
-    /// Messages for which the core had no room, and which nobody else repeats.
+    /// Acknowledgements, detaches and registrations for which the core had no room. They are offered to the core again,
+    /// because the edge does not repeat them.
     kept: Vec<Routed>,
-    /// Time at which the core is asked again to take `kept`.
+    /// Time at which the messages in `kept` are offered to the core again. `None` if none waits for that.
     retry_at: Option<Monotonic>,
     to_edge: VecDeque<ToEdge>,
 }
@@ -52,7 +54,8 @@ impl Session {
 }
 
 impl CoreEnd {
-    /// Begins to use a network connection from the edge with this number. `process` is a random id of this process.
+    /// Creates the state machine for a new network connection from the edge with the number `edge`. `process` is a
+    /// random id of this process.
     #[must_use]
     pub fn new(process: [u8; 16], edge: u32, vnodes: VnodeCount, clock: Timestamp, now: Monotonic) -> Self {
         let hello = Hello { vnodes: vnodes.get(), ..greeting(process, clock) };
@@ -109,8 +112,9 @@ impl CoreEnd {
         messages.append(&mut self.received);
     }
 
-    /// Handles messages for which the core had no room. Requests and logins get the refusal `busy`, as from an edge in
-    /// the core's process. Acknowledgements are kept, and the edge gets no new credit until the core has taken them.
+    /// Handles messages for which the core had no room. Requests and logins get the refusal `busy`, and typing notices
+    /// are dropped. Acknowledgements, detaches and registrations are kept. Until the core has taken these, the edge
+    /// gets no credit to send more bytes.
     pub fn refuse(&mut self, messages: Vec<Routed>, now: Monotonic) {
         for message in messages {
             match &message.message {
@@ -132,13 +136,15 @@ impl CoreEnd {
         self.retry_at = (!self.kept.is_empty()).then(|| now.plus_millis(CORE_RETRY_MS));
     }
 
-    /// Returns `true` if all messages of the last [`Self::send`] are encoded.
+    /// Returns `true` if no message waits to be encoded for the edge, so that the caller may pass more to
+    /// [`Self::send`].
     #[must_use]
     pub fn wants_messages(&self) -> bool {
         self.to_edge.is_empty()
     }
 
-    /// Takes messages for the edge, in their order. The caller then calls [`Self::take_messages`].
+    /// Queues messages for the edge, in their order. The caller then calls [`Self::take_messages`], because a new list
+    /// of served vnodes can cause detaches for the core.
     pub fn send(&mut self, messages: &mut Vec<ToEdge>) {
         for message in messages.drain(..) {
             if let ToEdge::Serving(list) = &message {
@@ -150,8 +156,8 @@ impl CoreEnd {
         }
     }
 
-    /// Moves output for the edge to `out`. Returns `true` if more output waits, because this was as much as is written
-    /// at once.
+    /// Moves output for the edge to `out`. Returns `true` if the output has reached `LINK_OUTPUT_BYTES_MAX`, so that
+    /// another call may have more.
     pub fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic) -> bool {
         while self.connection.may_send()
             && let Some(message) = self.to_edge.pop_front()
@@ -176,7 +182,8 @@ impl CoreEnd {
         self.retry_at.unwrap_or(Monotonic(u64::MAX)).min(self.connection.deadline())
     }
 
-    /// Sends a heartbeat if one is due. The caller then calls [`Self::take_messages`].
+    /// Sends a heartbeat if one is due. The caller then calls [`Self::take_messages`], to retry messages for which the
+    /// core had no room.
     ///
     /// # Errors
     /// [`LinkError::Silent`] if the edge was silent for too long.
@@ -184,7 +191,8 @@ impl CoreEnd {
         self.connection.handle_deadline(now)
     }
 
-    /// Ends the use of the network connection. Returns the messages that end all sessions of the edge.
+    /// Ends the link after its network connection has closed. Returns a detach for each session of the edge, which the
+    /// caller has to pass to the core.
     #[must_use]
     pub fn end(self) -> Vec<Routed> {
         let unsent = self.kept.into_iter().chain(self.received);
@@ -200,7 +208,8 @@ impl CoreEnd {
         self.serving = serving;
     }
 
-    /// Removes a session whose login is refused. The edge does not say that it ends.
+    /// Updates a session if `message` is the answer to its login. A refused session is removed, because the edge sends
+    /// no detach for it.
     fn note_login(&mut self, message: &ToEdge) {
         if let ToEdge::Answer { session, id: LOGIN, answer } = message
             && let Some(Session { is_accepted, .. }) = self.sessions.get_mut(session)
@@ -215,7 +224,7 @@ impl CoreEnd {
     }
 }
 
-/// Updates the sessions of the edge after a message from it.
+/// Adds a session to `sessions` if the edge's message attaches or registers it, and removes one that it detaches.
 fn note_session(sessions: &mut BTreeMap<ConnectionId, Session>, vnode: VnodeId, routed: &Routed) {
     let home = (vnode, routed.epoch);
     match &routed.message {

@@ -10,17 +10,18 @@ use crate::frame::to_edge::MessageReader;
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
 use crate::{Routed, ToEdge};
 
-/// The edge's end of a link. See the documentation of the module.
+/// The edge's end of the link to a core in another process: a state machine that lives as long as the network
+/// connection.
 #[derive(Debug)]
 pub struct EdgeEnd {
     connection: PeerConnection,
     reader: MessageReader,
-    /// Number of vnodes that the core has named, `None` before its greeting.
+    /// Number of vnodes of the deployment, from the core's greeting. `None` until that has arrived.
     vnodes: Option<VnodeCount>,
 }
 
 impl EdgeEnd {
-    /// Begins to use a network connection to a core. `process` is a random id of this process.
+    /// Creates the state machine for a new network connection to a core. `process` is a random id of this process.
     #[must_use]
     pub fn new(process: [u8; 16], event_loops: u16, clock: Timestamp, now: Monotonic) -> Self {
         let hello = Hello { event_loops, ..greeting(process, clock) };
@@ -33,7 +34,7 @@ impl EdgeEnd {
         self.connection.peer()
     }
 
-    /// Returns the number of vnodes that the core has named, `None` before its greeting.
+    /// Returns the number of vnodes of the deployment, from the core's greeting. `None` until that has arrived.
     #[must_use]
     pub const fn vnodes(&self) -> Option<VnodeCount> {
         self.vnodes
@@ -71,8 +72,8 @@ impl EdgeEnd {
         })
     }
 
-    /// Moves output for the core to `out`, at most as much as is written at once. Takes messages from `next` while the
-    /// core has room for them.
+    /// Moves output for the core to `out`. Takes messages from `next` while the core has room for them, until the
+    /// output reaches `LINK_OUTPUT_BYTES_MAX`.
     pub fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic, mut next: impl FnMut() -> Option<Routed>) {
         self.connection.give_credit();
         while let Some(vnodes) = self.vnodes

@@ -16,8 +16,8 @@ pub enum ToCore {
         session: ConnectionId,
         login: Login,
     },
-    /// The session of an open connection that the core does not know any more. There is no answer, but the worker closes
-    /// the connection if its device or token was revoked meanwhile.
+    /// Tells the core of a session that it has lost, by a restart or a lost link, while the connection stayed open.
+    /// There is no answer, but the worker closes the connection if its device or token was revoked meanwhile.
     Register {
         session: ConnectionId,
         registration: Registration,
@@ -61,7 +61,8 @@ impl ToCore {
 }
 
 /// Message from an edge in another process, with the epoch of its vnode as the edge knows it. A core drops it silently
-/// unless it serves the vnode under exactly this epoch. The edge repairs that at the next [`ToEdge::Serving`].
+/// unless it serves the vnode under exactly this epoch. The edge sends dropped requests again once a
+/// [`ToEdge::Serving`] has told it the vnode's new owner or epoch.
 #[derive(Clone, Debug)]
 pub struct Routed {
     pub epoch: Epoch,
@@ -88,8 +89,8 @@ pub enum ToEdge {
         session: ConnectionId,
         entry: Arc<InboxEntry>,
     },
-    /// The inbox of the session's user has new entries up to `offset`, which the worker does not push. The event loop
-    /// tells the device to sync.
+    /// The inbox of the session's user has a new entry at `offset` that cannot be pushed, for example because its body
+    /// is not in memory. The event loop tells the device to sync.
     SyncNeeded {
         session: ConnectionId,
         offset: Offset,
@@ -118,11 +119,12 @@ pub enum ToEdge {
     /// event loop calls [`CoreLink::register`] with the logged-in connections of their users, which stay open. This
     /// message comes from [`crate::Routes`], never from a core.
     RegisterSessions(Arc<RestartedVnodes>),
-    /// All vnodes that the sending core serves now, with their epochs. A core sends the list to edges in other processes
-    /// when they link, and whenever it changes. Once it lists a vnode anew, it must not answer requests that it has got
-    /// for the vnode before.
+    /// All vnodes that the sending core serves now, with their epochs. A core sends the list to edges in other
+    /// processes when they link, and whenever it changes. Once a vnode is new in the list or has a new epoch, the core
+    /// must not answer earlier requests for it, because the edge sends them again.
     Serving(Arc<[(VnodeId, Epoch)]>),
-    /// Advertised addresses of all cores that are members now. An edge in another process links to each of them.
+    /// Network addresses of all cores that are members of the cluster now. An edge in another process links to each of
+    /// them.
     Cores(Arc<[String]>),
 }
 
@@ -174,7 +176,7 @@ pub trait CoreLink: Send + Sync {
 /// A core to which edges in other processes link.
 pub trait LinkedCore: Send + Sync {
     /// Adds an edge, to which the workers send through `link`, beginning with the latest [`ToEdge::Serving`] and
-    /// [`ToEdge::Cores`]. Returns its number for [`ConnectionId::edge`].
+    /// [`ToEdge::Cores`]. Returns the edge's number for [`ConnectionId::edge`].
     fn connect_edge(&self, link: Arc<dyn EdgeLink>) -> u32;
 
     /// Removes an edge whose link is lost. The caller still has to submit a [`ToCore::Detach`] for each of its sessions.
@@ -185,7 +187,7 @@ pub trait LinkedCore: Send + Sync {
     fn submit_routed(&self, batch: &mut Vec<Routed>);
 }
 
-/// Sends messages from the core to one event loop.
+/// Receiver of the core's messages for one event loop, or for a whole edge in another process.
 pub trait EdgeLink: Send + Sync {
     /// Sends answers and pushes in their order, wakes the event loop, and leaves `batch` empty. Never blocks. The
     /// number of waiting messages is limited by the requests in flight, the push windows, and the numbers of watched

@@ -14,7 +14,8 @@ use iris_types::{Monotonic, Timestamp};
 use crate::frame::hello::{Hello, VERSIONS};
 use crate::frame::{Envelope, FrameError, HEADER_BYTES, kind, put_frame, split};
 
-/// Share of the window that is processed before the other end gets new credit: a quarter.
+/// Divisor of `LINK_WINDOW_BYTES`: once a quarter of these bytes is processed, the other end gets credit to send as
+/// many more.
 const CREDIT_PARTS: usize = 4;
 /// Bytes that the other end may send without new credit: the window, and a last message with the headers of its frames.
 const UNCREDITED_BYTES_MAX: usize = LINK_WINDOW_BYTES + CORE_MESSAGE_BYTES_MAX + LINK_FRAME_BYTES_MAX;
@@ -57,7 +58,8 @@ pub(crate) struct PeerConnection {
     sent_at: Monotonic,
 }
 
-/// A frame that the end of the link has to process.
+/// A received frame for the user of a `PeerConnection`: the greeting or a message. Credit and heartbeats are not passed
+/// on.
 #[derive(Debug)]
 pub(crate) enum Incoming<'a> {
     Hello(Hello),
@@ -122,7 +124,8 @@ impl PeerConnection {
         Ok(bytes)
     }
 
-    /// Processes a frame. Returns it if the end of the link has to process it, too.
+    /// Processes a frame. Returns it if it is the greeting or a message, which the caller has to handle. Returns `None`
+    /// for credit, heartbeats and unknown optional frames.
     fn receive_frame<'a>(&mut self, kind: u8, payload: &'a [u8]) -> Result<Option<Incoming<'a>>, LinkError> {
         let invalid = |error: DecodeError| FrameError::Payload { kind, error };
         match (kind, &self.peer) {
@@ -156,12 +159,13 @@ impl PeerConnection {
         Ok(None)
     }
 
-    /// Returns `true` if the other end accepts a message now, and there is not more output than is written at once.
+    /// Returns `true` if a message may be sent now: there is credit left, and less than `LINK_OUTPUT_BYTES_MAX` of
+    /// output waits.
     pub(crate) fn may_send(&self) -> bool {
         self.credit > 0 && !self.is_full()
     }
 
-    /// Returns `true` if as much output waits for [`Self::transmit`] as is written at once.
+    /// Returns `true` if at least `LINK_OUTPUT_BYTES_MAX` bytes of output wait for [`Self::transmit`].
     pub(crate) fn is_full(&self) -> bool {
         self.output.len() >= LINK_OUTPUT_BYTES_MAX
     }
@@ -173,7 +177,8 @@ impl PeerConnection {
         self.credit = self.credit.saturating_sub_unsigned((self.output.len() - before) as u64);
     }
 
-    /// Gives the other end new credit for the messages that were processed.
+    /// Allows the other end to send as many more bytes as this end has processed, by a credit frame. Does nothing until
+    /// these are a quarter of `LINK_WINDOW_BYTES`.
     pub(crate) fn give_credit(&mut self) {
         if self.processed >= LINK_WINDOW_BYTES / CREDIT_PARTS {
             let bytes = u32::try_from(std::mem::take(&mut self.processed)).unwrap_or(u32::MAX);
@@ -217,7 +222,8 @@ impl PeerConnection {
     }
 }
 
-/// Returns the greeting of a process, without what only an edge or a core says.
+/// Returns a greeting with 0 event loops and 0 vnodes. For a link between edge and core, the edge then fills in the
+/// first number, and the core the second.
 pub(crate) fn greeting(process: [u8; 16], clock: Timestamp) -> Hello {
     let window = u32::try_from(LINK_WINDOW_BYTES).unwrap_or(u32::MAX);
     Hello { versions: VERSIONS, process, clock, window, event_loops: 0, vnodes: 0 }

@@ -80,8 +80,8 @@ impl CallQueues {
         queue.put(job);
     }
 
-    /// Removes the calls of a worker that no thread has begun. A restart of the worker has to wait for calls of some
-    /// kinds ([`CallQueue::hinders_restart`]). Returns how many of these were removed.
+    /// Removes the calls of a worker that no thread has begun. Returns how many of the removed calls a restart of the
+    /// worker would have had to wait for ([`CallQueue::hinders_restart`]).
     pub(crate) fn withdraw(&self, worker: WorkerIndex) -> usize {
         let withdrawn = self.all().flat_map(|queue| queue.withdraw(worker));
         withdrawn.filter(|job| job.call.queue().hinders_restart()).count()

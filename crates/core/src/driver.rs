@@ -51,10 +51,10 @@ impl Progress {
 
 /// Runs one worker on its thread, and restarts it after a defect.
 pub(crate) struct Driver {
-    /// Number of the worker in this process.
+    /// Number of the worker in this process. In a cluster it is 0, whatever the worker's number as a member is.
     index: WorkerIndex,
     worker: Worker,
-    /// The way to the other members. `None` if the worker is not a member of a cluster.
+    /// Sender of packets to the other members of the cluster. `None` if the worker is not a member of one.
     peers: Option<Peers>,
     /// Queue of events for this worker.
     mailbox: Arc<Mailbox<Event>>,
@@ -164,7 +164,8 @@ impl Driver {
         }
     }
 
-    /// Passes an event to the worker.
+    /// Converts an event to inputs, and passes them to the worker. Drops a login or request from an edge in another
+    /// process if the worker does not serve its vnode with the epoch that the edge has named.
     fn take(&mut self, event: Event, now: Timestamp, mono: Monotonic) {
         let input = match event {
             Event::FromEdge(message) => input_of(message),

@@ -23,17 +23,19 @@ pub(crate) struct Edges {
     /// Number of changes of `links`, by which workers notice them.
     changes: AtomicU64,
     next: AtomicU32,
-    /// Vnodes that each worker serves. It is locked before `links`, and while edges are told, so that each edge gets all
-    /// lists in their order.
+    /// Vnodes that each worker serves. Its lock is taken before that of `links`, and is held while the edges are told
+    /// of a change, so that each edge learns of all changes in their order.
     serving: Mutex<Serving>,
-    /// Addresses of the members of the cluster, if there is one. It is locked only while `serving` is.
+    /// Addresses of the members of the cluster. `None` outside a cluster, and before the core has joined it. Its lock
+    /// is taken only while that of `serving` is held.
     cores: Mutex<Option<Arc<[String]>>>,
 }
 
 /// Messages that a worker has gathered for all edges since the last delivery.
 pub(crate) struct Outbox {
     edges: Arc<Edges>,
-    /// Number of changes that `batches` contains.
+    /// Value of `Edges::changes` when `batches` was last updated. If the two differ, an edge was added or removed
+    /// since.
     changes: u64,
     batches: Vec<Batches>,
 }
@@ -47,8 +49,8 @@ struct Batches {
 }
 
 impl Edges {
-    /// Returns the registry with the edge in this process, which has the number 0. It has no links if there is no such
-    /// edge.
+    /// Returns a list that has only the edge in this process, under the number 0. `local` has the links to that edge's
+    /// event loops. If it is empty, there is no such edge, and the list is empty.
     pub(crate) fn new(local: Vec<Arc<dyn EdgeLink>>) -> Self {
         let links = if local.is_empty() { BTreeMap::new() } else { BTreeMap::from([(0, local.into())]) };
         Self {
@@ -110,7 +112,8 @@ impl Outbox {
         Self { edges, changes: 0, batches: Vec::new() }
     }
 
-    /// Takes over the latest changes of the edges. Messages that wait for a removed edge are dropped.
+    /// Adds a batch for each edge that has connected since the last call, and removes those of disconnected edges with
+    /// their messages.
     pub(crate) fn update(&mut self) {
         let changes = self.edges.changes.load(Ordering::SeqCst);
         if changes == self.changes {
@@ -139,7 +142,7 @@ impl Outbox {
         }
     }
 
-    /// Adds a message for all sessions of all edges.
+    /// Adds a message for each link to each edge, so that all event loops get it.
     pub(crate) fn push_to_all(&mut self, message: &ToEdge) {
         for batch in self.batches.iter_mut().flat_map(|batches| &mut batches.messages) {
             batch.push(message.clone());

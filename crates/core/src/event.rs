@@ -15,7 +15,7 @@ pub(crate) enum Event {
         queue: CallQueue,
         result: CallResult,
     },
-    /// Messages of another member, and the bytes of their packet.
+    /// Messages from another member of the cluster, and the size in bytes of the packet in which they came.
     Packet(Vec<WorkerMessage>, usize),
     FromWorker(WorkerMessage),
     Unreachable(WorkerIndex),

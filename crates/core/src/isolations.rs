@@ -16,7 +16,7 @@ use crate::mailbox::MemorySize;
 /// Function that is called once, with isolations or with the error of the store. It is dropped if the core stops before.
 pub type IsolationReply = Box<dyn FnOnce(Result<Vec<Isolation>, StoreError>) + Send>;
 
-/// Work for the thread.
+/// An order for the thread that stores isolations: add some, read all, or lift some.
 pub(crate) enum Order {
     Add(Vec<Isolation>),
     Read(IsolationReply),
@@ -29,11 +29,11 @@ impl MemorySize for Order {
     }
 }
 
-/// State of the thread.
+/// State of the thread that stores new isolations, and passes the stored ones to the workers.
 pub(crate) struct Isolations {
     engine: Engine,
     shared: Arc<CoreState>,
-    /// Isolations that the workers were told last.
+    /// The list of stored isolations that was last sent to the workers.
     told: Vec<Isolation>,
     /// Isolations that are not stored yet.
     new: Vec<Isolation>,

@@ -183,7 +183,8 @@ impl Core {
         self.administer(&user.clone(), AdminCommand::RevokeDevice { user, device }, reply);
     }
 
-    /// Applies a revocation again that a restore has undone. Calls `reply` once that is durable.
+    /// Revokes tokens or a device again, because the restore of a backup has undone their revocation. Calls `reply`
+    /// once that is durable.
     pub fn repeat_revocation(&self, revocation: Revocation, reply: AdminReply) {
         self.administer(&revocation.user.clone(), AdminCommand::Repeat(revocation), reply);
     }
@@ -199,7 +200,7 @@ impl Core {
         let _ = self.shared.isolations.push_internal(Order::Read(reply));
     }
 
-    /// Ends isolations durably, and calls `reply` with them.
+    /// Removes the isolations that `lift` names from the store, and calls `reply` with the removed ones.
     pub fn lift_isolations(&self, lift: Lift, reply: IsolationReply) {
         // If the core has stopped, `reply` is dropped.
         let _ = self.shared.isolations.push_internal(Order::Lift(lift, reply));
@@ -363,7 +364,8 @@ mod tests {
         }
     }
 
-    /// Without this error, the worker would never start, and the core would never report that it is ready.
+    /// Checks that a start with too few seeds fails. Otherwise a worker would never start, and the core would never
+    /// report that it is ready.
     #[test]
     fn worker_without_seed_is_an_error() {
         let config = config(Arc::new(|| (Timestamp(1), Monotonic(1))), Arc::new(drop));

@@ -88,8 +88,8 @@ impl<T: MemorySize> Mailbox<T> {
         taken
     }
 
-    /// Adds a request, even if the queue is full. Only for messages that must not be refused: known sessions and their
-    /// ends.
+    /// Adds a request, even if the queue is full. Only for messages that nobody would repeat: the registration of a
+    /// session that is open already, and the end of a session.
     pub(crate) fn push_always(&self, item: T) -> Result<(), Closed> {
         self.add(|queue| {
             queue.request_bytes += item.bytes();

@@ -24,7 +24,7 @@ pub struct Member {
     pub send: PacketSender,
 }
 
-/// State of a member that its threads share.
+/// State that the threads of a core share about its cluster: the latest status, and the size of the packets that wait.
 #[derive(Default)]
 pub(crate) struct ClusterState {
     status: Mutex<Option<Arc<ClusterStatus>>>,
@@ -56,7 +56,8 @@ impl Core {
         lock(&self.shared.cluster.status).clone()
     }
 
-    /// Takes a packet of another member. It is dropped if too many wait, or if it cannot be read.
+    /// Passes the messages in a packet from another member to the worker. The packet is dropped if too many bytes of
+    /// packets wait in the worker's mailbox, or if it cannot be decoded.
     pub fn receive_packet(&self, packet: Vec<u8>) {
         let (waiting, bytes) = (&self.shared.cluster.waiting_bytes, packet.len());
         if waiting.load(Ordering::Relaxed) >= WAITING_PACKETS_BYTES_MAX {

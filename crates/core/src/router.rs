@@ -31,8 +31,8 @@ impl Router {
         self.placement.worker_of(self.vnodes.of_user(user))
     }
 
-    /// Sends messages to their workers, in order. Messages for which a worker has no room stay in `batch`. Begin and end
-    /// of a known session are always accepted, because nobody would repeat them.
+    /// Sends messages to their workers, in order. Messages for which a worker has no room stay in `batch`. `Register`
+    /// and `Detach` are always accepted, because nobody would repeat them.
     pub(crate) fn submit<M: Message>(&self, batch: &mut Vec<M>, mailboxes: &[Arc<Mailbox<Event>>]) {
         if let [only] = mailboxes {
             only.push_while_room(batch);

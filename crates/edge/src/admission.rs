@@ -63,8 +63,8 @@ pub(crate) struct AddressKey([u8; 8]);
 pub(crate) struct Reservation {
     from: AddressKey,
     allowance: Allowance,
-    /// `true` if the client is a browser that has loaded a page. After the login, the page's other connections no
-    /// longer count against the address either.
+    /// `true` if the client is a browser that has loaded the web client from this edge. After the login, the
+    /// connections on which it loaded the files no longer count against the address either.
     is_of_page: bool,
     /// Time by which the client has to log in if its address has reached the limit, otherwise the greatest possible
     /// time.
@@ -119,7 +119,7 @@ impl Reservation {
         Self::new(from, Allowance::Visit, false)
     }
 
-    /// If the connection's address has reached its limit, gives the client only a short time from now on to log in.
+    /// Starts the short time in which the client has to log in, if its address has reached the limit of connections.
     pub(crate) fn await_login(&mut self, now: Monotonic) {
         if self.allowance == Allowance::Trial {
             self.login_until = now.plus_millis(LOGIN_TRIAL_MS_MAX);
@@ -167,8 +167,8 @@ impl Admission {
         Some(Reservation { is_of_page: reservation.is_of_page, ..upgraded })
     }
 
-    /// Returns the refusal for a connection that had to log in quickly and did not. It tells the client how long to
-    /// wait.
+    /// Returns the refusal `rate_limited` for a connection whose address has reached its limit. It tells the client how
+    /// long to wait.
     pub(crate) fn refusal(&self, reservation: &Reservation, now: Monotonic) -> Refusal {
         rate_limited(self.lock().connections.wait_ms(&reservation.from, now))
     }

@@ -4,7 +4,7 @@ use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use iris_types::{Monotonic, Timestamp};
 
-/// The time on both clocks, read together.
+/// The wall-clock time and the monotonic time, read together.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Now {
     /// Time of the calendar, to compare it with dates from tokens and clients. It can jump when the clock is corrected.

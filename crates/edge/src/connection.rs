@@ -35,7 +35,8 @@ pub(crate) struct Connection {
     partial: PartialRecord,
     /// Encrypted output that the socket has not accepted yet.
     unsent: Vec<u8>,
-    /// Time by which the client has to receive the last output. It is set when the connection closes.
+    /// Time at which a closing connection is ended, even if the client has not read its last output. It is the greatest
+    /// possible time until the connection closes with unsent output.
     closing_until: Monotonic,
     /// Kinds of events that epoll reports for the socket.
     interest: Interest,
@@ -242,7 +243,8 @@ impl Connection {
         }
     }
 
-    /// Processes `length` bytes of encrypted input, and keeps an incomplete record at their end.
+    /// Processes `length` bytes of encrypted input. If they end with an incomplete TLS record, keeps it for the next
+    /// read.
     fn take(&mut self, input: &mut [u8], length: usize, context: &mut LoopContext) {
         let input = input.get_mut(..length).unwrap_or_default();
         let shaken = self.advance_handshake(input, context);

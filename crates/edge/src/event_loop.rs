@@ -334,7 +334,8 @@ impl EventLoop {
         self.from_core = items;
     }
 
-    /// Registers the sessions of the users of these vnodes at their new owners.
+    /// Registers with the core the sessions whose users belong to `vnodes`. These vnodes have new owners, which do not
+    /// know the connections that stayed open.
     fn register_sessions(&mut self, vnodes: &RestartedVnodes) {
         let mut sessions = Vec::new();
         self.for_each(|connection, _| {
@@ -378,7 +379,7 @@ impl EventLoop {
         Ok(())
     }
 
-    /// Ends the slowest connections if too much output waits for all together.
+    /// Ends the connections with the most unsent output, if that of all connections together exceeds the loop's limit.
     fn end_slowest(&mut self) {
         for key in self.waiting_output.take_slowest() {
             self.slab.at(key).into_iter().for_each(|connection| connection.end(&mut self.context));

@@ -104,8 +104,8 @@ enum HandshakeStep {
     Failed,
 }
 
-/// Does what rustls asks for in its current state. Returns the number of input bytes that rustls has used up, and the
-/// next step.
+/// Does what rustls asks for in its current state, and appends its output to `out`. Returns the number of input bytes
+/// that rustls has used up, and if the handshake can continue, needs more input, is done or has failed.
 fn step<Data>(
     UnbufferedStatus { discard, state }: UnbufferedStatus<'_, '_, Data>,
     out: &mut Vec<u8>,

@@ -10,8 +10,8 @@ use iris_types::limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN};
 
 use crate::slab::{Key, Slab};
 
-/// Connections that wait for a ClientHello, with the times at which they were accepted. Those that have sent one or
-/// have ended are not removed immediately, but later.
+/// Connections whose clients have not sent a complete ClientHello, with the times at which they were accepted. Those
+/// that have since sent one or ended stay in the queue until it is searched or grows too long.
 #[derive(Default)]
 pub(crate) struct HandshakeQueue(VecDeque<(Key, Monotonic)>);
 

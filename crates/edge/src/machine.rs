@@ -105,8 +105,8 @@ impl EdgeMachine {
         }
     }
 
-    /// Closes the connection if the worker that has restarted had its session, or may have had one of its unanswered
-    /// requests. The client reconnects and repeats these requests.
+    /// Closes the connection if the restarted worker had its session, or may have had one of its unanswered requests.
+    /// The client reconnects and repeats these requests.
     fn handle_restart(&mut self, restarted: &RestartedVnodes) {
         let Some(login) = &self.login else { return }; // The worker knows nothing of this connection.
         if restarted.include_home_of(&login.user) || self.connection.awaits_answer() {

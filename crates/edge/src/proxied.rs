@@ -63,8 +63,9 @@ impl Stage {
 }
 
 impl LoopContext {
-    /// Counts a new connection against the address of its client. If it comes from a proxy, that happens later, when
-    /// the client is known. Returns `None` if the connection has to be closed without an answer.
+    /// Counts a new connection against the address of its client, and returns the record of this, with the trusted
+    /// proxy from which it comes, if any. A proxy's connection is counted later, when the client is known. Returns
+    /// `None` if the address has too many connections, so that this one has to be closed without an answer.
     pub(crate) fn receive_connection(
         &mut self,
         socket: BorrowedFd<'_>,

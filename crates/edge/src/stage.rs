@@ -29,10 +29,10 @@ pub(crate) enum Stage {
     Handshake {
         tls: Box<Handshake>,
         until: Monotonic,
-        /// Files for browsers. `None` on the listener for other clients.
+        /// Files and allowed origins of the listener for browsers. `None` on the listener for other clients.
         site: Option<Arc<Site>>,
-        /// Proxy whose [`iris_protocol::proxy::ProxyHeader`] has to arrive before the handshake. `None` if there is
-        /// none.
+        /// Trusted proxy from which the connection comes. `None` if there is none, or once its
+        /// [`iris_protocol::proxy::ProxyHeader`], which precedes the handshake, has been read.
         proxy: Option<Proxy>,
     },
     Open {

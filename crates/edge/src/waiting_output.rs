@@ -8,7 +8,7 @@ use iris_types::Monotonic;
 
 use crate::slab::Key;
 
-/// The connections of an event loop for which output waits. Most of the time there are none.
+/// Amount of unsent output for each slow connection of an event loop, and the limit for all of them together.
 pub(crate) struct WaitingOutput {
     /// The output by the key of the connection.
     connections: BTreeMap<u64, Waiting>,

@@ -35,7 +35,7 @@ pub(crate) enum AdminRequest {
     ListDevices {
         user: String,
     },
-    /// The reply is a [`cluster::Report`] as JSON.
+    /// Request for the state of the cluster. The reply is a [`cluster::Report`] as JSON.
     Status,
     Plan(cluster::PlanChange),
     ListIsolations,

@@ -41,7 +41,7 @@ pub(crate) struct AdminSocket {
     pub(crate) core: Arc<iris_core::Core>,
     pub(crate) status: Arc<Status>,
     pub(crate) engine: Engine,
-    /// `None` if a database has the data.
+    /// The store that backups and repairs work on. `None` if the data are in a database, which has its own tools.
     pub(crate) backup: Option<Arc<backup::Source>>,
     pub(crate) recorder: backup::Recorder,
 }
@@ -176,7 +176,8 @@ impl AdminSocket {
         }
     }
 
-    /// Waits until a revocation is recorded beside the backups. Returns `text`, with a warning if it is not.
+    /// Waits until a revocation is recorded in the backup directories, so that a restore cannot undo it. Returns
+    /// `text`, with a warning appended if that has failed.
     async fn recorded(&self, text: String) -> String {
         match self.recorder.wait().await {
             Some(warning) => format!("{text}\nwarning: {warning}"),

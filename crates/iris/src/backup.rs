@@ -33,7 +33,7 @@ use since::Since;
 pub(crate) use restore::{check_restored, restore};
 pub(crate) use revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};
 
-/// Interval at which `iris backup --every` looks for a server while none is running.
+/// Interval at which `iris backup --every` tries again to reach the server, while it is not running.
 const LOOK_FOR_SERVER: Duration = Duration::from_secs(5);
 /// Maximum number of lost parts of the data that an error message lists.
 const LINES_MAX: usize = 20; // layout

@@ -35,8 +35,8 @@ impl Validity {
         now >= self.ends_at
     }
 
-    /// Describes the problem of a certificate that has ended, ends within 14 days, or is not valid yet. Returns `None`
-    /// if there is no problem.
+    /// Describes the problem of a certificate that has expired, expires within 14 days, or is not valid yet. Returns
+    /// `None` if there is no problem.
     pub(crate) fn problem(self, now: Timestamp) -> Option<String> {
         let Self { begins_at, ends_at } = self;
         if self.has_ended(now) {

@@ -28,7 +28,7 @@ use crate::clock::{date, wall};
 use crate::config::NODE_NAME_RULE;
 
 const DAY_MS: u64 = 86_400_000; // layout
-/// Beginning of the name of an authority. The id of its cluster follows.
+/// Beginning of the common name in the certificate of a cluster's certificate authority. The cluster's id follows.
 const AUTHORITY: &str = "Iris cluster ";
 
 pub(crate) fn run(command: &Certs) -> Result<()> {
@@ -74,9 +74,9 @@ fn init(directory: &Path) -> Result<()> {
     Ok(())
 }
 
-/// An authority that `init` has made.
+/// The certificate authority of a cluster, read from the files that `iris admin certs init` has written.
 struct Authority {
-    /// Folder with the files of the nodes.
+    /// Folder with the certificates and private keys of the nodes.
     nodes: PathBuf,
     cluster: String,
     issuer: Issuer<'static, KeyPair>,
@@ -170,7 +170,8 @@ fn authority_params(cluster: &str) -> Result<CertificateParams> {
     Ok(params)
 }
 
-/// Makes a certificate valid for some days, and returns its end. It begins a day ago, because clocks differ.
+/// Makes a certificate valid for `days` from now on, and returns the time at which it expires. Its validity begins a
+/// day ago, because clocks differ.
 fn set_validity(params: &mut CertificateParams, days: u16) -> Timestamp {
     let now = wall().0;
     let at = |ms| (UNIX_EPOCH + Duration::from_millis(ms)).into();

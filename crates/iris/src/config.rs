@@ -26,7 +26,7 @@ const WEB_PORT_DISTANCE: u16 = 1_000;
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Config {
-    /// Parts of the server that this process runs. The command line says that, see [`Self::with_role`].
+    /// Parts of the server that this process runs. It comes from `--role`, not from the file: see [`Self::with_role`].
     #[serde(skip)]
     pub(crate) role: Role,
     #[serde(default)]
@@ -35,7 +35,7 @@ pub(crate) struct Config {
     pub(crate) web: Option<Web>,
     #[serde(default)]
     pub(crate) proxies: Proxies,
-    /// Certificate for clients. Only a core may be without one.
+    /// Certificate and key for connections of clients. Only a core without an edge may leave them out.
     pub(crate) tls: Option<Tls>,
     pub(crate) tokens: Tokens,
     #[serde(default)]
@@ -45,7 +45,7 @@ pub(crate) struct Config {
     pub(crate) limits: Limits,
     #[serde(default)]
     pub(crate) worker: Worker,
-    /// `None` if this process is the whole server.
+    /// Settings of this process as a node of a cluster. `None` if this process is the whole server.
     pub(crate) cluster: Option<Cluster>,
 }
 
@@ -111,7 +111,7 @@ pub(crate) struct Tokens {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Admin {
     pub(crate) listen: SocketAddr,
-    /// An edge does not use it.
+    /// Path of the Unix socket through which `iris admin` reaches the server. An edge without a core does not open it.
     #[serde(default = "admin_socket")]
     pub(crate) socket: PathBuf,
 }

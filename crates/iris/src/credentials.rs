@@ -41,7 +41,8 @@ impl<Files: Clone, Settings> InUse<Files, Settings> {
         Self { files: files.clone(), settings, validity: RwLock::new(validity) }
     }
 
-    /// Uses what was read again, or logs why that has failed. `what` names the certificate.
+    /// Replaces the certificate in use by the one in `read`, which was read from its files after SIGHUP. If `read` is
+    /// an error, logs it and keeps the former certificate. `what` names the certificate in the log.
     fn renew(
         &self,
         what: &str,
@@ -87,7 +88,8 @@ impl Credentials {
         self.clients.as_ref().map(|clients| clients.settings.clone())
     }
 
-    /// Returns the same for connections to other nodes, `None` if there are none.
+    /// Returns the certificate and key for connections to other nodes, `None` outside a cluster. The caller can keep
+    /// the value: after a reload it contains the new certificate.
     pub(crate) fn identity(&self) -> Option<Identity> {
         self.nodes.as_ref().map(|nodes| nodes.settings.clone())
     }

@@ -124,7 +124,8 @@ impl Places {
         self.storage.directory.as_deref()
     }
 
-    /// Returns the addresses at which the server uses TLS. The second value is `true` for the listener for browsers.
+    /// Returns the addresses at which the server accepts clients over TLS, each with `true` if it is the one for
+    /// browsers.
     pub(crate) fn secured(&self) -> impl Iterator<Item = (SocketAddr, bool)> {
         let [clients, browsers, _] = self.listen;
         [clients.map(|listen| (listen, false)), browsers.map(|listen| (listen, true))].into_iter().flatten()

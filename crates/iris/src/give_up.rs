@@ -14,7 +14,8 @@ use crate::clock::wall;
 use crate::data_key;
 use crate::storage::Storage;
 
-/// Prints what is lost. With `accept_loss` also gives it up.
+/// Runs `iris repair --give-up`: prints which data in the run files are lost. With `accept_loss`, also changes the
+/// store so that the server goes on without them for good.
 pub(crate) fn run(server: &ServerSelection, accept_loss: bool) -> Result<()> {
     let config = server.configuration()?.storage;
     let directory = config.directory()?;

@@ -19,7 +19,7 @@ use crate::status::{Phase, Status};
 pub(crate) struct Health {
     pub(crate) status: Arc<Status>,
     pub(crate) credentials: Arc<Credentials>,
-    /// Links of this process's edge to the cores of a cluster.
+    /// Links of this process's edge to the cores of a cluster. `None` without an edge or outside a cluster.
     pub(crate) links: Option<Arc<EdgeLinks>>,
     pub(crate) core: Option<Arc<Core>>,
     pub(crate) statistics: Arc<dyn Fn() -> serde_json::Value + Send + Sync>,
@@ -60,7 +60,7 @@ async fn ready(State(health): State<Health>) -> impl IntoResponse {
     (code, problems.fold(text.to_owned(), |text, problem| text + &problem + "\n"))
 }
 
-/// Describes the vnodes that have no owner, if others have one.
+/// Returns a text with the number of vnodes that have no owner. Returns `None` if all vnodes have one, or none has.
 fn without_owner(LinkStatus { vnodes, vnodes_with_owner, .. }: LinkStatus) -> Option<String> {
     (1..vnodes)
         .contains(&vnodes_with_owner)

@@ -18,11 +18,11 @@ use crate::cli::ServerSelection;
 use crate::server;
 use crate::storage::Storage;
 
-/// Key of the register that says if a copy is whole. A store that began empty does not have it.
+/// Key of the register that says if the import into this store is complete. A store without an import does not have it.
 const REGISTER: &str = "import";
 const UNFINISHED: &[u8] = b"unfinished";
 const WHOLE: &[u8] = b"whole";
-/// Registers that are set with one statement.
+/// Greatest number of registers that an import writes with one compare-and-set.
 const REGISTERS_PER_CHANGE: usize = 32;
 /// Error for a source that has nothing to copy.
 const NO_DATA: &str =
@@ -30,7 +30,7 @@ const NO_DATA: &str =
 /// Advice for an operator whose target has to be empty.
 const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CASCADE in the database";
 
-/// Returns an error if the store has only a part of the data of another one.
+/// Returns an error if an import into this store was interrupted, so that it has only a part of the data.
 pub(crate) fn check_imported(engine: &Engine) -> Result<()> {
     if is_unfinished(engine)? {
         bail!("the import into this store was interrupted: run `iris admin import` again");
@@ -152,7 +152,7 @@ fn begin(to: &Engine) -> Result<()> {
     set(to, &[(REGISTER.to_owned(), UNFINISHED.into())])
 }
 
-/// Sets registers to these values, and reads them again.
+/// Sets registers to these values, and reads them back to verify them.
 fn set(to: &Engine, values: &[(String, bytes::Bytes)]) -> Result<()> {
     let mut changes = Vec::new();
     for (key, bytes) in values {
@@ -170,15 +170,15 @@ fn set(to: &Engine, values: &[(String, bytes::Bytes)]) -> Result<()> {
     Ok(())
 }
 
-/// Writes runs to an engine, many at a time.
+/// Writes the runs of an import to the target engine, many at a time.
 struct Copy<'a> {
     to: &'a Engine,
-    /// Runs that were there before.
+    /// Runs that the target already has, from an interrupted import.
     found: BTreeMap<RunName, RunInfo>,
     waiting: Vec<NewRun>,
-    /// Size of the runs in `waiting`.
+    /// Size in bytes of the runs in `waiting`, which are not written yet.
     bytes: usize,
-    /// Number of runs that were not there before.
+    /// Number of runs that this import has written, not counting those in `found`.
     written: usize,
 }
 
@@ -189,7 +189,8 @@ impl Copy<'_> {
         if self.bytes >= DATABASE_BATCH_BYTES { self.write() } else { Ok(()) }
     }
 
-    /// Writes the waiting runs that are missing, and compares all of them with what the engine then has.
+    /// Writes the runs in `waiting` that the target does not have yet. Then reads all runs in `waiting` back from the
+    /// target to verify them.
     fn write(&mut self) -> Result<()> {
         self.bytes = 0;
         let waiting = std::mem::take(&mut self.waiting);

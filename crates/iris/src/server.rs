@@ -209,7 +209,8 @@ pub(crate) fn try_start(config: &Config) -> Result<()> {
     }
 }
 
-/// Starts the core without accepting clients, and stops it as soon as everything is in runs and directory entries.
+/// Starts the core without accepting clients, and stops it as soon as it has flushed all vnodes. Afterwards the logs
+/// are not needed, so `iris admin import` can copy the data without them.
 ///
 /// # Errors
 /// The reason for which a server would not start.
@@ -229,7 +230,8 @@ pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
     }
 }
 
-/// Repeats the revocations that a restore has undone, if there are any. This takes a core of its own, which no edge can reach.
+/// Repeats the revocations that a restore has undone, if there are any. Starts a temporary core for this that no edge
+/// can reach, so that no revoked token is accepted meanwhile.
 async fn finish_restore(config: &Config, storage: Option<&Storage>) -> Result<()> {
     let Some(storage) = storage else { return Ok(()) }; // There are no files.
     if !has_revocations_to_repeat(&storage.engine())? {
@@ -253,8 +255,8 @@ fn start_task<T: Debug + Send + 'static>(name: &'static str, task: impl Future<O
     });
 }
 
-/// Waits until the core of this process is ready, and until a core has greeted the edge of a cluster. Returns `false` if
-/// the operator stops the server before.
+/// Waits until the core of this process is ready, if there is one. The edge of a cluster also waits until any core has
+/// answered on its link. Returns `false` if the operator stops the server first.
 async fn is_ready(
     (mut waits_for_core, links): (bool, &Links),
     reported: &mut mpsc::Receiver<CoreEvent>,

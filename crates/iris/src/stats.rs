@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 use crate::storage::Storage;
 use iris_store_local::LocalEngine;
 
-/// Returns a function for the page `/stats`. At each call it returns the current values of all counters. Those of a part
-/// that this process does not have are absent, and those of the store if a database has the data.
+/// Returns a function for the page `/stats`. At each call it returns the current values of all counters. A section is
+/// `null` if this process lacks that part of the server, and `store` is `null` if the data are in a database.
 pub(crate) fn source(
     core: Option<(&Arc<Core>, &Storage)>,
     edge: &Arc<OnceLock<Edge>>,

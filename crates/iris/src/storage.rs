@@ -57,7 +57,8 @@ impl Storage {
         Ok(storage)
     }
 
-    /// Returns the identity of the data, and creates it at the first start. No worker may start before this.
+    /// Returns the register `cell` (format, cluster id, generation, number of vnodes), and creates it at the first
+    /// start. No worker may start before this.
     ///
     /// # Errors
     /// The data have another number of vnodes than `worker`, or the engine fails.
@@ -78,12 +79,12 @@ impl Storage {
         })
     }
 
-    /// Opens a data directory whose restore is not finished.
+    /// Opens a data directory that is still marked as being restored, so that `iris restore` can finish its work.
     pub(crate) fn open_restored(config: &config::Storage) -> Result<Self> {
         Self::checked(Self::Files(Files::open(config, config.directory()?)?))
     }
 
-    /// Refuses data of a newer format, so that no command changes them.
+    /// Returns `storage`, or an error if a newer version of Iris has written its data, so that no command changes them.
     fn checked(storage: Self) -> Result<Self> {
         Cell::read(&storage.engine())?;
         Ok(storage)
@@ -97,7 +98,7 @@ impl Storage {
         }
     }
 
-    /// Returns the keys of all encrypted registers.
+    /// Returns the keys of all registers, except the one with the data key, which is not encrypted like the others.
     pub(crate) fn registers(&self) -> Result<Vec<String>> {
         let stored = match self {
             Self::Files(files) => files.local.engine(),

@@ -57,7 +57,8 @@ impl From<io::Error> for PeerError {
 }
 
 impl PeerError {
-    /// Returns `true` if the other machine has refused or reset the connection, as it does when the process is gone.
+    /// Returns `true` if the other machine has refused, reset or closed the connection, as it does when the process is
+    /// gone.
     pub(crate) fn is_refusal_or_reset(&self) -> bool {
         match self {
             Self::Network(error) => error.kind() == ErrorKind::ConnectionRefused,
@@ -66,10 +67,10 @@ impl PeerError {
     }
 }
 
-/// The pause between attempts to connect to one address, and what the log has said about them.
+/// State of the attempts to connect to one address: the source of random pauses, and the last failure that was logged.
 pub(crate) struct Retries {
     random: fastrand::Rng,
-    /// The last reason that was logged.
+    /// Text of the last failure that was logged. Empty if there was none since the last successful connection.
     reason: String,
 }
 
@@ -79,7 +80,7 @@ impl Retries {
         Self { random: fastrand::Rng::with_seed(seed), reason: String::new() }
     }
 
-    /// Records that an attempt has worked, so that its end is logged.
+    /// Records that a connection was opened, so that the next failure is logged even if it is the same as the last one.
     pub(crate) fn reset(&mut self) {
         self.reason.clear();
     }
@@ -102,8 +103,8 @@ impl Retries {
     }
 }
 
-/// Connects to a core as a node with this role. TLS checks that the other end is a core of this cluster, because that is
-/// the name for which it is asked.
+/// Connects to the core at `address`, as a node with this role. TLS checks that the other end's certificate has the DNS
+/// name that all cores of this cluster share.
 pub(crate) async fn connect(node: &Node, role: NodeRole, address: &str) -> Result<Stream, PeerError> {
     let socket = connect_socket(address).await?;
     socket.set_nodelay(true)?;
@@ -115,7 +116,7 @@ pub(crate) async fn connect(node: &Node, role: NodeRole, address: &str) -> Resul
     Ok(stream.into())
 }
 
-/// Tries each address of a name, each with its own time limit.
+/// Opens a TCP connection to `address` (`host:port`). Tries each IP address of the host, each with its own time limit.
 async fn connect_socket(address: &str) -> Result<TcpStream, PeerError> {
     let mut last = Err(PeerError::Network(ErrorKind::AddrNotAvailable.into()));
     for one in within(LINK_GREETING_MS_MAX, tokio::net::lookup_host(address)).await? {
@@ -151,7 +152,7 @@ async fn within<T>(limit_ms: u64, work: impl Future<Output = io::Result<T>>) -> 
 /// A state machine at one end of a connection, with the queues around it.
 pub(crate) trait End {
     fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError>;
-    /// Does what is due.
+    /// Does the work that is due at `now`, such as sending a heartbeat. An error ends the connection.
     fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError>;
     /// Appends output. It is called only when all earlier output is written.
     fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic);

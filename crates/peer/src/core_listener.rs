@@ -39,13 +39,13 @@ pub struct CoreListener {
 struct Shared {
     config: CoreListenerConfig,
     tasks: Tasks,
-    /// Room for the connections of edges, and of cores.
+    /// Semaphore that limits the connections from edges to `EDGES_MAX`. `cores` does the same for those from cores.
     edges: Semaphore,
     cores: Semaphore,
     refusals: Mutex<Refusals>,
 }
 
-/// Refused connections that the log has not mentioned.
+/// Number of refused connections since the last log line about them, and the earliest time of the next line.
 #[derive(Default)]
 struct Refusals {
     count: u64,
@@ -158,7 +158,7 @@ impl Shared {
     }
 }
 
-/// An edge that the core knows until this value is dropped.
+/// Guard that removes an edge from the core when it is dropped.
 struct ConnectedEdge<'a> {
     core: &'a dyn LinkedCore,
     number: u32,

@@ -23,7 +23,8 @@ struct Shared {
     node: Node,
     tasks: Tasks,
     on_refused: Arc<dyn Fn(&str) + Send + Sync>,
-    /// Queue of each address for which a task runs.
+    /// Queue of messages for each core, by its address. A queue exists as long as a task connects or sends to that
+    /// address.
     queues: Mutex<BTreeMap<String, Queue>>,
 }
 
@@ -48,7 +49,8 @@ impl CoreSender {
     }
 
     /// Sends a message to the core at `address`, and connects if there is no connection. Never blocks. The message is
-    /// dropped if the queue is full, or if the connection cannot be opened or ends. An open connection stays open.
+    /// dropped if the queue is full, or if the connection cannot be opened or ends. The connection is kept for later
+    /// messages.
     pub fn send(&self, address: &str, message: Vec<u8>) {
         if message.len() > CORE_MESSAGE_BYTES_MAX {
             return tracing::error!(bytes = message.len(), "a message to the core at {address} is too long");
@@ -67,7 +69,8 @@ impl CoreSender {
 }
 
 impl Shared {
-    /// Connects to one address, again and again while new messages come.
+    /// Connects to the core at `address` and sends its queue. After a failure, drops the queued messages and pauses.
+    /// Then connects again if there are new messages, and otherwise returns.
     async fn dial(self: Arc<Self>, address: String, wake: Arc<Notify>) {
         let mut retries = Retries::new(&self.node);
         loop {

@@ -24,9 +24,9 @@ pub struct EdgeLinks {
 /// State of the links of an edge, for operators.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LinkStatus {
-    /// Links whose core has greeted.
+    /// Number of open links: those on which the core's greeting has arrived.
     pub links: usize,
-    /// Number of all vnodes, 0 until a core has greeted.
+    /// Number of vnodes of the deployment. 0 until the first core has sent its greeting.
     pub vnodes: usize,
     pub vnodes_with_owner: usize,
 }
@@ -38,22 +38,23 @@ struct Shared {
     configured: Vec<String>,
     /// Queues to the event loops, in the order of their numbers.
     inboxes: Vec<Arc<dyn EdgeLink>>,
-    /// Becomes `true` when the first core greets.
+    /// Flag that becomes `true` when the first greeting of a core arrives.
     has_greeted: watch::Sender<bool>,
     state: Mutex<State>,
 }
 
 #[derive(Default)]
 struct State {
-    /// `None` until a core has said how many vnodes there are.
+    /// Routes to the owners of the vnodes. `None` until a core's greeting has said how many vnodes there are.
     routes: Option<Routes>,
     links: BTreeMap<LinkId, Link>,
     last_link: u32,
-    /// Addresses that the linked cores have named.
+    /// Addresses of the cores of the cluster, as the linked cores have reported them.
     members: BTreeSet<String>,
-    /// Addresses for which a task runs.
+    /// Addresses of cores to which a task is connected, or tries to connect.
     dialled: BTreeSet<String>,
-    /// Buffers for the messages to all event loops, and to each. They are empty between two calls.
+    /// Buffer for the messages that the routes have for the event loops. `batches` has one for each event loop, into
+    /// which they are sorted. All are empty between two calls of `Shared::change`.
     messages: Vec<ToEdge>,
     batches: Vec<Vec<ToEdge>>,
 }
@@ -69,8 +70,8 @@ struct Link {
 }
 
 impl EdgeLinks {
-    /// Begins to dial the cores at these addresses, and later those that they name. `inboxes` has the queue of each event
-    /// loop, in the order of their numbers.
+    /// Begins to connect to the cores at the addresses `cores`, and later to the other cores that these report.
+    /// `inboxes` has the queue of each event loop, in the order of their numbers.
     ///
     /// # Errors
     /// The system's error if the thread cannot be started.
@@ -84,7 +85,8 @@ impl EdgeLinks {
         Ok(Self { shared, _thread: thread })
     }
 
-    /// Waits until a core has greeted. Before that the edge takes no message, because it cannot compute its vnode.
+    /// Waits until the first greeting of a core has arrived, with the number of vnodes. Before that the edge takes no
+    /// message, because it cannot compute the message's vnode.
     pub async fn first_greeting(&self) {
         // The sender lives as long as `self`.
         let _ = self.shared.has_greeted.subscribe().wait_for(|has_greeted| *has_greeted).await;
@@ -112,8 +114,8 @@ impl CoreLink for EdgeLinks {
 }
 
 impl Shared {
-    /// Changes the routes, wakes the links that have messages now, and delivers those for the event loops. The lock is held
-    /// until then, so that they arrive in their order.
+    /// Applies `change` to the routes. Then wakes the links that have messages to send, and delivers the messages for
+    /// the event loops. The lock is held all the time, so that these arrive in their order.
     fn change(&self, change: impl FnOnce(&mut Routes, Monotonic)) {
         let State { routes, links, messages, batches, .. } = &mut *lock(&self.state);
         let Some(routes) = routes else { return }; // No core has greeted yet.
@@ -147,7 +149,7 @@ impl Shared {
         }
     }
 
-    /// Starts a task for each known address that has none.
+    /// Starts a task that connects to each configured or reported address of a core, unless there is one already.
     fn dial_new(self: &Arc<Self>, state: &mut State) {
         for address in self.configured.iter().chain(&state.members) {
             if state.dialled.len() < CORES_MAX && state.dialled.insert(address.clone()) {
@@ -156,7 +158,8 @@ impl Shared {
         }
     }
 
-    /// Keeps a link to one address. Once nobody names the address any more, an open link stays until its core ends it.
+    /// Keeps a link to the core at `address`, and connects again whenever it ends. Returns if the link has ended and
+    /// the address is neither configured nor reported by a linked core.
     async fn dial(self: Arc<Self>, address: String) {
         let mut retries = Retries::new(&self.node);
         loop {
@@ -228,7 +231,8 @@ impl Shared {
         Ok(id)
     }
 
-    /// Records the members that a core has named. An address is dialled as long as any linked core names it.
+    /// Records the addresses of cores that the core at link `id` has reported, and connects to new ones. The edge keeps
+    /// connecting to an address as long as any linked core reports it.
     fn set_members(self: &Arc<Self>, id: LinkId, members: &Arc<[String]>) {
         let mut state = lock(&self.state);
         if let Some(link) = state.links.get_mut(&id) {
@@ -245,7 +249,7 @@ struct OpenLink<'a> {
     address: &'a str,
     end: EdgeEnd,
     wake: &'a Arc<Notify>,
-    /// `None` until the core has greeted.
+    /// Number of this link in the routes. `None` until the core's greeting has arrived.
     id: Option<LinkId>,
     /// Buffer for messages of the core. It is empty between two calls.
     received: Vec<ToEdge>,

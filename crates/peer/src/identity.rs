@@ -12,9 +12,9 @@ use rustls_pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
 
 use crate::names::{NodeNames, NodeRole};
 
-/// Application protocol of a link from an edge to a core.
+/// Protocol name (ALPN) in the TLS handshake of a link from an edge to a core.
 pub const ALPN_OF_EDGES: &[u8] = b"iris-peer/1";
-/// Application protocol of a connection from a core to another one.
+/// Protocol name (ALPN) in the TLS handshake of a connection from a core to another one.
 pub const ALPN_OF_CORES: &[u8] = b"iris-cores/1";
 
 /// Certificate and key of this node, and the authorities that it trusts. Clones share them, so [`Self::replace`] applies to
@@ -103,7 +103,7 @@ impl Identity {
 }
 
 impl Settings {
-    /// Returns the settings with which this node connects to a core, in one of its roles.
+    /// Returns the TLS settings with which this node connects to a core: as an edge or as a core, by `role`.
     pub(crate) fn client(&self, role: NodeRole) -> Arc<ClientConfig> {
         Arc::clone(match role {
             NodeRole::Edge => &self.edge,

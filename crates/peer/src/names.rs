@@ -13,7 +13,7 @@ use std::fmt;
 use x509_parser::extensions::GeneralName;
 
 const DOMAIN: &str = ".iris.internal";
-/// Bytes of one label of a DNS name.
+/// Greatest number of bytes in a part of a DNS name between two dots.
 const LABEL_BYTES_MAX: usize = 63; // layout
 
 /// Role of a node at one end of a connection.
@@ -59,7 +59,8 @@ impl NodeNames {
         (Self::is_valid(node) && Self::is_valid(cluster)).then_some(own)
     }
 
-    /// Returns `true` if a node or a cluster can have this name: up to 63 small letters, digits, and hyphens inside.
+    /// Returns `true` if a node or a cluster can have this name: 1 to 63 lower-case letters, digits and hyphens, with
+    /// no hyphen at either end.
     #[must_use]
     pub fn is_valid(name: &str) -> bool {
         (1..=LABEL_BYTES_MAX).contains(&name.len())

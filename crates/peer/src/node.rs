@@ -19,7 +19,7 @@ pub struct Node {
     pub identity: Identity,
     /// Random id of this process.
     pub process: [u8; 16],
-    /// Function that reads both clocks of the system: the time of the calendar, and a time that never jumps.
+    /// Function that reads both clocks of the system: the wall clock and the monotonic clock.
     pub clock: Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>,
     /// Function that is called after a defect in this crate. The process has to exit.
     pub on_failure: Arc<dyn Fn(String) + Send + Sync>,
@@ -96,7 +96,7 @@ impl Drop for Thread {
 }
 
 impl Tasks {
-    /// Starts a task that reports its panics.
+    /// Starts a task. If it panics, `on_failure` is called.
     pub(crate) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) -> AbortHandle {
         let (reporter, task) = (PanicReporter(Arc::clone(&self.on_failure)), Box::pin(task));
         let reported = async move {
@@ -107,7 +107,7 @@ impl Tasks {
     }
 }
 
-/// Reports a panic of the task that drops this value.
+/// Guard that a task holds. It calls `Node::on_failure` if it is dropped because the task panics.
 struct PanicReporter(Arc<dyn Fn(String) + Send + Sync>);
 
 impl Drop for PanicReporter {

@@ -54,7 +54,8 @@ impl EntryKind {
         }
     }
 
-    /// Returns the number of the kind in a Batch. 3 is the number of Sent, which is no entry.
+    /// Returns the byte with which an item of this kind begins in a Batch. 3 is missing, because it marks the answer
+    /// Sent.
     pub(crate) const fn number(self) -> u8 {
         match self {
             Self::Delivery => 1,
@@ -274,13 +275,14 @@ impl<'a> EntryEncoder<'a> {
     }
 }
 
-/// Returns `true` if items of a Batch with this number begin with their length. Clients that do not know the kind can
-/// then skip them.
+/// Returns `true` if items of a Batch whose kind has this number contain their length. Clients that do not know the
+/// kind can then skip them.
 pub(crate) const fn has_length(number: u8) -> bool {
     number >= 16
 }
 
-/// Appends an item of a Batch: its number, its length if [`has_length`] says so, and the fields that `write` appends.
+/// Appends an item of a Batch: the number of its kind, its length if [`has_length`] says so, and the fields that
+/// `write` appends.
 fn put_item(out: &mut Vec<u8>, number: u8, write: impl FnOnce(&mut Vec<u8>)) {
     out.push(number);
     if !has_length(number) {

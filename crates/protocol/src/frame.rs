@@ -123,8 +123,8 @@ pub enum ServerFrame {
     Hello(ServerHello),
     Ready(Ready),
     Refused(Refused),
-    /// An answer that fits one frame. Answers to logins, refusals, and pages of an inbox or a history have frames of
-    /// their own.
+    /// An answer that fits one frame, with the id of its request. Answers to logins, refusals, and pages of an inbox or
+    /// a history are other variants.
     Answer(RequestId, Answer),
     /// An inbox entry of any kind.
     Entry(Entry),
@@ -212,7 +212,7 @@ impl ClientFrame {
         }
     }
 
-    /// Appends the frame. Messages of a SendBatch that were refused are left out, because their content is not known.
+    /// Appends the frame to `out`. Items of a SendBatch that hold an error code instead of a message are left out.
     ///
     /// # Errors
     /// [`FrameTooLong`] if a list does not fit. `out` is then unchanged.

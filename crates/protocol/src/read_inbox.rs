@@ -126,7 +126,8 @@ pub(crate) fn read_message(reader: &mut Reader<'_>, is_of_group: bool) -> Result
     Ok(InboxMessage { conversation, seq, id, from, with, origin: None, sent_at, body })
 }
 
-/// Returns the field after the sender: the other member, 0 bytes if that is the sender; or the title of the group.
+/// Returns the bytes that name the conversation in a Delivery or GroupDelivery: the title of the group, or the name of
+/// the other member. They are empty if the other member is the sender.
 fn conversation_name(message: &InboxMessage) -> &[u8] {
     match &message.with {
         ConversationTitle::User(user) if *user == message.from => &[],

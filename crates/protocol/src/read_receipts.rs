@@ -74,8 +74,8 @@ impl Payload for ReceiptPage {
 
 const ITEM_BYTES_MIN: usize = 18;
 
-/// Appends the fields of a Receipt. This is an inbox entry for the author in a direct conversation: the other member
-/// has received and read the messages up to these places.
+/// Appends the fields of a Receipt. This is an inbox entry for the author in a direct conversation: it says up to which
+/// `seq` the other member has received the messages, and up to which the member has read them.
 ///
 /// ```text
 /// 0    8  offset

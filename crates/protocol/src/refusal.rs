@@ -70,8 +70,8 @@ pub(crate) fn put_code(out: &mut Vec<u8>, code: ErrorCode) {
     out.push(u8::from(code.is_retryable()));
 }
 
-/// Reads an error code, and the byte that says if the request may be repeated. A code that only a newer server knows is
-/// replaced by a known one for which this byte is the same.
+/// Reads an error code, and the byte that says if the request may be repeated. A code that only a newer server knows
+/// becomes `unavailable` if the request may be repeated, otherwise `bad_frame`.
 pub(crate) fn read_code(reader: &mut Reader<'_>) -> Result<ErrorCode, DecodeError> {
     let (number, is_retryable) = (reader.u16()?, reader.flag()?);
     let stand_in = if is_retryable { ErrorCode::Unavailable } else { ErrorCode::BadFrame };

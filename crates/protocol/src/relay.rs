@@ -15,9 +15,11 @@ use crate::refusal::{put_code, read_code};
 use crate::wire::{DecodeError, Reader, put_name, put_u16, put_u32, put_u64};
 use crate::{presence, typing};
 
-/// Request id in relayed frames.
+/// Request id in all frames of the client protocol that pass between edge and core. The real id is in a field of the
+/// link.
 const ID: RequestId = RequestId(1);
-/// Least number of bytes of an entry: the header of a frame, an offset, and no device.
+/// Least number of bytes of an inbox entry between edge and core: the header of a frame, an offset, and the length of
+/// an empty device name.
 const ENTRY_BYTES_MIN: usize = 12;
 
 /// First byte of an answer, which tells its layout.

@@ -193,7 +193,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a number of items (2 bytes), and then the items. The number may be wrong, so memory is reserved only for
-    /// the bytes that were received.
+    /// as many items of `item_bytes_min` bytes as fit the rest of the payload.
     pub fn list<T>(
         &mut self,
         item_bytes_min: usize,

@@ -29,7 +29,7 @@ use crate::{Disk, DiskError, Finding, Reason};
 
 /// Temporary name of a run file's copy while it is being written.
 const NEW: &str = "runs/new";
-/// Number of bytes that are read and written at a time.
+/// Number of bytes of a file that a backup reads or writes with one call.
 const READ_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
 
 /// A file that belongs to a backup, with its checksum.
@@ -99,7 +99,7 @@ pub enum BackupError {
 
 /// State of the store at the start of a backup. The listed segments and run files are copied afterwards.
 struct Snapshot {
-    /// Number of the hold (`hold.rs`) that keeps the files of this state.
+    /// Number of the backup's hold (`hold.rs`), which prevents that the listed files are removed or used again.
     hold: u64,
     store: [u8; 16],
     position: u64,
@@ -142,8 +142,8 @@ impl LocalEngine {
         self.shared.copy_to(snapshot, target)
     }
 
-    /// Returns the number of the backup that is under way, if there is one. Until it ends, the engine keeps files on
-    /// the disk that it no longer needs itself.
+    /// Returns the number that identifies the backup that is under way, or `None` if there is none. Until it ends, the
+    /// engine keeps files on the disk that it no longer needs itself.
     #[must_use]
     pub fn backup_under_way(&self) -> Option<u64> {
         self.shared.active_hold()

@@ -46,8 +46,8 @@ pub(crate) enum BlockKind<'a> {
     Damaged,
 }
 
-/// Encodes a block into `into`, which has to be [`BLOCK_BYTES`] long. The payload is given in two parts, which may be
-/// empty.
+/// Encodes a block into `into`, which has to be [`BLOCK_BYTES`] long. `number` is its place in its file, and `position`
+/// is the log position of its frame. The two parts of `payload` are joined, and each may be empty.
 pub(crate) fn write(into: &mut [u8], number: u32, owner: Owner, position: u64, payload: [&[u8]; 2]) {
     into[4..8].copy_from_slice(&number.to_be_bytes());
     into[8..24].copy_from_slice(&owner.log);

@@ -16,7 +16,8 @@ pub(crate) struct Catalog {
     pub(crate) dropped: BTreeSet<RunName>,
 }
 
-/// Properties of a log that cannot be read from its segments.
+/// The register journal's data about one log: its end if it is sealed, and how far it is trimmed. The log's segments do
+/// not show this.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LogEntry {
     pub(crate) sealed: Option<LogEnd>,

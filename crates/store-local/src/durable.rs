@@ -49,8 +49,8 @@ pub(crate) fn sync_directory(disk: &dyn Disk, directory: &str) -> Result<(), Dis
     disk.sync_directory(directory).map_err(fatal)
 }
 
-/// Converts an error in the middle of a change, so that it is not reported as a lack of space or of file descriptors.
-/// After such an error the caller must not try again.
+/// Converts a lack of space or of file descriptors to an I/O error, which poisons the engine. Other errors stay as they
+/// are. Used when a change of the files is half done, so that the caller must not try again.
 pub(crate) fn fatal(error: DiskError) -> DiskError {
     match error {
         DiskError::NoSpace | DiskError::TooManyFiles => {

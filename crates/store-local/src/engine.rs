@@ -47,7 +47,7 @@ pub(crate) struct Shared {
     pub(crate) config: Config,
     pub(crate) store: [u8; 16],
     pub(crate) health: Health,
-    /// Locked while a new log is created.
+    /// Lock that is held while a log is created, so that two threads cannot create the same log.
     pub(crate) creating: Mutex<()>,
     pub(crate) logs: RwLock<BTreeMap<LogId, Arc<Log>>>,
     pub(crate) spares: Spares,
@@ -171,8 +171,9 @@ impl Shared {
         Ok(FreeSpace { free_bytes, reserve_bytes, low: free_bytes < reserve_bytes })
     }
 
-    /// Returns the positions for the durable mark. The list of logs is read before the position of the register
-    /// journal, so that the journal up to this position names every log of the mark.
+    /// Returns the positions up to which the register journal and the unsealed logs are durable now, for the durable
+    /// mark. The list of logs is read before the position of the register journal, so that the journal up to this
+    /// position names every log of the mark.
     pub(crate) fn durable_now(&self) -> DurablePositions {
         let logs = self.logs.read().unwrap_or_else(PoisonError::into_inner);
         let (own, found): (Vec<&Arc<Log>>, Vec<&Arc<Log>>) =

@@ -4,7 +4,7 @@ use iris_store::StoreError;
 
 use crate::DiskError;
 
-/// Reason for which a store cannot be opened. Nothing in its directory was changed.
+/// Reason for which a store cannot be opened. After `Locked` and `Refused`, nothing in its directory was changed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
     #[error("another process uses the data directory")]
@@ -59,7 +59,7 @@ impl Finding {
         Self { reason, file: file.to_owned(), offset, detail: detail.into() }
     }
 
-    /// Returns what an operator should do first about a start that this finding prevents.
+    /// Returns a text that tells an operator what to do first if the server refuses to start because of this finding.
     #[must_use]
     pub const fn advice(&self) -> &'static str {
         match self.reason {
@@ -73,7 +73,8 @@ impl Finding {
         }
     }
 
-    /// Returns `true` for damage that a faulty disk can cause. Other damage shows that somebody has exchanged files.
+    /// Returns `true` for the kinds of findings that a faulty disk can cause in a log: corrupt, missing or unreadable
+    /// parts. The readable rest of the log may then still be used, unlike after files were exchanged.
     pub(crate) const fn is_damage(&self) -> bool {
         use Reason::{CorruptBlock, CorruptFrame, Gap, MissingFile, Unreadable};
         matches!(self.reason, CorruptBlock | CorruptFrame | Gap | MissingFile | Unreadable)

@@ -20,8 +20,8 @@ pub(crate) struct FoundLog {
     pub(crate) sealed: Option<LogEnd>,
     pub(crate) end: LogEnd,
     pub(crate) segments: Vec<Segment>,
-    /// Last position that the register journal had when the log's frames were written. A journal that ends earlier has
-    /// lost commits, or was replaced by an older copy.
+    /// Highest position of the register journal that the log's frames record. Each frame records the position at the
+    /// time of its writing. A journal that ends earlier has lost commits, or was replaced by an older copy.
     pub(crate) registers: u64,
     /// The last segment of the log, if the log is not sealed.
     pub(crate) last: Option<LastSegment>,
@@ -54,7 +54,7 @@ struct SegmentReader<'a> {
     chain: Option<u64>,
 }
 
-/// Amount of data that is read and checked when a store is inspected.
+/// Choice of the logs that are read and checked when a store is inspected: those that a start needs, or all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Depth {
     /// Reads only the data that a start needs. Sealed logs are left out, because their end is known and a replay checks
@@ -64,7 +64,8 @@ pub(crate) enum Depth {
 }
 
 impl FoundLog {
-    /// Reads and checks the segments of a log. `numbers` contains the segment numbers of all files of the log.
+    /// Reads and checks the segments of a log. `numbers` contains the segment numbers of all files of the log. Returns
+    /// the state of the log, or a finding if its damage prevents a start.
     pub(crate) fn inspect(
         disk: &dyn Disk,
         store: [u8; 16],
@@ -122,7 +123,8 @@ impl SegmentReader<'_> {
     }
 
     /// Adds the next segment of a log that was sealed at `end` to `found`, without reading the segment's frames. The
-    /// last position in the segment follows from the first position in the one after it.
+    /// last position in the segment follows from the first position in the one after it. Returns `Break` if no segment
+    /// is left to add.
     fn skip(&mut self, end: LogEnd) -> Result<ControlFlow<()>, DiskError> {
         // The file of the directly following segment may be missing although later ones exist.
         let has_next = self.numbers.range(self.number.saturating_add(1)..).next().is_some();
@@ -267,8 +269,8 @@ impl SegmentReader<'_> {
         }
     }
 
-    /// Returns the state of the log. Adds the files before its first and after its last segment to the leftovers.
-    /// Returns a finding instead if there is a file after the last segment that a crash does not explain.
+    /// Returns the state of the log. Lists the files before its first and after its last segment in `leftovers`, to be
+    /// removed. Returns a finding instead if there is a file after the last segment that a crash does not explain.
     fn finish(mut self) -> Result<Result<FoundLog, Finding>, DiskError> {
         let first = self.entry.first_segment;
         let behind = self.number;

@@ -15,11 +15,12 @@ use crate::segment;
 /// Files that a backup may still need although the engine does not. They are removed when the backup ends its hold.
 #[derive(Default)]
 pub(crate) struct Hold {
-    /// Number of the hold that is active. `None` while no backup has one.
+    /// Number that identifies the hold of the backup that is under way. `None` while no backup has a hold.
     active: Option<u64>,
-    /// Number of the latest hold.
+    /// Number of the hold that was started last, even if it has ended. The next hold gets the next number.
     last: u64,
-    /// Run files that are kept: the number of each file, and the names of the runs in it.
+    /// Run files that the engine no longer needs, but keeps until the hold ends: the number of each file, and the names
+    /// of the runs in it.
     run_files: Vec<(u64, Vec<RunName>)>,
     segments: Vec<(LogId, Segment)>,
 }
@@ -37,8 +38,8 @@ impl Hold {
 }
 
 impl Shared {
-    /// Keeps run files that would otherwise be removed. Returns `false` if there is no hold, so that the caller has to
-    /// remove them.
+    /// Postpones the removal of run files until the backup that is under way has ended. `files` has the number of each
+    /// file and the names of its runs. Returns `false` if no backup has a hold, so that the caller has to remove them.
     pub(crate) fn hold_run_files(&self, files: &[(u64, Vec<RunName>)]) -> Result<bool, StoreError> {
         if lock(&self.hold).active.is_none() {
             return Ok(false);
@@ -55,7 +56,8 @@ impl Shared {
         Ok(true)
     }
 
-    /// Keeps a trimmed segment that would otherwise be removed or reused. Returns `false` if there is no hold.
+    /// Postpones the removal of a trimmed segment until the backup that is under way has ended. Returns `false` if no
+    /// backup has a hold, so that the caller has to remove or reuse the segment.
     pub(crate) fn hold_segment(&self, log: LogId, segment: &Segment) -> bool {
         let mut hold = lock(&self.hold);
         let is_held = hold.active.is_some();

@@ -29,7 +29,8 @@ pub(crate) struct Inspection {
     /// Files that a crash has left behind. They can be removed.
     pub(crate) leftovers: Vec<String>,
     pub(crate) findings: Vec<Finding>,
-    /// Damage of files that exist twice. The other copy is intact, and a start writes the damaged one again.
+    /// Damage that loses no data: of one of the register journal's two files, or of the durable mark. A start writes
+    /// the damaged file again.
     pub(crate) harmless: Vec<Finding>,
     /// Damage of logs. It prevents a start only if the start has to replay the damaged part.
     pub(crate) damaged_logs: Vec<Finding>,

@@ -76,8 +76,8 @@ impl FoundJournal {
         })
     }
 
-    /// Returns `self`, the contents of the journal file with more commits. Adds a finding if the other file, `name`,
-    /// lacks more than one commit, because a crash can cost it only the last one.
+    /// Returns `self`, the contents of the newer of the journal's two files. Records the file `name`, whose contents
+    /// are `older`, as damaged if it lacks more than one commit, because a crash can cost it only the last one.
     fn newer_than(self, older: &Self, name: &str) -> Self {
         let detail = "the other copy of the journal is newer";
         let is_old = self.position - older.position > 1;

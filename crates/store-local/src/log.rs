@@ -65,7 +65,8 @@ impl Log {
         Ok(Self::new(id, true, log))
     }
 
-    /// Returns a log that accepts no appends: a log of an earlier process, or an empty one that was created as sealed.
+    /// Returns a log that this process has not written and that accepts no appends: one that an earlier process has
+    /// left on the disk, or an empty one that results from sealing an unknown id.
     pub(crate) fn found(id: LogId, sealed: Option<LogEnd>, end: LogEnd, segments: Vec<Segment>) -> Self {
         Self::new(id, false, LogState::new(sealed, end.last, end.chunk, segments))
     }

@@ -28,7 +28,7 @@ impl LossyFiles {
 }
 
 impl LocalEngine {
-    /// Reads all run files, and returns those that have lost a part.
+    /// Reads all run files, and returns those that are unreadable or have pages that parity cannot restore.
     ///
     /// # Errors
     /// The directory cannot be read.
@@ -48,7 +48,8 @@ impl LocalEngine {
         Ok(LossyFiles { numbers, runs })
     }
 
-    /// Moves these files to the quarantine, and returns their new names. No manifest may name one of their runs any more.
+    /// Moves run files with lost pages to the quarantine, and returns their new names. Before the call, their runs have
+    /// to be removed from all manifests.
     ///
     /// # Errors
     /// A file cannot be moved.

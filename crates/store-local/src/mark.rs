@@ -55,8 +55,8 @@ pub(crate) struct Mark {
 }
 
 impl Mark {
-    /// Creates the file of the durable mark, and replaces one from an unfinished start. Its contents are durable. The
-    /// caller has to sync the directory, so that the file's name is durable as well.
+    /// Creates the file of the durable mark without any positions, and replaces an existing one. Its contents are
+    /// durable. The caller has to sync the directory, so that the file's name is durable as well.
     pub(crate) fn create(disk: &dyn Disk, store: [u8; 16]) -> Result<Self, DiskError> {
         durable::remove(disk, MARK)?;
         let file = segment::prewrite(disk, MARK, BLOCKS)?;

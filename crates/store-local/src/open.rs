@@ -81,9 +81,9 @@ fn repair(disk: &dyn Disk, config: &Config, found: &mut Inspection) -> Result<(J
     Ok((journal, mark))
 }
 
-/// Returns the positions for the durable mark. Leaves out logs without data, and those for which the mark has no room.
-/// The latter need no place in it: they are logs of earlier processes, and are sealed before the first new chunk is
-/// written.
+/// Returns the positions that a start writes to the durable mark: the ends of the register journal and of the unsealed
+/// logs. Leaves out logs without data, and those for which the mark has no room. That does no harm, because these logs
+/// of earlier processes are sealed before the first new chunk is written.
 fn marked(logs: &[FoundLog], journal: &Journal) -> DurablePositions {
     let open = logs.iter().filter(|log| log.sealed.is_none() && log.end.last > FIRST);
     let logs = open.map(|log| (log.log, log.end.last.0)).take(LOGS_MAX).collect();
@@ -159,8 +159,9 @@ fn build(
     Ok(LocalEngine { shared: Arc::new(shared) })
 }
 
-/// Builds the table of live runs, which are those that were not dropped. If two files contain the same run, a crash has
-/// interrupted the move of the run to a new file, and the newer file is used. Removes files without live runs.
+/// Builds the engine's list of live runs, which are those that were not dropped. If two files contain the same run, a
+/// crash has interrupted the move of the run to a new file, and the newer file is used. Removes files without live
+/// runs.
 fn build_runs(
     disk: &dyn Disk,
     files: BTreeMap<u64, run_file::RunIndex>,

@@ -62,7 +62,8 @@ impl Layout {
         self.pages() * PAGE
     }
 
-    /// Returns the number of bytes in the pages of the contents.
+    /// Returns the length in bytes of the file's contents, rounded up to whole pages. Checksums and parity do not
+    /// count.
     pub(crate) fn contents_bytes(self) -> u64 {
         self.contents * PAGE
     }
@@ -273,7 +274,7 @@ impl Page {
     }
 }
 
-/// Combines `page` with `sum` by XOR.
+/// Replaces each byte of `sum` by its XOR with the byte of `page` at the same place.
 fn add(sum: &mut [u8], page: &[u8]) {
     sum.iter_mut().zip(page).for_each(|(sum, byte)| *sum ^= byte);
 }

@@ -34,7 +34,8 @@ pub struct QuarantineReport {
     pub lost: Vec<String>,
 }
 
-/// Reason for which nothing was moved to the quarantine.
+/// Reason for which a file could not be moved to the quarantine. After an error of the disk, a part of the work may be
+/// done.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QuarantineError {
     #[error(transparent)]
@@ -97,8 +98,9 @@ fn replace_mark(disk: &dyn Disk, inspection: &Inspection) -> Result<QuarantineRe
     Ok(report)
 }
 
-/// Finds logs that end before their durable position, and creates an empty file in the quarantine for each. The file
-/// tells later starts that the operator has accepted the loss.
+/// Finds logs that end before their position in the durable mark, and so have lost chunks. Creates an empty file in the
+/// quarantine for each, and adds the loss to `report`. The file tells later starts that the operator has accepted the
+/// loss.
 fn name_short_logs(
     disk: &dyn Disk,
     inspection: &Inspection,

@@ -79,7 +79,8 @@ impl Backup<'_> {
         if file.is_shared() { self.shared } else { self.own }
     }
 
-    /// Restores a run file. Returns `false` if a part of it is lost.
+    /// Copies a run file from the backup to the file `name` on `to`, and repairs damaged pages from parity. Returns
+    /// `false` if a part of it is lost.
     fn restore_run_file(&self, file: &BackupFile, to: &dyn Disk, name: &str) -> Result<bool, DiskError> {
         if copy_plain(self.shared, &file.name, to, name)? == Some(file.sha256) {
             return Ok(true);

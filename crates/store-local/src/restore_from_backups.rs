@@ -78,8 +78,8 @@ impl LocalEngine {
 /// For each run, the run files in the backups that contain it: the name of each file, and the run's place in it.
 type Places<'a> = BTreeMap<RunName, Vec<(&'a str, IndexedRun)>>;
 
-/// The runs of one run file, from the engine's memory. If the file is badly damaged, they tell which of the backups'
-/// run files is a copy of it.
+/// The runs that a run file should contain, as the engine remembers them. If the file is so damaged that its pages
+/// cannot be checked, they show which file in the backups is a copy of it.
 struct KnownRuns {
     names: Vec<RunName>,
     /// Those of the runs in `names` that the engine reads from this file. The others were dropped, or moved to another
@@ -170,8 +170,9 @@ fn find_lost(pages: &Pages, find: &dyn Fn(u64) -> Option<Vec<u8>>) -> BTreeMap<u
     found
 }
 
-/// Builds a lost page from the backups' copies of the runs that it contains. Bytes that belong to no run are taken from
-/// `page`, its damaged contents. Returns `None` if the backups lack one of the runs.
+/// Rebuilds the lost page `number` of a run file from the backups' copies of the runs that it contains. `runs` are all
+/// runs of the file. Bytes that belong to no run are taken from `page`, its damaged contents. Returns `None` if the
+/// backups lack one of the page's runs.
 fn assemble(
     mut page: Vec<u8>,
     number: u64,
@@ -193,7 +194,8 @@ fn assemble(
 }
 
 impl Shared {
-    /// Repairs run file `number` with data from backups. Returns `None` if it has no lost page.
+    /// Repairs run file `number` with data from backups, and returns the result of the repair. Returns `None` if the
+    /// file has no lost page, so that no backup is needed.
     fn restore_run_file(&self, number: u64, copies: &Copies<'_>) -> Result<Option<Repair>, StoreError> {
         let name = run_file::name(number);
         let pages = match open_pages(&*self.disk, &name) {

@@ -42,7 +42,8 @@ const MAGIC: &[u8; 4] = b"IRSR";
 pub(crate) const HEADER_BYTES: usize = 56;
 /// Number of bytes that a start reads from each run file. In most files they contain the whole header and index.
 const FIRST_READ_BYTES: u64 = iris_types::limits::RUN_FILE_FIRST_READ_BYTES;
-/// Maximum length of an index in bytes. It is enough for half a million runs, and a flush writes far fewer.
+/// Maximum length in bytes of a run file's index, which lists the runs in the file. It is enough for half a million
+/// runs, and a flush writes far fewer.
 const INDEX_BYTES_MAX: usize = iris_types::limits::RUN_FILE_INDEX_BYTES_MAX;
 
 /// Length in bytes of the checksum that follows each block in a run file.
@@ -120,8 +121,8 @@ pub(crate) fn parse_path(name: &str) -> Option<u64> {
     parse_name(name.strip_prefix(RUNS)?.strip_prefix('/')?)
 }
 
-/// Returns the header and index of a file with these runs, both encoded and decoded. Returns `None` if one file cannot
-/// contain so many runs.
+/// Returns the header and index of a run file with these runs, both as bytes to write and as a struct. `registers` is
+/// the current position of the register journal. Returns `None` if one file cannot contain so many runs.
 pub(crate) fn encode(store: [u8; 16], registers: u64, runs: &[StoredRun]) -> Option<(Vec<u8>, RunIndex)> {
     let index_length = runs.len() * INDEX_ENTRY_BYTES;
     if index_length > INDEX_BYTES_MAX {

@@ -80,7 +80,7 @@ impl DamagedFiles {
     }
 }
 
-/// Damaged pages that were found while a run file was copied.
+/// Result of copying a run file: the number of pages that were repaired in the copy, and the damage that remains.
 #[derive(Debug, Default)]
 pub(crate) struct Copied {
     /// Number of pages that were damaged in the run file and are intact in the copy.
@@ -276,7 +276,7 @@ mod tests {
     use crate::SimDisk;
     use crate::run_file::{HEADER_BYTES, StoredRun};
 
-    /// A forged header has a correct checksum, so its lengths have to be checked, too.
+    /// Checks that a run file is refused if its header names more bytes than the file has, even with correct checksums.
     #[test]
     fn header_that_names_more_than_the_file_has_is_refused() {
         for length in [1 << 32, 1 << 62, u64::MAX - 200] {

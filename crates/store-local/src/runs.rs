@@ -18,7 +18,8 @@ use crate::{Disk, DiskError, DiskFile};
 
 /// Maximum number of run files that are kept open.
 const OPEN_FILES_MAX: usize = iris_types::limits::RUN_FILES_OPEN_MAX;
-/// Once the live runs that a compaction moves have this total length in bytes, it takes no further run files.
+/// Amount of data, in bytes, that one compaction moves. It takes no further run file once the live runs of those that
+/// it has taken reach this size.
 const COMPACT_BYTES: u64 = iris_types::limits::COMPACT_BYTES;
 
 /// The live runs, which are those that were not dropped, and the files that contain them.
@@ -133,7 +134,7 @@ impl RunTable {
         }
     }
 
-    /// Removes runs from the table. Their files are not changed.
+    /// Removes runs from this list of live runs in memory. Their files are not changed.
     pub(crate) fn drop_runs(&mut self, names: &[RunName]) {
         names.iter().for_each(|name| self.remove_run(*name));
     }
@@ -162,8 +163,9 @@ impl RunTable {
         self.runs.get(&name).is_some_and(|run| run.file == number)
     }
 
-    /// Plans the removal of runs. Returns the runs whose removal must be recorded in the journal, because their file
-    /// also contains other live runs, and the files that can be removed.
+    /// Returns what has to be done to drop the runs `names`. First: those of them whose file stays because it has other
+    /// live runs, so that the register journal must record them as dropped. Second: the numbers of the files that can
+    /// be removed.
     fn plan_drop(&self, names: &[RunName]) -> (Vec<RunName>, Vec<u64>) {
         let dropped: BTreeSet<RunName> = names.iter().copied().collect();
         let stays = |number: u64| {

@@ -34,8 +34,8 @@ pub(crate) struct Scan<'a> {
     pub(crate) last_chunk: Option<ChunkId>,
     /// Checksums of the last frame, which the next frame must repeat in its field `chain`.
     pub(crate) chain: u64,
-    /// Last position that the register journal had when the frames read so far were written. A register journal that
-    /// ends before this position is an old copy.
+    /// Highest position of the register journal that the segment's header and the frames read so far record. Each
+    /// records the position at the time of its writing, so a journal that ends earlier is an old copy.
     pub(crate) registers: u64,
     /// Body of the frame that was read last.
     pub(crate) body: Vec<u8>,

@@ -154,7 +154,7 @@ pub(crate) fn prewrite(disk: &dyn Disk, name: &str, blocks: u32) -> Result<Arc<d
     Ok(file)
 }
 
-/// Returns the offset of a block in its file.
+/// Returns the offset in bytes at which block `number` begins in its file.
 pub(crate) fn offset(number: u32) -> u64 {
     u64::from(number) * BLOCK_BYTES as u64
 }

@@ -160,7 +160,8 @@ impl SimDisk {
         self.spoil_part(name, 0..u64::MAX);
     }
 
-    /// Lets only reads that touch the range `bad` of a file fail. An empty range makes the whole file readable again.
+    /// Makes reads of a file fail if they touch the byte range `bad`, which replaces any earlier range. An empty range
+    /// makes the whole file readable again.
     pub fn spoil_part(&self, name: &str, bad: std::ops::Range<u64>) {
         self.with_inode(name, |inode| inode.spoil(bad));
     }

@@ -15,7 +15,7 @@ pub(crate) struct Spares {
     next: AtomicU64,
 }
 
-/// Says if a new log segment may use the reserve: the free space that a running server leaves on the disk.
+/// Permission for a new log segment to use the reserve: the free space that a running server leaves on the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ReserveUse {
     /// An append of a running server must not use the reserve.

@@ -40,7 +40,8 @@ pub fn verify(disk: &dyn Disk) -> Result<Report, OpenError> {
 }
 
 impl Report {
-    /// Counts a file, and checks those of its parts that [`inspect`] does not read.
+    /// Adds a file to the report's numbers of files and bytes, and checks those of its parts that [`inspect`] does not
+    /// read.
     fn read(&mut self, disk: &dyn Disk, name: &str) -> Result<(), DiskError> {
         self.files += 1;
         self.bytes += disk.open(name)?.length()?;

@@ -14,8 +14,9 @@ use crate::kept::{KeptChunk, KeptLog};
 use crate::logs::{CREATE, HEAD, SEAL, head, integer};
 use crate::session::{Session, Values};
 
-/// Appends a chunk if the log is open and the position is the next. Otherwise inserts no row. The setting can change while
-/// Iris runs: without a standby nothing is acknowledged any more.
+/// Statement that appends a chunk if the log is not sealed, the position is the next one, and the database is
+/// configured with a synchronous standby (unless `$5` permits a single server). Otherwise it inserts no row. The
+/// standby setting is checked at each append, because it can change while Iris runs.
 const APPEND: &str = "
 WITH head AS (
   UPDATE iris.log SET position = $2, last = $3
@@ -45,7 +46,8 @@ impl PostgresEngine {
         }
     }
 
-    /// Finds out why the database did not append a chunk.
+    /// Returns the outcome of an append for which the database inserted no row. The chunk may be in the log already,
+    /// the log may be sealed, the position may be wrong, or the database may have no synchronous standby.
     fn refused(&self, log: LogId, at: Position, chunk: ChunkId) -> Appended {
         match self.outcome(log, at, chunk) {
             Ok(Resolved::Committed) => Appended::Committed,
@@ -89,8 +91,8 @@ impl PostgresEngine {
         Err(StoreError::NoSuchPosition { log, position: at })
     }
 
-    /// After a fail-over, finds out if the new primary has everything that was acknowledged, and repairs the logs if not.
-    /// Has to be called at intervals of about a second.
+    /// After a fail-over, finds out if the new primary has everything that was acknowledged, and repairs the logs if
+    /// not. Has to be called at intervals of about a second.
     ///
     /// # Errors
     /// The database does not answer. The next call tries again.
@@ -113,10 +115,11 @@ impl PostgresEngine {
         Ok(())
     }
 
-    /// Appends what the database has lost although it had acknowledged it, and seals the logs.
+    /// Appends again, from their copies in memory, the chunks that the database has lost although it had acknowledged
+    /// them. Then seals all logs to which this process appends.
     ///
-    /// The database has lost the end of its history. That is a part of the logs, and perhaps runs and registers from the
-    /// same moment. So the workers have to begin anew, with what the directory names now and the complete logs after it.
+    /// Such a database has lost its last commits, which may include runs and registers. The seals make the workers
+    /// start again, from the vnode directory as it is now and from the repaired logs.
     fn restore_logs(&self) -> Result<(), StoreError> {
         // The workers' next appends wait until this is done.
         let mut kept = self.kept();
@@ -128,7 +131,8 @@ impl PostgresEngine {
     }
 }
 
-/// Returns `false` if the log is sealed or the position is not the next one.
+/// Appends a chunk to a log in the database. Returns `false` if nothing was appended: the log is missing or sealed, the
+/// position is not the next one, or there is no synchronous standby and `is_single` is `false`.
 fn append(session: &Session, log: LogId, kept: &KeptChunk, is_single: bool) -> Result<bool, Failure> {
     let (log, chunk, bytes) = (&log.0[..], &kept.chunk.0[..], &kept.bytes[..]);
     let at = integer(kept.at.0);
@@ -168,7 +172,7 @@ fn restore(session: &Session, log: LogId, kept: &KeptLog) -> Result<(), Failure>
     head(session, SEAL, log).map(drop)
 }
 
-/// Returns a chunk that can be kept after the call.
+/// Returns a copy of a chunk to keep in memory, so that it can be appended again if the database loses it.
 pub(crate) fn kept_chunk(at: Position, chunk: ChunkId, bytes: &[u8]) -> KeptChunk {
     KeptChunk { at, chunk, bytes: Bytes::copy_from_slice(bytes) }
 }

@@ -5,10 +5,11 @@ use iris_types::Timestamp;
 use crate::error::Failure;
 use crate::session::{Session, get};
 
-/// Greatest difference between the clocks of the database and of this machine.
+/// Greatest difference in milliseconds that is allowed between the clocks of the database and of this machine.
 const CLOCK_DIFFERENCE_MS: u64 = 1_000; // layout
 
-/// Guarantee that would not hold with a database. The text says what to change.
+/// A setting or state of a database because of which Iris refuses to use it. The text tells the operator what to
+/// change.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Problem {
     #[error("`fsync` is off, so a power failure loses acknowledged messages\n  set fsync = on")]
@@ -37,10 +38,12 @@ pub enum Problem {
     OtherVersion { found: i32, wanted: i32 },
 }
 
-/// State and settings of a server. They are read at each connect, because they can change while Iris runs.
+/// State and settings of a PostgreSQL server. They are read for each new connection, because they can change while Iris
+/// runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ServerState {
-    /// `false` for a standby, and for a server that an operator has set to read-only.
+    /// `true` if the server accepts writes. `false` for a standby, and for a server that an operator has set to
+    /// read-only.
     pub(crate) takes_writes: bool,
     pub(crate) history: History,
     has_fsync: bool,
@@ -49,8 +52,8 @@ pub(crate) struct ServerState {
     clock: Timestamp,
 }
 
-/// Identity of a database, and the number of times that a standby has taken over. Of two servers of the same database
-/// that both seem to be the primary, the one with the higher timeline is.
+/// Identity of a database, and its PostgreSQL timeline: a number that grows whenever a standby takes over. If two
+/// servers of the same database both claim to be the primary, the one with the higher timeline is the real one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct History {
     database: String,
@@ -58,13 +61,15 @@ pub(crate) struct History {
 }
 
 impl History {
-    /// Returns `true` if a standby has taken over between this history and `newer`.
+    /// Returns `true` if `newer` is a later timeline of the same database, so that a standby has taken over since this
+    /// one.
     pub(crate) fn is_before(&self, newer: &Self) -> bool {
         self.database == newer.database && self.timeline < newer.timeline
     }
 }
 
-/// A standby has no name of a file that it writes, which would begin with the timeline.
+/// Query for the fields of `ServerState`. The timeline is the start of the name of the WAL file that the server writes.
+/// A standby writes none, so its timeline is returned as 0.
 const STATE: &str = "
 SELECT NOT (pg_is_in_recovery() OR current_setting('transaction_read_only')::bool),
   (SELECT system_identifier::text FROM pg_control_system()),
@@ -92,8 +97,8 @@ impl ServerState {
         })
     }
 
-    /// Finds a setting with which the server could lose what it has acknowledged. `is_single` permits a database
-    /// without standbys.
+    /// Returns a setting with which the server could lose what it has acknowledged, or `None` if it has none.
+    /// `is_single` permits a database without standbys.
     pub(crate) fn problem(&self, is_single: bool) -> Option<Problem> {
         match self {
             Self { has_fsync: false, .. } => Some(Problem::NoFsync),
@@ -103,7 +108,8 @@ impl ServerState {
         }
     }
 
-    /// Compares the clock of the database with that of this machine, which was read before and after.
+    /// Returns a problem if the clock of the database differs too much from that of this machine. `before` and `after`
+    /// are this machine's times before and after the database's clock was read.
     pub(crate) fn clock_problem(&self, before: Timestamp, after: Timestamp) -> Option<Problem> {
         let difference = before.millis_since(self.clock).max(self.clock.millis_since(after));
         (difference > CLOCK_DIFFERENCE_MS).then_some(Problem::Clock(difference))

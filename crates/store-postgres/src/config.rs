@@ -19,15 +19,19 @@ pub struct Config {
     pub servers: Vec<ServerAddress>,
     pub database: String,
     pub user: String,
-    /// `None` if the servers let this process in without one, for example over a Unix socket.
+    /// Password with which `user` logs in to the database. `None` if the servers need none, for example over a Unix
+    /// socket.
     pub password: Option<Password>,
     /// Name of this process. The database shows it to its operators.
     pub name: String,
-    /// Certificates that are trusted. `None` permits only connections within this machine.
+    /// TLS settings for connections to the database, with the certificates to trust. With `None`, connections are not
+    /// encrypted, and all servers have to be on this machine.
     pub tls: Option<rustls::ClientConfig>,
-    /// Also uses a database without synchronous standbys. Whatever is acknowledged is then on the disk of one machine.
+    /// `true` permits a database without synchronous standbys. Acknowledged data may then be on the disk of only one
+    /// machine.
     pub is_single: bool,
-    /// Reads the time of the calendar, which is compared with that of the database.
+    /// Function that returns this machine's wall-clock time. The engine refuses a database whose clock differs too much
+    /// from it.
     pub clock: Arc<dyn Fn() -> Timestamp + Send + Sync>,
     /// Random number that determines the order in which the servers are tried.
     pub seed: u64,
@@ -41,7 +45,7 @@ pub struct Password(Zeroizing<String>);
 /// `/run/postgresql`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerAddress {
-    /// The server has a Unix socket in this directory. Its name contains the port.
+    /// The server has a Unix socket in `directory`. `port` is part of the socket's file name.
     Socket {
         directory: PathBuf,
         port: u16,

@@ -25,9 +25,11 @@ pub(crate) struct Shared {
     /// Connections for reads of runs, which are many.
     pub(crate) readers: Pool,
     pub(crate) kept: Mutex<KeptChunks>,
-    /// Connection that holds the lock of the only server. `None` while no lock is held.
+    /// Connection that holds the advisory lock which keeps other Iris servers from using the database (`lease.rs`).
+    /// `None` while this process does not hold the lock.
     pub(crate) lease: Mutex<Option<Primary>>,
-    /// History of the primary when the open logs were last compared with it.
+    /// Identity and timeline that the primary had when `compare_logs` last checked it for lost chunks. Another value
+    /// shows a fail-over, after which the check is repeated.
     pub(crate) compared: Mutex<Option<History>>,
     /// `true` while the database has no synchronous standby, although the configuration requires one.
     pub(crate) lacks_standby: AtomicBool,
@@ -36,8 +38,7 @@ pub(crate) struct Shared {
 impl PostgresEngine {
     /// Connects to a database, and creates the tables if there are none.
     ///
-    /// # Errors
-    /// Any [`OpenError`]. [`OpenError::Unreachable`] may pass by itself.
+    /// Any [`OpenError`]. After [`OpenError::Unreachable`], a later attempt may succeed.
     pub fn open(config: Config) -> Result<Self, OpenError> {
         let servers = Arc::new(Servers::new(config)?);
         let clock = &servers.config().clock;
@@ -87,8 +88,8 @@ impl PostgresEngine {
     }
 }
 
-/// Locks a mutex, even if another thread has panicked while it held the lock. Each change of these values is a single
-/// step.
+/// Locks a mutex, even if another thread has panicked while it held the lock. That is safe, because the engine changes
+/// the values in its mutexes in single steps.
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -8,10 +8,10 @@ use crate::check::Problem;
 /// Reason for which a database cannot be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
-    /// No server accepts the login and takes writes. That may pass, for example after a fail-over.
+    /// No server accepts the login and takes writes. This may be temporary, for example during a fail-over.
     #[error("no server of the database can be used: {0}")]
     Unreachable(String),
-    /// A guarantee would not hold with this server. An operator has to change something.
+    /// The server has a setting or state with which Iris cannot use it safely. An operator has to correct `problem`.
     #[error("the database at {server} cannot be used: {problem}")]
     Unsafe { server: String, problem: Problem },
     #[error("{0} is on another machine, and connections to it need TLS: name the certificates to trust")]
@@ -32,7 +32,8 @@ pub(crate) enum Failure {
     /// No server can be used, so nothing was sent.
     #[error("{0}")]
     Unreachable(String),
-    /// The database contains what this engine has not written.
+    /// The answer has a value that this engine cannot have written, for example an id of the wrong length, or lacks an
+    /// expected row.
     #[error("{0}")]
     Malformed(String),
 }

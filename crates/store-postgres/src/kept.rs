@@ -9,7 +9,8 @@ use bytes::Bytes;
 use iris_types::limits::DATABASE_KEPT_BYTES_MAX;
 use iris_types::{ChunkId, LogId, Position};
 
-/// The newest chunks of each open log.
+/// Copies in memory of the newest chunks of each log to which this process appends. They are appended again if the
+/// database loses them in a fail-over.
 #[derive(Default)]
 pub(crate) struct KeptChunks {
     logs: BTreeMap<LogId, KeptLog>,
@@ -32,7 +33,8 @@ pub(crate) struct KeptChunk {
 }
 
 impl KeptChunks {
-    /// Keeps a chunk that is about to be appended.
+    /// Stores the copy of a chunk that is about to be appended. Drops the oldest copies of the log if they take too
+    /// much memory.
     pub(crate) fn keep(&mut self, log: LogId, kept: KeptChunk) {
         self.logs.entry(log).or_default().keep(kept);
     }
@@ -55,7 +57,7 @@ impl KeptChunks {
         self.logs.first_key_value().map(|(log, kept)| (*log, kept))
     }
 
-    /// Forgets a log that is sealed.
+    /// Drops the copies of a log's chunks. Called once the log is sealed.
     pub(crate) fn forget(&mut self, log: LogId) {
         self.logs.remove(&log);
     }
@@ -74,8 +76,8 @@ impl KeptLog {
         }
     }
 
-    /// Returns the acknowledged chunks after a position, from which the log continues. `None` if one of them is not kept
-    /// any more.
+    /// Returns the acknowledged chunks after position `last`, which a log that ends there has lost. `None` if the copy
+    /// of one of them was already dropped.
     pub(crate) fn after(&self, last: Position) -> Option<impl Iterator<Item = &KeptChunk>> {
         let first = self.chunks.front().map_or(Position::ZERO, |oldest| oldest.at);
         let range = move |kept: &&KeptChunk| kept.at > last && kept.at <= self.acknowledged;

@@ -11,10 +11,11 @@ use crate::engine::{PostgresEngine, lock};
 use crate::error::Failure;
 use crate::session::{Session, get, value};
 
-/// Number of the lock.
+/// Key of the PostgreSQL advisory lock that an Iris process holds while it uses the database.
 const LOCK: i64 = i64::from_be_bytes(*b"irislock");
 
-/// The server notices after 15 seconds that the machine of the other end is gone.
+/// Statements that make PostgreSQL close this connection, and so free its lock, 15 seconds after the machine of the
+/// Iris process has stopped answering.
 const NOTICE_LOSS: &str =
     "SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 2";
 
@@ -27,13 +28,15 @@ SELECT coalesce(min(application_name || coalesce(' at ' || host(client_addr), ''
 FROM pg_locks JOIN pg_stat_activity USING (pid)
 WHERE locktype = 'advisory' AND (classid::int8 << 32) + objid::int8 = $1";
 
-/// Describes each standby. A role without `pg_monitor` sees only their names.
+/// Query that returns a line of text for each standby, with its name, sync state and lag. A role without `pg_monitor`
+/// sees only the names.
 const STANDBYS: &str = "
 SELECT application_name || coalesce(' (' || sync_state || ', '
   || pg_size_pretty(greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), flush_lsn), 0)) || ' behind)', '')
 FROM pg_stat_replication ORDER BY application_name";
 
-/// The way in which a process uses the database.
+/// Kind of lock that an Iris process takes on the database: for itself alone, or shared with the other members of a
+/// cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Lease {
     /// The process owns all vnodes, or changes the data of a stopped server.
@@ -52,7 +55,8 @@ pub struct Replication {
 }
 
 impl PostgresEngine {
-    /// Returns the primary and its standbys. `None` if this process does not hold the lock.
+    /// Returns the primary and its standbys. `None` if this process does not hold the database's lock (`hold_lease`),
+    /// because the query uses the connection that holds it.
     ///
     /// # Errors
     /// The database does not answer.
@@ -64,9 +68,9 @@ impl PostgresEngine {
         Ok(Some(Replication { primary: self.0.servers.name(primary), standbys }))
     }
 
-    /// Takes the lock, or checks that this process still has it. Returns the name of the process that
-    /// has it instead, if there is one. Has to be called at intervals of about a second, because a fail-over of the
-    /// database frees the lock.
+    /// Takes the lock that keeps other Iris servers from using the database, or checks that this process still has it.
+    /// Returns `None` if this process has the lock, and otherwise the name of the process that has it. Has to be called
+    /// at intervals of about a second, because a fail-over of the database frees the lock.
     ///
     /// # Errors
     /// The database does not answer, or completes no write.

@@ -14,11 +14,13 @@ use crate::session::{Session, Values, bytes_of, value};
 pub(crate) const CREATE: &str =
     "INSERT INTO iris.log (log, position, sealed) VALUES ($1, 0, false) ON CONFLICT DO NOTHING";
 
-/// Reads the end of a log. It is an update, so that the answer is proven: see `session.rs`.
+/// Statement that returns a log's last position, the id of its last chunk, and its `sealed` flag. It is an update,
+/// because only a real primary can complete a write, so the answer cannot be outdated: see `session.rs`.
 pub(crate) const HEAD: &str =
     "UPDATE iris.log SET reads = reads + 1 WHERE log = $1 RETURNING position, last, sealed";
 
-/// Seals a log. An append that has begun before is waited for.
+/// Statement that seals a log and returns its end, like `HEAD`. It waits for an append that is under way, and creates
+/// the log if it does not exist.
 pub(crate) const SEAL: &str = "
 INSERT INTO iris.log (log, position, sealed) VALUES ($1, 0, true)
 ON CONFLICT (log) DO UPDATE SET sealed = true
@@ -27,7 +29,8 @@ RETURNING position, last, sealed";
 const CHUNKS: &str = "
 SELECT position, id, body FROM iris.chunk WHERE log = $1 AND position >= $2 ORDER BY position LIMIT $3";
 
-/// Deletes the oldest chunks. Many at once would delay the appends.
+/// Statement that deletes at most `$3` of a log's oldest chunks before position `$2`. Deleting many at once would delay
+/// appends.
 const TRIM: &str = "
 DELETE FROM iris.chunk WHERE log = $1 AND position = ANY (ARRAY (
   SELECT position FROM iris.chunk WHERE log = $1 AND position < $2 ORDER BY position LIMIT $3
@@ -38,9 +41,9 @@ SELECT head.log, head.sealed,
   (SELECT coalesce(sum(octet_length(body)), 0)::int8 FROM iris.chunk WHERE chunk.log = head.log)
 FROM iris.log AS head";
 
-/// Chunks that are read with one statement.
+/// Maximum number of chunks that a replay reads with one statement.
 const CHUNKS_PER_READ: i64 = 8;
-/// Chunks that are deleted with one statement.
+/// Maximum number of chunks that a trim deletes with one statement.
 const CHUNKS_PER_TRIM: i64 = 256;
 
 /// End of a log, and whether it is sealed.
@@ -49,7 +52,8 @@ pub(crate) struct Head {
     pub(crate) is_sealed: bool,
 }
 
-/// Runs [`HEAD`] or [`SEAL`]. Returns `None` if the log does not exist.
+/// Runs `sql`, which is [`HEAD`] or [`SEAL`], and returns the log's end and its `sealed` flag. Returns `None` if the
+/// log does not exist.
 pub(crate) fn head(session: &Session, sql: &str, log: LogId) -> Result<Option<Head>, Failure> {
     let id = &log.0[..];
     let rows = session.query(sql, &[(&id, Type::BYTEA)], 0)?;
@@ -61,18 +65,19 @@ pub(crate) fn head(session: &Session, sql: &str, log: LogId) -> Result<Option<He
     rows.first().map(read).transpose()
 }
 
-/// Converts a number to PostgreSQL's only 64-bit integer. No stored number is too large for it.
+/// Converts a number to PostgreSQL's `int8`, which is signed. A number that is too large becomes -1, which matches no
+/// stored number.
 pub(crate) fn integer(number: u64) -> i64 {
     i64::try_from(number).unwrap_or(-1)
 }
 
-/// Reads a number that is never negative.
+/// Reads an `int8` column of a row as an unsigned number. A negative value is an error.
 pub(crate) fn counter(row: &Row, column: usize) -> Result<u64, Failure> {
     let number: i64 = value(row, column)?;
     u64::try_from(number).map_err(|_| Failure::Malformed(format!("the number {number}")))
 }
 
-/// Converts the stored id of a log, chunk or run.
+/// Converts the stored id of a log, chunk or run to an array. Any length other than 16 bytes is an error.
 pub(crate) fn id_of(bytes: Vec<u8>) -> Result<[u8; 16], Failure> {
     <[u8; 16]>::try_from(bytes).map_err(|bytes| Failure::Malformed(format!("an id of {} bytes", bytes.len())))
 }

@@ -3,15 +3,15 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-/// Time for a connect or a small statement, which normally take milliseconds.
+/// Initial time limit for connecting to the database, or for a small statement. Both normally take milliseconds.
 const ANSWER_TIME: Duration = Duration::from_secs(1);
-/// Further time for each MiB that is sent or received.
+/// Time that is added to the time limit of a statement for each MiB that it sends or receives.
 const TIME_PER_MIB: Duration = Duration::from_secs(1);
-/// The limit doubles up to this number of times.
+/// Maximum number of times that the time limits are doubled. Each timeout doubles them once, until an answer comes.
 const DOUBLINGS: u32 = 4;
 
-/// Time limits that become longer while answers do not come in time. Otherwise a database that is slow for a while would
-/// never complete anything. They are short again after the next answer.
+/// Time limits that become longer while answers do not come in time. Otherwise a database that is slow for a while
+/// would never complete anything. They are short again after the next answer.
 #[derive(Default)]
 pub(crate) struct Patience {
     doublings: AtomicU32,

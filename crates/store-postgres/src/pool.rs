@@ -8,7 +8,8 @@ use crate::servers::{Primary, Servers};
 use crate::session::Session;
 use crate::wait::now;
 
-/// Time for which a statement is repeated. A fail-over takes longer, so the caller has to expect errors and to try again.
+/// Time for which a statement is tried again after temporary failures. A fail-over takes longer, so the caller has to
+/// expect errors and to try again.
 const REPEAT_TIME: Duration = Duration::from_secs(10);
 /// Pause before a statement is repeated.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -27,7 +28,8 @@ struct Connections {
     lent: usize,
 }
 
-/// One of the pool's connections while a thread uses it. `None` if there was no idle one.
+/// A thread's right to use one of the pool's connections, which ends when this value is dropped. `primary` is that
+/// connection, or `None` if none was idle and the thread has to open one.
 struct Lent<'a> {
     pool: &'a Pool,
     primary: Option<Primary>,
@@ -54,8 +56,8 @@ impl Pool {
         outcome
     }
 
-    /// Runs `work` until it succeeds or fails for good. The second argument of `work` is `true` if an earlier attempt may
-    /// have taken effect, or may still do so.
+    /// Runs `work` with a connection to the primary, and repeats it after temporary failures for up to `REPEAT_TIME`.
+    /// The second argument of `work` is `true` if an earlier attempt may have taken effect, or may still do so.
     pub(crate) fn until_answered<T>(
         &self,
         mut work: impl FnMut(&Session, bool) -> Result<T, Failure>,
@@ -72,7 +74,8 @@ impl Pool {
         }
     }
 
-    /// Waits until a connection may be used, and takes an idle one if there is one.
+    /// Waits until fewer than `connections_max` connections are in use, and reserves one for the calling thread. The
+    /// result contains an idle connection if there is a usable one.
     fn lend(&self) -> Lent<'_> {
         let mut connections = self.connections();
         while connections.lent >= self.connections_max {

@@ -17,9 +17,10 @@ const READ: &str = "SELECT key, version, value FROM iris.register WHERE key = AN
 
 const SCAN: &str = "SELECT key, version, value FROM iris.register WHERE starts_with(key, $1) ORDER BY key";
 
-/// Makes all changes, or none and returns those that are in conflict. One statement does it, because a client that stops
-/// in the middle of a transaction would keep others from the same registers. It locks them in the order of their keys, so
-/// that no two statements wait for each other. The last part proves a conflict: see `session.rs`.
+/// Statement that sets all given registers, or sets none and returns those whose version is not the expected one. It is
+/// a single statement, because a client that stops in the middle of a transaction would keep the registers locked. It
+/// locks them in the order of their keys, to avoid deadlocks. After a conflict it writes to `iris.proof`, so that the
+/// answer cannot come from an outdated server: see `session.rs`.
 const COMPARE_AND_SET: &str = "
 WITH wanted AS MATERIALIZED (
   SELECT * FROM unnest($1, $2, $3) AS wanted (key, expected, value)
@@ -56,8 +57,9 @@ fn read(row: &Row) -> Result<(String, Value), Failure> {
     Ok((value(row, 0)?, Value { version: Version(counter(row, 1)?), bytes: bytes_of(row, 2)? }))
 }
 
-/// Makes the changes, and returns the conflicts that prevented it. `may_be_set` says that an earlier attempt may have made
-/// them.
+/// Sets all registers of `changes`, or none. Returns the key and actual version of each register that does not have the
+/// expected version, so the result is empty after success. If `may_be_set` is `true`, an earlier attempt may have set
+/// them, which also counts as success.
 fn compare_and_set(session: &Session, changes: &[Change], may_be_set: bool) -> Result<Conflicts, Failure> {
     let keys: Vec<&str> = changes.iter().map(|change| change.key.as_str()).collect();
     let expected: Vec<Option<i64>> =

@@ -34,19 +34,20 @@ const DROP: &str = "
 WITH dropped AS (DELETE FROM iris.run WHERE name = ANY ($1))
 DELETE FROM iris.block WHERE run = ANY ($1)";
 
-/// Runs that are dropped with one statement. A run has up to 512 blocks, and deleting takes time for each.
+/// Maximum number of runs that are dropped with one statement. A run has up to 512 blocks, and deleting takes time for
+/// each.
 const RUNS_PER_DROP: usize = 16;
 
 impl PostgresEngine {
-    /// Returns those of the runs that exist.
+    /// Returns those of the run names in `names` for which the database has a run.
     fn existing(&self, names: &[&[u8]]) -> Result<BTreeSet<[u8; 16]>, StoreError> {
         let names: &[(&(dyn tokio_postgres::types::ToSql + Sync), Type)] = &[(&names, Type::BYTEA_ARRAY)];
         let rows = self.0.writers.until_answered(|session, _| session.query_proven(EXISTING, names, 0))?;
         rows.iter().map(|row| id_of(value(row, 0)?)).collect::<Result<_, Failure>>().map_err(StoreError::from)
     }
 
-    /// Reads blocks that together are not too large for one statement. The result has no block that is not at the given
-    /// place.
+    /// Reads blocks with one statement, and returns them by their index in `blocks`. Leaves out a block that does not
+    /// exist, or whose stored offset or length is not the requested one.
     fn read_blocks(&self, blocks: &[BlockRef]) -> Result<BTreeMap<usize, Bytes>, Failure> {
         let runs: Vec<&[u8]> = blocks.iter().map(|at| &at.run.0[..]).collect();
         let numbers: Vec<i64> = blocks.iter().map(|at| i64::from(at.number)).collect();
@@ -128,7 +129,8 @@ fn write_blocks(session: &Session, blocks: &[(BlockRef, &Bytes)]) -> Result<(), 
     session.execute(ADD_BLOCKS, values, bodies.iter().map(|body| body.len()).sum()).map(drop)
 }
 
-/// Returns the number of the first blocks that one statement writes or reads: at least one.
+/// Returns how many blocks from the start of `blocks` fit into one statement, which is limited to
+/// `DATABASE_BATCH_BYTES`. The result is at least 1.
 fn batch_length<'a>(blocks: impl Iterator<Item = &'a BlockRef>) -> usize {
     let mut bytes = 0;
     let fits = |at: &&BlockRef| {

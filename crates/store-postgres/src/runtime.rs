@@ -5,10 +5,11 @@ use std::thread::JoinHandle;
 use tokio::runtime::{Builder, Handle};
 use tokio::sync::oneshot;
 
-/// A runtime on a thread of its own. It ends when this value is dropped, and so do all connections.
+/// A tokio runtime on a thread of its own, which sends and receives for all connections to the database. It ends when
+/// this value is dropped, and so do the connections.
 pub(crate) struct Runtime {
     pub(crate) handle: Handle,
-    /// Ends the thread when it is dropped.
+    /// Sender on which nothing is sent. Dropping it ends the runtime's thread.
     stop: Option<oneshot::Sender<()>>,
     thread: Option<JoinHandle<()>>,
 }

@@ -6,7 +6,8 @@ use crate::check::Problem;
 use crate::error::Failure;
 use crate::session::{Session, get};
 
-/// Creates the tables, as SQL. A server does this itself, unless its role may not.
+/// SQL that creates the engine's tables in the database. Iris runs it if they are missing. If its database role may not
+/// create tables, an operator has to run it.
 pub const SCHEMA: &str = include_str!("schema.sql");
 
 /// Version of the tables that this version of Iris uses.
@@ -15,8 +16,8 @@ const VERSION: i32 = 1;
 /// Number of the lock under which the tables are created, so that two servers do not do it at the same time.
 const CREATION_LOCK: i64 = i64::from_be_bytes(*b"iristabl");
 
-/// Creates the tables if there are none. Returns the reason if the database cannot be used: it has the tables of another
-/// version, or none and the role may not create them.
+/// Creates the tables if there are none. Returns the reason if the database cannot be used: it has the tables of
+/// another version, or none and the role may not create them.
 pub(crate) fn prepare(session: &Session) -> Result<Option<Problem>, Failure> {
     let found = match version(session)? {
         Some(found) => found,

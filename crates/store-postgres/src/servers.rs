@@ -12,7 +12,7 @@ use crate::patience::Patience;
 use crate::runtime::Runtime;
 use crate::session::Session;
 
-/// All servers of the database.
+/// The PostgreSQL servers of the database. Finds the primary among them, and opens connections to it.
 pub(crate) struct Servers {
     config: Config,
     tls: Option<MakeRustlsConnect>,
@@ -24,11 +24,14 @@ pub(crate) struct Servers {
 /// Facts about the servers that earlier connections have found.
 struct Known {
     random: fastrand::Rng,
-    /// Number of the server that did not answer last. It is tried after the others.
+    /// Index in the configuration of the server that most recently failed to answer. It is tried after the others.
+    /// `None` if none has failed yet.
     silent: Option<usize>,
-    /// For each server the number of times that it did not answer. Its connections from before are not used again.
+    /// For each server, the number of times that it failed to answer. Connections that were opened before its last
+    /// failure are not used again.
     failures: Vec<u64>,
-    /// History of the newest primary. `None` before the first connection.
+    /// Identity and timeline of the newest primary that was found. Servers with an older timeline are refused. `None`
+    /// before the first connection.
     newest: Option<History>,
 }
 
@@ -36,7 +39,8 @@ struct Known {
 pub(crate) struct Primary {
     pub(crate) session: Session,
     server: usize,
-    /// [`Known::failures`] of the server at the time of the login.
+    /// Number of times that the server had failed to answer ([`Known::failures`]) when this connection was opened. Once
+    /// that number grows, the connection is not used again.
     failures: u64,
     pub(crate) state: ServerState,
 }
@@ -96,7 +100,8 @@ impl Servers {
         Err(found_unsafe.unwrap_or_else(|| OpenError::Unreachable(reasons.join("; "))))
     }
 
-    /// Returns `true` if a connection may be used for the next statement.
+    /// Returns `true` if a connection may be used for the next statement: it is open, its server has not failed to
+    /// answer since it was opened, and no newer primary was found.
     pub(crate) fn is_usable(&self, primary: &Primary) -> bool {
         let known = self.known();
         known.failures.get(primary.server) == Some(&primary.failures)
@@ -104,19 +109,21 @@ impl Servers {
             && !primary.session.is_closed()
     }
 
-    /// Records that a statement of this connection has failed.
+    /// Records that a statement of this connection has failed. If its outcome is in doubt, the server's present
+    /// connections are not used again, and new connections try the other servers first.
     pub(crate) fn note_failure(&self, primary: &Primary, failure: &Failure) {
         if matches!(failure, Failure::InDoubt(_)) {
             self.note_silence(primary.server);
         }
     }
 
-    /// Returns the history of the newest primary that was found.
+    /// Returns the identity and timeline of the newest primary that was found. `None` before the first connection.
     pub(crate) fn newest(&self) -> Option<History> {
         self.known().newest.clone()
     }
 
-    /// With a fixed order, a client could stay for ever at a server that was the primary once and still says so.
+    /// Returns the servers with their indexes in random order, but last the one that most recently failed to answer.
+    /// With a fixed order, the engine could always choose a former primary that still claims to be one.
     fn in_random_order(&self) -> Vec<(usize, &ServerAddress)> {
         let mut servers: Vec<_> = self.config.servers.iter().enumerate().collect();
         let mut known = self.known();

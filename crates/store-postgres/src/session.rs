@@ -25,18 +25,19 @@ use crate::error::Failure;
 use crate::patience::Patience;
 use crate::wait::wait;
 
-/// Values of a statement, each with its type.
+/// Parameters of an SQL statement (`$1`, `$2` and so on), each with its PostgreSQL type.
 pub(crate) type Values<'a> = &'a [(&'a (dyn ToSql + Sync), Type)];
 
-/// The text of the last warning, until the next statement begins.
+/// Text of the last warning that the server has sent on a connection. It is cleared before each statement, because a
+/// warning puts the outcome of that statement in doubt.
 type Warning = Arc<Mutex<Option<String>>>;
 
-/// Sends and receives for one connection until the connection ends.
+/// Future that sends and receives for one connection until the connection ends.
 type Driver = Pin<Box<dyn Future<Output = ()> + Send>>;
 
-/// Settings on which this engine depends, whatever the defaults of the server and the role are. Statements find their rows
-/// by keys, so the plans need no statistics, which would be out of date after a burst of writes. Compiling a statement
-/// would take longer than the statement.
+/// Settings on which this engine depends, whatever the defaults of the server and the role are. Statements find their
+/// rows by keys, so the plans need no statistics, which would be out of date after a burst of writes. Compiling a
+/// statement would take longer than the statement.
 const SETTINGS: &str = "
 SET synchronous_commit = on;
 SET default_transaction_isolation = 'read committed';
@@ -49,7 +50,8 @@ SET enable_hashjoin = off;
 SET enable_mergejoin = off;
 SET jit = off";
 
-/// Beginning of a statement that proves its result. The rows are 16, so that such statements seldom wait for each other.
+/// Clause that adds a write to a `SELECT`. Only a real primary can complete a write, so the result cannot come from an
+/// outdated server. The write goes to one of 16 rows, so that such statements seldom wait for each other.
 const PROOF: &str =
     "WITH proof AS (UPDATE iris.proof SET writes = writes + 1 WHERE id = pg_backend_pid() % 16)";
 
@@ -94,17 +96,19 @@ impl Session {
         self.client.is_closed()
     }
 
-    /// Runs statements without values.
+    /// Runs one or more SQL statements that have no parameters, and discards their rows.
     pub(crate) fn batch(&self, sql: &str) -> Result<(), Failure> {
         self.certain_answer(self.client.batch_execute(sql), 0)
     }
 
-    /// Runs a statement, and returns the number of rows that it changed. `bytes` is the approximate size of the values.
+    /// Runs a statement, and returns the number of rows that it changed. `bytes` is the approximate size of the values,
+    /// by which the time limit grows.
     pub(crate) fn execute(&self, sql: &str, values: Values<'_>, bytes: usize) -> Result<u64, Failure> {
         self.certain_answer(self.client.execute_typed(sql, values), bytes)
     }
 
-    /// Runs a statement, and returns its rows. `bytes` is the approximate size of values and rows.
+    /// Runs a statement, and returns its rows. `bytes` is the approximate size of values and rows, by which the time
+    /// limit grows.
     pub(crate) fn query(&self, sql: &str, values: Values<'_>, bytes: usize) -> Result<Vec<Row>, Failure> {
         self.certain_answer(self.client.query_typed(sql, values), bytes)
     }
@@ -120,7 +124,8 @@ impl Session {
         self.query(&format!("{PROOF} {select}"), values, bytes)
     }
 
-    /// Waits for the answer of a statement. An answer that came with a warning counts as none.
+    /// Waits for the answer of a statement. If a warning comes with it, returns that the statement is in doubt: an
+    /// operator may have cancelled its wait for a standby.
     fn certain_answer<T>(
         &self,
         statement: impl Future<Output = Result<T, tokio_postgres::Error>>,
@@ -155,17 +160,17 @@ impl Drop for Session {
     }
 }
 
-/// Returns a value of the first row.
+/// Returns the value in `column` of the first row of a query's result. An empty result is an error.
 pub(crate) fn get<T: FromSqlOwned>(rows: &[Row], column: usize) -> Result<T, Failure> {
     rows.first().ok_or_else(|| Failure::Malformed("no row".to_owned())).and_then(|row| value(row, column))
 }
 
-/// Returns a value of a row.
+/// Returns the value in `column` of a row of a query's result.
 pub(crate) fn value<T: FromSqlOwned>(row: &Row, column: usize) -> Result<T, Failure> {
     row.try_get(column).map_err(|error| Failure::Malformed(format!("column {column}: {error}")))
 }
 
-/// Returns a copy of the bytes in a row.
+/// Returns a copy of the `bytea` value in `column` of a row.
 pub(crate) fn bytes_of(row: &Row, column: usize) -> Result<Bytes, Failure> {
     let bytes = row.try_get(column).map(Bytes::copy_from_slice);
     bytes.map_err(|error| Failure::Malformed(format!("column {column}: {error}")))
@@ -188,7 +193,8 @@ async fn connect(
     })
 }
 
-/// Sends and receives until the connection ends. Keeps the warnings, which come before the end of the answer.
+/// Sends and receives until the connection ends. Stores the server's last warning in `warning`. A warning arrives
+/// before the end of its statement's answer, so the caller of the statement sees it.
 async fn drive<S, T>(mut connection: Connection<S, T>, warning: Warning)
 where
     S: AsyncRead + AsyncWrite + Unpin,
@@ -217,7 +223,8 @@ mod tests {
     use super::*;
     use crate::runtime::Runtime;
 
-    /// The server says then that the statement is done, although no standby has it.
+    /// Checks that a statement is in doubt if an operator cancels its wait for a standby. The server then reports
+    /// success, although no standby has the commit.
     #[test]
     fn statement_that_an_operator_cancels_is_in_doubt() {
         let server = PostgresServer::start("");

@@ -16,8 +16,8 @@ impl Wake for Unpark {
 
 /// Polls `future` until it is ready. Returns `None` if that takes longer than `limit`.
 ///
-/// The functions of a runtime for this panic on a thread that already runs one, and the engine is opened on such a
-/// thread.
+/// Tokio's `block_on` cannot be used instead: it panics on a thread that already runs a runtime, and the engine is
+/// opened on such a thread.
 pub(crate) fn wait<F: Future>(future: F, limit: Duration) -> Option<F::Output> {
     let mut future = pin!(future);
     let waker = Arc::new(Unpark(std::thread::current())).into();

@@ -15,9 +15,9 @@ use std::fmt;
 use aws_lc_rs::aead::{AES_256_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use zeroize::{Zeroize as _, Zeroizing};
 
-/// Length of a master key and of a data key.
+/// Length in bytes of a master key and of a data key.
 pub const KEY_BYTES: usize = 32;
-/// Length of the wrapped-key file.
+/// Length in bytes of the wrapped-key file, which contains the data key, encrypted with the master key.
 pub const WRAPPED_KEY_BYTES: usize = 80;
 
 const MAGIC: &[u8; 8] = b"IRISKEY1";
@@ -77,7 +77,8 @@ impl DataKey {
         &self.bytes
     }
 
-    /// Returns the contents of the wrapped-key file. `nonce` has to be random and must be used only once.
+    /// Encrypts the data key with the master key, and returns the contents of the file in which it is stored. `nonce`
+    /// has to be random and must be used only once.
     ///
     /// # Errors
     /// [`KeyError::Cipher`].

@@ -86,8 +86,8 @@ pub enum Appended {
 /// Reason for which an append is in doubt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Doubt {
-    /// The storage has no space, or the process has no file descriptor left. The caller has to append the same chunk
-    /// again later.
+    /// The storage cannot take the chunk now: it has no space, the process has no file descriptor left, or the database
+    /// has no synchronous standby. The caller has to append the same chunk again later.
     NoSpace,
     /// The storage did not answer in time. The caller has to call [`Logs::resolve`], or to append the same chunk again.
     NoAnswer,

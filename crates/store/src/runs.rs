@@ -11,9 +11,9 @@ pub trait Runs: Send + Sync {
     /// Writes several runs durably: after the call either all of them exist, or none. An engine on files writes them to
     /// one file.
     ///
-    /// # Errors
-    /// [`StoreError::RunExists`] if a run ever had one of the names. After any other error it is unknown if the runs
-    /// exist. The caller can drop them, because no manifest names them yet.
+    /// [`StoreError::RunExists`] if a run has one of the names. An engine may refuse the name of a dropped run, too.
+    /// After any other error it is unknown if the runs exist. The caller can drop them, because no manifest names them
+    /// yet.
     fn put(&self, runs: &[NewRun]) -> Result<(), StoreError>;
 
     /// Reads and verifies blocks. Returns one result per block, in the same order. Blocks that are neighbours in a run

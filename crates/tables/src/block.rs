@@ -54,7 +54,7 @@ impl BlockWriter {
         &self.last_key
     }
 
-    /// Returns the length that the block would have if it were finished now.
+    /// Returns the length in bytes that the block would have if it were finished now.
     pub(crate) const fn length(&self) -> usize {
         self.bytes.len() + self.groups.len() + COUNT_BYTES
     }
@@ -242,7 +242,8 @@ impl Rows {
         (Bytes::copy_from_slice(self.key()), self.block.bytes.slice_ref(self.value()))
     }
 
-    /// Finds the only group of rows that may contain `key`. Also returns how many rows of the group have smaller keys.
+    /// Returns a position in the only group of rows that may contain `key`, and the number of rows in that group with
+    /// smaller keys. The position is right after those rows.
     fn search(block: Bytes, key: &[u8]) -> Result<(Self, usize), Malformed> {
         let block = Block::open(block)?;
         let group = block.group_of(key)?;
@@ -315,7 +316,8 @@ mod tests {
         writer.take().into()
     }
 
-    /// Returns the number from which [`block`] has made the key and value of this row.
+    /// Returns the number of the row at this position, counted from 0, in a block made by [`block`]. Checks that its
+    /// value belongs to its key.
     fn number(rows: Option<Rows>) -> Option<u32> {
         let rows = rows?;
         let number: u32 = std::str::from_utf8(&rows.key()[4..]).unwrap().parse().unwrap();

@@ -36,7 +36,8 @@ pub(crate) type RunNames<'a> = dyn FnMut() -> RunName + 'a;
 /// Builds runs from rows in strictly ascending order of their keys. Many rows become several runs of the same age,
 /// called parts, with ascending keys.
 pub(crate) struct RunBuilder {
-    /// Properties of the next run that the builder will begin. Its name is zero until then.
+    /// Properties of the next run that the builder will begin. The name is a placeholder of zeros: a run gets its name
+    /// when it begins.
     next: RunMeta,
     part: Option<PartBuilder>,
 }

@@ -27,12 +27,13 @@ impl KeyRange<'_> {
     }
 }
 
-/// Keys to read, and their direction.
+/// A range of keys to read, and the order in which to read them: ascending or descending.
 #[derive(Clone, Copy)]
 pub(crate) struct Range<'a> {
     pub(crate) keys: KeyRange<'a>,
     pub(crate) direction: Direction,
-    /// Prefix that all keys of the range have in common, or `None` if they may have different prefixes.
+    /// Hash of the prefix that all keys of the range have in common, with which filters exclude runs. `None` if the
+    /// keys may have different prefixes.
     pub(crate) prefix: Option<PrefixHash>,
 }
 

@@ -23,8 +23,8 @@ pub struct DensePage {
 struct DenseRows {
     page: Page,
     direction: Direction,
-    /// `next` is the number of the next row to collect, and `end` is the first number beyond the range. They are `None`
-    /// where no number follows, for example below 0.
+    /// `next` is the number (a seq or an offset) of the next row to collect, and `end` is the first number beyond the
+    /// range. Each is `None` if there is no such number, for example below 0 when reading backward.
     next: Option<u64>,
     end: Option<u64>,
 }
@@ -118,8 +118,8 @@ impl RunSet {
         }
     }
 
-    /// Returns a cursor for the run that contains the first row of the range, and one for each newer run. The search
-    /// begins with the newest run.
+    /// Returns a cursor for the run that contains the first row of the range, and one for each newer run with rows of
+    /// the range, oldest first. Older runs are not opened.
     fn runs_from_first_row<'a>(
         &'a self,
         table: Table,

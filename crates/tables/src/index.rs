@@ -22,8 +22,8 @@ use crate::filter::{self, PrefixHash};
 #[derive(Clone, Debug)]
 pub(crate) struct Node {
     pub(crate) filter: Bytes,
-    /// Block whose rows name the node's children. If a run has only one block of rows, its root contains that block
-    /// instead.
+    /// Block with one row for each child of the node, which says where the child is. In the root of a run that has only
+    /// one block of rows, it is that block itself.
     pub(crate) rows: Bytes,
 }
 

@@ -30,8 +30,9 @@ pub struct RunMeta {
     /// Number of merges that the run is the result of: 0 for a run that was built from a memory table. A merge returns
     /// runs one level above the highest of its inputs.
     pub level: u8,
-    /// Order in time: a flush gives its runs the next number, and a merge's result has the greatest number of its
-    /// inputs. If several runs have a key, the row in the run with the greatest age number counts.
+    /// Number that orders a vnode's runs in time; a greater one is newer. A flush gives its runs the next number, and a
+    /// merge's result has the greatest number of its inputs. If several runs have a key, the row in the newest one
+    /// counts.
     pub age: u64,
     /// Index of the run among the runs of the same age. Their keys ascend with this index.
     pub part: u16,

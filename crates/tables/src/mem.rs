@@ -43,8 +43,8 @@ struct Rows {
     /// `None` for a table whose keys are not looked up one by one. Such a table may have several rows with the same
     /// key, of which the last counts. With an index, there is only one row for each key.
     index: Option<Index>,
-    /// Last parts of values, whose memory several rows can share: see [`MemTable::put_shared`]. Each has the index of
-    /// its row, and they are sorted by it.
+    /// Ends of values that are not copied into the arena, such as large message bodies: see [`MemTable::put_shared`].
+    /// Each comes with the index of its row in `rows`, and they are sorted by it.
     shared: Vec<(u32, Bytes)>,
     order: Mutex<Order>,
 }
@@ -62,11 +62,13 @@ struct MemRow {
     next: u32,
 }
 
-/// The rows of a table sorted by key. Rows that were added after the last read are not included yet.
+/// The order of a table's rows by key, as their indexes. It is updated only when it is needed, so it may lack the rows
+/// that were added last.
 #[derive(Debug, Default)]
 struct Order {
     sorted: Vec<u32>,
-    /// Number of rows of the table that are included in `sorted`. Later rows are new.
+    /// Number of rows that the table had when `sorted` was last updated. Rows from this index on still have to be
+    /// sorted in.
     seen: usize,
 }
 

@@ -70,8 +70,8 @@ pub fn expired(manifest: &Manifest, table: Table, before: Window) -> Vec<RunName
     runs.filter(|run| run.window < before).map(|run| run.name).collect()
 }
 
-/// Plans a merge of runs with the same table and window, which have to ascend by age. Returns `None` if no merge is
-/// worthwhile.
+/// Plans a merge of runs with the same table and window, which have to ascend by age. `today` is the latest window of
+/// any run of the vnode. Returns `None` if no merge is worthwhile.
 fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
     let first = runs.first()?;
     let sequences: Vec<Parts<'_>> = runs.chunk_by(continues).map(Parts::new).collect();

@@ -8,8 +8,8 @@ use crate::{Table, Window};
 /// Length of a conversation id and of a message id.
 const ID_BYTES: usize = 16;
 
-/// Returns the part at the start of a key that names the user or conversation of the row. In [`Table::MessageIds`] it is the
-/// message id, and in [`Table::ConversationLists`] user and conversation, because most lookups there are for a
+/// Returns the part at the start of a key that names the user or conversation of the row. In [`Table::MessageIds`] it
+/// is the message id, and in [`Table::ConversationLists`] user and conversation, because most lookups there are for a
 /// conversation that the user does not have yet. Returns `None` in [`Table::Pending`], which is always read as a whole.
 pub(crate) fn prefix_of(table: Table, key: &[u8]) -> Option<&[u8]> {
     // A key without a zero byte consists of a name only.

@@ -31,15 +31,16 @@ pub(crate) struct Root {
     pub(crate) first_key: Box<[u8]>,
     pub(crate) last_key: Box<[u8]>,
     pub(crate) levels: u8,
-    /// Filter over the prefixes of all keys in the run. It is empty if every prefix must be considered possible. Only
-    /// small runs have it here. In other runs the filters are in the index.
+    /// Bloom filter over the prefixes of all keys in the run. Only small runs have it here. For other runs it is empty
+    /// and excludes no prefix, because their filters are in the nodes of the index.
     pub(crate) filter: Box<[u8]>,
     /// Offset of the top node of the index in the run's last block.
     node_at: usize,
 }
 
 impl Root {
-    /// Decodes the last block of a run, and checks that it belongs to the run that `meta` describes.
+    /// Decodes the last block of a run, and checks that it belongs to the run that `meta` describes. Returns the root
+    /// and the top node of the run's index.
     pub(crate) fn read(meta: &RunMeta, block: &Bytes) -> Result<(Self, Node), Malformed> {
         let mut reader = Reader::new(block);
         if reader.u16().ok_or(TOO_SHORT)? != FORMAT {

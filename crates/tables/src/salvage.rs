@@ -8,8 +8,8 @@ use crate::index::Node;
 use crate::run::Run;
 use crate::{Blocks, BuiltRun, RunMeta, TableError};
 
-/// Returns a run with the name `name` that can take the place of the run `meta`, and has all of its rows that can be read.
-/// `None` if there are none. A lost block of the index takes the rows below it along.
+/// Copies all readable rows of the damaged run `meta` into a new run called `name`, which can replace it. Returns
+/// `None` if no row is readable. If a block of the run's index is lost, so are all rows to which it leads.
 ///
 /// # Errors
 /// [`TableError::Io`], because a retry may read more.
@@ -30,7 +30,8 @@ struct Salvage<'a> {
 }
 
 impl Salvage<'_> {
-    /// Copies the readable rows below a node, which is `levels` levels above them.
+    /// Adds to the copy all readable rows to which `node`, the block at `at`, leads. `levels` is the number of index
+    /// levels from this node down, and 0 if the node contains the rows itself.
     fn add(&mut self, at: BlockRef, node: Node, levels: u8) -> Result<(), TableError> {
         let Some(level) = levels.checked_sub(1) else { return self.add_rows(at, node) };
         for child in self.run.children(at, node)? {
@@ -53,7 +54,8 @@ impl Salvage<'_> {
     }
 }
 
-/// Returns `None` instead of an error that says that data are lost.
+/// Converts the error of a corrupt or missing block to `Ok(None)`, so that the caller skips the block. Other errors,
+/// which a retry may cure, are returned.
 fn unless_lost<T>(read: Result<T, TableError>) -> Result<Option<T>, TableError> {
     match read {
         Err(TableError::Corrupt { .. } | TableError::Missing { .. }) => Ok(None),

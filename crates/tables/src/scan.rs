@@ -20,7 +20,7 @@ pub enum Direction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limit {
     pub rows: usize,
-    /// Maximum total length of keys and values.
+    /// Maximum total length of the keys and values of the returned rows, in bytes.
     pub bytes: usize,
 }
 

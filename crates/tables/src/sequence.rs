@@ -20,8 +20,8 @@ pub(crate) const fn continues(run: &RunMeta, next: &RunMeta) -> bool {
 }
 
 impl<'a> Sequence<'a> {
-    /// Returns the index of the first part whose last key is not less than `key`, or the number of parts if there is
-    /// none. Fails only if a part that may have the key cannot be read.
+    /// Returns the index of the first run of the sequence whose last key is not less than `key`, or the number of runs
+    /// if there is none. Fails only if a run that may have the key cannot be read.
     pub(crate) fn part_of(&self, key: &[u8], blocks: &dyn Blocks) -> Result<usize, TableError> {
         let (mut first, mut end) = (0_usize, self.parts.len());
         while first < end {

@@ -94,8 +94,8 @@ impl Table {
         value.is_empty() && self.is_replaced()
     }
 
-    /// Returns `true` if keys are usually looked up one by one, and many of them do not exist. Filters speed up such
-    /// lookups.
+    /// Returns `true` if the table's keys are usually looked up one by one, instead of being read in ranges. A memory
+    /// table keeps a hash table of the keys of such a table.
     pub(crate) const fn is_looked_up(self) -> bool {
         matches!(self, Self::MessageIds | Self::Users | Self::Conversations | Self::ConversationLists)
     }

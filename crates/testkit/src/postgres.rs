@@ -14,12 +14,13 @@ use std::time::Duration;
 use rustix::process::{Pid, Signal, getuid, kill_process};
 use tempfile::TempDir;
 
-/// Pause between two looks at a server, which tells of no event.
+/// Pause between two checks while a test polls a PostgreSQL server for a change.
 const PAUSE: Duration = Duration::from_millis(20);
-/// Number of looks at a server until it should have done something: a minute.
+/// Maximum number of checks while a test polls a PostgreSQL server for a change. With the pauses, they take at least a
+/// minute.
 const LOOKS: u32 = 3_000;
 
-/// Settings of all servers. Whatever costs time and protects nothing that a test needs is small.
+/// Configuration of all test servers: no TCP port, little memory and disk space, and standbys that reconnect quickly.
 const SETTINGS: &str = "
 listen_addresses = ''
 shared_buffers = 16MB
@@ -36,7 +37,8 @@ pub struct PostgresServer {
     process: Option<Child>,
 }
 
-/// Port of a server, unless it listens on one. The name of its Unix socket contains it.
+/// Port number of a test server until `listen` sets another one. Such a server opens no TCP port, but the number is
+/// part of the name of its Unix socket.
 pub const DEFAULT_PORT: u16 = 5_432;
 
 impl PostgresServer {
@@ -144,7 +146,7 @@ impl PostgresServer {
         self.query_in("postgres", sql)
     }
 
-    /// Runs SQL in another database of this server.
+    /// Runs SQL as the superuser in the database called `database`. Returns the values, one row per line.
     ///
     /// # Panics
     /// As [`Self::query`].
@@ -169,8 +171,7 @@ impl PostgresServer {
 
     /// Waits until a query gives `expected`.
     ///
-    /// # Panics
-    /// That takes too long.
+    /// The query still gives another result after about a minute.
     pub fn wait_until(&self, sql: &str, expected: &str) {
         wait_for(|| match self.query(sql) {
             found if found == expected => Ok(()),
@@ -189,12 +190,13 @@ impl PostgresServer {
         }
     }
 
-    /// Stops all processes of the server. Its system still accepts connections.
+    /// Suspends all processes of the server with SIGSTOP, until `resume`. The operating system still accepts
+    /// connections for it, but nothing answers them.
     pub fn freeze(&self) {
         self.process.iter().for_each(|process| send(&processes(process), Signal::STOP));
     }
 
-    /// Stops the processes that send commits to the standbys.
+    /// Suspends the server's processes that send commits to the standbys with SIGSTOP, until `resume`.
     pub fn freeze_replication(&self) {
         let found = self.query("SELECT pid FROM pg_stat_replication");
         let processes: Vec<Pid> = found.lines().filter_map(|id| Pid::from_raw(id.parse().ok()?)).collect();
@@ -213,7 +215,7 @@ impl Drop for PostgresServer {
     }
 }
 
-/// Returns the server process and its children, which do not have children themselves.
+/// Returns the ids of all processes of a server: the main one and its children. PostgreSQL starts no grandchildren.
 fn processes(server: &Child) -> Vec<Pid> {
     let id = server.id();
     let children = std::fs::read_to_string(format!("/proc/{id}/task/{id}/children")).unwrap_or_default();

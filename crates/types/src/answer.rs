@@ -93,8 +93,8 @@ pub struct Sent {
     pub conversation: ConversationId,
     pub seq: Seq,
     pub sent_at: Timestamp,
-    /// Offset of the message in the sender's own inbox. `None` for a retry, or if another worker holds that inbox. The
-    /// device then gets the entry by push or sync, without the body.
+    /// Offset of the entry for the message in the sender's own inbox. `None` for a retry, or if another worker holds
+    /// that inbox. The device then gets the entry by push or sync, without the body.
     pub offset: Option<Offset>,
 }
 

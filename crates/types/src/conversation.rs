@@ -28,8 +28,8 @@ impl ConversationId {
         Self::of(hash)
     }
 
-    /// Returns the id of the group that a user creates with a request. Retries name the same group, and nobody can
-    /// create a group with the id of another conversation.
+    /// Returns the id of the group that `creator` creates with the request that has the id `request`. It is a hash of
+    /// both, so retries name the same group, and nobody can choose the id of another conversation.
     #[must_use]
     pub fn group(creator: &UserId, request: MessageId) -> Self {
         let mut hash = Sha256::new();

@@ -49,7 +49,7 @@ counter! {
     Position(u64)
 }
 counter! {
-    /// Number that grows by one each time a vnode gets a new owner.
+    /// Number that grows each time a vnode gets a new owner. Its upper 16 bits are the generation.
     Epoch(u64)
 }
 counter! {

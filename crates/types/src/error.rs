@@ -56,7 +56,7 @@ catalogue! {
     201 TokenExpired "token_expired" final,
     /// The token was revoked, alone or with all earlier tokens of the user.
     202 TokenRevoked "token_revoked" final,
-    /// The date of the login differs from the server's clock by more than 60 s, or is before the start of the server.
+    /// The time in the login differs from the server's clock by more than 60 s, or is before the start of the server.
     /// The refusal contains the server's time, with which the client can log in again.
     203 StaleTimestamp "stale_timestamp" retry,
     /// The user has used the nonce before. The client can log in again with a new one.
@@ -80,7 +80,7 @@ catalogue! {
     /// The message id is older than the time for which the server recognises duplicates.
     302 IdTooOld "id_too_old" final,
     /// The message id is dated more than 5 minutes in the future. Nothing was committed, so the client may send the
-    /// message with a new id. The refusal contains the server's time for it.
+    /// message with a new id. The refusal contains the server's time, from which the client makes that id.
     303 IdInFuture "id_in_future" retry,
     /// The message names an earlier one (`previous`) that is not committed. The client sends both again, in order.
     304 OutOfOrder "out_of_order" retry,
@@ -115,7 +115,7 @@ catalogue! {
     503 Draining "draining" retry,
     /// The storage cannot be reached or did not answer. It is not known if a change was made.
     504 Unavailable "unavailable" retry,
-    /// The user, or the address, has exceeded a rate limit.
+    /// The user, or the client's IP address, has exceeded a rate limit.
     505 RateLimited "rate_limited" retry,
 }
 
@@ -130,7 +130,7 @@ impl fmt::Display for ErrorCode {
 #[error("{code}")]
 pub struct Refusal {
     pub code: ErrorCode,
-    /// Least time before a retry. 0 if the client may choose it.
+    /// Least time in milliseconds before a retry. 0 if the client may choose it.
     pub retry_after_ms: u32,
 }
 

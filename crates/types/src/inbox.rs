@@ -86,7 +86,8 @@ impl<B> InboxItem<B> {
         }
     }
 
-    /// Replaces the body of a message by the result of `map`, or returns `None` if `map` does. Keeps other items.
+    /// Returns the item with its message's body replaced by the result of `map`, or `None` if `map` returns `None`. An
+    /// item that is not a message is returned unchanged.
     pub fn try_map_body<C>(self, map: impl FnOnce(B) -> Option<C>) -> Option<InboxItem<C>> {
         Some(match self {
             Self::Message(message) => InboxItem::Message(message.try_map_body(map)?),

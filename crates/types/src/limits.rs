@@ -24,9 +24,10 @@ pub use restores::*;
 pub const NAME_BYTES_MAX: usize = 64;
 /// Bytes of a message body. With all headers, a body of this size still fits one frame of 65,535 bytes.
 pub const BODY_BYTES_MAX: usize = 32_768;
-/// Greatest size in bytes of all copies of one message's body together, in the inboxes of its recipients. A larger body
-/// is stored only in its conversation, and the inbox entries refer to it. Copies are faster to read. Rows of the
-/// conversation list follow the same rule: they contain a preview of the last message, or refer to the message.
+/// Greatest size in bytes of all copies of one message's body together, in the inboxes of its recipients. If the copies
+/// would be larger, the body is stored only in its conversation, and the inbox entries refer to it. Copies are faster
+/// to read. Rows of the conversation list follow the same rule: they contain a preview of the last message, or refer to
+/// it.
 pub const BODY_COPIES_BYTES_MAX: usize = 4 * 1_024;
 /// Milliseconds for which the server recognises a repeated message id and gives the first answer again (7 days).
 /// Messages with older ids are refused.
@@ -58,8 +59,8 @@ pub const GROUP_ROSTER_BYTES_MAX: usize = 16 * 1_024 * 1_024;
 /// User conversations of one user that stay in memory while nobody uses them. For each user whose presence this user
 /// watches, one more can stay.
 pub const USER_CONVERSATIONS_CACHED_MAX: usize = 32;
-/// User conversations of one user that stay in memory while another one is being read: about 500 KiB. Some commands
-/// need two at the same time, and with a lower limit, reading the second could evict the first.
+/// User conversations of one user that stay in memory while one more is loaded from storage: about 500 KiB. Some
+/// commands need two at the same time, and with a lower limit, loading the second could evict the first.
 pub const USER_CONVERSATIONS_WHILE_READING_MAX: usize = 4_096;
 /// Periods of membership of one user in one group whose history the user may read. If the user joins once more, the
 /// earliest period is dropped.
@@ -70,7 +71,7 @@ pub const TITLE_BYTES_MAX: usize = 100;
 pub const DESCRIPTION_BYTES_MAX: usize = 512;
 /// Bytes of the text of a message that the conversation list shows.
 pub const PREVIEW_BYTES_MAX: usize = 160;
-/// Ranges of `seq` with messages of the user that are stored for each user conversation, because own messages do not
+/// Ranges of `seq` that a user conversation stores for the user's own messages after the read marker, which do not
 /// count as unread. If there are more ranges, only the number of messages is stored for the oldest.
 pub const OWN_RANGES_MAX: usize = 16;
 /// Least time in milliseconds between two reports of a client to the server about the read marker of the same
@@ -79,10 +80,11 @@ pub const READ_MARKER_INTERVAL_MS: u64 = 250;
 /// Least interval in milliseconds at which the acknowledgements and read markers of a user are committed together. The
 /// receipts that follow from them are sent at the same time.
 pub const ACKNOWLEDGE_INTERVAL_MS_MIN: u64 = 250;
-/// Greatest interval in milliseconds at which the acknowledgements of a busy user are committed together.
+/// Greatest interval in milliseconds at which the acknowledgements of a user are committed together. The interval
+/// doubles up to this value while acknowledgements keep coming.
 pub const ACKNOWLEDGE_INTERVAL_MS_MAX: u64 = 2_000;
-/// Recent inbox entries of a connected user that are kept in memory. When a device acknowledges an entry, they tell
-/// which author gets a receipt. Older entries are then read from storage.
+/// Recent inbox entries of a connected user that are kept in memory, to find the authors who get a receipt when a
+/// device acknowledges entries. If it acknowledges older entries, these are read from storage.
 pub const RECENT_ENTRIES_PER_USER_MAX: usize = 256;
 /// Milliseconds for which changes of receipt markers in a group are collected before the authors get their receipts.
 pub const GROUP_RECEIPT_INTERVAL_MS: u64 = 1_000;
@@ -92,12 +94,12 @@ pub const WATCHED_MAX: usize = 256;
 pub const WATCH_LEASE_MS: u64 = 20_000;
 /// Watchers of one user who are notified at each change. Further ones see the change when they renew their watch.
 pub const WATCHERS_MAX: usize = 10_000;
-/// A watcher from whom a user hides the presence is registered only if the user has fewer watchers than this.
-/// Registered watchers are notified once they may see the presence.
+/// Watchers of one user from which on further ones are not recorded if they may not see the user's presence. Only
+/// recorded watchers are notified as soon as they may see it.
 pub const HIDDEN_WATCHERS_MAX: usize = 256;
 /// Presence queries that wait for their results in one worker. Further ones are refused with `busy`.
 pub const PRESENCE_QUERIES_MAX: usize = 65_536;
-/// Milliseconds after which a presence query is refused because the presence of a user is still missing.
+/// Milliseconds that a request for the presence of users waits for the vnodes of these users. Then it is refused.
 pub const PRESENCE_QUERY_MS_MAX: u64 = 2_000;
 /// Milliseconds in which repeated typing notices of a user in one conversation are not passed on.
 pub const TYPING_INTERVAL_MS: u64 = 1_000;
@@ -121,12 +123,12 @@ pub const PRESENCE_OUTPUT_BYTES_MAX: usize = 256 * 1_024;
 pub const MESSAGES_PER_MINUTE: u32 = 100;
 /// Messages that a user may send without a pause after sending none for a while.
 pub const MESSAGES_BURST: u32 = 100;
-/// Messages that a worker may accept from one author with a single permission, if another worker counts the author's
-/// send quota. After that, it has to ask the other worker again.
+/// Greatest number of permits that a user's worker grants to another worker at a time. Each lets that worker accept one
+/// message of the user without asking about the send quota.
 pub const SEND_QUOTA_AHEAD: u32 = 16;
-/// Milliseconds after which a worker asks again for permission to accept an author's messages, if it got no answer.
+/// Milliseconds after which a worker asks again for permits to accept an author's messages, if it got no answer.
 pub const SEND_QUOTA_RETRY_MS: u64 = 1_000;
-/// Authors for whom a worker keeps permissions to accept messages, because other workers count their send quotas.
+/// Authors for whom a worker keeps permits to accept messages, because other workers count their send quotas.
 pub const SEND_QUOTA_GRANTS_MAX: usize = 65_536;
 
 // --- protocol ---------------------------------------------------------------------------------------------
@@ -160,11 +162,11 @@ pub const PUSH_WINDOW_ENTRIES_MAX: usize = 4_096;
 
 /// Seconds from the issue of a token to its expiry (24 hours).
 pub const TOKEN_LIFETIME_S_MAX: u64 = 86_400;
-/// Milliseconds by which the date of a login may differ from the server's clock, in either direction.
+/// Milliseconds by which the time in a login may differ from the server's clock, in either direction.
 pub const LOGIN_SKEW_MS_MAX: u64 = 60_000;
 /// Milliseconds by which a token may be dated ahead of the server's clock, because synchronised clocks differ a little.
-/// The revocation of all tokens of a user includes tokens that are dated ahead. Therefore the server answers it only
-/// after this time: tokens that are issued after the answer are valid.
+/// The revocation of all tokens of a user includes tokens that are dated ahead. Therefore the server answers such a
+/// revocation only after this time, so that tokens issued after the answer are valid.
 pub const TOKEN_AHEAD_MS_MAX: u64 = 1_000;
 /// Least number of bytes in the shared secret of tokens: the length of the hash (RFC 7518 section 3.2).
 pub const TOKEN_SECRET_BYTES_MIN: usize = 32;
@@ -191,8 +193,8 @@ pub const LOGIN_TRIAL_MS_MAX: u64 = 2_000;
 /// Connections that browsers may open per minute from one address, as a multiple of [`CONNECTIONS_PER_MINUTE`]. Each
 /// page opens several, and an office may load its pages at the same time.
 pub const RATE_VISITS_FACTOR: u32 = 120;
-/// Connections that a browser opens for one page. When the page logs in, they are no longer counted against the
-/// address.
+/// Connections that a browser is assumed to open to load the web client. After a login from the web client, this many
+/// are taken off the connections that count against the rate limit of its IP address.
 pub const VISITS_PER_PAGE: u32 = 6;
 /// Greatest number of addresses, devices or accounts that one rate limit remembers, in a table of about 8 MiB. When it
 /// is full, those that have used the least of their limit are forgotten.
@@ -267,7 +269,8 @@ pub const DESCRIPTORS_RESERVED: u64 = 512;
 pub const ACCEPT_PAUSE_MS: u64 = 100;
 /// Keys of TLS connections that one event loop keeps ready for use, a power of two. They take up to 2.4 MiB.
 pub const CIPHER_CONTEXTS_MAX: usize = 4_096;
-/// Calls to rustls after a failed handshake to get the TLS alert for the client. It returns older output first.
+/// Calls to rustls after a failed handshake to get the TLS alert for the client. Several can be needed, because rustls
+/// returns its earlier output first.
 pub const ALERT_STEPS_MAX: usize = 8;
 /// TLS records that are encrypted with one key. RFC 8446 section 5.5 allows 2^24.5 for AES-GCM.
 pub const RECORDS_PER_KEY_MAX: u64 = 1 << 23;
@@ -282,8 +285,8 @@ pub const BATCH_CAPACITY_BYTES: usize = 1_024;
 
 // --- web listeners -----------------------------------------------------------------------------------------
 
-/// Different reasons for refusals that are counted between two log lines. They need a limit, because a reason can
-/// contain the address of a proxy.
+/// Different reasons for refused connections and logins that an edge counts for its next summary in the log. They need
+/// a limit, because a reason can contain the address of a proxy.
 pub const REFUSAL_REASONS_MAX: usize = 256;
 /// Bytes of a PROXY protocol header: addresses, and optional data such as the name in the certificate of a client.
 pub const PROXY_HEADER_BYTES_MAX: usize = 2 * 1_024;
@@ -355,7 +358,7 @@ pub const COMPRESSED_BLOCK_BYTES_MAX: usize = 256 * 1_024;
 /// Number of blocks that a scan reads with one call. Only the first block is read alone.
 pub const READ_AHEAD_BLOCKS: usize = 4;
 /// Bits in a run's Bloom filter for each user or conversation that has rows in the run. With 10 bits, about one in a
-/// hundred lookups of others reads a block in vain.
+/// hundred lookups of a user or conversation without rows in the run reads a block in vain.
 pub const FILTER_BITS_PER_PREFIX: usize = 10;
 /// Greatest size in bytes of a run's filter that stays in memory. Runs with such small filters are new, and are read
 /// most often.
@@ -363,11 +366,11 @@ pub const ROOT_FILTER_BYTES_MAX: usize = 4 * 1_024;
 /// Bytes after which a run ends and the next run of the sequence begins. All blocks of a new run are in memory until it
 /// is written.
 pub const RUN_BYTES_MAX: u64 = 32 * 1_024 * 1_024;
-/// Least number of sequences of one merge level that are merged, in tables whose rows are replaced. A user or
-/// conversation that changes often has rows in each of them, so there are few.
+/// Number of sequences of runs with the same level from which on they are merged, in tables whose rows are replaced by
+/// newer ones. It is low, because a user or conversation that changes often has rows in each sequence.
 pub const REPLACED_MERGE_RUNS_MIN: usize = 4;
-/// Least number of sequences of one merge level that are merged, in tables whose rows are written once. With 4, a
-/// message would be written seven times within a month instead of five. A page reads only the sequences that it needs.
+/// Number of sequences of runs with the same level from which on they are merged, in tables whose rows are written
+/// once. With 4, merges would write a message seven times within a month instead of five.
 pub const APPENDED_MERGE_RUNS_MIN: usize = 8;
 /// Sequences of runs that one merge reads. A few blocks of each are in memory at the same time.
 pub const MERGE_RUNS_MAX: usize = 32;
@@ -408,7 +411,8 @@ pub const REPAIR_INTERVAL_MS: u64 = 1_000;
 pub const REPAIR_RETRY_MS: u64 = 60_000;
 /// Milliseconds that a backup may take. While it runs, files that are no longer needed stay on the disk.
 pub const BACKUP_MS_MAX: u64 = 3_600_000;
-/// Milliseconds after which the server gives up a backup that had to end, but hangs because its disk does not answer.
+/// Milliseconds that a backup gets to end after it has taken too long, or after the server's disk has become nearly
+/// full. Then the server assumes that the backup's disk does not answer, and gives the backup up.
 pub const BACKUP_HANGS_MS: u64 = 60_000;
 /// Bytes that are written with one call when a new log segment is created and filled with blank blocks.
 pub const SEGMENT_STRIDE_BYTES: usize = 256 * 1_024;
@@ -428,8 +432,8 @@ pub const DECISION_BYTES_MAX: usize = 1_024 * 1_024;
 pub const FLUSH_RETRY_MS: u64 = 1_000;
 /// Milliseconds between two searches for expired data.
 pub const EXPIRY_CHECK_INTERVAL_MS: u64 = 10_000;
-/// Milliseconds by which the clock must jump ahead for expiry to pause: more than any correction of a working clock,
-/// and less than a time window.
+/// Milliseconds by which the clock must jump ahead before the deletion of expired data pauses: more than any correction
+/// of a working clock, and less than a time window.
 pub const CLOCK_JUMP_MS: u64 = 12 * 3_600_000;
 /// Milliseconds for which expiry pauses after the clock jumped ahead, so that an operator can correct a wrong clock.
 /// Expired data is deleted for ever.
@@ -459,14 +463,15 @@ pub const PARKED_FOR_SAME_ROWS_BYTES_MAX: usize = 1_024 * 1_024;
 pub const PARKED_BYTES_MAX: usize = 16 * 1_024 * 1_024;
 /// Groups and users that are loaded together after a start, to send the receipts that were due before it.
 pub const UNSENT_RECEIPT_LOADS_MAX: usize = 32;
-/// Milliseconds until the next [`UNSENT_RECEIPT_LOADS_MAX`] groups and users are loaded.
+/// Milliseconds between two loads of [`UNSENT_RECEIPT_LOADS_MAX`] groups and users, whose receipts were not sent before
+/// the last start.
 pub const UNSENT_RECEIPT_LOADS_MS: u64 = 250;
 /// Forwards that wait at the destination of a stream until their recipients are loaded. Further ones are dropped, and
 /// the source sends them again later.
 pub const STREAM_INCOMING_MAX: usize = 4_096;
 /// Bytes of rows that are in memory while a start replays the logs.
 pub const RECOVER_BYTES_MAX: usize = 32 * 1_024 * 1_024;
-/// Greatest size in bytes of a sealed log that no vnode needs. A larger one was not trimmed, which indicates a fault.
+/// Greatest size in bytes of a sealed log that counts as trimmed. A start trims larger ones again.
 pub const TRIMMED_LOG_BYTES: u64 = 64 * 1_024;
 /// Bytes of a stored chunk: [`CHUNK_BYTES_MAX`], the last decision, which may exceed it, and the overhead of
 /// encryption.

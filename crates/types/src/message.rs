@@ -18,7 +18,7 @@ pub struct MessageId([u8; 16]);
 pub struct InvalidMessageId;
 
 impl MessageId {
-    /// Checks the bytes of an id.
+    /// Returns the id with these bytes.
     ///
     /// # Errors
     /// [`InvalidMessageId`] if the version and variant bits are not those of a UUID version 7.
@@ -81,7 +81,7 @@ impl BodyKind {
     pub const CHANGE: Self = Self(0);
     /// UTF-8 text.
     pub const TEXT: Self = Self(1);
-    /// Stands in the conversation list for a last message that the server has lost. No message has this kind.
+    /// Placeholder in the conversation list for a last message that the server has lost. No message has this kind.
     pub const UNREADABLE: Self = Self(255);
 }
 
@@ -104,7 +104,7 @@ pub enum InvalidBody {
 }
 
 impl Body {
-    /// Checks a body.
+    /// Creates a body, after checking its length and, for text, its encoding.
     ///
     /// # Errors
     /// [`InvalidBody`] if it is empty, too long, or text that is not UTF-8.

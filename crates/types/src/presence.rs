@@ -82,7 +82,8 @@ impl SettingsChange {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PresenceTarget {
     pub user: UserId,
-    /// Group that this user has in common with the one who asks. `None` stands for their direct conversation.
+    /// Group that this user has in common with the one who asks. `None` if they are contacts by their direct
+    /// conversation.
     pub group: Option<ConversationId>,
 }
 

@@ -15,11 +15,11 @@ use crate::{
 };
 
 /// Address of an open connection: its edge, its event loop, and its slot there. A slot is used again for later
-/// connections, each with another generation.
+/// connections, which `generation` tells apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConnectionId {
-    /// Number that the core has given the edge's link, never twice while it runs. 0 is the edge in the core's own
-    /// process. An edge uses 0 for its own connections, and the core's end of the link fills in the number.
+    /// Number of the edge that has the connection. 0 is the edge in the core's own process. Other edges get a new
+    /// number from the core for each link. They write 0 here, and the core's end of the link fills in the number.
     pub edge: u32,
     pub event_loop: u16,
     pub slot: u32,
@@ -50,7 +50,7 @@ pub struct Registration {
     pub token: TokenInfo,
     /// Time of the login by the core's clock. Of two connections of one device, the later login counts.
     pub logged_in_at: Timestamp,
-    /// Last entry that the device has acknowledged. The core may have lost the acknowledgement.
+    /// Offset of the last inbox entry that the device has acknowledged. The core may have lost the acknowledgement.
     pub acknowledged: Offset,
     /// Users whose presence the connection watches.
     pub watched: Vec<PresenceTarget>,
@@ -307,8 +307,8 @@ pub enum Access {
     Write,
 }
 
-/// Proof that the device has the server's entry at its cursor. After the server was restored from a backup, a device
-/// can have another entry with the same offset.
+/// Way in which the server checks that the device has the same entry at its cursor as the server. After the server was
+/// restored from a backup, a device can have another entry with the same offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CursorCheck {
     /// The server itself has sent the entry at the device's cursor, in the previous page on this connection.

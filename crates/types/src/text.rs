@@ -34,7 +34,7 @@ macro_rules! text {
         pub struct $name(Arc<str>);
 
         impl $name {
-            /// Checks a text.
+            /// Creates the value from a text, after checking its length and characters.
             ///
             /// # Errors
             /// [`InvalidText`] if it is too short, too long, or contains a control character.
@@ -43,7 +43,7 @@ macro_rules! text {
                 Ok(Self(Arc::from(text)))
             }
 
-            /// Checks a text from a frame or a row.
+            /// Creates the value from the bytes of a frame or a row, after checking them.
             ///
             /// # Errors
             /// [`InvalidText`] as in [`Self::new`], and for bytes that are not UTF-8.

@@ -36,7 +36,7 @@ macro_rules! name {
         pub struct $name(Arc<str>);
 
         impl $name {
-            /// Checks a name.
+            /// Creates the name from a text, after checking its length and characters.
             ///
             /// # Errors
             /// [`InvalidName`] if the length or a character is not allowed.
@@ -45,7 +45,7 @@ macro_rules! name {
                 Ok(Self(Arc::from(text)))
             }
 
-            /// Checks a name from a frame or a row.
+            /// Creates the name from the bytes of a frame or a row, after checking them.
             ///
             /// # Errors
             /// [`InvalidName`] as in [`Self::new`].

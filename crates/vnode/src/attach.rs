@@ -20,9 +20,10 @@ pub struct Accepted {
     pub removed: Option<DeviceId>,
 }
 
-/// Decides a login. `is_connected` returns `true` for connected devices. The caller has to add the nonce of an accepted
-/// login to `nonces`. `chunk` is the chunk that will contain the events, or `None` while the disk is full. The login is
-/// then recorded in memory only, which is enough for the logins that [`refusal_when_full`] accepts.
+/// Decides if a login is accepted, and registers its device if it is new. `is_connected` returns `true` for connected
+/// devices. The caller has to add the nonce of an accepted login to `nonces`. `chunk` is the chunk that will contain
+/// the events, or `None` while the disk is full. The login is then recorded in memory only, which is enough for the
+/// logins that [`refusal_when_full`] accepts.
 ///
 /// # Errors
 /// The reason to refuse the login. `state` is then unchanged, except for dates that were stored while the server's
@@ -88,8 +89,8 @@ pub fn record_last_seen(state: &mut UserState, user: &UserId, now: Timestamp, ch
     cursors_event(state, user, chunk)
 }
 
-/// Returns the reason to refuse a login while the disk is full. `None` if the login needs no write before its answer,
-/// or if [`decide`] refuses it anyway.
+/// Returns the reason to refuse a login while the disk is full: its answer would have to wait for a write. `None` if
+/// the login needs no write before its answer, or if its device is revoked, so that [`decide`] refuses it anyway.
 #[must_use]
 pub fn refusal_when_full(state: &UserState, login: &Login, now: Timestamp) -> Option<ErrorCode> {
     state.check_device(&login.device).ok()?;

@@ -18,7 +18,7 @@ use crate::{ChunkNumber, Map};
 /// Outcome of a request to change or create a group.
 #[derive(Debug)]
 pub enum Decision {
-    /// A new change. It counts, and may be answered, only after its events are committed.
+    /// The request changes the group. The answer may be sent only after the events of the change are committed.
     New(DecidedChange),
     /// The request is a retry. The first answer may be sent again after chunk `after` is committed.
     Duplicate { sent: Sent, after: ChunkNumber },
@@ -29,7 +29,7 @@ pub enum Decision {
     Refused { code: ErrorCode, after: ChunkNumber },
 }
 
-/// A change, with everything that has to be committed and delivered.
+/// An accepted change of a group: the message about it, the answer, the events to commit, and the users to tell.
 #[derive(Debug)]
 pub struct DecidedChange {
     pub event: MessageEvent,
@@ -238,7 +238,8 @@ fn set_role(
     Ok(Some(memberships))
 }
 
-/// Changes title, description or policy. Returns `false` if the change is about members.
+/// Applies `change` to the group's title, description or policy. Returns `false`, and does nothing, for any other kind
+/// of change.
 fn change_info(group: &mut Group, change: &Change) -> bool {
     match change {
         Change::Renamed(title) => {

@@ -72,8 +72,7 @@ impl Reader {
 
     /// Reads an array of `N` bytes.
     ///
-    /// # Errors
-    /// [`Malformed`] if there are fewer bytes, here and in the functions below.
+    /// [`Malformed`] if fewer than `N` bytes are left. The other reading functions fail in the same way.
     pub fn array<const N: usize>(&mut self) -> Result<[u8; N], Malformed> {
         let array = self.bytes.first_chunk::<N>().copied().ok_or(Malformed(self.layout))?;
         self.bytes = self.bytes.slice(N..);
@@ -227,7 +226,7 @@ impl Reader {
         u32::try_from(self.varint()?).map_err(|_| self.malformed())
     }
 
-    /// Reads a length, then that many bytes.
+    /// Reads a length as a variable-length integer, and returns that many of the bytes after it.
     pub fn sized(&mut self) -> Result<Bytes, Malformed> {
         let length = usize::try_from(self.varint()?).map_err(|_| self.malformed())?;
         self.bytes(length)
@@ -264,7 +263,7 @@ impl TaggedFields {
         Ok(Some(field))
     }
 
-    /// Checks that no field is left.
+    /// Checks that all optional fields were taken. One that is left is unknown to this version.
     ///
     /// # Errors
     /// [`Malformed`] if there is one.
@@ -363,8 +362,8 @@ mod tests {
         }
     }
 
-    /// Reads a value as a later version does: an integer, and a field with the tag 3 that this version has added. The
-    /// field is 7 if the value does not contain it.
+    /// Reads a value whose layout has gained a field, and returns both parts: an integer, and the optional field with
+    /// the tag 3. The field is 7 if the value does not contain it.
     fn read(bytes: Vec<u8>) -> Result<(u64, u64), Malformed> {
         let mut reader = reader(bytes);
         let first = reader.varint()?;

@@ -116,7 +116,8 @@ pub enum Members {
     NotCreated,
 }
 
-/// The two members of a direct conversation, with receipt markers, block and id of the last message of each.
+/// The two members of a direct conversation. For each it has the receipt markers, the id of the last message, and a
+/// flag that is set if the member has blocked the other.
 #[derive(Debug)]
 pub struct Direct {
     pub lower: UserId,
@@ -218,7 +219,7 @@ impl Conversation {
         self.uncommitted.iter().rev().find(|send| send.accepted.message.id == id)
     }
 
-    /// Notes that all messages up to `seq` are committed, which `chunk` contained. Removes the messages of `chunk` and of
+    /// Records that `chunk` is committed, and with it all messages up to `seq`. Removes the messages of `chunk` and of
     /// earlier chunks from [`Self::uncommitted`], because they are in the tables now.
     pub fn commit(&mut self, seq: Seq, chunk: ChunkNumber) {
         self.committed = self.committed.max(seq);

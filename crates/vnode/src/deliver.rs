@@ -35,8 +35,9 @@ impl NewEntry {
     }
 }
 
-/// Appends an item to an inbox. `from` is the source and the position of the forward that brought the item, or `None`
-/// for an item without a forward. Returns `None` if no offsets are left.
+/// Gives an item the next offset of a user's inbox, and returns the event that stores the entry. `from` is the source
+/// vnode and the stream position of the forward that brought the item, or `None` for an item without a forward. Returns
+/// `None` if the inbox has reached the greatest possible offset.
 pub fn decide(
     state: &mut UserState,
     user: &UserId,
@@ -48,7 +49,8 @@ pub fn decide(
     Some(EntryEvent { user: user.clone(), offset, from, item })
 }
 
-/// Reserves the next offset of an inbox. Returns `None` if no offsets are left.
+/// Reserves and returns the next offset of a user's inbox, for an entry that `chunk` will contain. Returns `None` if
+/// the inbox has reached the greatest possible offset.
 pub fn next_offset(state: &mut UserState, chunk: ChunkNumber) -> Option<Offset> {
     let offset = state.last.next()?;
     state.last = offset;

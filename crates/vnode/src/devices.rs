@@ -20,8 +20,8 @@ use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Devices {
     pub list: Vec<Device>,
-    /// Offset of the last inbox entry for which a delivery receipt was sent. It follows the greatest cursor with a
-    /// delay.
+    /// Offset up to which delivery receipts were sent for the user's inbox entries. It follows the greatest cursor of
+    /// the user's devices with a delay.
     pub receipts_sent_up_to: Offset,
     /// Last stored time at which the user was online. Logins, acknowledgements and the end of the last connection
     /// update it.
@@ -54,8 +54,8 @@ pub struct Device {
     /// Fingerprint of the entry at `acknowledged`, if that entry was the newest one when it was acknowledged. It is
     /// kept here because the entry itself is dropped as soon as all devices have it.
     pub fingerprint: Option<Fingerprint>,
-    /// `true` if the device has synced since the user was loaded. An offset from this device then means the present
-    /// entry, not an entry that was lost when an operator cut a log. Not stored.
+    /// `true` if the device has synced since the user was loaded. Its cursor was checked then, so the offsets that it
+    /// acknowledges cannot belong to entries that were lost when an operator cut a log. Not stored.
     pub has_synced: bool,
 }
 
@@ -164,7 +164,7 @@ impl Devices {
         Bytes::from(bytes)
     }
 
-    /// Adds the cursors, which are stored in a row of their own.
+    /// Returns these devices with their cursors filled in from `cursors`, which are stored in a row of their own.
     ///
     /// # Errors
     /// [`Malformed`] if the number of cursors is not the number of devices.

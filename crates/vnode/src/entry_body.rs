@@ -52,7 +52,8 @@ impl EntryBody {
         }
     }
 
-    /// Returns the size of the body in each stored entry: 0 for a reference.
+    /// Returns the number of bytes that the body takes in each stored inbox entry: its length for a copy, 0 for a
+    /// reference.
     #[must_use]
     pub const fn stored_bytes(&self) -> usize {
         match self {

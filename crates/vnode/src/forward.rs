@@ -52,7 +52,8 @@ pub struct Recipient {
     pub origin: Option<DeviceId>,
     /// Membership of the recipient after the message.
     pub standing: MembershipStatus,
-    /// `true` if the recipient joined or was invited with this message. Earlier messages do not count as unread.
+    /// `true` if the recipient joins, is invited, or loses an invitation with this message. Earlier messages then do
+    /// not count as unread.
     pub is_joining: bool,
 }
 
@@ -94,7 +95,8 @@ impl Recipient {
 }
 
 impl QueuedForward {
-    /// Reads the forward.
+    /// Decodes the forward. If it only refers to a message body and `body` has that body, the result keeps it in
+    /// memory.
     ///
     /// # Errors
     /// [`Malformed`].
@@ -215,7 +217,8 @@ impl Forward {
         if let EntryBody::Reference(reference) = &mut message.body { Some(reference) } else { None }
     }
 
-    /// Removes the body from memory if the forward only refers to it. Used for forwards that are kept for long.
+    /// Returns the forward without the message body that it keeps in memory for pushes, to save memory while the
+    /// forward waits. A body that is part of the encoded forward stays.
     #[must_use]
     pub fn without_body(mut self) -> Self {
         if let Some(reference) = self.body_reference_mut() {
@@ -224,8 +227,8 @@ impl Forward {
         self
     }
 
-    /// Splits the forward into one for each recipient. A forward to a conversation is not split, and is returned with
-    /// the user whom it is about.
+    /// Splits the forward into one for each recipient, and returns each with its recipient. Receipt markers and blocks
+    /// go to a conversation, so they are returned whole, with the user who caused them.
     #[must_use]
     pub fn per_user(&self) -> Vec<(UserId, Self)> {
         match self {

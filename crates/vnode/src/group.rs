@@ -25,8 +25,8 @@ pub struct Group {
     /// Number that grows whenever somebody becomes a member or ceases to be one. It shows if a saved list of the
     /// members is still up to date.
     pub version: u64,
-    /// Id of the last message that each member wrote since the group was loaded. The member's next message names it as
-    /// the message before it, and then no rows have to be looked up to find it.
+    /// Id of the last message that each member wrote since the group was loaded. The member's next message may name it
+    /// as its predecessor, which can then be checked without reading rows.
     pub last_ids: BTreeMap<UserId, MessageId>,
 }
 
@@ -54,11 +54,11 @@ pub struct Member {
     pub last_sent: LastSent,
 }
 
-/// The last message that a member wrote in the group, and the counts in the last receipt that the member got for it.
-/// Messages about changes of the group are left out.
+/// The last message that a member wrote in the group, and the last receipt that the member got for it: the numbers of
+/// other members who had received and read it. Messages about changes of the group do not count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LastSent {
-    /// [`Seq::ZERO`] if the member wrote nothing.
+    /// Seq of the member's last message. [`Seq::ZERO`] if the member wrote nothing.
     pub seq: Seq,
     pub delivered: u32,
     pub read: u32,
@@ -73,7 +73,8 @@ pub enum Membership {
     Joined(Role),
 }
 
-/// Messages between joining and leaving a group.
+/// A period in which a user was a member of a group, as the seqs of the first and the last message that the user may
+/// read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MembershipPeriod {
     pub first: Seq,
@@ -144,7 +145,7 @@ impl Group {
         others.min_by_key(|(user, member)| (rank(member), (*user).clone())).map(|(user, _)| user.clone())
     }
 
-    /// Returns `true` if a current member received the message `seq`.
+    /// Returns `true` if the user is a member now, and the message `seq` belongs to the present period of membership.
     #[must_use]
     pub fn is_recipient_of(member: &Member, seq: Seq) -> bool {
         member.periods.last().is_some_and(|period| period.last.is_none() && period.first <= seq)
@@ -172,8 +173,7 @@ impl GroupInfo {
 
     /// Reads the row of a group.
     ///
-    /// # Errors
-    /// [`Malformed`], here and in the functions below.
+    /// [`Malformed`].
     pub fn decode(bytes: Bytes) -> Result<Self, Malformed> {
         let layout = "group row";
         let mut reader = Reader::new(bytes, layout);

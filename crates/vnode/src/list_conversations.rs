@@ -26,8 +26,8 @@ pub struct ConversationPageBuilder {
     items: Vec<Item>,
 }
 
-/// A page of the conversation list whose rows may refer to last messages. The previews of these messages are made after
-/// they were read from their conversations.
+/// A page of the conversation list that may still lack previews. Some rows only refer to their last message, which has
+/// to be read from its conversation before the page can be sent.
 #[derive(Debug)]
 pub struct ConversationsDraft {
     items: Vec<Item>,
@@ -111,7 +111,8 @@ impl ConversationPageBuilder {
 }
 
 impl ConversationsDraft {
-    /// Returns the messages that have to be read, with the target that names their conversation.
+    /// Returns the last messages whose previews the page lacks, so that the caller can read them. Each comes with the
+    /// target that names its conversation.
     pub fn missing(&self) -> impl Iterator<Item = (MessageKey, Target)> {
         let refers = |item: &&Item| matches!(item.row.message, LastMessage::Reference { .. });
         self.items

@@ -24,7 +24,7 @@ pub struct Nonces {
 pub enum NonceCheck {
     Fresh,
     Replayed,
-    /// The user has logged in too often recently.
+    /// The nonce cannot be remembered, because the user has logged in too often recently. The login is refused.
     Full,
 }
 

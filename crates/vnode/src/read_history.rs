@@ -16,12 +16,12 @@ pub struct Plan {
     pub end: Seq,
     pub is_ascending: bool,
     pub limit: usize,
-    /// The user may read further messages beyond `end`, from another period of membership.
+    /// `true` if the user may read further messages beyond `end`, from another period of membership in the group.
     pub has_more_periods: bool,
 }
 
-/// Plans the next page. Returns `None` if the page is empty. Users see only committed messages, and in a group only
-/// those of their periods of membership.
+/// Returns the range of messages to read for the requested page of the history, or `None` if the page is empty. Users
+/// see only committed messages, and in a group only those of their periods of membership.
 ///
 /// # Errors
 /// [`ErrorCode::NotMember`] if the user never was a member.
@@ -51,7 +51,8 @@ pub fn plan(
     })
 }
 
-/// Returns the ranges of messages that a user may read, ascending and not empty.
+/// Returns the ranges of messages that a user may read, each as its first and last seq. They ascend, and each contains
+/// at least one message.
 fn visible(conversation: &Conversation, user: &UserId) -> Result<Vec<(Seq, Seq)>, ErrorCode> {
     let end = conversation.committed;
     let mut visible = match &conversation.members {

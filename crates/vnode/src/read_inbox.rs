@@ -17,14 +17,14 @@ use crate::{UserState, rows};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
     pub after: Offset,
-    /// Fingerprint that the entry at `after` must have. That entry is read with the page and then checked. `None` if it
-    /// needs no check.
+    /// Fingerprint that the device has sent with its cursor, `after`. The entry at that offset is read with the page
+    /// and must have this fingerprint. `None` if the cursor needs no further check.
     pub expected: Option<Fingerprint>,
     /// First and last offset of the deleted entries that follow `after`. `None` if there are none.
     pub gap: Option<(Offset, Offset)>,
-    /// First entry of the page. It is greater than `last` if the page is empty.
+    /// Offset of the first entry of the page. It is greater than `last` if the page is empty.
     pub first: Offset,
-    /// Last committed entry of the inbox.
+    /// Offset of the last committed entry of the inbox.
     pub last: Offset,
 }
 
@@ -37,7 +37,7 @@ impl Plan {
     }
 }
 
-/// Plans the page after a device's cursor.
+/// Checks a device's cursor, `after`, and returns the inbox entries to read for the page that follows it.
 ///
 /// # Errors
 /// [`ErrorCode::CursorInvalid`] if the fingerprint shows that the device has other entries than this inbox.
@@ -68,8 +68,9 @@ pub fn plan(
     Ok(Plan { after, expected, gap, first: Offset(trimmed.0 + 1), last })
 }
 
-/// Checks the fingerprint that a device has sent with its cursor. Returns `None` if no further check is needed. If the
-/// fingerprint of the entry is not in memory, returns that of the device, to be compared when the entry is read.
+/// Checks the fingerprint that a device has sent with its cursor, `after`. Returns `None` if the cursor is accepted. If
+/// the entry's fingerprint is not in memory, returns the device's fingerprint, which the caller has to compare when it
+/// reads the entry.
 fn compare(
     state: &UserState,
     device: &DeviceId,
@@ -134,15 +135,16 @@ pub fn page(plan: &Plan, user: &UserId, mut found: Vec<Row>) -> Result<InboxDraf
 }
 
 impl InboxDraft {
-    /// Returns the messages that have to be read, with the target that names their conversation.
+    /// Returns the messages whose bodies the page lacks, so that the caller can read them. Each comes with the target
+    /// that names its conversation.
     pub fn missing(&self) -> impl Iterator<Item = (MessageKey, Target)> {
         self.entries.iter().filter_map(StoredEntry::reference).map(|(message, _)| {
             ((message.conversation, message.seq), message.with.target(message.conversation))
         })
     }
 
-    /// Adds the messages that were read. The page ends before the first message that is still missing. Entries whose
-    /// message is lost are reported as a gap, like deleted ones.
+    /// Returns the finished page, with the bodies of the messages in `found` filled in. The page ends before the first
+    /// message that was not read yet. Entries whose message is lost are reported as a gap, like deleted ones.
     ///
     /// # Errors
     /// The draft itself, if the page would be empty because its first message is still missing.

@@ -46,7 +46,8 @@ pub fn page(
     })
 }
 
-/// Returns the other recipients of a message with their receipt markers, ascending by name.
+/// Returns the members other than `user` to whom the message `seq` was addressed, with their receipt markers, ascending
+/// by name. Returns nobody for a direct conversation with a block.
 fn others<'a>(
     conversation: &'a Conversation,
     user: &UserId,

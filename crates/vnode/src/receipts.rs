@@ -27,7 +27,8 @@ impl DeliveredUpTo {
         last.1 = last.1.max(seq);
     }
 
-    /// Finds the messages that need a receipt in the rows of acknowledged inbox entries.
+    /// Returns, for each conversation, the last message that needs a delivery receipt. `found` are the rows of inbox
+    /// entries that `user` has acknowledged.
     ///
     /// # Errors
     /// [`Malformed`] for a row that cannot be read.
@@ -125,8 +126,8 @@ pub fn merge_markers(
     Some(update)
 }
 
-/// Returns the group's receipts that have changed since they were last sent, one for the last message of each member.
-/// The returned events record them as sent.
+/// Returns the group's receipts that have changed since they were last sent, at most one for the last message of each
+/// member. Each comes with the member to send it to, and with the event that records it as sent.
 pub fn take_group_receipts(
     conversation: &mut Conversation,
     now: Timestamp,
@@ -163,7 +164,8 @@ pub fn has_group_receipts(group: &Group) -> bool {
     group.roster.values().any(|member| is_due(member).is_some())
 }
 
-/// Sorted receipt markers of all members, so that the receipts for each author are counted quickly.
+/// Receipt markers of all members of a group, and the seqs at which their memberships begin, each list sorted. A binary
+/// search in them counts the members who have received or read a message.
 struct Counts {
     firsts: Vec<Seq>,
     delivered: Vec<Seq>,

@@ -6,7 +6,8 @@ use iris_types::{ErrorCode, Timestamp, UserId};
 use crate::events::Event;
 use crate::{ChunkNumber, UserState, attach};
 
-/// Sets the label of a device. Returns `None` if the device has this label already.
+/// Sets the label of a device, and returns the event that stores it. Returns `None` if the device has this label
+/// already.
 ///
 /// # Errors
 /// [`ErrorCode::UnknownDevice`] if the device never logged in, or was revoked.

@@ -11,7 +11,8 @@ use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
 use crate::{ChunkNumber, UserState, attach, revoke_tokens};
 
-/// A committed revocation.
+/// A record that tokens or a device of a user were revoked, and when. It is kept so that the revocation can be applied
+/// again after a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Revocation {
     pub user: UserId,
@@ -32,8 +33,9 @@ pub enum Revoked {
 }
 
 impl Revocation {
-    /// Applies the revocation again, with its own date, so that later tokens stay valid. A device is refused even if the user
-    /// does not have it, because it may have been registered after the backup. Returns the events, for one chunk.
+    /// Applies the revocation again after a restore, and returns the events, which have to be committed in one chunk.
+    /// The original date is used, so that tokens issued since then stay valid. A device is revoked even if the user
+    /// does not have it, because it may have been registered after the backup.
     pub fn repeat(&self, state: &mut UserState, now: Timestamp, chunk: ChunkNumber) -> Vec<Event> {
         let (user, at) = (&self.user, self.at.min(now));
         match &self.revoked {
@@ -71,7 +73,7 @@ impl Revocation {
         bytes.into()
     }
 
-    /// Writes the fields behind the user.
+    /// Appends the encoded revocation to `bytes`, without the user's name: its date, its kind, and the token or device.
     pub fn put_without_user(&self, bytes: &mut Vec<u8>) {
         put_date(bytes, self.at);
         match &self.revoked {
@@ -101,7 +103,7 @@ impl Revocation {
         Ok(all)
     }
 
-    /// Reads what [`Self::put_without_user`] has written.
+    /// Reads a revocation of `user`, as written by [`Self::put_without_user`].
     ///
     /// # Errors
     /// [`Malformed`].

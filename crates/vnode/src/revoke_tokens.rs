@@ -16,7 +16,8 @@ pub fn revoke_user(state: &mut UserState, user: &UserId, times: Times, chunk: Ch
     attach::devices_event(state, user, now, chunk)
 }
 
-/// Revokes one token.
+/// Revokes the token with the id `token`, and returns the event that stores this. `expires_at` is the token's expiry,
+/// some time after which the revocation is forgotten.
 pub fn revoke_token(
     state: &mut UserState,
     user: &UserId,

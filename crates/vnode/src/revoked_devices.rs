@@ -31,11 +31,10 @@ impl RevokedDevices {
         last.is_some_and(|revoked_at| issued_at <= revoked_at.plus_millis(TOKEN_AHEAD_MS_MAX))
     }
 
-    /// Makes room for one more device. If the list is full, the oldest device is dropped once all tokens from before
-    /// its revocation have expired.
+    /// Makes room in the list for one more revoked device. If the list is full, forgets the device that was revoked
+    /// first, provided that all tokens from before its revocation have expired.
     ///
-    /// # Errors
-    /// [`ErrorCode::TooManyDevices`].
+    /// [`ErrorCode::TooManyDevices`] if the list is full and such tokens may still be valid.
     pub(crate) fn make_room(&mut self, now: Timestamp) -> Result<(), ErrorCode> {
         let Some((_, oldest)) = self.list.first().filter(|_| self.list.len() >= REVOKED_DEVICES_MAX) else {
             return Ok(()); // There is room.

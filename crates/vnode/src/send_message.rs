@@ -20,8 +20,8 @@ pub struct DedupLookup {
     /// `true` if the message that [`SendMessage::previous`] names is committed. Used only if [`must_look_up_previous`]
     /// returns `true`.
     pub previous_exists: bool,
-    /// Time from which on all ids are known. A message with an older id is refused, because it may be a retry of a
-    /// message whose row is deleted.
+    /// Time from which on the vnode has the ids of all accepted messages. A message with an older id is refused,
+    /// because it may be a retry of a message whose id has expired.
     pub dedup_horizon: Timestamp,
     /// `true` if the user has revoked the sending device. Its new messages are refused, but retries of accepted
     /// messages get their answer.
@@ -39,7 +39,8 @@ pub enum Decision {
     Refused { code: ErrorCode, after: ChunkNumber },
 }
 
-/// Returns `true` if the message `previous` is not in memory and has to be looked up in committed rows.
+/// Returns `true` if the message `previous`, which a new message of `author` names as its predecessor, is not in memory
+/// and has to be looked up in committed rows.
 #[must_use]
 pub fn must_look_up_previous(conversation: &Conversation, author: &Author, previous: MessageId) -> bool {
     conversation.last_id(author) != Some(previous)
@@ -131,7 +132,8 @@ fn check_previous(
     if is_settled || is_planted(Bug::PredecessorIgnored) { Ok(()) } else { Err(ErrorCode::OutOfOrder) }
 }
 
-/// Appends a message to the conversation.
+/// Appends a message to the conversation in memory, as not yet committed. Returns the event that stores it, and the
+/// answer for its sender.
 pub(crate) fn append(
     conversation: &mut Conversation,
     authorship: Authorship,

@@ -12,11 +12,11 @@ use crate::codec::{Malformed, Reader, put_varint};
 /// Positions of the streams from and to one other vnode. None of them ever decreases.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StreamEnd {
-    /// Last forward that was sent to the other vnode.
+    /// Position of the last forward that was committed for the other vnode. It may not have arrived yet.
     pub sent: Position,
-    /// Last forward that the other vnode has confirmed.
+    /// Position of the last forward that the other vnode has confirmed.
     pub confirmed: Position,
-    /// Last forward from the other vnode that was applied.
+    /// Position of the last forward from the other vnode that this vnode has applied.
     pub applied: Position,
 }
 
@@ -81,7 +81,7 @@ impl StreamEnds {
         }
     }
 
-    /// Reads what [`Self::put`] has written.
+    /// Reads the positions of a vnode's streams, as written by [`Self::put`].
     ///
     /// # Errors
     /// [`Malformed`].

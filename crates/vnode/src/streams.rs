@@ -27,7 +27,7 @@ pub struct Outgoing {
     /// here. Those after it are not sent until a confirm shows that the destination had received it earlier, or until a
     /// later start can read it.
     pub queue: VecDeque<(Position, QueuedForward)>,
-    /// Size of all forwards in `queue`, without the bodies to which they refer.
+    /// Size in bytes of all forwards in `queue`, without the message bodies to which they only refer.
     pub queued_bytes: usize,
 }
 
@@ -71,7 +71,8 @@ impl Outgoing {
         Some(self.last)
     }
 
-    /// Adds a stored forward. Its position is greater than those of all forwards in the queue.
+    /// Adds a forward that already has a position to the queue, for example one that was read from its row at a start.
+    /// Its position has to be greater than those of all forwards in the queue.
     pub fn add(&mut self, position: Position, forward: QueuedForward) {
         self.queued_bytes += forward.bytes.len();
         self.queue.push_back((position, forward));
@@ -90,7 +91,8 @@ impl Outgoing {
         self.backlog() == self.queue.len() as u64
     }
 
-    /// Removes confirmed forwards from the queue. Returns `false` if none were confirmed.
+    /// Records that the destination has confirmed the forwards up to position `up_to`, and removes them from the queue.
+    /// Returns `false`, and changes nothing, if `up_to` was confirmed before or is not committed yet.
     pub fn confirm(&mut self, up_to: Position) -> bool {
         if up_to <= self.confirmed || up_to > self.committed {
             return false;
@@ -123,7 +125,8 @@ impl Outgoing {
 }
 
 impl Incoming {
-    /// Compares a received position with the watermark and the queue.
+    /// Classifies the received forward at `position`: the next one of the stream, a duplicate, or one after a gap.
+    /// Forwards that wait in the queue count as received.
     #[must_use]
     pub fn arrival(&self, position: Position) -> Arrival {
         let last = self.queue.back().map_or(self.watermark, |(position, _)| *position);
@@ -142,8 +145,8 @@ impl Incoming {
         }
     }
 
-    /// Returns `true` if all forwards of the stream are applied. Then the next change may be applied directly, without
-    /// a forward.
+    /// Returns `true` if the destination has applied all forwards of `outgoing`, the same stream at its source. The
+    /// next change may then be applied directly, without a forward, because it overtakes none.
     #[must_use]
     pub fn is_caught_up(&self, outgoing: &Outgoing) -> bool {
         is_planted(Bug::StreamQueueSkipped) || (self.watermark == outgoing.last && self.queue.is_empty())

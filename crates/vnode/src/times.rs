@@ -7,7 +7,8 @@
 use iris_types::Timestamp;
 use iris_types::limits::CLOCK_STEP_MS;
 
-/// Times that a decision uses.
+/// The current time, and two earlier moments with which a decision checks dates. All are dates of the server's clock as
+/// it is set now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Times {
     pub now: Timestamp,

@@ -43,7 +43,8 @@ impl TokenBucket {
         granted
     }
 
-    /// Takes `count` tokens, even if the bucket has fewer. It is refilled by the missing ones before it has a token again.
+    /// Takes `count` tokens, even if the bucket has fewer. The missing ones are a debt: no token is available until
+    /// refilling has paid it.
     pub fn overdraw(&mut self, count: u32, rate: Rate, now: Monotonic) {
         self.fill(rate, now);
         self.taken = self.taken.saturating_add(u64::from(count) * PARTS);

@@ -21,10 +21,11 @@ pub struct UserConversation {
     pub read: Seq,
     /// Number of all messages that the member wrote in the conversation.
     pub messages_written: u64,
-    /// Ranges of own messages after the read marker, ascending: first and last seq.
+    /// Ranges of the messages after the read marker that the member wrote, ascending, each as its first and last seq.
+    /// These messages do not count as unread.
     own_ranges: Vec<(Seq, Seq)>,
-    /// Number of own messages between the read marker and [`Self::own_ranges`]. Their places are not known, because at
-    /// most [`OWN_RANGES_MAX`] ranges are kept.
+    /// Number of messages that the member wrote after the read marker and before the first of [`Self::own_ranges`].
+    /// Their seqs are not known, because at most [`OWN_RANGES_MAX`] ranges are kept.
     older_own: u64,
     /// Seq of the last message that `older_own` counts.
     older_own_last: Seq,
@@ -84,8 +85,8 @@ impl UserConversation {
         last.0.saturating_sub(self.read.0).saturating_sub(own).saturating_sub(self.older_own)
     }
 
-    /// Returns `true` if the member and somebody else have written messages. `last` is the last message of the
-    /// conversation.
+    /// Returns `true` if both the member and somebody else have written messages in the conversation. `last` is the seq
+    /// of its last message.
     #[must_use]
     pub const fn is_mutual(&self, last: Seq) -> bool {
         self.messages_written > 0 && last.0 > self.messages_written

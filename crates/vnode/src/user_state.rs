@@ -17,9 +17,10 @@ pub struct UserState {
     pub newest: Cursor,
     /// Offset of the last inbox entry when the user was loaded.
     pub last_when_loaded: Offset,
-    /// Entries up to this offset are deleted.
+    /// Offset of the last deleted inbox entry. All entries up to it are deleted.
     pub trimmed: Offset,
-    /// `None` if the user never logged in.
+    /// The user's registered devices, revoked tokens and recent nonces. `None` if the user never logged in and no token
+    /// was revoked.
     pub devices: Option<Box<Devices>>,
     /// Devices that the user has revoked. `None` for most users.
     pub revoked: Option<Box<RevokedDevices>>,
@@ -91,8 +92,8 @@ impl UserState {
     }
 
     /// Returns the offset up to which all devices have acknowledged the inbox and receipts were sent. Entries up to
-    /// there need not be written to a run. `None` if there are no such entries, or if the cursors are not committed
-    /// yet.
+    /// there need not be written to a run. `None` if all such entries are deleted already, or if the cursors have
+    /// changed after `committed`, the last committed chunk.
     #[must_use]
     pub fn delivered_to_all(&self, committed: ChunkNumber) -> Option<Offset> {
         if self.devices_last_change > committed {

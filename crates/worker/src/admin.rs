@@ -18,7 +18,7 @@ pub enum AdminCommand {
     ListDevices { user: UserId },
     /// Revokes one of the user's devices, as the user can do as well.
     RevokeDevice { user: UserId, device: DeviceId },
-    /// Applies a revocation again that a restore has undone.
+    /// Revokes tokens or a device again, because the restore of a backup has undone their revocation.
     Repeat(Revocation),
 }
 

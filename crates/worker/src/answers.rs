@@ -52,7 +52,8 @@ pub(crate) fn refuse_user_command(
     }
 }
 
-/// Drops a command of a user whose vnode leaves. The edge sends it to the next owner, and so do other vnodes.
+/// Drops a command of a user whose vnode is being released. The edge or vnode that sent it repeats it at the next
+/// owner. An admin command is refused with `unavailable`.
 pub(crate) fn drop_user_command(vnodes: &mut Vnodes, cx: &mut Context, command: UserCommand) {
     match command {
         UserCommand::Attach { session, .. } | UserCommand::Register { session, .. } => {
@@ -129,9 +130,9 @@ impl Context {
         self.refuse(caller, refusal, chunk);
     }
 
-    /// Refuses a request. If `code` depends on the state of a conversation, the refusal waits for the proof that this
-    /// worker still owns that state, because a new owner may have changed it. Otherwise it waits until the chunk `seen`
-    /// is committed, because the decision depends on changes in it.
+    /// Refuses a request. If `code` depends on the state of a conversation, which a new owner may have changed, the
+    /// refusal waits until a commit shows that this worker's log is not sealed. Otherwise it waits for the commit of
+    /// `seen`, the last chunk whose changes the decision has used.
     pub(crate) fn refuse_by_state(&mut self, caller: &Caller, code: ErrorCode, seen: ChunkNumber) {
         let is_by_state = matches!(
             code,

@@ -74,7 +74,7 @@ pub struct WorkerLimits {
     /// Bytes of events that wait until the chunk in flight is committed. Above this limit requests are refused with
     /// `busy`.
     pub gathered_bytes_max: usize,
-    /// Milliseconds that a chunk waits for more events when no other chunk is in flight.
+    /// Milliseconds that a chunk waits for more events before it is appended, when no other chunk is being appended.
     pub linger_ms: u64,
     /// Size in bytes at which a vnode's memory table is flushed.
     pub flush_bytes: usize,
@@ -89,14 +89,15 @@ pub struct WorkerLimits {
     pub state_cache_bytes: usize,
     /// Number of requests that wait until users or conversations are loaded. Further ones are refused with `busy`.
     pub waiting_max: usize,
-    /// Number of messages that are read at the same time for pages that refer to them. They do not count towards
-    /// [`Self::waiting_max`]. Further ones are held until there is room.
+    /// Greatest number of messages that are read from runs at the same time, for pages of inboxes and conversation
+    /// lists that refer to them. Further ones wait until a read ends. They do not count towards [`Self::waiting_max`].
     pub message_reads_max: usize,
     /// Number of unconfirmed forwards of one stream. Above this limit messages that need the stream are refused with
     /// `busy`.
     pub stream_backlog_max: u64,
-    /// `true`: a direct message waits until its recipient is loaded, and needs no forward if the recipient is on this
-    /// worker. `false`: a message to a recipient who is not in memory is sent as a forward.
+    /// Choice of how a direct message reaches a recipient of this worker who is not in memory. `true`: the message
+    /// waits until the recipient is loaded, so that it needs no forward. `false`: it is decided at once, and sent as a
+    /// forward, unless the recipient is on the conversation's own vnode.
     pub waits_for_recipient: bool,
     /// Greatest size in bytes of all copies of one message body together, in the inboxes of all recipients. If they
     /// would be larger, the body is stored only in its conversation. A new value of this limit applies only to new

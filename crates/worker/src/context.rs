@@ -47,10 +47,10 @@ pub(crate) enum CallPurpose {
     Merge,
     Expire,
     Publish,
-    /// The creation of a member's log.
+    /// The creation of the worker's log, when it joins a cluster.
     Join,
     Heartbeat,
-    /// A step of a claim of vnodes.
+    /// A call that a member of a cluster makes to claim vnodes.
     Claim,
     CollectLogs,
     PublishInDoubt,
@@ -76,7 +76,7 @@ pub(crate) struct Context {
     pub(crate) is_member: bool,
     pub(crate) owners: Owners,
     pub(crate) relays: Relays,
-    /// The worker's log was created.
+    /// `true` once the engine has created the worker's log, so that chunks can be appended.
     pub(crate) has_log: bool,
     /// A flush is due, for example because a vnode has enough rows.
     pub(crate) flush_wanted: bool,
@@ -97,8 +97,8 @@ pub(crate) struct Context {
     pub(crate) read_only: bool,
     /// The last append failed because the disk was full.
     pub(crate) is_full: bool,
-    /// The driver has requested a drain that has not begun, because the takeover is not finished or the worker
-    /// restarts.
+    /// `true` if the driver has requested a drain that has not begun, because the takeover is not finished or the
+    /// worker is about to restart.
     pub(crate) drain_requested: bool,
     pub(crate) calls: Map<CallId, CallPurpose>,
     /// Calls under way that read runs. Runs are not deleted while such a call may need them.
@@ -185,7 +185,8 @@ impl Context {
         self.times_since(self.started)
     }
 
-    /// Returns the times for a decision of a vnode that this worker has claimed at `claimed_at`, after its start.
+    /// Returns the same as `times`, but with `claimed_at` as the start if that is later. It is the time at which this
+    /// worker claimed the deciding vnode: the nonces of earlier logins are unknown here.
     pub(crate) fn times_since(&self, claimed_at: Monotonic) -> Times {
         let dated = |moment| self.now.minus_millis(self.mono.millis_since(moment));
         Times {
@@ -263,7 +264,7 @@ impl Context {
         CallId(self.last_call + 1)
     }
 
-    /// Records a defect with the decision that caused it.
+    /// Records that a defect has stopped the worker, with the request or forward that was being decided, if any.
     pub(crate) fn note_defect(&mut self) {
         let decision = self.deciding.take();
         self.defects.note(self.mono, decision);

@@ -158,7 +158,7 @@ fn group_event() -> MessageEvent {
     MessageEvent { conversation, authorship: written, seq, id, sent_at, body: body() }
 }
 
-/// A decision that meets an impossible state.
+/// A function that makes the worker take a decision in an impossible state. Its argument is the open chunk.
 type Step = fn(&mut Worker, ChunkNumber);
 
 #[rustfmt::skip]

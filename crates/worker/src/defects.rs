@@ -76,7 +76,8 @@ impl Defects {
         }
     }
 
-    /// Returns the isolations that the latest stop calls for.
+    /// Returns the isolations of the request that caused the latest stop, of its user and of its conversation, as far
+    /// as each has stopped the worker often enough to be isolated.
     pub(crate) fn isolations_of_last(&self) -> Vec<Isolation> {
         match self.stops.back() {
             Some((_, Some(Decision::Request(request)))) => {
@@ -125,7 +126,8 @@ impl Defects {
     }
 }
 
-/// Returns the isolations that would cover a request.
+/// Returns each isolation that would refuse a request: that of the request itself, of its user, and of its
+/// conversation.
 fn isolations_of(request: &RequestIdentity) -> impl Iterator<Item = Isolation> {
     let own = [Isolation::Request(request.clone()), Isolation::User(request.user.clone())];
     let all = own.into_iter().chain(request.conversation.map(Isolation::Conversation));

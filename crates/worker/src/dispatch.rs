@@ -64,7 +64,8 @@ pub(crate) fn attach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionI
     user_command(vnodes, cx, &user, UserCommand::Attach { session, login });
 }
 
-/// Accepts the session of an open connection, and registers it when the user is loaded.
+/// Accepts a logged-in connection that stayed open while this worker did not know it, and adds it to its user's
+/// sessions once the user is loaded. Closes it if the worker is starting or draining.
 pub(crate) fn register(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -219,7 +220,8 @@ fn run_user_request(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller
     }
 }
 
-/// Hands the results of a call to the parts of the worker that asked for them.
+/// Hands each result of a call that has read rows to the part of the worker that asked for it. `targets` has the
+/// purpose of each read, in the order of the results.
 pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPurpose>, loaded: Loaded) {
     cx.statistics.pages_of_all_runs += loaded.pages_of_all_runs;
     for (target, result) in targets.into_iter().zip(loaded.results) {
@@ -263,9 +265,9 @@ pub(crate) fn wake(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, waiter:
     }
 }
 
-/// Handles work whose rows could not be read. Commands of the user whose rows they are get refused; for messages to
-/// that user see [`member_failed`]. Forwards continue without the rows once these count as unreadable; until then,
-/// their source sends them again.
+/// Handles work that waited for the rows `needed`, whose read has failed. Commands of the user whose rows they are get
+/// refused; for messages to that user see [`member_failed`]. Forwards are parked or applied without the rows if these
+/// are damaged or have failed for some time; until then, their source sends them again.
 pub(crate) fn refuse_waiter(
     vnodes: &mut Vnodes,
     cx: &mut Context,

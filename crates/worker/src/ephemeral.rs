@@ -19,16 +19,17 @@ pub enum Ephemeral {
         /// The asker sends read receipts, and may therefore see those of others.
         shows_reads: bool,
     },
-    /// Answers the [`Self::Receipts`] with this number.
+    /// Answer to the [`Self::Receipts`] whose `ReplyTo` had this `number`.
     ReceiptsAnswer { number: u64, answer: Result<ReceiptPage, Refusal> },
     /// Passes an operator's command on to the vnode of its user.
     Admin { reply_to: ReplyTo, command: AdminCommand },
-    /// Answers the [`Self::Admin`] with this number.
+    /// Answer to the [`Self::Admin`] whose `ReplyTo` had this `number`.
     AdminAnswer { number: u64, answer: AdminAnswer },
     /// Asks a user's vnode for the user's presence.
     Watch(WatchPresence),
     /// Tells the watcher `to` the presence of the user `of`. `group` is a group that both are in, or `None` if they
-    /// know each other by their direct conversation.
+    /// know each other by their direct conversation. `lookup` names the one-time query that this answers, and is `None`
+    /// for a watch.
     Presence {
         to: UserId,
         of: UserId,
@@ -59,7 +60,7 @@ pub struct ReplyTo {
     pub number: u64,
 }
 
-/// Author of a request that another worker has passed on.
+/// User and device of a request that another worker has passed on, and the address for the answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RemoteCaller {
     pub reply_to: ReplyTo,

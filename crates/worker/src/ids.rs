@@ -27,12 +27,13 @@ impl IdGenerator {
         RunName(self.next_16())
     }
 
-    /// Returns a random id for the process of a member.
+    /// Returns a random id by which a member of a cluster tells its process from another one with the same name.
     pub(crate) fn process(&mut self) -> [u8; 16] {
         self.next_16()
     }
 
-    /// Returns a random number from which a member counts its queries. An earlier process with its name has used others.
+    /// Returns a random number at which a member of a cluster begins to number its queries to other workers. So a late
+    /// answer to an earlier process with the same name matches none of them.
     pub(crate) fn first_number(&mut self) -> u64 {
         let [a, b, c, d, e, f, g, ..] = self.next_16();
         u64::from_be_bytes([1, a, b, c, d, e, f, g])

@@ -18,8 +18,8 @@ pub enum Input {
         session: ConnectionId,
         login: Login,
     },
-    /// The session of an open connection that this worker does not know, because it or the link to the edge has
-    /// restarted. There is no answer unless the connection has to be closed.
+    /// A logged-in connection that this worker does not know, because the worker or the link to the edge has restarted,
+    /// or the user's vnode has moved here. There is no answer unless the connection has to be closed.
     Register {
         session: ConnectionId,
         registration: Registration,
@@ -51,7 +51,8 @@ pub enum Input {
         id: AdminId,
         command: AdminCommand,
     },
-    /// All isolations that are stored now. Those that an earlier input had, and this one has not, were lifted.
+    /// The complete list of the isolations in the store. Those that were in the previous list and are not in this one
+    /// were lifted.
     Isolations(Vec<Isolation>),
     /// The disk is nearly full (`true`), or has room again (`false`).
     ReadOnly(bool),

@@ -34,7 +34,8 @@ pub enum Output {
         session: ConnectionId,
         entry: Arc<InboxEntry>,
     },
-    /// The session is replaced or revoked. No further output for it follows.
+    /// An order to close a session, for example because a newer login has replaced it or its token is revoked. `code`
+    /// is the reason. No further output for the session follows.
     Close {
         session: ConnectionId,
         code: ErrorCode,
@@ -78,7 +79,7 @@ pub enum Output {
     Serving(ServedVnodes),
     /// The cluster as this member sees it now.
     Cluster(Arc<ClusterStatus>),
-    /// Something has failed that the worker will try again. The driver logs this.
+    /// Text about a failure of work that the worker will try again. The driver logs it.
     Warning(String),
     /// [`crate::input::Input::Drain`] is done: everything is committed and flushed.
     Drained,

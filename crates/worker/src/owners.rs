@@ -8,7 +8,7 @@ use iris_types::{Epoch, VnodeId};
 
 use crate::config::{Placement, WorkerIndex};
 
-/// Epoch and owner of each vnode, by the vnode's number.
+/// Epoch and owner of each vnode, by the vnode's number. `None` for a vnode of which no owner is known.
 #[derive(Debug)]
 pub(crate) struct Owners(Vec<Option<(Epoch, WorkerIndex)>>);
 

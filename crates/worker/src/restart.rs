@@ -62,9 +62,9 @@ impl Worker {
 }
 
 impl Context {
-    /// Simulates a defect for one message in sixteen, if such a bug is planted: the recipient's inbox counts as not
-    /// loaded, or the decision panics. [`Bug::ImpossibleState`] and [`Bug::DecisionPanics`] only do so before the first
-    /// restart.
+    /// Returns `true` if a planted bug makes the inbox of the message's recipient count as not loaded, or panics if
+    /// that bug is planted. This hits one message in sixteen. [`Bug::ImpossibleState`] and [`Bug::DecisionPanics`] only
+    /// act before the first restart.
     pub(crate) fn misses_inbox(&self, message: &StoredMessage) -> bool {
         let is_chosen = || message.origin.is_none() && message.id.to_bytes()[15].is_multiple_of(16);
         let is_first = self.statistics.restarts == 0;
@@ -74,7 +74,8 @@ impl Context {
         (is_planted(Bug::DefectIgnored) || is_planted(Bug::ImpossibleState) && is_first) && is_chosen()
     }
 
-    /// Drops runs that a call wrote for the worker before the restart, because no manifest names them.
+    /// Handles the result of a merge or an expiry that began before the worker restarted: deletes the runs that it
+    /// wrote, because no manifest names them.
     pub(crate) fn forget_result(&mut self, outcome: Outcome) {
         let names: Vec<RunName> = match outcome {
             Outcome::Merged(Ok(merged)) => {

@@ -3,7 +3,7 @@
 /// Counters, which begin at 0 when the worker is created, and gauges, which are current values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Statistics {
-    /// New messages.
+    /// New messages that were accepted, including creations and changes of groups.
     pub sends: u64,
     /// Repeated messages, which were answered with the earlier result.
     pub duplicates: u64,
@@ -19,9 +19,10 @@ pub struct Statistics {
     pub shortcuts: u64,
     /// Parked forwards (gauge).
     pub forwards_parked: u64,
-    /// Parked forwards that were dropped because there were too many.
+    /// Forwards that were dropped, because too many were parked, or because they stopped the worker too often by
+    /// defects.
     pub forwards_dropped: u64,
-    /// Streams with a forward that cannot be read. The forwards behind it wait.
+    /// Streams that cannot go on, because the stored row of an unconfirmed forward is damaged (gauge).
     pub streams_stopped: u64,
     pub chunks: u64,
     pub chunk_bytes: u64,
@@ -33,19 +34,20 @@ pub struct Statistics {
     pub merges: u64,
     /// Calls that read rows from runs. One call contains several reads.
     pub loads: u64,
-    /// Pages of an inbox or a history for which all runs had to be read, because a row was not in the run in which its
-    /// number is expected.
+    /// Pages of an inbox or a history that took the slow way of reading all runs, because a row was not in the run in
+    /// which its offset or seq was expected.
     pub pages_of_all_runs: u64,
     /// Number of times that work continued after it had waited for a load.
     pub resumed: u64,
     pub evictions: u64,
-    /// Restarts of the worker after a defect, or after another member has sealed its log.
+    /// Restarts of the worker after a defect, or after it has lost its vnodes to other members of the cluster.
     pub restarts: u64,
     /// Vnodes that a member of a cluster has claimed.
     pub claims: u64,
     /// Vnodes that a member of a cluster has released.
     pub releases: u64,
-    /// Vnodes that were visited by walks over all vnodes, which happen at starts and once a day.
+    /// Total number of vnodes that loops over all vnodes have visited. Such loops should run only at starts and once a
+    /// day.
     pub vnodes_walked: u64,
     /// Bytes of memory tables (gauge).
     pub dirty_bytes: u64,
@@ -53,7 +55,7 @@ pub struct Statistics {
     pub state_bytes: u64,
     /// Sessions (gauge).
     pub sessions: u64,
-    /// Requests that wait for a load (gauge).
+    /// Requests that wait until rows are read, or until earlier requests of their conversation are decided (gauge).
     pub waiting: u64,
     /// Bytes of the runs' roots, the part of their indexes that stays in memory, at the last change of the runs
     /// (gauge).

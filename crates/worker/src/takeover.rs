@@ -26,7 +26,7 @@ use crate::worker::Worker;
 /// Greatest number of bytes of rows in memory while the tails of logs are replayed.
 const RECOVER_BYTES_MAX: usize = iris_types::limits::RECOVER_BYTES_MAX;
 
-/// Greatest size in bytes of a sealed log whose events were trimmed. A start trims larger ones again.
+/// Size in bytes up to which a sealed log counts as trimmed already. A start trims larger ones, if no vnode needs them.
 const TRIMMED_LOG_BYTES: u64 = iris_types::limits::TRIMMED_LOG_BYTES;
 
 /// Progress and findings of a takeover.
@@ -39,7 +39,8 @@ pub(crate) struct Takeover {
     foreign: BTreeSet<LogId>,
     to_seal: Vec<LogInfo>,
     ends: BTreeMap<LogId, LogEnd>,
-    /// Runs and stream positions of the vnodes, including those of the log tails.
+    /// Runs and stream positions of each vnode: those of its directory entry, plus those that result from the replay of
+    /// its log after the checkpoint.
     contents: BTreeMap<VnodeId, Contents>,
     garbage: Vec<RunName>,
     /// Logs that were cut by an operator.
@@ -61,7 +62,8 @@ struct Contents {
 enum Step {
     #[default]
     Creating,
-    /// The first chunk, which is empty, is being appended. A worker whose log is sealed may not claim vnodes.
+    /// An empty first chunk is being appended to the new log, to check that the log is not sealed before any vnode is
+    /// claimed.
     Proving,
     Surveying,
     Sealing,
@@ -87,8 +89,8 @@ impl Takeover {
         }
     }
 
-    /// Returns a log that an operator cut and that a directory entry still names. `None` if there is none. Its vnodes
-    /// may have lost events that others still refer to, so they have to be repaired.
+    /// Returns a log that an operator cut and that a directory entry still names. `None` if there is none. The log's
+    /// vnodes may have lost events to which other vnodes still refer, so they have to be repaired.
     fn cut_log(&self) -> Option<LogId> {
         self.named_logs().chain(self.foreign.iter().copied()).find(|log| self.cut.contains(log))
     }
@@ -156,9 +158,9 @@ impl Worker {
         }
     }
 
-    /// Trims the new log after it was sealed, and then stops the worker. Otherwise a server that is started again and
-    /// again would fill the disk. The log contains only the empty first chunk, so nothing is lost, even if the start
-    /// failed after the vnodes were claimed.
+    /// Ends a refused start: trims this worker's new log once it is sealed, and then stops the worker. Otherwise a
+    /// server that is started again and again would fill the disk. The log contains only the empty first chunk, so
+    /// nothing is lost, even if the start failed after the vnodes were claimed.
     fn give_up(&mut self, takeover: Takeover, outcome: Outcome) {
         let end = match outcome {
             Outcome::Sealed(Ok(ends)) => ends.first().copied(),
@@ -338,7 +340,7 @@ impl Worker {
         }
     }
 
-    /// Adds the runs and stream positions that were recovered to the contents of the vnodes.
+    /// Adds the new runs and stream positions from a replay of logs, or from a repair, to `takeover.contents`.
     fn recovered(&mut self, takeover: &mut Takeover, recovered: Recovered) {
         let Recovered { runs, stream_ends } = recovered;
         self.cx.statistics.runs += runs.len() as u64;
@@ -375,7 +377,8 @@ impl Worker {
         self.cx.call(Work::Repair(Repair { vnodes, count, names }), CallPurpose::Takeover);
     }
 
-    /// Opens the vnodes after all their runs were written, and checks the runs.
+    /// Adds the vnodes to the worker once the replay has written their runs, and starts a call that checks that all
+    /// their runs exist and have the right length.
     fn host(&mut self, takeover: &mut Takeover) {
         let mut sets = Vec::new();
         for (vnode, Contents { manifest, stream_ends }) in &takeover.contents {

@@ -42,7 +42,8 @@ pub(crate) enum Effect {
         slot: UserRef,
         about: Option<UserId>,
     },
-    /// Closes the user's sessions whose tokens are revoked, except the session that requested the revocation.
+    /// Closes the user's sessions whose tokens are revoked. `except` is the session that requested the revocation,
+    /// which stays open, or `None` if an operator did.
     Revoke {
         user: UserId,
         except: Option<ConnectionId>,
@@ -88,11 +89,12 @@ pub(crate) enum Task {
     Refuse { waiter: Waiter, code: ErrorCode, needed: NeededRows },
     /// Runs an effect whose decision is committed.
     Run(Box<Effect>),
-    /// Processes an ephemeral message to a vnode of the same worker.
+    /// Processes an ephemeral message that one vnode of this worker has sent to another.
     Take(Box<Ephemeral>),
-    /// Finds messages that a page still lacks. The page and the messages are on this worker.
+    /// Looks up messages to which a page of an inbox or a conversation list refers, if this worker holds both the
+    /// page's user and the messages' conversations.
     FindMessages(Box<MessageQuery>),
-    /// Adds messages to the page that waits for them.
+    /// Adds messages that this worker has found to its page of an inbox or a conversation list that refers to them.
     AddMessages(MessageAnswer),
 }
 

@@ -56,13 +56,13 @@ use crate::tasks::Task;
 /// State machine that holds vnodes and their commit log. See the documentation of the crate.
 #[derive(Debug)]
 pub struct Worker {
-    /// State of the takeover. `None` once the worker serves.
+    /// Progress of the start outside a cluster. `None` once the worker serves, and for a member of a cluster.
     pub(crate) takeover: Option<Box<Takeover>>,
     pub(crate) vnodes: Vnodes,
     pub(crate) storage: Storage,
-    /// Vnodes that leave this worker or come to it.
+    /// Releases and claims of vnodes that are under way. Only a member of a cluster has any.
     moves: Moves,
-    /// `None` if the worker is not a member of a cluster.
+    /// Heartbeats of this worker and its knowledge of the other members. `None` if it is not a member of a cluster.
     pub(crate) membership: Option<Box<Membership>>,
     pub(crate) cx: Context,
 }
@@ -233,7 +233,8 @@ impl Worker {
         self.finish_drain();
     }
 
-    /// Does the work of a member of a cluster.
+    /// Announces any change of the served vnodes. In a cluster, also begins a heartbeat if one is due, and claims or
+    /// releases vnodes.
     fn follow_owners(&mut self) {
         if self.vnodes.has_changed() {
             self.announce_vnodes();
@@ -275,8 +276,8 @@ impl Worker {
         self.cx.defect(what);
     }
 
-    /// Returns the isolations that the latest defect calls for. This worker applies them already. The driver stores them for
-    /// all others.
+    /// Returns the isolations that are due after the latest defect, because its request, user or conversation has
+    /// stopped the worker too often. This worker applies them already. The driver stores them for all other workers.
     #[must_use]
     pub fn new_isolations(&self) -> Vec<Isolation> {
         self.cx.defects.isolations_of_last()
@@ -373,7 +374,7 @@ impl Worker {
     }
 }
 
-/// Begins a drain. A member of a cluster leaves it first.
+/// Begins a drain. A member of a cluster first releases all its vnodes and leaves the cluster.
 fn drain(cx: &mut Context, membership: Option<&mut Membership>) {
     match membership {
         Some(membership) => membership.leave(),

@@ -23,7 +23,8 @@ pub(crate) enum WaitingRow {
     Item(InboxItem),
     /// The notice that the server was restored from a backup.
     ServerRestored,
-    /// A message from before the server was restored. The row contains it, because the table `messages` no longer does.
+    /// A message that the application had not processed when the server was restored from a backup. The row contains
+    /// the whole message, because the table `messages` was emptied then.
     Former(InboxMessage),
 }
 

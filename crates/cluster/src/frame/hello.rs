@@ -10,7 +10,7 @@ use super::{kind, put_frame};
 /// they have in common. A version is needed only for changes that an older program must not skip.
 pub const VERSIONS: (u8, u8) = (1, 1);
 
-/// Greeting of an edge or a core.
+/// Greeting of an edge or a core: the first frame that each end of a link sends.
 ///
 /// ```text
 /// 0   1  lowest version of the link's protocol

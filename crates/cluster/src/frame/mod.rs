@@ -45,7 +45,8 @@ pub mod kind {
     /// From one core to another, see [`crate::BetweenCores`].
     pub const MESSAGE_PART: u8 = 18;
 
-    /// Number of bytes (4) of messages that the sender has processed, so that the other end may send as many more.
+    /// Credit: the number of bytes of messages that the sender of this frame has processed. The other end may send as
+    /// many more. The payload is this number, in 4 bytes.
     pub const CREDIT: u8 = 30;
     /// Sign of life without a payload.
     pub const HEARTBEAT: u8 = 31;
@@ -106,7 +107,7 @@ fn put_session(out: &mut Vec<u8>, session: ConnectionId) {
     put_u32(out, session.generation);
 }
 
-/// Reads the address of a connection. The link fills in its edge.
+/// Reads the address of a connection. The frame does not contain the number of the edge, so the caller passes it.
 fn read_session(reader: &mut Reader<'_>, edge: u32) -> Result<ConnectionId, DecodeError> {
     Ok(ConnectionId { edge, event_loop: reader.u16()?, slot: reader.u32()?, generation: reader.u32()? })
 }

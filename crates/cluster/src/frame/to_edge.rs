@@ -15,10 +15,10 @@ use iris_types::{Body, BodyKind, Epoch, ErrorCode, InboxEntry, InboxItem, VnodeI
 use super::{FrameError, kind, put_frame, put_session, read_session};
 use crate::ToEdge;
 
-/// Number of the edge in the addresses of its own connections.
+/// Value of `ConnectionId::edge` with which an edge addresses its own connections.
 const OWN: u32 = 0;
 
-/// Stands for a body that the push before had as well.
+/// Placeholder that is sent instead of a push's body if the edge already has that body from an earlier push.
 const SAME_BODY: &[u8] = b"=";
 
 /// Writes messages to an edge.
@@ -189,7 +189,8 @@ fn body_of(entry: &InboxEntry) -> Option<&Body> {
     if let InboxItem::Message(message) = &entry.item { Some(&message.body) } else { None }
 }
 
-/// Returns the entry with another body. `None` if it contains no message, or if there is no such body.
+/// Returns a copy of the entry whose message has the body that `body` returns for the kind of the old one. `None` if
+/// the entry contains no message, or if `body` returns `None`.
 fn with_body(entry: &InboxEntry, body: impl FnOnce(BodyKind) -> Option<Body>) -> Option<InboxEntry> {
     let InboxItem::Message(message) = &entry.item else { return None };
     let item = InboxItem::Message(message.clone());

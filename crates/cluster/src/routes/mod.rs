@@ -20,19 +20,20 @@ pub use self::owners::LinkId;
 use self::owners::Owners;
 use crate::{RestartedVnodes, Routed, ToCore, ToEdge};
 
-/// Routes the messages between the event loops of an edge and many cores. See the documentation of the module.
+/// Router of an edge. It sends each message of the event loops to the core that owns its vnode, and keeps requests
+/// until they are answered, to send them again if the owner changes.
 #[derive(Debug)]
 pub struct Routes {
     vnodes: VnodeCount,
     event_loops: u16,
     owners: Owners,
     sessions: BTreeMap<ConnectionId, Session>,
-    /// Vnodes with a new owner, about which the event loops were not asked yet.
+    /// Vnodes with a new owner, for which the event loops were not yet asked to register their sessions.
     unregistered: BTreeSet<VnodeId>,
-    /// The question to the event loops that not all have answered. There is only one at a time, because each makes
-    /// them look at all their connections.
+    /// Request to register sessions that some event loops have not answered yet. There is only one at a time, because
+    /// each makes them look at all their connections.
     round: Option<Round>,
-    /// Sessions that the cores do not know yet. They are sent before everything else.
+    /// `ToCore::Register` messages that wait for each link, with their vnodes. They are sent before all other messages.
     registrations: BTreeMap<LinkId, VecDeque<(VnodeId, ToCore)>>,
     outgoing: Outgoing,
     /// Messages for the event loops.
@@ -51,9 +52,9 @@ struct Session {
 #[derive(Debug)]
 struct Round {
     asked: Arc<RestartedVnodes>,
-    /// Those of the vnodes whose owner has not changed again.
+    /// Vnodes of `asked` whose owner has not changed again since the event loops were asked.
     current: BTreeSet<VnodeId>,
-    /// Event loops that have not answered.
+    /// Event loops that have not yet passed their sessions to `Routes::register`.
     missing: BTreeSet<u16>,
 }
 
@@ -93,7 +94,8 @@ impl Routes {
             && self.registrations.values().all(VecDeque::is_empty)
     }
 
-    /// Takes messages of the event loops, in their order. Those for which there is no room stay in `batch`.
+    /// Takes messages from the event loops for the cores, in their order. Those for which there is no room stay in
+    /// `batch`.
     pub fn submit(&mut self, batch: &mut Vec<ToCore>, now: Monotonic) {
         let mut refused = Vec::new();
         for message in batch.drain(..) {
@@ -204,8 +206,8 @@ impl Routes {
         self.outgoing.expiry().into_iter().chain(self.owners.deadline()).min()
     }
 
-    /// Refuses requests that were held for too long, and closes the connections that no revocation could reach for too
-    /// long.
+    /// Refuses requests that have waited too long for their vnode to get an owner. Closes the connections of users
+    /// whose vnode has had no owner for too long, because no revocation could close them.
     pub fn handle_deadline(&mut self, now: Monotonic) {
         self.refuse_expired(now);
         let ended = self.owners.end_leases(now);
@@ -243,7 +245,8 @@ impl Routes {
         session.and_then(|session| self.owners.of(session.home)).is_some_and(|owner| owner.link == link)
     }
 
-    /// Processes an answer that no request awaits, from the owner of the user's vnode.
+    /// Processes an answer from the owner of the user's vnode that matches no stored request. A refused acknowledgement
+    /// is passed on, and a `Sent` with an offset makes the device sync. Other answers are dropped.
     fn receive_unawaited(&mut self, message: ToEdge) {
         match message {
             // Acknowledgements are answered only if they are refused.
@@ -258,7 +261,8 @@ impl Routes {
         }
     }
 
-    /// Updates the session if this is the answer to its login. The event loop does not detach a refused one.
+    /// Marks the session as accepted, or removes it, if this is the answer to its login. The event loop sends no detach
+    /// for a refused login.
     fn note_answer(&mut self, session: ConnectionId, id: RequestId, answer: &Answer) {
         if id == ACKNOWLEDGE_REQUEST
             && let Some(known) = self.sessions.get_mut(&session).filter(|known| !known.is_accepted)
@@ -291,7 +295,8 @@ impl Routes {
         self.begin_round();
     }
 
-    /// Asks the event loops for the sessions of the vnodes with a new owner, unless they are still answering.
+    /// Asks the event loops for the sessions of the vnodes with a new owner, unless they are still answering the
+    /// previous request of this kind.
     fn begin_round(&mut self) {
         if self.round.is_none() && !self.unregistered.is_empty() {
             let current = std::mem::take(&mut self.unregistered);

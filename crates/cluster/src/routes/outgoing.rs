@@ -13,15 +13,18 @@ use iris_types::{Monotonic, VnodeId};
 use super::owners::{LinkId, OwnerChange};
 use crate::ToCore;
 
-/// Share of all room that vnodes without an owner may take: a half. The rest is for the other vnodes.
+/// Divisor of `LINK_ITEMS_MAX` and `LINK_BYTES_MAX`: messages for vnodes without an owner may take half of each. The
+/// rest is for the other vnodes.
 const HELD_PARTS: usize = 2;
 
-/// Messages by their number, which is the order in which the edge has submitted them.
+/// Messages of an edge that wait to be sent to a core, or for their answer. They are numbered in the order in which the
+/// edge has submitted them.
 #[derive(Debug, Default)]
 pub(super) struct Outgoing {
     messages: BTreeMap<u64, Message>,
     last: u64,
-    /// Messages whose answer is awaited. A connection may use an id for several at once.
+    /// Messages whose answer is awaited: connection, request id, and key in `messages`. A connection may use one
+    /// request id for several at once.
     unanswered: BTreeSet<(ConnectionId, RequestId, u64)>,
     queued: BTreeSet<(LinkId, u64)>,
     held: BTreeSet<(Monotonic, u64)>,
@@ -36,7 +39,7 @@ struct Message {
     vnode: VnodeId,
     bytes: usize,
     place: Place,
-    /// Id of the awaited answer. `None` if there is no answer, or if the connection has ended.
+    /// Request id of the awaited answer. `None` if this kind of message gets no answer, or if the connection has ended.
     answer: Option<RequestId>,
     /// Time at which the message was first held. Only an owner that stays resets it, because the message may never have
     /// reached the others.
@@ -46,12 +49,13 @@ struct Message {
 /// Progress of a message on its way to a core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Place {
-    /// The vnode has no owner since that time. The former owner to which the message was sent may still answer.
+    /// The message waits, because its vnode has had no owner from the time `since` on. `sent_to` is the link of a
+    /// former owner that has got the message, and may still answer.
     Held {
         since: Monotonic,
         sent_to: Option<LinkId>,
     },
-    /// The vnode has an owner, which does not know the sessions yet.
+    /// The vnode has a new owner. The message waits until the edge has registered the vnode's sessions there.
     Waiting,
     Queued(LinkId),
     Sent(LinkId),
@@ -68,8 +72,8 @@ impl Place {
 }
 
 impl Outgoing {
-    /// Returns `true` if there is room for another message in this place. Few bytes wait for a link, so that clients
-    /// learn soon that its core is busy.
+    /// Returns `true` if the limits allow another message in the state `place`. The queue of each link is short, so
+    /// that clients learn soon that its core is busy.
     pub(super) fn has_room(&self, place: Place) -> bool {
         let has_share = match place {
             Place::Held { .. } => {
@@ -174,7 +178,8 @@ impl Outgoing {
         }
     }
 
-    /// Queues the waiting messages of vnodes whose owners know the sessions now.
+    /// Queues the messages of the vnodes in `opened` for the links of their new owners, after their sessions are
+    /// registered.
     pub(super) fn release(&mut self, opened: &BTreeMap<VnodeId, LinkId>) {
         for number in self.numbers(|message| opened.contains_key(&message.vnode)) {
             if let Some(message) = self.remove(number)
@@ -185,12 +190,14 @@ impl Outgoing {
         }
     }
 
-    /// Returns the time at which the oldest message has been held for too long.
+    /// Returns the time at which the first request has waited too long for its vnode to get an owner. `None` if no
+    /// request waits for an owner.
     pub(super) fn expiry(&self) -> Option<Monotonic> {
         self.held.first().map(|(since, _)| since.plus_millis(HELD_REQUEST_MS_MAX))
     }
 
-    /// Removes a request that was held for too long. Returns its connection and id, `None` if there is none.
+    /// Removes a request that has waited too long for its vnode to get an owner. Returns its connection and id, `None`
+    /// if there is no such request.
     pub(super) fn expire(&mut self, now: Monotonic) -> Option<(ConnectionId, RequestId)> {
         self.expiry().filter(|at| *at <= now)?;
         let message = self.remove(self.held.first()?.1)?;
@@ -205,7 +212,8 @@ impl Outgoing {
         self.messages.iter().filter(|(_, message)| is_wanted(message)).map(|(number, _)| *number).collect()
     }
 
-    /// Adds a message to all indexes and counters. Only this function and [`Self::remove`] change them.
+    /// Adds a message to `messages`, and to the sets and byte counts that describe them. Only this function and
+    /// [`Self::remove`] change these.
     fn insert(&mut self, number: u64, message: Message) {
         self.unanswered.extend(message.answer.map(|id| (message.content.session(), id, number)));
         self.bytes += message.bytes;
@@ -248,7 +256,8 @@ impl Outgoing {
     }
 }
 
-/// Returns the id of the answer to a message, `None` if it does not always get one.
+/// Returns the request id that the answer to a message will have. `None` if the message is never answered, or only if
+/// it is refused.
 pub(super) fn answer_id(message: &ToCore) -> Option<RequestId> {
     match message {
         ToCore::Attach { .. } => Some(ACKNOWLEDGE_REQUEST),
@@ -257,7 +266,8 @@ pub(super) fn answer_id(message: &ToCore) -> Option<RequestId> {
     }
 }
 
-/// Returns `false` if the answer is a page of the inbox, and not the one that was requested. All pages have one id.
+/// Returns `false` if the answer is an inbox page that begins at another offset than `message` asks for. The request id
+/// cannot tell, because all pages of syncs have the same one.
 fn fits(message: &ToCore, answer: &Answer) -> bool {
     match (message, answer) {
         (ToCore::Request { request: Request::ReadInbox { after, .. }, .. }, Answer::InboxPage(page)) => {

@@ -40,7 +40,7 @@ struct Lease {
 /// Owners of all vnodes.
 #[derive(Debug, Default)]
 pub(super) struct Owners {
-    /// Latest list of each core to which there is a link.
+    /// Vnodes that each linked core serves, with their epochs, as the core has last reported them.
     lists: BTreeMap<LinkId, Arc<[(VnodeId, Epoch)]>>,
     owners: BTreeMap<VnodeId, Owner>,
     /// Time at which each of `owners` has stayed for [`PROBATION_MS`].
@@ -128,8 +128,9 @@ impl Owners {
         self.leases.values().map(|lease| lease.ends_at).min()
     }
 
-    /// Returns the vnodes whose lease has ended, and forgets the epochs of those without an owner, as an edge does that
-    /// starts again. Otherwise the edge would never follow a core whose data were restored from a backup.
+    /// Returns the vnodes that lost their owner so long ago that the connections of their users have to be closed.
+    /// Forgets the highest epoch of those that still have no owner. Otherwise the edge would never accept a core with
+    /// lower epochs, whose data were restored from a backup.
     pub(super) fn end_leases(&mut self, now: Monotonic) -> BTreeSet<VnodeId> {
         self.remove_renewed_leases(now);
         let ended: BTreeSet<VnodeId> =

@@ -17,9 +17,9 @@ use serde::{Deserialize, Serialize};
 use super::{AdminRequest, ask};
 use crate::cli::{self, ServerSelection};
 
-/// Pause between two questions to a core about a change that is under way.
+/// Pause between two requests for a core's report, while a command waits for vnodes to move.
 const PAUSE: Duration = Duration::from_millis(100);
-/// Number of such questions until the change should be complete: ten minutes.
+/// Greatest number of reports that a command requests while it waits for vnodes to move. They take ten minutes.
 const LOOKS: u32 = 6_000;
 
 /// The cluster as one core sees it. `iris admin status --json` prints it.
@@ -32,7 +32,7 @@ pub(crate) struct Report {
     unsettled: usize,
     /// `true` if the core that reports cannot write its heartbeats, so that the report may be old.
     in_doubt: bool,
-    /// `None` while the database does not answer.
+    /// The primary server of the database. `None` while the database does not answer.
     primary: Option<String>,
     standbys: Vec<String>,
 }
@@ -41,7 +41,7 @@ pub(crate) struct Report {
 pub(crate) struct CoreReport {
     pub(crate) name: String,
     address: String,
-    /// `active`, `drained`, `stopping`, `stopped` or `failed`.
+    /// State of the core: `active`, `drained`, `stopping`, `stopped` or `failed`.
     pub(crate) state: String,
     weight: u8,
     pub(crate) vnodes: usize,
@@ -57,7 +57,7 @@ struct VnodeReport {
     pinned: bool,
 }
 
-/// A change of the operator's wishes.
+/// A change of the plan, in which the operator pins vnodes to cores and marks cores as drained.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum PlanChange {
@@ -109,7 +109,7 @@ pub(crate) fn drain(server: &ServerSelection, core: &str, undo: bool) -> Result<
     Ok(())
 }
 
-/// Asks a core until its report is as `is_done` wants it.
+/// Requests reports from a core until `is_done` accepts one, and returns that report. Fails after ten minutes.
 fn wait(server: &ServerSelection, is_done: impl Fn(&Report) -> bool) -> Result<Report> {
     let socket = server.socket()?;
     let mut report = Report::ask(&socket)?;
@@ -224,7 +224,7 @@ impl Report {
         }
     }
 
-    /// Asks the core at an administration socket.
+    /// Requests the report of the core whose administration socket is `socket`.
     pub(crate) fn ask(socket: &Path) -> Result<Self> {
         serde_json::from_str(&ask(socket, &AdminRequest::Status)?)
             .context("the core's report makes no sense: another version?")

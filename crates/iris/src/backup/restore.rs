@@ -39,7 +39,8 @@ pub(crate) fn restore(arguments: &Restore) -> Result<()> {
     }
 }
 
-/// Gives a database that its own tools have restored the next generation.
+/// Finishes the restore of a database that was restored with PostgreSQL's tools, by giving the data a new generation.
+/// It is greater than the stored one and than `used`, which an earlier restore may have taken.
 fn finish_database(config: &config::Storage, used: Generation) -> Result<()> {
     let mut config = config.clone();
     let Some(postgres) = &mut config.postgres else {
@@ -101,8 +102,8 @@ fn restore_files(from: &Path, arguments: &Restore, config: &config::Config) -> R
     Ok(())
 }
 
-/// Writes the files of a backup to the data directory. Returns the names of the files of which the backup has lost a
-/// part. `others` returns a text about other backups, for an error message.
+/// Writes the files of a backup to the data directory. Returns the names of the files that are incomplete in the
+/// backup. `others` returns a text about other backups, for an error message.
 fn write(
     backup: &Backup<'_>,
     wrapped: &[u8],
@@ -132,7 +133,8 @@ fn write(
     Ok(lost)
 }
 
-/// Gives the restored files their generation and the revocations to repeat, and then allows servers to start with them.
+/// Finishes a restore of files: stores a new generation, and the revocations that the next start has to repeat. Then
+/// allows servers to start with the files, and returns that generation, which is greater than `used`.
 fn finish(
     config: &config::Config,
     backups: &Path,

@@ -24,27 +24,29 @@ use super::Source;
 use super::since::Since;
 use crate::storage::Storage;
 
-/// Key of the register with the directories of backups, the one that was used last first. A zero byte separates them.
+/// Key of the register that lists the backup directories in which revocations are recorded. The most recently used path
+/// comes first, and zero bytes separate the paths.
 const DIRECTORIES: &str = "backups";
-/// Prefix of the keys of the registers with revocations that a start has to repeat.
+/// Prefix of the keys of the registers that hold revocations which a restore has undone. The next start repeats them.
 const TO_REPEAT: &str = "revocations/";
 
-/// Records the revocations of a running server beside its backups.
+/// Records the revocations of a running server in its backup directories, so that a restore cannot undo them.
 #[derive(Clone)]
 pub(crate) struct Recorder {
-    /// Queue of the thread that writes. `None` if the process has no data, or if a database has them,
-    /// because the server does not know its backups.
+    /// Queue of the thread that writes revocations to the backup directories. `None` in an edge, and if the data are in
+    /// a database, whose backups the server does not know.
     orders: Option<SyncSender<Order>>,
 }
 
 enum Order {
     Record(Revocation),
-    /// Requests the reasons for which earlier revocations are not recorded.
+    /// Request for a report: the errors that have kept earlier revocations from being written to a backup directory.
     Report(oneshot::Sender<Vec<String>>),
 }
 
 impl Recorder {
-    /// Starts a thread that records all later revocations of the core.
+    /// Starts a thread that records all later revocations of the core in the backup directories. If `data` is `None` or
+    /// in a database, the returned recorder does nothing.
     pub(crate) fn start(data: Option<(&Arc<Core>, &Storage)>) -> Result<Self> {
         let Some((core, source)) =
             data.and_then(|(core, storage)| Some((core, storage.backup_source(true)?)))
@@ -110,7 +112,8 @@ fn record(source: &Source, orders: &Receiver<Order>) {
     }
 }
 
-/// Adds `new` to the revocations that wait for each directory, and writes them. Returns the errors of directories.
+/// Writes the revocations `new` to each backup directory, together with those in `waiting`, whose write has failed
+/// before. Returns an error message for each directory that cannot be written.
 fn write(
     source: &Source,
     waiting: &mut BTreeMap<PathBuf, Vec<Revocation>>,
@@ -166,7 +169,8 @@ pub(super) fn record_in(engine: &Engine, directory: &Path) -> Result<()> {
     }
 }
 
-/// Stores revocations that the next start has to repeat, in addition to those that are stored already.
+/// Stores revocations that a restore has undone in registers, so that the next start repeats them. Those that are
+/// stored already remain.
 pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
     let first = engine.registers.scan(TO_REPEAT)?.len();
     for (number, part) in (first..).zip(revocations.chunks(REVOCATIONS_PER_REGISTER_MAX)) {

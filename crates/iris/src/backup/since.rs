@@ -21,16 +21,17 @@ const SINCE: &str = "since";
 const REVOKED: &str = "revoked-";
 const GENERATION: &str = "generation-";
 
-/// The folder `since` of one directory of backups.
+/// The folder `since` in a directory of backups. It has what a restore must not undo: revocations, and the generations
+/// that earlier restores have taken.
 pub(super) struct Since {
     folder: PathBuf,
 }
 
-/// The revocations that a restore has found.
+/// The revocations that a restore has read from the folder `since`, because its backup may lack them.
 #[derive(Default)]
 pub(super) struct Found {
     pub(super) revocations: Vec<Revocation>,
-    /// Descriptions of what could not be read. Revocations may be missing then.
+    /// Error messages about the folder or its files, if they could not be read. Revocations may be missing then.
     pub(super) unreadable: Vec<String>,
 }
 
@@ -72,7 +73,8 @@ impl Since {
         found
     }
 
-    /// Removes the revocations that are contained in the oldest backup, which is of the time `made`.
+    /// Removes the files with revocations that no restore needs, because even the oldest backup contains them. `made`
+    /// is the time of that backup.
     pub(super) fn prune(&self, made: Timestamp) -> Result<()> {
         for name in self.names()?.iter().filter(|name| is_contained(name, made) == Some(true)) {
             fs::remove_file(self.folder.join(name))?;
@@ -86,8 +88,8 @@ impl Since {
         self.names().unwrap_or_default().iter().filter_map(number).max().unwrap_or_default()
     }
 
-    /// Records that a restore of `cell` takes the first free generation after `used`. Returns the generation before that one.
-    /// Restores that run at the same time get different ones.
+    /// Reserves the first free generation after `used` for a restore of `cell`, so that concurrent restores get
+    /// different ones. Returns the new value of `used`, from which `Cell::generation_after` computes the reserved one.
     pub(super) fn reserve_generation(&self, cell: &Cell, mut used: Generation) -> Result<Generation> {
         let context = || format!("cannot write {}", self.folder.display());
         loop {
@@ -111,8 +113,8 @@ impl Since {
     }
 }
 
-/// Returns `true` if a backup of the time `made` has all revocations of a file. `None` if `name` is not that of a finished
-/// file with revocations.
+/// Returns `true` if a backup of the time `made` certainly contains all revocations in the file `name`. Returns `None`
+/// if `name` is not that of a completely written file with revocations.
 fn is_contained(name: &str, made: Timestamp) -> Option<bool> {
     let (newest, rest) = name.strip_prefix(REVOKED)?.split_once('-')?;
     let newest = Timestamp(newest.parse().ok()?);

@@ -92,8 +92,8 @@ struct Script {
     held: VecDeque<HeldCommand>,
     /// The query for the list of conversations, while commands in `held` wait for it.
     list_query: Option<QueryNumber>,
-    /// Users whose presence the script watches. This is permitted because of a common group, or, if the group is
-    /// `None`, because of the direct conversation.
+    /// Users whose presence the script watches. Each comes with the common group that permits the watching, or with
+    /// `None` if the direct conversation permits it.
     watched: BTreeSet<(UserId, Option<ConversationId>)>,
 }
 

@@ -170,7 +170,8 @@ impl Screen {
         }
     }
 
-    /// Executes the effects of the state machine. Returns `true` if the user has quit.
+    /// Executes the effects of the state machine: sends, queries, typing notices and the bell. Returns `true` if the
+    /// user has quit.
     async fn carry_out(&mut self) -> Result<bool> {
         for effect in self.app.effects() {
             match effect {

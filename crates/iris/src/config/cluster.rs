@@ -33,7 +33,7 @@ pub(crate) struct Cluster {
     pub(crate) node: String,
     /// Address at which a core listens for edges and other cores.
     pub(crate) listen: Option<SocketAddr>,
-    /// Address at which other nodes reach `listen`, as `HOST:PORT`. `None` if it is the same.
+    /// Address (`HOST:PORT`) at which other nodes reach this core. `None` if they can use `listen` itself.
     pub(crate) advertise: Option<String>,
     /// Addresses of some cores, from which an edge learns the others.
     #[serde(default)]
@@ -59,7 +59,7 @@ impl Role {
         matches!(self, Self::Core | Self::All)
     }
 
-    /// Returns the roles that the certificate of such a node has to allow.
+    /// Returns the roles that a node's certificate has to allow, so that the node can run with this role.
     pub(crate) const fn in_certificate(self) -> &'static [NodeRole] {
         match self {
             Self::Edge => &[NodeRole::Edge],
@@ -70,7 +70,8 @@ impl Role {
 }
 
 impl Cluster {
-    /// Returns all paths. Relative ones refer to the directory of the configuration file.
+    /// Returns the paths of this section, so that the caller can resolve them against the configuration file's
+    /// directory.
     pub(super) fn paths(&mut self) -> [&mut PathBuf; 3] {
         [&mut self.ca_file, &mut self.certificate_file, &mut self.key_file]
     }
@@ -142,7 +143,8 @@ impl Config {
     }
 }
 
-/// Returns `true` if the text has the form `HOST:PORT`, and is short enough for the list that cores send.
+/// Returns `true` if the text has the form `HOST:PORT` and at most 255 bytes. Longer addresses do not fit into the list
+/// of cores that edges receive.
 fn is_address(text: &str) -> bool {
     let has_port =
         |(host, port): (&str, &str)| !host.is_empty() && port.parse::<u16>().is_ok_and(|port| port > 0);

@@ -11,11 +11,12 @@ use serde::{Deserialize, Deserializer};
 pub(crate) const IN_A_DATABASE: &str = "this server has its data in PostgreSQL, and the command is for data on files\n  use the tools \
                              of the database: pg_basebackup or pgBackRest copy it, pg_amcheck checks it";
 
-/// Message for commands that need the data, if the configuration has no section `[storage]`.
+/// Error message for commands that need the data, if the configuration has no section `[storage]`.
 pub(crate) const OF_AN_EDGE: &str =
     "this configuration has no [storage], as that of an edge\n  run the command at a core";
 
-/// The section `[storage]`. The default stands for a configuration without it.
+/// The section `[storage]`: the place of the data, and the master key. The default value means that the section is
+/// missing.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Storage {
@@ -43,10 +44,11 @@ pub(crate) struct Postgres {
     pub(crate) password_file: Option<PathBuf>,
     /// Certificates of the authorities that are trusted. Needed for servers on other machines.
     pub(crate) ca_file: Option<PathBuf>,
-    /// Accepts a database without synchronous standbys.
+    /// `true` if the server may use a database without synchronous standbys.
     #[serde(default)]
     pub(crate) single_database: bool,
-    /// Set by [`super::Config::with_role`] for the core of a cluster.
+    /// Lease that the server takes on the database: exclusive, or shared with the other cores of a cluster. It is not
+    /// in the file: [`super::Config::with_role`] sets it.
     #[serde(skip)]
     pub(crate) lease: iris_store_postgres::Lease,
 }
@@ -69,12 +71,13 @@ impl Storage {
         self.directory.as_deref().context(if self.is_absent() { OF_AN_EDGE } else { IN_A_DATABASE })
     }
 
-    /// Returns `true` if the configuration has no such section, as that of an edge.
+    /// Returns `true` if the configuration has no section `[storage]`, which an edge does not need.
     pub(crate) fn is_absent(&self) -> bool {
         *self == Self::default()
     }
 
-    /// Returns all paths. Relative ones refer to the directory of the configuration file.
+    /// Returns the paths of this section, so that the caller can resolve them against the configuration file's
+    /// directory.
     pub(super) fn paths(&mut self) -> impl Iterator<Item = &mut PathBuf> {
         let database = self.postgres.as_mut().map(|one| [one.password_file.as_mut(), one.ca_file.as_mut()]);
         let own = [self.directory.as_mut(), self.master_key_file.as_mut()];

@@ -25,26 +25,29 @@ use super::processes::{Process, bound_to_this_thread, run};
 use crate::admin::cluster::Report;
 use crate::config::{self, Config, Role};
 
-/// Pause between two looks at the processes and at the state of the cluster.
+/// Pause between two checks in which the supervisor looks for ended processes and for changes of the cluster.
 const PAUSE: Duration = Duration::from_millis(500);
-/// Number of looks after which a process that has ended is started again: long enough to watch a fail-over.
+/// Number of the supervisor's checks after which an ended process is started again. They take 15 seconds, which is long
+/// enough to watch a fail-over.
 const LOOKS_UNTIL_RESTART: u32 = 30;
 /// Name of this process in the cluster.
 const EDGE: &str = "edge";
 
 /// The cores and databases of a development cluster. They are stopped when this value is dropped.
 pub(super) struct DevCluster {
-    /// Tells the supervisor to print the state of the cluster from now on. It stops the cluster when this is dropped.
+    /// Channel to the supervisor. A message makes it print the state of the cluster from then on, and dropping the
+    /// sender makes it stop the cluster.
     show: Option<SyncSender<()>>,
     supervisor: Option<JoinHandle<()>>,
 }
 
-/// Starts the processes, and keeps them running. It has a thread of its own, with which they end.
+/// Starts the processes of a development cluster, and restarts those that end. It runs on a thread of its own, and the
+/// processes end when that thread does.
 struct Supervisor {
     files: DevFiles,
     cores: Vec<Process>,
     databases: Vec<Process>,
-    /// Processes that have ended, each with the number of looks since.
+    /// Names of the processes that have ended and are not restarted yet, each with the number of checks since its end.
     ended: BTreeMap<String, u32>,
     /// Name, state and number of vnodes of each core, as they were last printed.
     shown: Vec<(String, String, usize)>,
@@ -170,7 +173,8 @@ fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Conf
 }
 
 impl Supervisor {
-    /// Starts all processes, and waits until the cores are members. `sockets` keep the ports of the cores free until then.
+    /// Starts the databases and the cores, and waits until the cores have joined the cluster. Each of `sockets`
+    /// reserves the port of a core until that core starts.
     fn start(files: DevFiles, names: &[String], sockets: Vec<TcpListener>) -> Result<Self> {
         let (iris, certs) = (std::env::current_exe()?, directory(&files).join("certs"));
         if certs.exists() {

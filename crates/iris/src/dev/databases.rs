@@ -23,7 +23,7 @@ wal_keep_size = 1GB
 wal_retrieve_retry_interval = 200ms
 ";
 
-/// PostgreSQL's programs.
+/// The folder in which PostgreSQL's programs, such as `initdb`, are installed.
 struct Programs {
     folder: PathBuf,
 }
@@ -66,7 +66,7 @@ pub(super) fn start(directory: &Path) -> Result<Vec<Process>> {
 }
 
 impl Programs {
-    /// Looks in the search path, then in Debian's folders, of which there is one for each version.
+    /// Finds the folder of PostgreSQL's programs. Looks in `PATH` first, then in Debian's folder for each version.
     fn find() -> Result<Self> {
         let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
         let mut debian: Vec<PathBuf> = versions.map(|version| version.path().join("bin")).collect();
@@ -95,7 +95,8 @@ impl Programs {
         command
     }
 
-    /// Creates the data of a server: empty ones, or a copy of those of `primary`. They get their name when they are whole.
+    /// Creates the data directory of a database server in `home`: an empty database, or a copy of that of `primary`.
+    /// The directory is renamed to `data` only when it is complete.
     fn create(&self, home: &Path, primary: Option<&PathBuf>) -> Result<()> {
         let partial = home.join("partial");
         if partial.exists() {

@@ -9,9 +9,9 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use rustix::process::{Pid, Signal, kill_process};
 
-/// Pause between two looks at a process, which tells of no event.
+/// Pause between two checks if a process has become ready or has ended.
 pub(super) const PAUSE: Duration = Duration::from_millis(100);
-/// Number of looks at a process until it should have started or stopped: a minute.
+/// Greatest number of checks while waiting for a process to become ready or to end. They take a minute.
 const LOOKS: u32 = 600;
 
 /// A server process that can be started again. It is stopped when this value is dropped.

@@ -56,7 +56,8 @@ impl ClusterNode {
         Ok(Some(Self { node, socket, cores: cluster.cores.clone(), core: Arc::default() }))
     }
 
-    /// Returns the core of this process as a member of its cluster. `None` if it is the only core that there can be.
+    /// Returns the settings with which this process's core joins the cluster. Returns `None` if the process has no
+    /// core, or if its data are on files, which no other core can share.
     pub(super) fn member(&self, config: &Config, storage: &Storage) -> Result<Option<Member>> {
         let (Some(cluster), Some((_, address)), true) = (&config.cluster, &self.socket, config.is_member())
         else {

@@ -21,12 +21,12 @@ use crate::config;
 use crate::data_key;
 use crate::status::{Phase, Status};
 
-/// Pause between two looks at the database.
+/// Pause between two attempts to use the database at a start, and between two checks of it while the server runs.
 const PAUSE: Duration = Duration::from_secs(1);
-/// Number of looks at a start until a server of the database should take writes, and until another Iris server should have
-/// ended. A fail-over takes about 20 seconds, and PostgreSQL notices the loss of a machine after 15.
+/// Greatest number of attempts at a start to reach a database server that accepts writes, and then to take the lease
+/// from another Iris server. A fail-over takes about 20 seconds, and PostgreSQL notices the loss of a machine after 15.
 const LOOKS: u32 = 30;
-/// Time in milliseconds without an answer after which the server counts as not ready.
+/// Time in milliseconds without an answer from the database after which the Iris server reports that it is not ready.
 const SILENCE_MS: u64 = 3_000; // layout
 
 /// An open database.
@@ -45,7 +45,7 @@ impl Database {
         Ok(Self { encrypted: encrypt(engine.engine(), &key)?, engine, lease: postgres.lease })
     }
 
-    /// Returns the engine below the encryption.
+    /// Returns the engine without the layer of encryption. It reads and writes bytes as they are stored.
     pub(super) fn stored(&self) -> Engine {
         self.engine.engine()
     }
@@ -64,7 +64,8 @@ impl Database {
     }
 }
 
-/// Connects to the database as a server would, and changes nothing unless it is new. Returns its servers as text.
+/// Connects to the database as a server would, and changes nothing unless it is new. Returns the name of the database
+/// and the addresses of its servers as text.
 ///
 /// # Errors
 /// The reason for which a server would not start, with advice.
@@ -97,7 +98,8 @@ fn connect(login: &Config) -> Result<PostgresEngine> {
     bail!("the database cannot be used")
 }
 
-/// Waits until no other server uses the database, except for other members if this process is one.
+/// Takes the lease, which keeps other Iris servers from using the database. Cores of a cluster share it. If another
+/// server holds it, waits about 30 seconds for that one to end, and then fails.
 fn take_lease(engine: &PostgresEngine, lease: Lease) -> Result<()> {
     for look in 1.. {
         match engine.hold_lease(lease)? {

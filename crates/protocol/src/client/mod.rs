@@ -67,8 +67,8 @@ pub struct ClientConnection {
     sends_unanswered: u32,
     /// Requested pages of history, with the messages received so far.
     history_pages: BTreeMap<RequestId, Vec<HistoryEntry>>,
-    /// Kind of the answer that each unanswered request will get. Syncs, pages of history and messages are not included,
-    /// because the fields above count or contain them.
+    /// Kind of the answer that each unanswered request will get. Syncs, pages of history and sent messages are not
+    /// included: they are in `sync_request`, `history_pages` and `sends_unanswered`.
     expected_answers: BTreeMap<RequestId, AnswerKind>,
 }
 

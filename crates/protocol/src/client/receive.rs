@@ -57,7 +57,8 @@ pub(super) fn receive(
 struct FrameHandler<'a> {
     connection: &'a mut ClientConnection,
     events: &'a mut Vec<ClientEvent>,
-    /// Length of `events` at the start of [`receive`]. New inbox entries are added only to events after these.
+    /// Length of `events` at the start of [`receive`]. Consecutive inbox entries share one `Entries` event, but are
+    /// never added to an event from before this call.
     before: usize,
 }
 

@@ -53,8 +53,8 @@ impl AllowedOrigins {
             && (is_own || self.origins.iter().any(|known| known.eq_ignore_ascii_case(origin)))
     }
 
-    /// Returns the address for WebSockets to this host, as the content security policy names it. Older browsers need
-    /// it, because their `'self'` does not include WebSockets.
+    /// Returns the `ws://` or `wss://` URL of this host, for the content security policy. Older browsers need it there,
+    /// because their `'self'` does not include WebSockets.
     pub(super) fn websocket_source(&self, host: &str) -> String {
         let scheme = if self.scheme == "https" { "wss" } else { "ws" };
         format!("{scheme}://{host}")

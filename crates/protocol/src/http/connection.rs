@@ -33,7 +33,8 @@ pub struct HttpConnection {
 pub struct HttpProgress {
     /// Number of bytes that were processed. If the connection became a WebSocket, the others belong to the WebSocket.
     pub consumed: usize,
-    /// The connection has become a WebSocket. [`HttpConnection::transmit`] still has the response that opens it.
+    /// `true` if the connection has become a WebSocket. The caller still has to send the response that opens it, which
+    /// [`HttpConnection::transmit`] returns.
     pub is_upgraded: bool,
     /// Address of the client that opened the WebSocket. `None` if no proxy forwarded the request.
     pub client: Option<IpAddr>,
@@ -93,8 +94,8 @@ impl HttpConnection {
         HttpProgress { consumed: bytes.len(), is_upgraded: false, client: None, refused }
     }
 
-    /// Moves about `room` bytes of responses to `out`. Returns `true` if there were any. When all responses are sent,
-    /// the client gets the full time for its next request.
+    /// Moves at most `room` bytes of responses to `out`. Returns `true` if there were any. When all responses are sent,
+    /// the time limit for the client's next request starts again.
     pub fn transmit(&mut self, room: usize, now: Monotonic, out: &mut Vec<u8>) -> bool {
         let (before, end) = (out.len(), out.len().saturating_add(room));
         while out.len() < end
@@ -200,7 +201,7 @@ impl HttpConnection {
     }
 }
 
-/// The response to a request.
+/// Kind of the response to a request that is not refused.
 enum Answer {
     File,
     /// The connection becomes a WebSocket. `client` is the address of its client if a proxy forwarded the request.

@@ -63,7 +63,7 @@ impl HeadReader {
         Self { bytes: Vec::new(), line_begins: 0, lines: 0, opened_at: now }
     }
 
-    /// Gives the client the full time to send the head, because the server was not reading until now.
+    /// Starts the time limit for the head again at `now`, because the server was not reading until now.
     pub fn restart(&mut self, now: Monotonic) {
         self.opened_at = now;
     }
@@ -207,8 +207,8 @@ impl RequestHead {
     }
 }
 
-/// Parses the request line. Returns the places at which method and target end, and `true` for HTTP/1.0. `None` if the
-/// line is not valid.
+/// Parses the request line. Returns the byte indexes at which the method and the target (path and query) end, and
+/// `true` for HTTP/1.0. `None` if the line is not valid.
 fn request_line(bytes: &[u8]) -> Option<(usize, usize, bool)> {
     let line = bytes.split(|byte| *byte == b'\r').next()?;
     let mut parts = line.split(|byte| *byte == b' ');

@@ -26,7 +26,7 @@ pub enum ForwardedError {
     Missing,
     #[error("its request names the client in a way that breaks the header's rules")]
     Malformed,
-    /// `X-Forwarded-For` and `Forwarded` name different clients, because the client itself has sent one of them.
+    /// `X-Forwarded-For` and `Forwarded` name different clients, for example because the client has forged one of them.
     #[error("its request names different clients in X-Forwarded-For and Forwarded")]
     Contradiction,
 }

@@ -15,7 +15,7 @@ pub use self::forwarded::{Forwarded, ForwardedError};
 pub use self::header::{ProxyHeader, ProxyHeaderError};
 pub use self::network::{Network, NetworkError};
 
-/// Trusted proxies, by the way in which they name the client. Each item may be a network.
+/// Trusted proxies, by the way in which they name the client. Each is given as an IP address or as a network.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Proxies {
     /// Proxies that begin each connection with the PROXY protocol.

@@ -53,10 +53,10 @@ pub enum ServerEvent {
     Close,
 }
 
-/// Request id with which the server reads the pages of a sync.
+/// Request id under which the edge asks the core for the pages of a sync, instead of the id that the client has chosen.
 pub const SYNC_REQUEST: RequestId = RequestId(u32::MAX);
-/// Request id of logins, acknowledgements and typing notices. Acknowledgements are answered only if they are refused,
-/// typing notices never.
+/// Request id of logins, acknowledgements and typing notices, whose frames contain no id. The core answers
+/// acknowledgements only if it refuses them, and typing notices never.
 pub const ACKNOWLEDGE_REQUEST: RequestId = RequestId(0);
 
 /// State machine of a connection on the server's side. It takes and returns bytes without TLS. An idle connection uses
@@ -125,7 +125,7 @@ impl ServerConnection {
         receive::receive(self, bytes, now, events);
     }
 
-    /// Accepts the login, because the user's vnode has registered the connection.
+    /// Accepts the login and sends Ready. The edge calls it once the user's vnode has accepted the login.
     pub fn accept_login(&mut self, attached: Attached) {
         if self.stage != Stage::LoggingIn {
             return;
@@ -172,8 +172,9 @@ impl ServerConnection {
         }
     }
 
-    /// Continues after the core has lost the session. The device is told to sync again, because the core may have
-    /// committed entries without pushing them. Its unanswered requests stay valid.
+    /// Restarts delivery after the core has lost the session, for example by a restart. The device is told to sync
+    /// again, because the core may have committed entries without pushing them. Its other unanswered requests stay
+    /// valid.
     pub fn resume(&mut self) {
         let interrupted =
             if self.stage == Stage::Ready { self.flow.interrupt() } else { Interrupted::Nothing };
@@ -297,7 +298,8 @@ impl ServerConnection {
         Some(self.version).filter(|version| *version != 0)
     }
 
-    /// Returns `true` if the core will refuse this acknowledgement, because the inbox has no entry with this offset.
+    /// Returns `true` if `up_to` is above the newest inbox offset that this connection knows of. The core is expected
+    /// to refuse such an acknowledgement.
     #[must_use]
     pub fn is_ahead(&self, up_to: Offset) -> bool {
         self.flow.is_ahead(up_to)

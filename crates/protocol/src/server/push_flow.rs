@@ -42,7 +42,8 @@ pub(super) struct PushFlow {
     last_known: Offset,
     /// Highest acknowledgement that was passed on to the core.
     acknowledged: Offset,
-    /// Acknowledgement of an entry that does not exist, for which the core's refusal is awaited. 0 if there is none.
+    /// Offset above `last_known` that the device has acknowledged, and for which the core's refusal is awaited. 0 if
+    /// there is none.
     ahead: Offset,
     window: PushWindow,
 }
@@ -54,7 +55,7 @@ struct PushWindow {
     bytes: u32,
 }
 
-/// Result of [`PushFlow::acknowledge`]: what the caller has to request from the core after an acknowledgement.
+/// Result of [`PushFlow::acknowledge`]: the requests that the caller has to send to the core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Acknowledged {
     /// The acknowledgement is higher than all earlier ones, so the core has to get it.
@@ -126,8 +127,8 @@ impl PushFlow {
         }
     }
 
-    /// Stops pushes and syncs, because the core has lost the session and may have committed entries without pushing them.
-    /// Returns the state before.
+    /// Stops pushes and syncs, because the core has lost the session and may have committed entries without pushing
+    /// them. Returns which of the two was in progress.
     pub(super) fn interrupt(&mut self) -> Interrupted {
         match std::mem::replace(&mut self.stage, Stage::Idle) {
             Stage::Idle => Interrupted::Nothing,
@@ -141,7 +142,8 @@ impl PushFlow {
         self.acknowledged
     }
 
-    /// Moves the device's place behind a gap of expired entries. `last` is the last of them.
+    /// Counts the expired entries of a gap as sent, so that the next entry follows them. `last` is the offset of the
+    /// last one.
     pub(super) fn skip_gap(&mut self, last: Offset) {
         self.last = last;
         self.last_known = self.last_known.max(last);
@@ -193,8 +195,8 @@ impl PushFlow {
         up_to > self.last_known
     }
 
-    /// Returns `true` if the core has to get this acknowledgement of an entry that does not exist. Only one at a time
-    /// is passed on, because the core would refuse all for the same reason.
+    /// Records an acknowledgement of an entry that does not exist. Returns `true` if the caller has to pass it on to
+    /// the core, `false` while the core's refusal of an earlier one is awaited.
     pub(super) fn acknowledge_ahead(&mut self, up_to: Offset) -> bool {
         let one_waits = self.is_ahead(self.ahead);
         if !one_waits {
@@ -218,7 +220,8 @@ impl PushFlow {
         Acknowledged { is_new, next_page_after }
     }
 
-    /// Forgets which acknowledgements the core has got. It has refused one, and gets it again if the device repeats it.
+    /// Forgets which acknowledgements were passed on to the core, after the core has refused one. If the device repeats
+    /// an acknowledgement, it is then passed on again.
     pub(super) fn forget_acknowledged(&mut self) {
         self.acknowledged = Offset::ZERO;
         self.ahead = Offset::ZERO;

@@ -54,7 +54,8 @@ fn payload_bytes_max(connection: &ServerConnection) -> usize {
 
 /// Handles the frames in the bytes of one call of [`ServerConnection::receive`].
 struct FrameHandler<'a> {
-    /// Highest acknowledgement in the received bytes that was not passed on to the core. It stands for all lower ones.
+    /// Highest offset that the received bytes acknowledge, until it is passed on to the core in one request. `None` if
+    /// there is nothing to pass on.
     acknowledged: Option<Offset>,
     now: Monotonic,
     events: &'a mut Vec<ServerEvent>,

@@ -60,8 +60,8 @@ pub(super) fn end_of(payload: &[u8]) -> CloseReason {
     }
 }
 
-/// Returns `true` if a client may send this code in a close frame. Others stand for ends without a close frame (1005,
-/// 1006, 1015) or are not assigned.
+/// Returns `true` if a client may send this code in a close frame. The other codes are not assigned, or are reserved
+/// for connections that end without a close code (1005, 1006, 1015).
 const fn may_be_sent(code: u16) -> bool {
     matches!(code, 1_000..=1_003 | 1_007..=1_014 | 3_000..=4_999)
 }

@@ -43,8 +43,8 @@ pub(super) enum Control {
     Close(Vec<u8>),
 }
 
-/// Received bytes that are processed in place. The payloads of messages are moved together at the front, over the
-/// headers.
+/// Received bytes that are processed in place. The payloads of data frames are moved to the start of the buffer, one
+/// after the other, and overwrite the frame headers.
 pub(super) struct ReceivedBytes<'a> {
     bytes: &'a mut [u8],
     at: usize,
@@ -351,7 +351,8 @@ impl<'a> ReceivedBytes<'a> {
         self.bytes.get_mut(start..self.at).unwrap_or_default()
     }
 
-    /// Moves the next bytes, at most `most`, to the end of the payloads at the front. Returns them.
+    /// Reads the next bytes, at most `most`, and moves them behind the payloads that are collected at the start of the
+    /// buffer. Returns them.
     fn keep(&mut self, most: usize) -> &mut [u8] {
         let start = self.at;
         self.at += most.min(self.bytes.len() - start);

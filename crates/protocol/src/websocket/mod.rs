@@ -137,7 +137,7 @@ impl fmt::Debug for WebSocket {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("WebSocket")
             .field("end", &self.end)
-            .field("is_said", &self.is_close_sent)
+            .field("is_close_sent", &self.is_close_sent)
             .field("pending_output_bytes", &self.pending_output_bytes())
             .finish_non_exhaustive()
     }

@@ -7,7 +7,7 @@ pub const RETRY_BASE_MS: u64 = 500;
 pub const RETRY_CAP_MS: u64 = 60_000;
 /// Milliseconds that a connection has to last before the client starts again with the shortest wait between retries.
 pub const STABLE_CONNECTION_MS: u64 = 10_000;
-/// Logins that a client repeats without a delay because the server refused the date or the nonce. Further ones wait
+/// Logins that a client repeats without a delay because the server refused their time or their nonce. Further ones wait
 /// like any retry.
 pub const LOGIN_REPEATS_MAX: u32 = 3;
 /// Milliseconds that a request may stay unanswered although the connection works. Afterwards the client connects again.
@@ -25,7 +25,8 @@ pub const QUERIES_MAX: usize = 256;
 /// Conversations whose read marker a device still has to send to the server. It is enough for someone who reads many
 /// conversations offline.
 pub const READ_MARKERS_MAX: usize = 1_024;
-/// Bytes of messages that a client keeps while it reads a group's history from the end. Dropped ones are read again.
+/// Bytes of messages that a client keeps while it reads a group's history backward to find the first message that a
+/// query asks for. Above this, the newest are dropped, and read again later.
 pub const HISTORY_HELD_BYTES_MAX: usize = 256 * 1_024;
 /// Pairs of user and conversation that a device shows as typing at the same time.
 pub const TYPING_SHOWN_MAX: usize = 1_024;

@@ -8,8 +8,8 @@ pub const LINK_BYTES_MAX: usize = 64 * 1_024 * 1_024;
 pub const INTAKE_PAUSE_MS_MAX: u64 = 1_000;
 /// Milliseconds until an event loop tries again to pass on requests for which the core had no room.
 pub const CORE_RETRY_MS: u64 = 5;
-/// Milliseconds within which all edges register their connections at a core that has started. A little later, the
-/// presence of users is asked for again.
+/// Milliseconds within which all edges are expected to register their sessions at a core that has started. The watches
+/// of a registered session are renewed only after this time, so that watched users do not appear to be offline.
 pub const REGISTRATION_MS_MAX: u64 = 1_000;
 /// Bytes of a frame between two processes. The largest are lists of vnodes, and pages of inboxes.
 pub const LINK_FRAME_BYTES_MAX: usize = 2 * 1_024 * 1_024;
@@ -17,23 +17,24 @@ pub const LINK_FRAME_BYTES_MAX: usize = 2 * 1_024 * 1_024;
 pub const LINK_WINDOW_BYTES: usize = 8 * 1_024 * 1_024;
 /// Bytes that one end of a link encodes at once, before it writes them.
 pub const LINK_OUTPUT_BYTES_MAX: usize = 256 * 1_024;
-/// Bytes of a message's body from which on a link sends it only once, if the next entries have the same body.
+/// Size in bytes from which on a link sends a message's body only once for consecutive pushes of that message.
 pub const LINK_SHARED_BODY_BYTES: usize = 256;
 /// Milliseconds between the heartbeats of a link on which nothing else is sent.
 pub const LINK_HEARTBEAT_MS: u64 = 1_000;
 /// Milliseconds of silence after which a link counts as lost.
 pub const LINK_SILENCE_MS_MAX: u64 = 3_000;
-/// Milliseconds for the TCP connection of a link.
+/// Milliseconds that a node may take to open the TCP connection of a link.
 pub const LINK_CONNECT_MS_MAX: u64 = 1_000;
-/// Milliseconds from the TCP connection of a link to the end of its greeting. The TLS handshake is part of it.
+/// Milliseconds that a new link may take for each of these steps: the name lookup, the TLS handshake, and the arrival
+/// of the other end's greeting (its first frame).
 pub const LINK_GREETING_MS_MAX: u64 = 3_000;
-/// Greatest pause in milliseconds before an edge connects to its core again. The pause is random, so that edges do not
-/// all come at once. A client's request waits for it.
+/// Greatest pause in milliseconds before a node connects to a core again after a network failure. The pause is random,
+/// so that nodes do not all come at once. It is short, because requests of clients wait meanwhile.
 pub const LINK_RETRY_MS_MAX: u64 = 200;
 /// Milliseconds for which an edge keeps requests for a vnode without an owner. Afterwards they are refused.
 pub const HELD_REQUEST_MS_MAX: u64 = 15_000;
-/// Milliseconds without an owner of a vnode after which an edge closes the connections of its users. A revocation could
-/// not reach them.
+/// Milliseconds without an owner of a vnode after which an edge closes the connections of the vnode's users. Without an
+/// owner, nobody could close them if their device or token is revoked.
 pub const LINK_LOSS_MS_MAX: u64 = 20_000;
 /// Milliseconds for which a core keeps the sessions of an edge whose link is lost. If the edge comes back in time, no
 /// user appears to be offline.

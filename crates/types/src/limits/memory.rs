@@ -3,6 +3,6 @@
 /// Bytes of output that wait for slow clients, for all connections of a process together. Above this limit the connections
 /// with the most waiting output are closed. It is reached by 512 connections with a full push window.
 pub const ALL_OUTPUT_BYTES_MAX: usize = 128 * 1_024 * 1_024;
-/// Bytes that a message may bring to all its recipients together for one message of its author's send quota. A larger one
-/// counts as several. With 100 messages a minute, a user causes about 64 MiB of output a minute.
+/// Bytes that count as one message in a send quota. A message counts as several if the size of its body times the
+/// number of its recipients is larger. With 100 messages a minute, a user causes about 64 MiB of output a minute.
 pub const SEND_QUOTA_UNIT_BYTES: usize = 640 * 1_024;

@@ -10,6 +10,6 @@ pub const REFERENCES_ATTEMPTS_MAX: u32 = 8;
 /// Messages that a worker reads at the same time for pages that refer to them. It is much lower than the number of
 /// requests that may wait, so that other reads are not delayed for long, and that the results take at most 32 MiB.
 pub const MESSAGE_READS_MAX: usize = 1_024;
-/// Queries for messages that a worker holds until it has room to read these messages. Further ones are dropped, and the
-/// pages request their messages again.
+/// Queries for referenced messages that wait in a worker because it already reads `MESSAGE_READS_MAX` messages. Further
+/// ones are dropped, and are sent again for the pages that need the messages.
 pub const HELD_QUERIES_MAX: usize = 1_024;

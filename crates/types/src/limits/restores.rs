@@ -14,5 +14,6 @@ pub const REVOCATIONS_WAIT_MS: u64 = 3_000;
 pub const REVOCATIONS_MARGIN_MS: u64 = 24 * 3_600_000;
 /// Revocations in one register, in which they wait between a restore and the next start: at most 140 KiB.
 pub const REVOCATIONS_PER_REGISTER_MAX: usize = 1_000;
-/// Milliseconds for which a start waits for the commit of a revocation that it repeats. Then it fails.
+/// Milliseconds for which the first start after a restore waits for the commit of each revocation that it applies
+/// again. After that, the start fails.
 pub const REVOCATIONS_REPEAT_MS_MAX: u64 = 60_000;

@@ -77,7 +77,8 @@ pub enum Event {
         confirmed: Position,
         forward: Bytes,
     },
-    /// The destination of a stream has confirmed forwards. Contains its last position and the last confirmed one.
+    /// The destination of a stream has confirmed the forwards up to position `confirmed`. `last` is the position of the
+    /// newest forward in that stream.
     Stream {
         destination: VnodeId,
         last: Position,
@@ -163,9 +164,10 @@ pub enum Authorship {
 pub struct EntryEvent {
     pub user: UserId,
     pub offset: Offset,
-    /// Source and position of the forward with the item. `None` if there was no forward, or if it was parked before.
+    /// Source vnode and stream position of the forward that brought the item. `None` if the item came without a
+    /// forward, or from a parked one, whose position was recorded when it was parked.
     pub from: Option<(VnodeId, Position)>,
-    /// Any item except a group message, which is in a [`GroupEntriesEvent`].
+    /// Content of the entry. It is never a group message, because those are stored by a [`GroupEntriesEvent`].
     pub item: StoredItem,
 }
 
@@ -219,17 +221,18 @@ impl RowWriter for WholeRows<'_, '_> {
     }
 }
 
-/// Approximate size of an event, or of a push, without names and message body.
+/// Approximate memory in bytes that an event or a push takes, without names and message body.
 const OVERHEAD_BYTES: usize = 256; // layout
-/// Approximate size of the rows for a message in its conversation, without the body.
+/// Approximate memory in bytes that the rows for a message in its conversation take, without the body.
 const MESSAGE_ROWS_BYTES: usize = 600; // layout
-/// Approximate size of the rows for one inbox entry, without the message body: the entry, the last offset, and the row
-/// in the conversation list.
+/// Approximate memory in bytes that the rows for one inbox entry take, without the message body: the entry, the inbox's
+/// last offset, and the row in the conversation list.
 pub const ENTRY_ROWS_BYTES: usize = 400; // layout
 
 impl Event {
-    /// Returns the approximate size of the event and its pushes in memory until the commit. The chunk may be smaller,
-    /// because it contains each message body once.
+    /// Returns the approximate memory in bytes that the event and its pushes take until the commit, for the kinds that
+    /// can take much more than their encoded size: forwards and inbox entries of group messages. Returns 0 for all
+    /// other kinds, for which the caller counts the encoded size.
     #[must_use]
     pub fn bytes(&self) -> usize {
         match self {
@@ -239,7 +242,7 @@ impl Event {
         }
     }
 
-    /// Returns the approximate size of the event's rows in memory.
+    /// Returns the approximate number of bytes that the event's rows take in a memory table.
     #[must_use]
     pub fn row_bytes(&self) -> usize {
         match self {

@@ -11,7 +11,7 @@ use crate::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 use crate::forward::Forward;
 use crate::rows::{self, ConversationListRow, DUE, ListRowKind, PendingWork};
 
-/// A forward was parked for the recipients whom `forward` names, because rows that it needs cannot be read.
+/// Event that parks a forward: it is stored for each of its recipients, because their rows cannot be read now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParkedEvent {
     pub source: VnodeId,
@@ -19,7 +19,8 @@ pub struct ParkedEvent {
     pub forward: Forward,
 }
 
-/// A forward is no longer parked for one user: it was delivered in the same chunk, or dropped.
+/// Event that ends the parking of a forward for one user. The forward was delivered in the same chunk if `dropped` is
+/// `None`. Otherwise it was dropped, because too many were parked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnparkedEvent {
     pub user: UserId,
@@ -28,7 +29,8 @@ pub struct UnparkedEvent {
     pub dropped: Option<Dropped>,
 }
 
-/// The part of a dropped forward that is stored: for a message, its row in the user's conversation list.
+/// Remains of a parked forward that was dropped because too many were parked. Of a message, the row in the user's
+/// conversation list is kept. Of any other forward, nothing is kept.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dropped {
     /// A message. It stays in the conversation, and the user's conversation list shows it.
@@ -36,14 +38,14 @@ pub enum Dropped {
         conversation: ConversationId,
         /// The message's row in the user's conversation list.
         list_row: Bytes,
-        /// The user's [`UserConversation`] if the user joins with the message, otherwise empty.
+        /// The user's encoded [`UserConversation`] if the user joins the group with this message, otherwise empty.
         user_conversation: Bytes,
     },
     Other,
 }
 
-/// The user's inbox continues after offset `up_to`, which has no entry, because parked forwards were dropped. The
-/// user's devices see a gap, and then read the conversation list.
+/// Event that leaves a gap in a user's inbox, because parked forwards for the user were dropped. The inbox continues
+/// after offset `up_to`, which has no entry. The user's devices see the gap, and then read the conversation list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SkippedEvent {
     pub user: UserId,
@@ -130,7 +132,7 @@ impl UnparkedEvent {
 }
 
 impl Dropped {
-    /// Returns the part to store when a forward with one recipient is dropped.
+    /// Returns what is kept of a parked forward when it is dropped. `forward` has to have a single recipient.
     #[must_use]
     pub fn of(forward: &Forward) -> Self {
         let (message, standing, user_conversation) = match forward {

@@ -161,7 +161,8 @@ fn read_source(fields: &mut Reader) -> Result<Option<(VnodeId, Position)>, Malfo
     Ok(if fields.flag()? { Some((fields.vnode()?, fields.position()?)) } else { None })
 }
 
-/// Reads the entry of a direct message in the inbox of one of its members.
+/// Reads an event that appends the direct message `event` to the inbox of one of its two members. `fields` contain only
+/// what the message does not.
 fn read_entry(mut fields: Reader, event: &MessageEvent) -> Result<EntryEvent, Malformed> {
     let Authorship::Direct { lower, higher, side } = &event.authorship else {
         return Err(Malformed("an entry of a direct message"));

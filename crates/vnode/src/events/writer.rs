@@ -14,8 +14,9 @@ use crate::conversation::Side;
 use crate::entry_body::{EntryBody, StoredMessage};
 use crate::{item, rows};
 
-/// If an inbox entry is for the direct message that was written last in the chunk, its first byte is the [`Side`] of
-/// the inbox's owner. This value is added to that byte if the inbox gets only a reference to the message's body.
+/// Flag that marks an inbox entry which has only a reference to the message's body, not a copy. It is added to the
+/// first byte of the entry's event, which is the [`Side`] of the inbox's owner. Only events for the direct message that
+/// was written last in the chunk have this byte.
 pub(super) const REFERS: u8 = 2;
 /// Version of the layout of chunks.
 pub(super) const VERSION: u8 = 2;
@@ -23,7 +24,8 @@ pub(super) const VERSION: u8 = 2;
 /// leave them out.
 const SHARED_BYTES_MIN: usize = 64; // layout
 
-/// Number of vnodes by which [`ChunkWriter::numbers`] grows: enough for all vnodes of most servers.
+/// Number of items by which [`ChunkWriter::numbers`] grows when a vnode id does not fit. One step is enough for all
+/// vnodes of most servers.
 const NUMBERS_STEP: usize = 256; // layout
 
 /// Encodes events, and collects them as the bytes of a chunk.
@@ -37,8 +39,8 @@ pub struct ChunkWriter {
     message: Option<LastMessage>,
 }
 
-/// The message event that was written last, with the places of the users' names in the chunk instead of copies. Later
-/// events about the same message leave out what it contains.
+/// The message event that was written last in the chunk. Later events about the same message leave out the fields that
+/// it contains. The users' names are kept as byte ranges of the chunk instead of copies.
 #[derive(Debug)]
 struct LastMessage {
     conversation: ConversationId,
@@ -47,7 +49,8 @@ struct LastMessage {
     sent_at: Timestamp,
     body: Body,
     author: Range<usize>,
-    /// Place of the other member's name in a direct conversation, and the author's [`Side`]. `None` for a group.
+    /// Byte range of the recipient's name in the chunk, and the author's [`Side`], for a direct message. `None` for a
+    /// group message.
     other: Option<(Range<usize>, Side)>,
 }
 
@@ -96,7 +99,7 @@ impl ChunkWriter {
         }
     }
 
-    /// Returns the size of the chunk, with its version byte.
+    /// Returns the size of the chunk in bytes, including its version byte.
     #[must_use]
     pub fn len(&self) -> usize {
         self.bytes.len()
@@ -310,7 +313,7 @@ impl ChunkWriter {
 }
 
 impl LastMessage {
-    /// Corrects the places of the users' names after the fields of the event were moved by `by` bytes in the chunk.
+    /// Shifts the byte ranges of the users' names, after the event was moved `by` bytes towards the end of the chunk.
     fn move_names(&mut self, by: usize) {
         let names = [Some(&mut self.author), self.other.as_mut().map(|(name, _)| name)];
         for name in names.into_iter().flatten() {

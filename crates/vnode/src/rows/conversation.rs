@@ -143,7 +143,7 @@ pub fn split_message_id_key(key: &[u8]) -> Option<MessageId> {
 /// Reads the value of a message id's row: the seq of the message.
 ///
 /// # Errors
-/// [`Malformed`], here and in the functions below.
+/// [`Malformed`].
 pub fn read_message_id(value: Bytes) -> Result<Seq, Malformed> {
     let mut reader = Reader::new(value, "message id row");
     let seq = reader.seq()?;
@@ -188,7 +188,7 @@ pub fn put_group_head_value(bytes: &mut Vec<u8>, last: Seq) {
 /// group.
 ///
 /// # Errors
-/// [`Malformed`], here and in the functions below.
+/// [`Malformed`].
 pub fn read_conversation(value: Bytes) -> Result<(Seq, Option<[UserId; 2]>), Malformed> {
     let mut reader = Reader::new(value, "conversation head");
     let last = reader.seq()?;
@@ -286,7 +286,8 @@ pub fn last_sent_key(group: ConversationId, user: &[u8]) -> Bytes {
     part_key(group, Part::LastSent, user)
 }
 
-/// Reads a group from the rows that follow its head row, ascending by key. `None` if there are none.
+/// Reads a group from the rows that follow its head row, ascending by key. Returns `None` if there are no such rows,
+/// because the group does not exist.
 fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
     let mut rows = found.into_iter();
     let Some((key, value)) = rows.next() else { return Ok(None) };

@@ -15,7 +15,8 @@ use crate::entry_body::{EntryBody, StoredItem, StoredMessage};
 use crate::page::Row;
 use crate::{UserConversation, item};
 
-/// Bit of a [`ConversationListRow`] that has no preview. The end of the row must not say this, because later fields go there.
+/// Bit that is set in the membership byte of an encoded [`ConversationListRow`] if the row has no preview of its
+/// message. The row's length cannot show this, because later versions may append fields.
 const NO_PREVIEW: u8 = 0x80;
 
 #[must_use]
@@ -56,8 +57,9 @@ pub fn read_inbox(key: &[u8], value: Bytes, owner: &UserId) -> Result<StoredEntr
 /// Row of the conversation list about the last message of a conversation. Each new message replaces the row without
 /// reading it. So the state that the user changes is in a row of its own ([`UserConversation`]).
 ///
-/// Layout: seq, membership (1 byte, plus 128 if the row has no preview), title, time of the message. If the row contains a
-/// preview, it follows: author (empty: the other user of a direct conversation), kind (1 byte), length, text.
+/// Layout: seq, membership (1 byte, plus 128 if the row has no preview), title, time of the message. If the row
+/// contains a preview, it follows: author (empty: the other user of a direct conversation), kind (1 byte), length,
+/// text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConversationListRow {
     pub with: ConversationTitle,
@@ -121,7 +123,8 @@ impl ConversationListRow {
         Ok(row)
     }
 
-    /// Reads the fields that every version writes.
+    /// Reads a row of the conversation list from the front of `reader`. Bytes after it, such as fields that a later
+    /// version has added, are left unread.
     ///
     /// # Errors
     /// [`Malformed`].
@@ -189,7 +192,8 @@ pub fn list_item_keys(user: &UserId, conversation: ConversationId) -> Range<Byte
     key(ListRowKind::LastMessage as u8)..key(ListRowKind::UserConversation as u8 + 1)
 }
 
-/// Reads the rows that a conversation has in the conversation list. Each may be missing.
+/// Reads the two rows that a conversation can have in a user's conversation list. Returns the row about the last
+/// message (`None` before the first message), and the user's state of the conversation (`None` if none was stored yet).
 ///
 /// # Errors
 /// [`Malformed`].

@@ -49,7 +49,7 @@ use crate::events::RowWriter;
 
 /// Message bodies of at least this many bytes are not copied into a row. The row shares their memory, which costs less.
 pub(crate) const SHARED_BYTES_MIN: usize = 1_024; // layout
-/// Bytes that a row needs at most without a message body.
+/// Number of bytes that a row buffer reserves for the key and value of a row, not counting a message body.
 const ROOM_BYTES: usize = 512; // layout
 
 /// Buffer in which the rows of an event are built one after the other.

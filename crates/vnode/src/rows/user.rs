@@ -14,7 +14,8 @@ use crate::{Devices, RevokedDevices, UserState, settings};
 /// Number of rows that [`read_user`] needs at most.
 pub const USER_ROWS_MAX: usize = 6; // layout
 
-/// Number from which on parts of a user are not read by a login. There is none yet.
+/// First number that is reserved for future kinds of a user's rows which a login does not read. Such numbers end the
+/// keys of the rows, and all in `UserPart` are lower.
 const OTHER_PARTS: u8 = 64; // layout
 
 /// Parts of a user's state. Each is one row.
@@ -56,7 +57,8 @@ pub fn user_keys(user: &UserId) -> [Bytes; USER_ROWS_MAX] {
     ]
 }
 
-/// Returns the range of the keys of [`user_keys`]. It ends before [`OTHER_PARTS`].
+/// Returns the range of keys that contains all rows which are read to load a user: those of [`user_keys`]. It ends
+/// before the rows numbered from [`OTHER_PARTS`] on.
 #[must_use]
 pub fn user_range(user: &UserId) -> Range<Bytes> {
     let key = |part: &[u8]| {
@@ -141,7 +143,8 @@ pub fn split_last_offset_key(key: &[u8]) -> Option<&[u8]> {
     (part == [UserPart::LastOffset as u8]).then_some(user)
 }
 
-/// Splits a key that begins with a user's name into the name and the bytes after the zero byte that ends it. `None` if the key contains no user's name.
+/// Splits a key that begins with a user's name into the name and the bytes after the zero byte that ends it. `None` if
+/// the key contains no user's name.
 pub(super) fn split_user_key(key: &[u8]) -> Option<(&[u8], &[u8])> {
     let end = key.iter().position(|byte| *byte == 0).filter(|end| *end > 0)?;
     Some((key.get(..end)?, key.get(end + 1..)?))

@@ -5,7 +5,7 @@ use iris_types::{ErrorCode, Refusal};
 
 use crate::context::Context;
 
-/// Milliseconds after which a refused sender should try again.
+/// Milliseconds after which a client should repeat a request that was refused with `busy`.
 pub(crate) const BUSY_RETRY_MS: u32 = iris_types::limits::BUSY_RETRY_AFTER_MS;
 
 const STORAGE_FULL_RETRY_MS: u32 = iris_types::limits::STORAGE_FULL_RETRY_AFTER_MS;

@@ -49,8 +49,9 @@ pub(crate) fn permit(
     QuotaDecision::Refused(Refusal::after(ErrorCode::RateLimited, retry_after_ms))
 }
 
-/// Subtracts a message from the quota of `user`. `bytes` is the size of its body for all recipients together. A message with
-/// many counts as several, and the user's next one waits until that is made up for.
+/// Subtracts a message from the quota of `user`. `bytes` is the size of its body times the number of recipients. A
+/// large message counts as several, and may overdraw the quota: then the user's next message is refused until it has
+/// refilled.
 pub(crate) fn consume_quota(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, bytes: usize) {
     let count = u32::try_from(bytes.div_ceil(SEND_QUOTA_UNIT_BYTES).max(1)).unwrap_or(u32::MAX);
     let (rate, mono) = (cx.config.limits.messages, cx.mono);
@@ -103,7 +104,8 @@ pub(crate) fn permits_granted(
     }
 }
 
-/// Asks again how many messages the users of these vnodes may send, because the vnodes have new owners.
+/// Repeats the unanswered requests for permits of the users of the vnodes `moved`, because these vnodes have new
+/// owners.
 pub(crate) fn ask_new_owners(cx: &mut Context, moved: &BTreeSet<VnodeId>) {
     let is_open =
         |(at, user): &&(_, UserId)| cx.send_quotas.leases.get(user).is_some_and(|one| one.asked == Some(*at));

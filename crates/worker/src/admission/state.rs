@@ -39,7 +39,8 @@ impl SendQuotas {
 #[derive(Debug, Default)]
 pub(super) struct QuotaGrant {
     pub(super) left: u32,
-    /// Permits that a large message has taken beyond those that were left. The next ones are used up for it.
+    /// Debt in permits: a large message counts as several, and may take more than were left. It is subtracted from the
+    /// next permits that are granted.
     pub(super) owed: u32,
     /// Time at which the user's worker was asked how many more messages the user may send. `None` means that no answer
     /// is expected.

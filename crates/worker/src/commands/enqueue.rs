@@ -172,8 +172,8 @@ pub(crate) fn find_accepted(
     }
 }
 
-/// Finds out if the message that the client sent before a queued one was accepted. The result is also `false` if no
-/// rows have to be read to decide the queued one.
+/// Finds out if the message that a queued one names as its predecessor is stored. The result is also `false` if no
+/// look-up is needed: there is no predecessor, or the conversation in memory is enough for the decision.
 pub(crate) fn find_previous(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -271,7 +271,7 @@ pub(crate) fn conversation_change(
 }
 
 impl Vnodes {
-    /// Returns a conversation, and the command at one place of its queue.
+    /// Returns a conversation, and the command at index `place` of its queue.
     pub(super) fn queued(
         &self,
         slot: ConversationRef,
@@ -281,7 +281,7 @@ impl Vnodes {
         Some((state, state.queue.get(place)?))
     }
 
-    /// Returns a conversation, the command at one place of its queue, and the vnode that owns the conversation.
+    /// Returns a conversation, the command at index `place` of its queue, and the vnode that owns the conversation.
     fn queued_at_home(
         &self,
         slot: ConversationRef,

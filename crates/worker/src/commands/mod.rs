@@ -141,7 +141,8 @@ impl ConversationCommand {
         }
     }
 
-    /// Returns `true` if the command can only be decided after its author was loaded.
+    /// Returns `true` if the user who sent the command has to be loaded before it is decided. That is so for all
+    /// commands that change something.
     pub(crate) const fn needs_author(&self) -> bool {
         match self {
             Self::Send(_) | Self::Create(_) | Self::Change(_) | Self::Block(_) => true,
@@ -222,7 +223,8 @@ pub(crate) enum LookupResult<T> {
 }
 
 impl<T: Clone> LookupState<T> {
-    /// Returns the result if the runs have not changed since they were read. `None` means that they have to be read.
+    /// Returns the outcome of the look-up so far: found, failed or under way. `None` means that a read has to be
+    /// started: none was made yet, or the runs that it read are older than `runs_version`.
     pub(crate) fn result(&self, runs_version: u64) -> Option<LookupResult<T>> {
         match self {
             Self::Answered { found, runs_version: then } if *then == runs_version => {

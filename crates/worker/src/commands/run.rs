@@ -159,7 +159,8 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
     }
 }
 
-/// Applies the send quota of the author to the first queued command. `None` means that the message may be sent.
+/// Checks the send quota of the first queued command's author. Returns a refusal if it is used up, `Waiting` if the
+/// author's worker has to grant permits first, and `None` if the message may be sent.
 fn check_quota(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> Option<Readiness> {
     let state = vnodes.conversations.get(slot)?;
     let (user, key) = (state.queue.front()?.caller.user.clone(), state.key);

@@ -27,7 +27,8 @@ pub(crate) enum MissingState {
     NotHere,
 }
 
-/// Starts to load all state that a forward needs. Returns the last missing part, which is the one to wait for.
+/// Starts to load the users and conversations that a forward needs. Returns one that is not loaded yet, for which the
+/// caller has to wait, or `Nothing` if the forward can be applied now.
 pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) -> MissingState {
     let mut missing = MissingState::Nothing;
     for user in forward.users_to_load() {
@@ -83,8 +84,8 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
     missing
 }
 
-/// Applies a forward whose users and conversation are loaded. `from` is its source and its position in the stream, or
-/// `None` for a parked forward.
+/// Applies a forward whose users and conversation are loaded. `from` is its source and its position in the stream. It
+/// is `None` for a forward that was parked, because that position was recorded as applied then.
 pub(crate) fn act_on_forward(
     vnodes: &mut Vnodes,
     cx: &mut Context,

@@ -16,9 +16,9 @@ use crate::log::state::CommittedPosition;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 
-/// Commits a message of a group and delivers it to `recipients`, or to all members if that is `None`. Returns the
-/// entries that were delivered directly. `caller` is the device that sent the message, or `None` for messages of the
-/// server.
+/// Commits a message of a group and delivers it to `recipients`, or to all members if that is `None`. Returns the inbox
+/// entries that were appended at once, without a forward. `caller` is the device that sent the message, or `None` for a
+/// change of the group.
 pub(crate) fn deliver_group_message(
     vnodes: &mut Vnodes,
     cx: &mut Context,

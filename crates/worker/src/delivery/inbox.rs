@@ -28,8 +28,8 @@ pub(crate) struct DeliveredEntry {
     pub(crate) entry: NewEntry,
 }
 
-/// Delivers an item from vnode `source` to a user at vnode `destination`. Returns `None` if the item is sent as a
-/// forward.
+/// Delivers an item from vnode `source` to a user at vnode `destination`. Returns the new inbox entry, for the caller
+/// to push, or `None` if the item is sent as a forward instead.
 pub(crate) fn deliver(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -49,7 +49,8 @@ pub(crate) fn deliver(
     None
 }
 
-/// Delivers a group's message to its recipients at one vnode. Returns no entries if the message is sent as a forward.
+/// Delivers a group's message to its recipients at one vnode. Returns their new inbox entries, for the caller to push,
+/// or none if the message is sent as a forward instead.
 pub(crate) fn deliver_to_vnode(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -223,7 +224,8 @@ impl Context {
 }
 
 impl Vnodes {
-    /// Returns `true` if all state is loaded that an entry for this user needs.
+    /// Returns `true` if the item can be appended to the user's inbox at once: the user is loaded and has no parked
+    /// forwards. For a message that the user wrote, the user conversation has to be loaded as well.
     fn is_ready_for(&self, slot: UserRef, item: &StoredItem) -> bool {
         let is_ready = |user: &&CachedUser| user.state.is_some() && !user.has_parked_forwards;
         // The entry goes through the stream.

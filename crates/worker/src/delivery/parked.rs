@@ -54,8 +54,8 @@ pub(crate) fn park_unreadable(
     deliverable
 }
 
-/// Drops the oldest parked forwards if there are too many. Dropped messages are still in their conversations, and the
-/// user's devices are told of a gap.
+/// Drops the oldest forwards that are parked for the rows `needed`, while a limit on parked forwards is exceeded.
+/// Dropped messages are still in their conversations, and the user's devices are told of a gap.
 pub(crate) fn drop_surplus(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, needed: &NeededRows) {
     while let Some(ParkedForward { user, source, position, forward }) = cx.parked.drop_surplus(needed) {
         let is_entry = matches!(needed, NeededRows::User(_));

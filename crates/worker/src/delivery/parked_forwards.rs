@@ -32,7 +32,8 @@ pub(super) struct Unreadable {
     /// Forwards in the order of their arrival.
     pub(super) forwards: VecDeque<ParkedForward>,
     pub(super) bytes: usize,
-    /// Some forwards were dropped, and the user's devices were not told yet.
+    /// `true` if forwards for the user's inbox were dropped, and the gap that tells the user's devices was not made
+    /// yet.
     pub(super) has_dropped: bool,
 }
 
@@ -54,9 +55,9 @@ pub(crate) struct ParkedForward {
 }
 
 impl Failure {
-    /// Returns `true` if the rows count as unreadable, so that nothing waits for them. Damaged rows count as unreadable
-    /// at once. Other errors may be temporary, so they have to go on for [`UNREADABLE_AFTER_MS`], as after a bad
-    /// sector.
+    /// Returns `true` if the rows count as unreadable, so that forwards are parked instead of waiting for them. Damaged
+    /// rows count at once, other errors after they have gone on for [`UNREADABLE_AFTER_MS`]. That ends
+    /// `UNREADABLE_RETRY_MS` after the last failure, so that the rows are read again.
     fn is_lasting(&self, mono: Monotonic) -> bool {
         let is_fresh = mono.millis_since(self.last) < UNREADABLE_RETRY_MS;
         is_fresh && (self.is_damage || self.last.millis_since(self.first) >= UNREADABLE_AFTER_MS)
@@ -88,7 +89,8 @@ impl Parked {
         failure.is_some_and(|failure| failure.is_lasting(mono))
     }
 
-    /// Records a failed read. Returns `true` if the rows count as unreadable, so that nothing waits for them.
+    /// Records a failed read of the rows `needed`. Returns `true` if they count as unreadable now, so that forwards are
+    /// parked instead of waiting for them.
     pub(super) fn fail(&mut self, needed: &NeededRows, code: ErrorCode, mono: Monotonic) -> bool {
         if !self.unreadable.contains_key(needed) && self.unreadable.len().is_power_of_two() {
             let is_fresh = |failure: Failure| mono.millis_since(failure.last) < UNREADABLE_RETRY_MS;
@@ -122,7 +124,8 @@ impl Parked {
         self.count += 1;
     }
 
-    /// Removes the oldest forward that waits for `needed`, if there are too many.
+    /// Removes and returns the oldest forward that is parked for the rows `needed`, if a limit on parked forwards is
+    /// exceeded. Returns `None` otherwise, or if only forwards that block a user are left.
     pub(super) fn drop_surplus(&mut self, needed: &NeededRows) -> Option<ParkedForward> {
         let one = self.unreadable.get_mut(needed)?;
         let is_over = one.forwards.len() > PARKED_FOR_SAME_ROWS_MAX
@@ -135,7 +138,8 @@ impl Parked {
         Some(kept)
     }
 
-    /// Removes the parked forwards of a vnode from memory. They stay stored for the vnode's next owner.
+    /// Removes the parked forwards of a vnode from memory. They stay stored for the vnode's next owner. `home` returns
+    /// the vnode of some rows, given the first forward that is parked for them.
     pub(super) fn forget(
         &mut self,
         vnode: VnodeId,

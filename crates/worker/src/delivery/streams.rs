@@ -48,7 +48,8 @@ pub(crate) fn has_room_for_mark(
     !is_full
 }
 
-/// Returns `true` if there is room in all streams that the first queued command of a conversation may need.
+/// Returns `true` if each stream that the first queued command of a conversation may need is below its limit of
+/// unconfirmed forwards.
 pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> bool {
     let members = members_by_vnode(vnodes, cx, slot);
     let Some(state) = vnodes.conversations.get(slot) else {
@@ -209,7 +210,7 @@ pub(crate) fn resend_to_new_owners(vnodes: &mut Vnodes, cx: &mut Context, moved:
     rewind(vnodes, cx, streams);
 }
 
-/// Makes streams continue with their first unconfirmed forward.
+/// Makes these streams send all their unconfirmed forwards again.
 fn rewind(vnodes: &mut Vnodes, cx: &mut Context, streams: Vec<(VnodeId, VnodeId)>) {
     for (source, destination) in streams {
         cx.stream_transport.unconfirmed.remove(&(source, destination));
@@ -322,7 +323,7 @@ impl Vnodes {
 }
 
 impl Context {
-    /// Forgets what is to be sent for a vnode that is not on this worker any more.
+    /// Drops the planned frames, confirms and held-back receipts of a vnode that this worker has released.
     pub(crate) fn forget_streams(&mut self, vnode: &Vnode) {
         let transport = &mut self.stream_transport;
         transport.unsent.retain(|(source, _)| *source != vnode.id);

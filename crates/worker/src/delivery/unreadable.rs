@@ -59,7 +59,7 @@ impl Context {
         }
     }
 
-    /// Forgets the parked forwards of a vnode that leaves this worker.
+    /// Removes the parked forwards of a vnode that is being released from memory. They stay stored for its next owner.
     pub(crate) fn forget_parked(&mut self, vnode: VnodeId) {
         let vnodes = self.config.vnodes;
         self.parked.forget(vnode, |needed, first| match (needed, first.map(|kept| &kept.forward)) {

@@ -143,16 +143,16 @@ pub(crate) enum Work {
     Check(Vec<RunSet>),
     CompareAndSet(Vec<Change>),
     ReadDirectory,
-    /// Reads the pending work of vnodes.
+    /// Reads the pending work of vnodes. An error for one vnode fails the whole call.
     LoadPending(Vec<(VnodeId, RunSet)>),
-    /// Reads the pending work of vnodes, with a result for each.
+    /// Reads the pending work of vnodes, with a separate result for each, so that an error affects only its vnode.
     LoadEachPending(Vec<(VnodeId, RunSet)>),
     Trim {
         log: LogId,
         before: Position,
     },
-    /// Reads rows. A member of a cluster names its log as `owner`. If that is sealed, rows or runs that are missing are not
-    /// lost: another member may have written or replaced them.
+    /// Reads rows. `owner` is the worker's log if it is a member of a cluster, otherwise `None`. If that log is sealed,
+    /// a missing row or run is not reported as lost, because the vnode's new owner may have replaced it.
     Load {
         reads: Vec<Read>,
         owner: Option<LogId>,
@@ -173,7 +173,7 @@ pub(crate) enum Work {
     Discard(Vec<Arc<MemTable>>),
 }
 
-/// Tails of sealed logs that are to be written as runs.
+/// Work of a replay: the events of sealed logs after the checkpoints of their vnodes are to be written as runs.
 #[derive(Debug)]
 pub(crate) struct Recover {
     pub(crate) tails: Vec<LogTail>,
@@ -238,21 +238,22 @@ pub(crate) enum ReadWhat {
         to: Bytes,
         direction: Direction,
         limit: Limit,
-        /// `true` if the rows of the range have consecutive numbers. Then only the few runs that contain them are read
-        /// ([`RunSet::scan_dense`]).
+        /// `true` if the rows of the range are numbered without gaps, by offset or seq. Then only the few runs that
+        /// contain them are read ([`RunSet::scan_dense`]).
         is_dense: bool,
     },
 }
 
 impl ReadWhat {
-    /// Returns a read of rows that have no consecutive numbers, such as the state of a user.
+    /// Returns an ascending read of the range `keys`, for rows that are not numbered by offset or seq, such as the
+    /// state of a user.
     pub(crate) fn state(table: Table, keys: Range<Bytes>, limit: Limit) -> Self {
         let Range { start: from, end: to } = keys;
         Self::Range { table, from, to, direction: Direction::Forward, limit, is_dense: false }
     }
 
-    /// Returns a read of those rows in the range `keys` that are not in `memory`. The rows have consecutive numbers,
-    /// and `memory` has the newest ones.
+    /// Returns a read of those rows in the range `keys` that are older than the rows `memory`, which were found in
+    /// memory tables. The rows have to be numbered without gaps, like inbox entries and messages.
     pub(crate) fn behind(
         memory: &[Row],
         table: Table,
@@ -345,12 +346,14 @@ pub(crate) enum Outcome {
     Heartbeat(Result<HeartbeatResult, StoreError>),
     Ownership(Result<Ownership, StoreError>),
     Fenced(Result<Fenced, StoreError>),
-    /// A read has missed something, and the worker's log is sealed.
+    /// A read did not find a row or run, or found damage, and the worker's log is sealed. So the vnode's new owner may
+    /// have replaced the runs, and the worker has to stop.
     OwnerSealed,
 }
 
 impl Outcome {
-    /// Returns the error of a call that a claim makes. `None` if the call has succeeded, or is of another kind.
+    /// Returns the engine's error if this is the result of a failed step of a claim of vnodes. `None` if the call has
+    /// succeeded, or is of a kind that claims do not make or that has an error for each vnode.
     pub(crate) const fn error(&self) -> Option<&StoreError> {
         match self {
             Self::Ownership(Err(error))
@@ -366,8 +369,8 @@ impl Outcome {
 #[derive(Debug)]
 pub(crate) struct Loaded {
     pub(crate) results: Vec<Result<ReadResult, TableError>>,
-    /// Number of pages for which all runs had to be read, because a row was not in the run in which its number is
-    /// expected.
+    /// Number of pages of an inbox or a history that took the slow way of reading all runs, because a row was not in
+    /// the run in which its offset or seq was expected.
     pub(crate) pages_of_all_runs: u64,
 }
 
@@ -383,12 +386,12 @@ pub(crate) struct Survey {
     pub(crate) had_members: bool,
 }
 
-/// The result of reading log tails.
+/// The result of a replay of logs after their checkpoints, or of a repair.
 #[derive(Debug, Default)]
 pub(crate) struct Recovered {
-    /// Runs with the rows of the tails.
+    /// New runs with the replayed or repaired rows, each with its vnode.
     pub(crate) runs: Vec<(VnodeId, RunMeta)>,
-    /// Positions of streams that changed in the tails.
+    /// For each vnode, the positions of those streams that the replayed events have moved.
     pub(crate) stream_ends: BTreeMap<VnodeId, StreamEnds>,
 }
 
@@ -413,7 +416,8 @@ pub(crate) struct Trimmed {
     /// Time just after the newest message id in the dropped runs. Message ids before it are refused from now on, even
     /// if the clock turns out to be wrong and is corrected. Zero if no message ids are dropped.
     pub(crate) forgets: Timestamp,
-    /// Windows with an unreadable run. All runs of these windows are kept.
+    /// Time windows with a run that could not be read, each with its table and the error. No run of these windows is
+    /// deleted.
     pub(crate) failed: Vec<(Table, Window, TableError)>,
 }
 

@@ -62,7 +62,7 @@ pub enum CellError {
 }
 
 impl Cell {
-    /// Reads the register. `None` if no server has started with this store yet.
+    /// Reads the register `cell`. `None` if no server has started with this store yet.
     ///
     /// # Errors
     /// [`CellError::NewerFormat`], or the engine's error.
@@ -92,7 +92,8 @@ impl Cell {
         Ok(cell)
     }
 
-    /// Creates the register, unless another process is faster. Returns its value.
+    /// Stores this value in the register `cell`, unless another process has created it first. Returns the stored value.
+    /// If directory entries exist already, their number is stored as the number of vnodes.
     fn create(self, engine: &Engine) -> Result<Self, CellError> {
         // If there are directory entries without the register, they say the number. Entries that a faster process is
         // writing may be incomplete, but it has created the register before.
@@ -105,7 +106,8 @@ impl Cell {
         }
     }
 
-    /// Returns the first generation after both the stored one and `used`.
+    /// Returns the first generation after both this cell's and `used`, the greatest one that is known to have been
+    /// used.
     ///
     /// # Errors
     /// [`CellError::NoGenerationLeft`].
@@ -113,8 +115,9 @@ impl Cell {
         self.generation.max(used).0.checked_add(1).map(Generation).ok_or(CellError::NoGenerationLeft)
     }
 
-    /// Gives restored data the first generation after both their own and `used`, and returns it. The register and the
-    /// epochs of all directory entries change in one step. No server may use the data meanwhile.
+    /// Gives restored data the first generation after both their own and `used`, the greatest one that is known to have
+    /// been used, and returns it. The register and the epochs of all directory entries change in one step. No server
+    /// may use the data meanwhile.
     ///
     /// # Errors
     /// Any [`CellError`] except [`CellError::OtherVnodeCount`].
@@ -168,7 +171,8 @@ impl Cell {
 }
 
 impl Generation {
-    /// Returns the epoch of this generation that has the same count of owners as `epoch`.
+    /// Returns `epoch` with its upper 16 bits replaced by this generation. The lower bits, which count the vnode's
+    /// owners, stay.
     const fn with_count_of(self, epoch: Epoch) -> Epoch {
         Epoch((self.0 as u64) << COUNT_BITS | without_generation(epoch).0)
     }

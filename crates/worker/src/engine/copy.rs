@@ -12,7 +12,7 @@ use crate::engine::blocks::EngineBlocks;
 use crate::engine::directory::{self, Entry, PREFIX};
 use crate::engine::repair::unreadable;
 
-/// A vnode that can be copied.
+/// A vnode of a cleanly stopped server, with all that has to be copied to move it to another engine.
 #[derive(Clone, Debug)]
 pub struct CopiedVnode {
     pub vnode: VnodeId,

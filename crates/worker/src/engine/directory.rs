@@ -29,7 +29,7 @@ pub(crate) enum EntryError {
 }
 
 impl EntryError {
-    /// Returns the error as one of the engine, with the key of the register.
+    /// Converts the error to a `StoreError` whose text names `key`, the register with the directory entry.
     pub(crate) fn of_register(self, key: &str) -> StoreError {
         match self {
             Self::Newer => StoreError::Io(format!("{key}: {self}")),
@@ -43,7 +43,8 @@ impl EntryError {
 pub(crate) struct Entry {
     pub(crate) epoch: Epoch,
     pub(crate) owner: Owner,
-    /// Message ids dated before this are refused, because their dedup rows are deleted.
+    /// Time before which message ids are refused, because the rows by which their retries would be recognised are
+    /// deleted.
     pub(crate) dedup_horizon: Timestamp,
     /// Positions of the vnode's streams at the checkpoint.
     pub(crate) stream_ends: StreamEnds,

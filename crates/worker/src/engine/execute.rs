@@ -85,7 +85,7 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
     })
 }
 
-/// Writes runs that were built. Does nothing if there are none.
+/// Stores new runs, each with its vnode, in the engine. Does nothing if there are none.
 pub(crate) fn put_runs<'a>(
     built: impl Iterator<Item = (VnodeId, &'a BuiltRun)>,
     engine: &Engine,
@@ -129,7 +129,8 @@ fn check(sets: &[RunSet], engine: &Engine) -> Result<(), TableError> {
     Ok(())
 }
 
-/// Reads rows. Reports something as missing only if the log `owner` was not sealed before the reads had ended.
+/// Reads rows. `owner` is the worker's log if it is a member of a cluster. If a row or run is missing or damaged and
+/// that log is sealed, returns `OwnerSealed` instead, because the vnode's new owner may have replaced the runs.
 fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, blocks: &dyn Blocks) -> Outcome {
     let mut loaded = load_all(reads, blocks);
     let misses = |read: &Read, result: &Result<ReadResult, TableError>| match (&read.what, result) {

@@ -71,7 +71,8 @@ impl Isolation {
         change(engine, |_| {})
     }
 
-    /// Stores further isolations, and returns all. Above [`ISOLATIONS_MAX`] the oldest ones end.
+    /// Adds `new` to the stored isolations, and returns all that are stored then. Above [`ISOLATIONS_MAX`] the oldest
+    /// ones are removed.
     pub fn add(engine: &Engine, new: &[Self]) -> Result<Vec<Self>, StoreError> {
         change(engine, |all| {
             for isolation in new {
@@ -83,7 +84,7 @@ impl Isolation {
         })
     }
 
-    /// Ends isolations, and returns them.
+    /// Removes the isolations that `lift` names from the store, and returns the removed ones.
     pub fn lift(engine: &Engine, lift: &Lift) -> Result<Vec<Self>, StoreError> {
         let mut lifted = Vec::new();
         change(engine, |all| lifted = all.extract_if(.., |isolation| lift.ends(isolation)).collect())?;

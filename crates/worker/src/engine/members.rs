@@ -56,7 +56,7 @@ pub enum MemberState {
     Left = 3,
 }
 
-/// Wishes of the operators, which change where vnodes belong.
+/// Operators' overrides of the assignment of vnodes to members, which is otherwise by hash.
 ///
 /// Layout: number of pins (varint), each vnode 2 and worker 2; number of drained members (varint), each worker 2.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -83,12 +83,13 @@ pub(crate) struct Heartbeat {
     pub(crate) is_first: bool,
 }
 
-/// Result of a heartbeat.
+/// Result of the write of a member's record as its heartbeat.
 #[derive(Debug)]
 pub(crate) enum HeartbeatResult {
-    /// The record is written. The registers were read just before.
+    /// The record is written. The value has the records of all members and the plan, as read just before the write.
     Written(MemberRegisters),
-    /// The record was changed meanwhile, perhaps by an earlier heartbeat that arrived late.
+    /// The record is not written, because its register changed after it was read, perhaps by an earlier heartbeat that
+    /// arrived late.
     Conflict,
     /// Another process has started with the same name.
     Replaced,
@@ -231,7 +232,8 @@ pub(crate) fn read_members(engine: &Engine) -> Result<MemberRegisters, StoreErro
     Ok(registers)
 }
 
-/// Reads the registers of all members, and writes the own record.
+/// Reads the records of all members, and then writes this member's record, unless another process has taken over its
+/// name.
 pub(crate) fn heartbeat(work: &Heartbeat, engine: &Engine) -> Result<HeartbeatResult, StoreError> {
     let registers = read_members(engine)?;
     let found = registers.records.get(&work.index);

@@ -17,7 +17,7 @@ pub(crate) struct Ownership {
     pub(crate) members: MemberRegisters,
 }
 
-/// Logs that were sealed for a claim.
+/// Result of sealing the logs of failed members before their vnodes are claimed: the end of each log, and all runs.
 #[derive(Debug)]
 pub(crate) struct Fenced {
     pub(crate) ends: BTreeMap<LogId, LogEnd>,

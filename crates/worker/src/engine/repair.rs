@@ -119,7 +119,8 @@ fn head_of(key: &[u8], value: Bytes) -> Result<Option<(ConversationId, Head)>, M
     Ok(Some((conversation, Head { last, names })))
 }
 
-/// Returns the rows that were found. `None` if they are damaged, so that the repair continues without them.
+/// Returns the result of a read, or `None` if it failed because stored rows are damaged, so that the repair continues
+/// without them. Other errors are passed on.
 fn unless_quarantined<T>(found: Result<T, TableError>, damage: &Damage) -> Result<Option<T>, StoreError> {
     match found {
         Err(error) if damage.explains(&error) => Ok(None),

@@ -29,8 +29,8 @@ const DIRECT: Limit = Limit { rows: 2, bytes: usize::MAX };
 /// itself.
 const ROSTER: Limit = Limit { rows: 2 * GROUP_ROSTER_MAX + 2, bytes: GROUP_ROSTER_BYTES_MAX };
 
-/// Returns a reference to a direct conversation and starts to load it if necessary. `None` means that it is on another
-/// worker, or that its rows are damaged.
+/// Returns a reference to a direct conversation and starts to load it if necessary. `None` means that its vnode is on
+/// another worker or being released, or that its rows are damaged.
 pub(crate) fn ensure_direct(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -45,8 +45,8 @@ pub(crate) fn ensure_direct(
     })
 }
 
-/// Returns a reference to a group and starts to load it if necessary. `None` means that it is on another worker, or
-/// that its rows are damaged.
+/// Returns a reference to a group and starts to load it if necessary. `None` means that its vnode is on another worker
+/// or being released, or that its rows are damaged.
 pub(crate) fn ensure_group(
     vnodes: &mut Vnodes,
     cx: &mut Context,

@@ -20,7 +20,7 @@ pub(crate) struct Loading {
     pub(super) reads: Vec<(LoadPurpose, Read)>,
     /// Number of commands and pages that wait for a load.
     pub(crate) waiting: usize,
-    /// Bytes of the messages that wait for a load.
+    /// Bytes of the message bodies that the queued commands of all conversations hold.
     pub(crate) waiting_bytes: usize,
     /// Number that the next queued command gets. It is unique on this worker, so that the result of a read finds the
     /// command that waits for it.
@@ -76,7 +76,8 @@ pub(crate) enum LoadPurpose {
     Page(Box<Page>),
 }
 
-/// A requested page whose rows are being read from runs. `memory` has its newer rows.
+/// A requested page of an inbox, a history or a conversation list, whose rows are being read from runs. `memory` has
+/// the rows that were found in memory tables.
 #[derive(Debug)]
 pub(crate) struct Page {
     pub(crate) caller: Caller,
@@ -93,7 +94,7 @@ pub(crate) struct RowRange {
     pub(crate) keys: Range<Bytes>,
     pub(crate) direction: Direction,
     pub(crate) count: usize,
-    /// Number of the first row, in tables whose rows are numbered without gaps. `None` for other tables.
+    /// Offset or seq of the page's first row. `None` for a conversation list, whose rows are not numbered.
     pub(crate) first: Option<u64>,
 }
 

@@ -94,8 +94,8 @@ pub(crate) fn missing_user_conversation(
     missing
 }
 
-/// Loads a user conversation and returns `true` if memory tables, indexes and filters are enough. Otherwise starts to
-/// read it from runs.
+/// Loads a user conversation. Returns `true` if that is done at once, because no run block has to be read. Otherwise
+/// starts to read it from runs, and returns `false`.
 fn load_user_conversation(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -170,7 +170,8 @@ pub(crate) fn user_conversation_read(
     }
 }
 
-/// Evicts user conversations if there is no room for another one.
+/// Removes a user's user conversations from memory if their number has reached its limit. Those in `wanted` stay, and
+/// those with changes or read markers that are not committed.
 fn evict_user_conversations(user: &mut CachedUser, committed: ChunkNumber, wanted: &[ConversationId]) {
     // Some commands need two user conversations at the same time. While one is being read, others stay in memory,
     // because two commands could otherwise evict each other's conversations for ever.

@@ -23,8 +23,8 @@ const NOT_LOADING: &str = "a load of a user who is not in memory";
 /// Greatest number of rows that store the state of a user.
 const USER: Limit = Limit { rows: rows::USER_ROWS_MAX, bytes: usize::MAX };
 
-/// Returns a reference to a user and starts to load the user if necessary. `None` means that the user is on another
-/// worker, or that the rows are damaged.
+/// Returns a reference to a user and starts to load the user if necessary. `None` means that the user's vnode is on
+/// another worker or being released, or that the rows are damaged.
 pub(crate) fn ensure_user(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) -> Option<UserRef> {
     if let Some(slot) = vnodes.user_index.get(user) {
         if let Some(state) = vnodes.users.get_mut(*slot) {
@@ -110,7 +110,8 @@ fn user_found(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, found: Vec<R
     }
 }
 
-/// Refuses everything that waits for a user. The next request loads the user again.
+/// Handles a failed load of a user: removes the user from memory, and tells all work that waited for the load. The next
+/// request loads the user again.
 fn user_failed(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, code: ErrorCode) {
     let Some(user) = vnodes.users.remove(slot) else { return cx.defect(NOT_LOADING) };
     vnodes.user_index.remove(&user.user);

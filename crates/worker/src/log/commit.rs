@@ -12,7 +12,8 @@ use crate::log::state::{Chunk, CommittedPosition, InDoubt, InFlight};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 
-/// Milliseconds until an append whose result is unknown is tried or queried again.
+/// Milliseconds until an append whose result is unknown is repeated, or until the engine is asked again if it was
+/// written.
 const DOUBT_RETRY_MS: u64 = iris_types::limits::DOUBT_RETRY_MS;
 
 /// Smallest size of a chunk on disk, in bytes.

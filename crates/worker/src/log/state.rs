@@ -33,9 +33,10 @@ pub(crate) struct CommitLog {
     pub(crate) last_commit: Monotonic,
     /// Size in bytes of the last committed chunk, used as the capacity of the next one.
     pub(super) last_bytes: usize,
-    /// Emptied contents of an earlier chunk, whose memory the next one uses again.
+    /// Empty vectors of an earlier chunk, kept so that the next chunk need not allocate new ones.
     spare: ChunkContents,
-    /// Time of the first event or effect in the open chunk.
+    /// Time at which the open chunk got its first event, or was forced to be appended without any. `None` if neither
+    /// has happened.
     pub(super) since: Option<Monotonic>,
     /// `true` if the next chunk has to be appended even without events, because its commit proves that the log is not
     /// sealed.
@@ -47,7 +48,7 @@ pub(crate) struct CommitLog {
 pub(crate) struct Chunk {
     pub(super) number: ChunkNumber,
     pub(super) writer: ChunkWriter,
-    /// Bytes of the events in memory, roughly.
+    /// Approximate bytes of memory that the chunk's events take.
     pub(super) event_bytes: usize,
     pub(super) contents: ChunkContents,
 }
@@ -168,8 +169,8 @@ impl CommitLog {
         self.in_flight.is_none() && !self.has_next()
     }
 
-    /// Returns the effects that are released after the chunk `number` is committed. `None` means that it is committed
-    /// already.
+    /// Returns the list of effects that run once the chunk `number` is committed, so that the caller can add one.
+    /// `None` means that the chunk is committed already.
     pub(crate) fn effects_after(&mut self, number: ChunkNumber) -> Option<&mut Vec<Effect>> {
         if number <= self.committed {
             return None;

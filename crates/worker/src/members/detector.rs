@@ -23,13 +23,14 @@ pub(super) struct Detector {
     last_heartbeat: Option<Monotonic>,
 }
 
-/// Another member.
+/// Another member of the cluster: its latest record, and the signs that it may have failed.
 #[derive(Debug)]
 pub(super) struct Observed {
     /// The newest record, from the member's register or from the member itself.
     pub(super) record: MemberRecord,
     version: Version,
-    /// Time since which this worker has seen no heartbeat of the member, although it could have.
+    /// Time at which this worker first saw the member's latest heartbeat. It is reset after this worker has missed
+    /// several of its own heartbeats, because the member may have had the same trouble.
     silent_since: Monotonic,
     /// The member's address has refused a connection since its last heartbeat.
     is_refusing: bool,
@@ -52,12 +53,14 @@ impl Detector {
         self.others.iter().map(|(index, member)| (*index, member))
     }
 
-    /// Returns the time at which this worker will have missed so many of its own heartbeats. `None` before the first.
+    /// Returns the time at which `heartbeats` intervals will have passed since this worker's last successful heartbeat
+    /// began. `None` if none has succeeded yet.
     pub(super) fn missed_at(&self, heartbeats: u64) -> Option<Monotonic> {
         self.last_heartbeat.map(|last| last.plus_millis(heartbeats * self.heartbeat_ms))
     }
 
-    /// Takes the records of the other members, which a successful heartbeat has read between `began` and `now`.
+    /// Updates the other members from `records`, which a successful heartbeat of this worker has read between `began`
+    /// and `now`. Members whose register has not changed for too long become suspects.
     pub(super) fn heartbeat(&mut self, records: Records, began: Monotonic, now: Monotonic) {
         // If this worker could not write for a while, the others may have had the same trouble.
         let was_away = self.missed_at(DOUBT_HEARTBEATS).is_none_or(|at| at < now);
@@ -81,8 +84,9 @@ impl Detector {
         }
     }
 
-    /// Takes a record that a member has sent. That is no heartbeat, because it does not show that the member reaches the
-    /// engine. Returns `false` if its log is not the one in the member's register as it was last read.
+    /// Stores a record that a member has sent directly, if it is newer than the known one. That is no heartbeat,
+    /// because it does not show that the member reaches the engine. Returns `false` if the member is unknown, or if the
+    /// record names another log than its register did at the last read.
     pub(super) fn announced(&mut self, index: WorkerIndex, record: MemberRecord) -> bool {
         let known = self.others.get_mut(&index).filter(|known| known.record.log == record.log);
         let Some(known) = known else { return false }; // The member is new, or the message is of an earlier worker.
@@ -110,7 +114,7 @@ impl Detector {
     }
 }
 
-/// Returns `true` if `record` is a later one of the same worker than `other`.
+/// Returns `true` if both records name the same log, and `record` was made after `other`.
 fn follows(record: &MemberRecord, other: &MemberRecord) -> bool {
     record.log == other.log && record.sequence > other.sequence
 }
@@ -140,7 +144,8 @@ mod tests {
         Records::from([(OTHER, (Version(version), record(1, version)))])
     }
 
-    /// Returns the first of these seconds at which a heartbeat suspects a member whose register never changes.
+    /// Makes a heartbeat at each of `seconds`, and returns the first at which a member whose register never changes is
+    /// a suspect. `None` if it never is.
     fn suspected(seconds: impl IntoIterator<Item = u64>, is_refusing: bool) -> Option<u64> {
         let mut detector = Detector::new(1_000);
         seconds.into_iter().find(|second| {

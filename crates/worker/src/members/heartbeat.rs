@@ -18,7 +18,8 @@ use crate::messages::WorkerMessage;
 use crate::output::{Output, StopReason};
 
 impl Membership {
-    /// Begins the next heartbeat if it is due, and acts on missed ones.
+    /// Begins the next heartbeat if it is due. Also reports `Ready` once the new log has committed its first chunk, and
+    /// stops serving if this member has missed too many of its own heartbeats.
     pub(crate) fn keep_alive(&mut self, cx: &mut Context) {
         if self.stage == Stage::Proving && cx.log.is_idle() {
             (self.stage, cx.phase, self.is_outdated) = (Stage::Serving, Phase::Serving, true);
@@ -86,7 +87,8 @@ impl Membership {
         }
     }
 
-    /// Takes the record that another member has sent, which tells of a change sooner than its register.
+    /// Handles a record that another member has sent directly, so that a change is known before its register is read.
+    /// If the member or its log is unknown, the next heartbeat begins at once, to read the registers.
     pub(crate) fn announced(&mut self, cx: &Context, member: WorkerIndex, record: MemberRecord) {
         if self.detector.announced(member, record) {
             self.is_outdated = true;
@@ -95,8 +97,9 @@ impl Membership {
         }
     }
 
-    /// Takes the changed list of the vnodes that this worker owns, and tells the other members and the edges. The edges'
-    /// list lacks the vnodes that are being released, so that their requests are held, and refused if that takes long.
+    /// Records `served` as the vnodes that this worker owns now, and tells the other members and the edges. The edges'
+    /// list lacks the vnodes that are being released, so that the edges hold their requests, and refuse them if that
+    /// takes long.
     pub(crate) fn serve(&mut self, vnodes: &Vnodes, cx: &mut Context, served: ServedVnodes) {
         if !self.is_cut_off() {
             cx.push_output(Output::Serving(
@@ -128,8 +131,8 @@ impl Membership {
         }
     }
 
-    /// Sends the current record to the members that have not left, and returns it. This also finds out which of them
-    /// refuse connections.
+    /// Sends this member's current record to the members that have neither left nor failed, and returns it. Sending
+    /// also reveals which of them refuse connections.
     pub(super) fn announce(&mut self, cx: &mut Context) -> MemberRecord {
         self.sequence += 1;
         let record = self.record(cx);

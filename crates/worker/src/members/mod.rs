@@ -24,14 +24,16 @@ use crate::members::targets::Targets;
 pub(crate) struct Membership {
     config: MemberConfig,
     process: [u8; 16],
-    /// `true` once this process has written its record. Another process id in it then means that it was replaced.
+    /// `true` once this process has written its record. If the register has another process id after that, another
+    /// process has started with the same name.
     has_joined: bool,
     state: MemberState,
     stage: Stage,
     round: Round,
     /// Sequence number of the last record that this worker has made.
     sequence: u64,
-    /// The chunk that was in flight at the last heartbeat, and the time at which it was first seen.
+    /// The chunk that was being appended when the last heartbeat was due, and the time at which it was first seen so.
+    /// It shows an append that hangs. `None` if there was no such chunk.
     in_flight: Option<(ChunkNumber, Monotonic)>,
     contact: Contact,
     detector: Detector,
@@ -39,35 +41,39 @@ pub(crate) struct Membership {
     /// Vnodes that this worker serves.
     served: ServedVnodes,
     targets: Targets,
-    /// Time at which a member last joined or failed.
+    /// Time at which a member last joined, restarted, began to leave or failed. Rebalancing waits for some time after
+    /// it.
     stable_since: Monotonic,
-    /// Members that were alive then, each with its log.
+    /// Members that are alive and not leaving, each with its log. A change of this list resets `stable_since`.
     alive: BTreeMap<WorkerIndex, LogId>,
     /// Vnodes that no member serves, each with the time since which that is so.
     unowned: BTreeMap<VnodeId, Monotonic>,
-    /// Vnodes that this member has released for a target that has not taken them, each with the end of the offer. If one
-    /// comes back, it stays until then. Otherwise it would move for ever while its target cannot claim it.
+    /// Vnodes that this member has released for their target and that the target has not claimed, each with that target
+    /// and a time. If such a vnode comes back, it is not released for the same target before that time. Otherwise it
+    /// would move for ever while its target cannot claim it.
     offers: BTreeMap<VnodeId, (WorkerIndex, Monotonic)>,
     /// `true` if something has happened that may change the owners or targets.
     is_outdated: bool,
     /// `true` if it is time to look for vnodes to claim.
     may_claim: bool,
-    /// Time of the next search for logs that nobody needs. `None` while a search is under way.
+    /// Time of the next call that seals and trims the logs of former owners of vnodes. `None` while one is under way.
     collect_at: Option<Monotonic>,
 }
 
 /// Progress of a member's start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// The log is created after the next heartbeat. The record has to name it first, or others would seal it.
+    /// The member waits for a heartbeat to succeed, and then creates its log. Its record has to name the log first, or
+    /// other members would seal it as abandoned.
     Announcing,
     Creating,
-    /// The first chunk, which is empty, is being appended.
+    /// An empty first chunk is being appended to the new log, to check that the log is not sealed before the member
+    /// serves.
     Proving,
     Serving,
 }
 
-/// The next or current heartbeat.
+/// State of this member's heartbeats: the next one is planned, one is being written, or there are no more.
 #[derive(Clone, Copy, Debug)]
 enum Round {
     Planned(Monotonic),
@@ -85,12 +91,14 @@ enum Round {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Contact {
     Good,
-    /// Others may suspect this member soon, or do so already.
+    /// Several heartbeats were missed, so other members may suspect this one soon, or do so already. It moves no
+    /// vnodes.
     InDoubt,
-    /// Others probably own this member's vnodes, so it takes no requests.
+    /// So many heartbeats were missed that other members probably own this one's vnodes. It takes no requests.
     CutOff,
-    /// The engine answers again, and the worker restarts once this chunk is committed. The edges have given up its sessions
-    /// and requests, and only new epochs tell them that the worker has done so, too.
+    /// A heartbeat has succeeded after `CutOff`, and the worker restarts once this chunk is committed. It cannot just
+    /// go on: the edges have dropped its sessions and requests, and only new epochs tell them that the worker has done
+    /// so, too.
     Returning(ChunkNumber),
 }
 
@@ -120,7 +128,8 @@ impl Membership {
         }
     }
 
-    /// Returns the membership of the next worker in the same process.
+    /// Returns the state with which the worker joins the cluster again after a restart in the same process. It owns no
+    /// vnodes, but keeps its knowledge of the other members, and goes on leaving if it was leaving.
     pub(crate) fn restarted(self, now: Monotonic) -> Self {
         let state = if self.state == MemberState::Active { self.state } else { MemberState::Leaving };
         let Self { config, process, has_joined, detector, .. } = self;
@@ -143,12 +152,13 @@ impl Membership {
         matches!(self.contact, Contact::CutOff | Contact::Returning(_))
     }
 
-    /// Returns the logs of the members that have not failed, by registers that were just read.
+    /// Returns the logs that must not be sealed, because their members have neither left nor failed. `registers` has to
+    /// be the result of a new read.
     pub(crate) fn live_logs(&self, registers: &MemberRegisters) -> BTreeSet<LogId> {
         self.detector.live_logs(&registers.records)
     }
 
-    /// Returns the milliseconds that so many heartbeats take.
+    /// Returns the length of `heartbeats` heartbeat intervals, in milliseconds.
     const fn millis(&self, heartbeats: u64) -> u64 {
         heartbeats * self.config.heartbeat_ms
     }

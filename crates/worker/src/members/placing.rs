@@ -24,8 +24,8 @@ use crate::output::{Output, StopReason};
 use crate::owners::Owners;
 
 impl Membership {
-    /// Acts on everything that has become known since the last turn: sends to the new owners of vnodes, claims vnodes
-    /// without an owner, and releases those that belong to other members.
+    /// Updates the owners and targets of all vnodes if the members have changed, and repeats unanswered messages to new
+    /// owners. Then releases vnodes that belong to other members, and claims those without an owner.
     pub(crate) fn place(&mut self, vnodes: &mut Vnodes, cx: &mut Context, moves: &mut Moves) {
         if std::mem::take(&mut self.is_outdated) {
             let own = self.record(cx);
@@ -108,8 +108,8 @@ impl Membership {
         }
     }
 
-    /// Claims the vnodes without an owner that belong to this member, and those for which the members of higher rank
-    /// have had time enough.
+    /// Claims the vnodes without an owner whose target is this member. Also claims other ones that have had no owner
+    /// for a while: `RANK_HEARTBEATS` heartbeats for each member that comes before this one as their owner.
     fn claim_vnodes(&self, cx: &mut Context, moves: &mut Moves) {
         let is_due = |vnode: VnodeId, since| {
             let rank = self.targets.rank(cx.config.index, vnode);
@@ -119,8 +119,9 @@ impl Membership {
         moves.claim(cx, due.map(|(vnode, _)| *vnode).collect());
     }
 
-    /// Releases some of the vnodes that belong to other members. Rebalancing waits until the members are stable, but a
-    /// member that leaves, and the wishes of operators, do not.
+    /// Releases some of the vnodes whose target is another member, once no member has joined or failed for a while.
+    /// There is no such wait if this member is leaving or drained, or if an operator has pinned the vnode to its
+    /// target.
     fn release_vnodes(&mut self, cx: &mut Context, moves: &mut Moves) {
         let own = cx.config.index;
         let is_stable = cx.mono.millis_since(self.stable_since) >= self.millis(STABLE_HEARTBEATS);

@@ -16,7 +16,7 @@ pub(super) struct Targets {
     pub(super) pins: BTreeMap<VnodeId, WorkerIndex>,
 }
 
-/// A member that takes vnodes.
+/// A member of the cluster that may be chosen as the target of vnodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Candidate {
     index: WorkerIndex,
@@ -29,8 +29,9 @@ impl Candidate {
         Self { index, name_hash: name_hash(name.as_bytes()), weight }
     }
 
-    /// Returns the greatest of `weight` hashes, so that a member wins in proportion to its weight. Integers give the
-    /// same result on every machine, which the usual formula with a logarithm does not.
+    /// Returns the member's score for a vnode: the member with the highest score is the vnode's target. It is the
+    /// greatest of `weight` hashes, so that a member wins in proportion to its weight. Integers give the same result on
+    /// every machine, which the usual formula with a logarithm does not.
     fn score(self, vnode: VnodeId) -> u64 {
         let mut bytes = [0; 11];
         bytes[..8].copy_from_slice(&self.name_hash.to_be_bytes());
@@ -77,7 +78,8 @@ mod tests {
         (0..vnodes).map(|vnode| targets.of(VnodeId(vnode)).unwrap().0).collect()
     }
 
-    /// Members of two versions would otherwise pass vnodes back and forth.
+    /// Checks that the assignment of vnodes never changes. Members of two versions would otherwise pass vnodes back and
+    /// forth.
     #[test]
     fn targets_are_unchanged() {
         assert_eq!(owners(&targets(&[1, 1, 2]), 12), [2, 0, 2, 0, 2, 2, 2, 2, 2, 2, 2, 1]);

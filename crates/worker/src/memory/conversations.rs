@@ -49,7 +49,8 @@ impl CachedConversation {
 pub(crate) enum Participants {
     /// The two users in ascending order, and their vnodes.
     Direct { names: [UserId; 2], homes: [VnodeId; 2] },
-    /// Version of the group, and its members by vnode as of that version. `None` until they are needed.
+    /// A group. `homes` caches its members by vnode, with the version of the group from which they were computed. It is
+    /// `None` until they are first needed.
     Group { homes: Option<(u64, MembersByVnode)> },
 }
 

@@ -11,8 +11,8 @@ use crate::memory::vnodes::Vnodes;
 /// Least and greatest number of users and conversations that one turn examines when memory is over its limit.
 const STEPS: std::ops::Range<usize> = 64..32_768; // layout
 
-/// Number of users and conversations that are examined for each one that has to be evicted. Most are examined twice
-/// before their eviction.
+/// Number of users and conversations that are examined for each one that has to be evicted. Most are examined twice:
+/// the first visit clears their flag `used`, and the second evicts them.
 const STEPS_PER_EXCESS: usize = 4; // layout
 
 /// Evicts users and conversations while memory is over its limit. The number of steps grows with the excess, so that

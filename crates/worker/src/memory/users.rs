@@ -23,7 +23,7 @@ pub(crate) const OVERHEAD_BYTES: usize = 160; // layout
 /// Bytes of a loaded user, roughly.
 pub(crate) const USER_BYTES: usize = size_of::<CachedUser>() + OVERHEAD_BYTES;
 
-/// Committed changes of a user's conversation list stay in memory until there are this many changes.
+/// Length of a user's `pending_list_updates` from which on committed changes are removed from it.
 const PENDING_UPDATES_MIN: usize = 16; // layout
 
 /// A live connection of a user.
@@ -57,9 +57,10 @@ pub(crate) struct CachedUser {
     pub(crate) watchers: BTreeMap<WatchKey, WatcherLease>,
     /// Time at which the user's last connection ended. Zero if none has ended since the user was loaded.
     pub(crate) seen: Timestamp,
-    /// Number of messages that the user may send.
+    /// Send quota: the number of messages that the user may still send. It refills at a fixed rate.
     pub(crate) send_quota: TokenBucket,
-    /// Last typing notice of the user: conversation, time, and `true` if the user was typing.
+    /// Last typing notice that was passed on: conversation, time, and `true` if the user was typing. It is kept to drop
+    /// repetitions. `None` if there was none since the user was loaded.
     pub(crate) last_typing: Option<(ConversationId, Monotonic, bool)>,
     /// User conversations in memory. Boxed, because most users have one or two, and a map allocates room for at least
     /// eleven.
@@ -70,23 +71,24 @@ pub(crate) struct CachedUser {
     pub(crate) pending_list_updates: Vec<PendingListUpdate>,
     /// Read markers that are not committed yet.
     pub(crate) pending_read_markers: BTreeMap<ConversationId, PendingReadMarker>,
-    /// Recent entries whose receipts were not sent yet.
+    /// Latest inbox entries for whose messages no receipts were sent to the authors yet. They save a read of the inbox.
     pub(crate) recent_entries: RecentEntries,
-    /// Acknowledged entries are being read, to find out which receipts have to be sent.
+    /// `true` while acknowledged inbox entries are being read from runs, to find out which receipts have to be sent.
     pub(crate) is_reading_entries: bool,
-    /// Offset up to which the receipts of the user's entries were sent or held back since the user was loaded. Zero if
-    /// there were none, or if receipts that were held back are being sent again.
+    /// Inbox offset up to which receipts were sent, or held back because a stream was full, since the user was loaded.
+    /// Zero if there were none. It is reset to zero to send those again that were held back.
     pub(crate) receipts_handled_up_to: Offset,
     /// `true` while receipts are held back because a stream is full. Until they are sent,
     /// `Devices::receipts_sent_up_to` does not move, so that they are sent even after a crash.
     pub(crate) holds_receipts: bool,
-    /// Parked forwards for the user have to be delivered before newer entries.
+    /// `true` if the user has parked forwards, or a gap for dropped ones, which have to be delivered before newer
+    /// entries.
     pub(crate) has_parked_forwards: bool,
     /// Number of queued commands and forwards that need this user in memory.
     pub(crate) pins: u32,
     /// Timer for the acknowledgements and read markers that are not committed yet.
     pub(crate) ack_timer: AckTimer,
-    /// The user was needed since the eviction last examined the user.
+    /// `true` if the user was needed since the eviction last examined the user. Such a user is spared once.
     pub(crate) used: bool,
 }
 

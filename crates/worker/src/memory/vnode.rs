@@ -23,7 +23,8 @@ use crate::receipts::owed::OwedReceipts;
 pub(crate) struct Vnode {
     pub(crate) id: VnodeId,
     pub(crate) epoch: Epoch,
-    /// Time at which a member of a cluster has claimed the vnode. It does not know the nonces of earlier logins.
+    /// Time at which this worker claimed the vnode, or zero outside a cluster. Logins that are dated earlier are
+    /// refused, because the worker does not know their nonces.
     pub(crate) claimed_at: Monotonic,
     /// Version of the vnode's directory entry, for the next compare-and-set.
     pub(crate) version: Version,
@@ -33,16 +34,17 @@ pub(crate) struct Vnode {
     pub(crate) active: MemTable,
     /// Number of the memory table `active`. It grows with each flush.
     pub(crate) memtable_number: u64,
-    /// Rows that a flush is writing.
+    /// Memory table that a flush is writing as runs. `None` if the vnode is not being flushed.
     pub(crate) frozen: Option<Arc<MemTable>>,
     pub(crate) runs: RunSet,
-    /// Bytes of the runs' indexes at the last change of the runs.
+    /// Bytes of memory that the indexes of `runs` took when `runs` last changed.
     pub(crate) index_bytes: u64,
     /// Time from which on all message ids are known. Rows of older ones were deleted.
     pub(crate) dedup_horizon: Timestamp,
     /// Number of changes of `runs`. If it has grown during a read, the read may have missed rows, and is repeated.
     pub(crate) runs_version: u64,
-    /// Time at which the oldest row of `active` was committed.
+    /// Time at which the oldest row of `active` was committed. `None` if nothing was committed since the last flush
+    /// began.
     pub(crate) oldest: Option<Monotonic>,
     pub(crate) outgoing: Map<VnodeId, Outgoing>,
     pub(crate) incoming: Map<VnodeId, Incoming>,
@@ -50,7 +52,8 @@ pub(crate) struct Vnode {
     pub(crate) stream_ends: StreamEnds,
     /// Users and groups with receipts that are not sent yet.
     pub(crate) owed_receipts: OwedReceipts,
-    /// Users whose cursors moved since the last flush began.
+    /// Users whose cursors or devices have changed since the last flush began. The next flush leaves out the inbox
+    /// entries that all devices of such a user have acknowledged.
     pub(crate) users_with_new_cursors: std::collections::BTreeSet<UserRef>,
 }
 
@@ -82,7 +85,7 @@ impl Blocks for NoBlocks {
     }
 }
 
-/// Result of a look-up that reads no block.
+/// Result of the look-up of a key that uses only what is in memory. `Known(None)` means that the row does not exist.
 pub(crate) enum MemoryLookup {
     Known(Option<Bytes>),
     /// The key may be in a run.

@@ -16,7 +16,8 @@ use crate::memory::slab::{Ref, Slab};
 use crate::memory::users::CachedUser;
 use crate::memory::vnode::{Checkpoint, Vnode};
 
-/// Positions of the clock algorithm, which evicts items that were not used since its last visit.
+/// State of the eviction, which visits the users and conversations in memory in a circle, and evicts those that were
+/// not used since its last visit (the clock algorithm). `user` and `conversation` are the ones that it visited last.
 #[derive(Debug)]
 pub(crate) struct EvictionClock {
     pub(super) user: UserRef,
@@ -53,7 +54,7 @@ pub(crate) struct Vnodes {
     unflushed: BTreeSet<VnodeId>,
     /// Bytes of the runs' indexes, each counted at the last change of its vnode's runs.
     index_bytes: u64,
-    /// Number of vnodes that were visited by walks over all vnodes. Counted for the statistics.
+    /// Total number of vnodes that calls of `walk` have visited, for the statistics.
     walked: Cell<u64>,
     pub(crate) users: Slab<UserKind, CachedUser>,
     pub(crate) user_index: Map<UserId, UserRef>,
@@ -176,18 +177,19 @@ impl Vnodes {
         Some(hosted)
     }
 
-    /// Makes a vnode accept no new work.
+    /// Marks a vnode as being released, so that it accepts no new work.
     pub(crate) fn begin_leaving(&mut self, vnode: VnodeId) {
         self.leaving.insert(vnode);
         self.has_changed = true;
     }
 
-    /// Returns `true` if [`Self::take_served`] has a new list.
+    /// Returns `true` if a vnode was inserted or removed, or its release has begun, since [`Self::take_served`] was
+    /// last called.
     pub(crate) const fn has_changed(&self) -> bool {
         self.has_changed
     }
 
-    /// Returns all vnodes with their epochs, and ends [`Self::has_changed`].
+    /// Returns all vnodes of this worker with their epochs, and resets [`Self::has_changed`] to `false`.
     pub(crate) fn take_served(&mut self) -> ServedVnodes {
         self.has_changed = false;
         self.by_id.iter().flatten().map(|hosted| (hosted.id, hosted.epoch)).collect()
@@ -261,13 +263,13 @@ impl Vnodes {
         self.unflushed.remove(&vnode);
     }
 
-    /// Returns the vnodes with rows that no flush contains.
+    /// Returns the vnodes with rows that were committed since their last flush began.
     pub(crate) fn unflushed(&self) -> impl Iterator<Item = &Vnode> {
         self.unflushed.iter().filter_map(|vnode| self.get(*vnode))
     }
 
-    /// Updates the bytes of the indexes of a vnode's runs. Indexes that are loaded later are counted at the next
-    /// change.
+    /// Measures again how many bytes of memory the indexes of a vnode's runs take, and updates the total of the worker.
+    /// Indexes that are loaded later are counted at the next change of the runs.
     pub(crate) fn count_indexes(&mut self, vnode: VnodeId) {
         // The vnode is on another worker, which counts its indexes.
         let Some(hosted) = self.by_id.get_mut(usize::from(vnode.0)).and_then(Option::as_mut) else { return };

@@ -90,7 +90,8 @@ pub(super) fn put(into: &mut Vec<u8>, message: &Ephemeral) -> u8 {
     kind
 }
 
-/// Reads the fields of a message. Returns `None` for a kind of a later version.
+/// Reads the fields of a message of this `kind`. Returns `None` if the kind is unknown, because a later version has
+/// added it.
 pub(super) fn read(kind: u8, from: &mut Reader) -> Result<Option<Ephemeral>, Malformed> {
     Ok(Some(match kind {
         RECEIPTS => Ephemeral::Receipts { asker: get(from)?, read: get(from)?, shows_reads: get(from)? },

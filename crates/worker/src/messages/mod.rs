@@ -20,7 +20,8 @@ pub enum WorkerMessage {
     Ephemeral(Ephemeral),
     MessageQuery(MessageQuery),
     MessageAnswer(MessageAnswer),
-    /// A member of a cluster tells its number and its current record.
+    /// Number and current record of a member of a cluster, which it sends so that others need not wait for their next
+    /// read of its register.
     Member(WorkerIndex, Box<MemberRecord>),
 }
 
@@ -44,7 +45,7 @@ pub struct MessageQuery {
     /// Milliseconds for which the asker waits. After that, nothing has to be read for this query.
     pub wait_ms: u64,
     pub part: MessagePart,
-    /// The wanted messages, each with the vnode of its conversation.
+    /// Conversation and seq of each wanted message, with the vnode of that conversation.
     pub messages: Vec<(VnodeId, MessageKey)>,
 }
 
@@ -56,17 +57,17 @@ pub enum MessagePart {
     Preview,
 }
 
-/// Some of the messages of a [`MessageQuery`].
+/// Answer to a [`MessageQuery`], with some of the wanted messages. Further answers may bring the others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageAnswer {
     pub page: u64,
-    /// The messages that were found. `None` stands for one that is lost.
+    /// The messages, each with its conversation and seq. `None` means that the message's row is missing or damaged.
     pub messages: Vec<(MessageKey, Option<MessageRow>)>,
     /// Messages that cannot be read now, each with the run that has it. A later attempt may succeed.
     pub unreadable: Vec<(MessageKey, RunName)>,
 }
 
-/// The destination has committed every forward of the stream up to a position.
+/// Message to the source of a stream that the destination has committed all forwards up to the position `up_to`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Confirm {
     pub source: VnodeId,

@@ -35,7 +35,8 @@ const QUERY: u8 = 3;
 const ANSWER: u8 = 4;
 const MEMBER: u8 = 5;
 
-/// Number of the latest bodies of a packet among which a body is looked for.
+/// Number of a packet's latest message bodies with which a new body is compared, so that a repeated one is written only
+/// once.
 const RECENT_BODIES: usize = 64;
 
 /// Writes the messages for one worker into packets of at most about twice [`WORKER_PACKET_BYTES`].
@@ -43,7 +44,8 @@ const RECENT_BODIES: usize = 64;
 pub struct PacketWriter {
     full: Vec<Vec<u8>>,
     open: Vec<u8>,
-    /// Bodies of the forwards in the open packet.
+    /// Message bodies that are in the packet being filled. A later forward with the same body refers to it by its
+    /// index.
     bodies: Vec<Body>,
     /// Buffer for the fields of one message.
     fields: Vec<u8>,
@@ -164,7 +166,8 @@ fn put_message(into: &mut Vec<u8>, bodies: &mut Vec<Body>, message: &WorkerMessa
     }
 }
 
-/// Reads the fields of a message. Returns `None` for a kind of a later version.
+/// Reads the fields of a message of this `kind`. Returns `None` if the kind is unknown, because a later version has
+/// added it.
 fn read_message(
     kind: u8,
     reader: &mut Reader,

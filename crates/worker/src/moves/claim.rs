@@ -29,11 +29,12 @@ use crate::storage::Storage;
 #[derive(Debug)]
 pub(super) struct Claim {
     step: Step,
-    /// Time at which the step is repeated, because its result is unknown.
+    /// Time at which the call of `step` is repeated, because it has failed with an unknown result. `None` if no
+    /// repetition is planned.
     retry_at: Option<Monotonic>,
     /// Directory entries of the vnodes, each with its version. `None` is the version of a vnode that never had an owner.
     entries: BTreeMap<VnodeId, (Option<Version>, Entry)>,
-    /// Runs of these vnodes that no manifest names.
+    /// Runs of the claimed vnodes that no manifest names. They are deleted once the claim has succeeded.
     garbage: Vec<RunName>,
 }
 
@@ -47,7 +48,8 @@ enum Step {
     /// the directory. [`crate::engine::ownership::collect_logs`] relies on that.
     Proving(ChunkNumber),
     Claiming,
-    /// The directory is being read after a conflict, which may come from an earlier attempt that was carried out.
+    /// The compare-and-set had a conflict. The directory is being read again, because an earlier attempt of this claim
+    /// with an unknown result may have succeeded and caused it.
     Verifying,
     Loading,
 }
@@ -61,7 +63,8 @@ impl Claim {
         self.retry_at
     }
 
-    /// Starts the call of the current step, if it is one that can be repeated.
+    /// Starts or repeats the engine call of the current step. It is a defect to call this in the steps `Recovering` and
+    /// `Proving`.
     fn call(&self, cx: &mut Context) {
         let work = match self.step {
             Step::Reading(_) | Step::Verifying => Work::ReadOwnership,
@@ -95,7 +98,7 @@ impl Claim {
         cx.log.force(cx.mono);
     }
 
-    /// Returns the logs of the vnodes that were not released.
+    /// Returns the logs of the last owners of the vnodes, except where the owner has released its vnode.
     fn logs_to_seal(&self) -> BTreeSet<LogId> {
         let owners = self.entries.values().map(|(_, entry)| entry.owner);
         owners.filter(|owner| !owner.is_released).map(|owner| owner.log).collect()
@@ -134,7 +137,8 @@ impl Claim {
         Ok(())
     }
 
-    /// Adds the runs and stream positions of the tails to the entries.
+    /// Adds the runs and stream positions from the replay of the sealed logs to the vnodes' directory entries. Then
+    /// requests a commit, which shows that this worker's own log is not sealed.
     fn recovered(&mut self, cx: &mut Context, Recovered { runs, stream_ends }: Recovered) {
         cx.statistics.runs += runs.len() as u64;
         cx.statistics.run_bytes += runs.iter().map(|(_, run)| run.bytes).sum::<u64>();
@@ -247,9 +251,11 @@ impl Moves {
         }
     }
 
-    /// Keeps the entries that can be claimed together, and starts the next step. Returns `false` if there are none.
+    /// Reduces the claim to vnodes that can be claimed together, and starts the next step. Returns `false` if there are
+    /// none. Vnodes whose owner's log is in `live` are left out.
     ///
-    /// A claim has released vnodes, or those of one failed owner. So a log that cannot be read holds up no other vnodes.
+    /// One claim takes either vnodes that were released, or the vnodes of one failed owner. So a log that cannot be
+    /// read holds up no other vnodes.
     fn choose(&mut self, cx: &mut Context, claim: &mut Claim, live: &BTreeSet<LogId>) -> bool {
         // This worker does not serve the vnode, so the engine has lost its release.
         if let Some((vnode, _)) = claim.entries.iter().find(|(_, (_, entry))| entry.is_owned_by(cx.log.id)) {
@@ -277,7 +283,8 @@ impl Moves {
         self.paused.insert(vnode, cx.mono.plus_millis(CLAIM_PAUSE_MS));
     }
 
-    /// Keeps the entries that name this worker already, and starts to load their vnodes. Returns `false` if there are none.
+    /// Reduces the claim to the vnodes whose directory entries name this worker as owner already, and starts to load
+    /// them. Returns `false` if there are none.
     fn keep_claimed(&mut self, vnodes: &mut Vnodes, cx: &mut Context, claim: &mut Claim) -> bool {
         let log = cx.log.id;
         for (vnode, _) in claim.entries.extract_if(.., |_, (_, entry)| !entry.is_owned_by(log)) {
@@ -331,7 +338,8 @@ impl Moves {
     }
 }
 
-/// Returns the entries of some vnodes. One that cannot be read is left out, so that it keeps no other from being served.
+/// Returns the directory entries of the `wanted` vnodes, each with its version, which is `None` if the vnode never had
+/// an owner. An entry that cannot be decoded is left out, so that it keeps no other vnode from being served.
 fn read_entries(
     cx: &mut Context,
     wanted: &[VnodeId],

@@ -18,9 +18,10 @@ use crate::storage::Storage;
 #[derive(Debug, Default)]
 pub(crate) struct Moves {
     releases: BTreeMap<VnodeId, Release>,
-    /// One claim is under way at a time, for any number of vnodes.
+    /// The claim that is under way, if any. There is one at a time, for any number of vnodes.
     claim: Option<Box<Claim>>,
-    /// `true` if the last claim has left vnodes for the next one.
+    /// `true` if the last claim has left out vnodes that it could not take together with its own, so that another claim
+    /// is needed.
     has_more: bool,
     /// Vnodes whose claim has failed, each with the time from which on it is tried again.
     paused: BTreeMap<VnodeId, Monotonic>,
@@ -44,7 +45,7 @@ impl Moves {
         self.claim.is_some()
     }
 
-    /// Returns `true` once after a claim that has left vnodes for the next one.
+    /// Returns `true` if another claim is needed for vnodes that the last one has left out, and resets that flag.
     pub(crate) fn take_has_more(&mut self) -> bool {
         std::mem::take(&mut self.has_more)
     }

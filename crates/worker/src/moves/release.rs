@@ -45,7 +45,8 @@ impl Moves {
         self.releases.insert(vnode, stop_serving(vnodes, cx, vnode));
     }
 
-    /// Makes the acknowledgements and receipts of vnodes that leave due now, because the releases wait for them.
+    /// Makes the delayed acknowledgements and receipts of vnodes that are being released due now, because the releases
+    /// wait for them.
     pub(crate) fn hurry_releases(&self, vnodes: &mut Vnodes, cx: &mut Context) {
         for release in self.releases.values() {
             if let Release::Emptying { users, conversations } = release {
@@ -55,7 +56,8 @@ impl Moves {
         }
     }
 
-    /// Ends the releases whose directory entries are stored.
+    /// Forgets the releases that are finished: the directory marks their vnodes as released, and the worker has removed
+    /// them.
     pub(crate) fn end_releases(&mut self, vnodes: &Vnodes, cx: &mut Context) {
         let before = self.releases.len();
         self.releases.retain(|vnode, _| vnodes.get(*vnode).is_some());

@@ -20,7 +20,8 @@ pub(crate) struct ConnectionSubscriptions {
 /// direct conversation.
 pub(crate) type WatchKey = (UserId, Option<ConversationId>);
 
-/// A watch of a user by another user: its end, and the watcher's permission to see the presence.
+/// A watch as the watched user's vnode keeps it: the time at which it ends unless it is renewed, and the watcher's
+/// permission to see the presence.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct WatcherLease {
     pub(crate) until: Monotonic,
@@ -38,12 +39,13 @@ pub(crate) struct PresenceQueries {
 }
 
 impl PresenceQueries {
-    /// Returns an empty state whose numbers of queries follow `last_lookup`. Late answers may still have earlier ones.
+    /// Returns an empty state whose queries get numbers after `last_lookup`, so that a late answer to an earlier query
+    /// matches none of them.
     pub(crate) fn after(last_lookup: u64) -> Self {
         Self { last_lookup, ..Self::default() }
     }
 
-    /// Returns an empty state for a restart.
+    /// Returns an empty state for a restart of the worker, which goes on with the numbering of the queries.
     pub(crate) fn emptied(&self) -> Self {
         Self::after(self.last_lookup)
     }
@@ -60,7 +62,8 @@ pub(crate) struct PresenceQuery {
 }
 
 impl PresenceQueries {
-    /// Forgets the queries of a vnode's users, because it leaves. Their edges send them to the next owner.
+    /// Drops the presence queries of a vnode's users, because the vnode is being released. Their edges send them to the
+    /// next owner.
     pub(crate) fn forget(&mut self, vnode: VnodeId, vnodes: VnodeCount) {
         self.lookups.retain(|_, query| vnodes.of_user(&query.caller.user) != vnode);
     }

@@ -277,8 +277,8 @@ fn renew_watches(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, all: Vec<
     }
 }
 
-/// Takes over the watches of a connection that was open before this worker knew it. The presence of the watched users is
-/// asked for a moment later, when their own connections are registered as well.
+/// Restores the watches of a connection that stayed open while this worker did not know it. The presence of the watched
+/// users is asked for after a delay, so that their connections are registered by then and they do not seem offline.
 pub(crate) fn resume_watches(
     vnodes: &mut Vnodes,
     cx: &mut Context,

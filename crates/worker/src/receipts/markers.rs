@@ -153,7 +153,8 @@ fn read_acknowledged_entries(
     }
 }
 
-/// Sends the receipt markers of acknowledged entries that were read.
+/// Handles the result of a read of the acknowledged inbox entries from `first` to `furthest`: sends the receipt markers
+/// for their messages to the conversations.
 pub(crate) fn acknowledged_entries_read(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -275,8 +276,8 @@ pub(crate) fn apply_receipt(
     }
 }
 
-/// Returns the offset of the last entry in the rows `found`, and the last message of each conversation that the user
-/// has received with these entries.
+/// Returns the offset of the last inbox entry in `found` that follows `first` without a gap, or `furthest` if there is
+/// none. Also returns the last message of each conversation that the user has received with these entries.
 fn delivered_from_rows(
     found: Vec<Row>,
     first: Offset,

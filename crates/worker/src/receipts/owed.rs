@@ -35,7 +35,7 @@ impl OwedReceipts {
         }
     }
 
-    /// Returns the users with unsent receipts.
+    /// Returns the users whose receipts still have to be sent, without those whose receipts only wait for a commit.
     pub(crate) fn by_users(&self) -> impl Iterator<Item = UnsentReceipts> + '_ {
         let is_user = |receipts: &&UnsentReceipts| matches!(receipts, UnsentReceipts::ByUser(_));
         self.receipts
@@ -46,7 +46,8 @@ impl OwedReceipts {
             .cloned()
     }
 
-    /// Adds a user or group whose row was read at a start.
+    /// Adds a user or group for which a stored row, read when the worker began to serve the vnode, says that receipts
+    /// are not sent yet.
     pub(crate) fn restore(&mut self, receipts: UnsentReceipts) {
         self.stored.insert(receipts.clone());
         self.receipts.insert(receipts, None);

@@ -39,7 +39,8 @@ pub(crate) fn restore_unsent_receipts(
     }
 }
 
-/// Schedules the commit of the user's acknowledgements for the next time that the user's timer allows.
+/// Schedules the commit of the user's acknowledgements for the end of the current interval of the user's ack timer, but
+/// at least the shortest interval from now.
 pub(crate) fn schedule_ack(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let (mono, least_ms) = (cx.mono, cx.config.limits.acknowledge_interval_ms);
     schedule_ack_by(vnodes, cx, slot, |timer| timer.next(mono, least_ms));

@@ -63,8 +63,9 @@ impl AckTimer {
         mono.plus_millis(least_ms).max(self.last.plus_millis(self.interval_ms))
     }
 
-    /// Restarts the timer after it fired. The next interval is computed from the planned time `due`, because a delay
-    /// by a full log is no pause of the user.
+    /// Resets the timer after it has fired. The interval doubles up to a limit while acknowledgements go on, and
+    /// returns to `least_ms` after a pause. The pause is measured to the planned time `due`, because a commit that was
+    /// late is no pause of the user.
     pub(super) fn fired(&mut self, due: Monotonic, least_ms: u64) {
         let twice = self.interval_ms.saturating_mul(2);
         let goes_on = due.millis_since(self.last) <= twice;

@@ -22,11 +22,12 @@ use crate::output::Output;
 use crate::references::state::{Asker, HeldQuery};
 use crate::tasks::Task;
 
-/// Greatest number of queries whose messages are held until there is room to read them.
+/// Greatest number of queries that wait because too many messages are being read from runs. Further ones are dropped,
+/// and their workers ask again.
 const HELD_QUERIES_MAX: usize = iris_types::limits::HELD_QUERIES_MAX;
 
-/// Answers a query with those messages that are in memory tables. The others are read from runs as soon as there is
-/// room.
+/// Answers a query with those messages that are in memory tables. The others are read from runs as soon as fewer than
+/// `message_reads_max` reads are under way.
 pub(crate) fn find_messages(vnodes: &mut Vnodes, cx: &mut Context, query: MessageQuery) {
     if !cx.is_serving() {
         return; // The rows are not loaded yet.
@@ -53,8 +54,8 @@ pub(crate) fn find_messages(vnodes: &mut Vnodes, cx: &mut Context, query: Messag
     }
 }
 
-/// Starts to read held messages from runs, as far as there is room. The worker calls this in each turn, because the
-/// room grows with each read that ends.
+/// Starts to read the messages of waiting queries from runs, until `message_reads_max` reads are under way. The worker
+/// calls this in each turn, because reads may have ended.
 pub(crate) fn read_held_messages(vnodes: &mut Vnodes, cx: &mut Context) {
     let reads_max = cx.config.limits.message_reads_max;
     while let Some((asker, vnode, message)) = cx.referring_pages.next_held(cx.mono, reads_max) {

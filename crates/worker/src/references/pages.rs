@@ -147,8 +147,8 @@ impl Draft {
         }
     }
 
-    /// Turns the draft into an answer with the messages that were found. Returns the draft as the error if too many are
-    /// missing.
+    /// Turns the draft of a page into an answer with the messages that were found. Returns the draft as the error if an
+    /// inbox page lacks its first message, or a page of a conversation list lacks any.
     fn complete(self, user: &UserId, found: &FoundMessages) -> Result<Answer, Self> {
         match self {
             Self::Inbox(draft) => draft.complete(found).map(Answer::InboxPage).map_err(Self::Inbox),

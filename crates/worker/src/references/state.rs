@@ -13,10 +13,11 @@ use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::messages::MessagePart;
 
-/// Pages that wait for messages.
+/// Pages of inboxes and conversation lists that wait for the messages to which their rows refer, and the reads of such
+/// messages that this worker does for any worker.
 #[derive(Debug, Default)]
 pub(crate) struct ReferringPages {
-    /// The pages by number.
+    /// Pages of this worker's users that wait for messages, by the number that the queries for these messages carry.
     pub(super) waiting: BTreeMap<u64, ReferringPage>,
     /// Time [`ReferringPage::until`] and number of each waiting page, the earliest time first.
     pub(super) deadlines: BTreeSet<(Monotonic, u64)>,
@@ -24,9 +25,9 @@ pub(crate) struct ReferringPages {
     pub(super) last: u64,
     /// Messages that this worker is reading from runs: the worker that needs them, the number of its page, the message.
     pub(super) reads: BTreeSet<(WorkerIndex, u64, MessageKey)>,
-    /// Queries with messages that are not being read yet, by the time at which their page stops waiting, the worker that
-    /// asked, and the number of its page. So the pages of all workers take turns. Messages are held only while there is
-    /// no room to read them.
+    /// Queries whose messages wait because too many are being read from runs already. The key is the time at which the
+    /// query's page stops waiting, the worker that asked, and the number of its page. So the pages of all workers take
+    /// turns.
     pub(super) held: BTreeMap<(Monotonic, WorkerIndex, u64), HeldQuery>,
     /// Runs from which a page could not get a message in its last attempt, each with the time of the last failure.
     /// Other messages that cannot be read from them count as lost immediately, so that an inbox with many of them does
@@ -49,13 +50,13 @@ pub(super) struct HeldQuery {
     pub(super) messages: VecDeque<(VnodeId, MessageKey)>,
 }
 
-/// A page that refers to messages of conversations.
+/// A requested page of an inbox or a conversation list that waits for the messages to which its rows refer.
 #[derive(Debug)]
 pub(crate) struct ReferringPage {
     pub(super) caller: Caller,
     pub(super) draft: Draft,
     pub(super) found: FoundMessages,
-    /// Messages that could not be read when they were requested last.
+    /// Messages whose read failed in the latest attempt, each with the run that could not be read.
     pub(super) unreadable: BTreeMap<MessageKey, RunName>,
     /// Number of messages to which the page refers.
     pub(super) wanted: usize,
@@ -72,18 +73,20 @@ pub(crate) enum Draft {
 }
 
 impl ReferringPages {
-    /// Returns an empty state whose numbers of pages follow `last`. Late answers may still have earlier ones.
+    /// Returns an empty state whose pages get numbers after `last`, so that a late answer for an earlier page matches
+    /// none of them.
     pub(crate) fn after(last: u64) -> Self {
         Self { last, ..Self::default() }
     }
 
-    /// Returns an empty state for a restart.
+    /// Returns an empty state for a restart of the worker, which goes on with the numbering of the pages.
     pub(crate) fn emptied(&self) -> Self {
         Self::after(self.last)
     }
 
-    /// Takes the next held message, with its vnode and the page that needs it. Drops the queries of pages that have ended
-    /// before `now`. Returns `None` if no message is held, or if `reads_max` messages are being read.
+    /// Removes and returns the next message that waits to be read from runs, with its vnode and the page that needs it.
+    /// Drops the queries of pages that have stopped waiting by `now`. Returns `None` if no message waits, or if
+    /// `reads_max` messages are being read.
     pub(super) fn next_held(
         &mut self,
         now: Monotonic,
@@ -106,7 +109,7 @@ impl ReferringPages {
         None
     }
 
-    /// Returns `true` if a user of the vnode waits for a page.
+    /// Returns `true` if a page that a user of the vnode has requested still waits for messages.
     pub(crate) fn concern(&self, vnode: VnodeId, vnodes: VnodeCount) -> bool {
         self.waiting.values().any(|page| vnodes.of_user(&page.caller.user) == vnode)
     }

@@ -33,7 +33,8 @@ impl Context {
         self.relays.resends.insert((self.mono.plus_millis(RELAY_RESEND_MS), number));
     }
 
-    /// Sends again what has no answer after a while, and refuses what has waited for too long.
+    /// Sends requests and commands again that were passed on and have no answer after a while. Refuses those that have
+    /// waited for too long.
     pub(crate) fn relay_again(&mut self) {
         while self.relays.deadline().is_some_and(|at| at <= self.mono)
             && let Some((_, number)) = self.relays.resends.pop_first()
@@ -49,7 +50,7 @@ impl Context {
         }
     }
 
-    /// Sends again what waits for one of these vnodes, which have new owners.
+    /// Sends the unanswered requests and commands for the vnodes `moved` again, because these vnodes have new owners.
     pub(crate) fn relay_to_new_owners(&mut self, moved: &BTreeSet<VnodeId>) {
         let waiting = self.relays.waiting.values().filter(|relay| moved.contains(&relay.vnode));
         for (vnode, message) in waiting.map(|relay| (relay.vnode, relay.message.clone())).collect::<Vec<_>>()
@@ -58,8 +59,8 @@ impl Context {
         }
     }
 
-    /// Returns the id under which this worker runs a command of another one. Its answer is sent back. `None` if
-    /// the command is running already.
+    /// Registers an admin command that another worker has passed on, so that its answer is sent to `reply_to`. Returns
+    /// the id under which it runs here, or `None` if it is a repetition of a command that is still running.
     pub(crate) fn run_for(&mut self, reply_to: ReplyTo) -> Option<AdminId> {
         // Members begin to count at random numbers, which are far from the ids that drivers give.
         let id = AdminId(reply_to.number);

@@ -9,28 +9,30 @@ use crate::admin::AdminId;
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 
-/// Number of the edge in the id of a connection that stands in for a [`ReplyTo`]. No real edge has it.
+/// Edge number that marks a `ConnectionId` as made up: it encodes the [`ReplyTo`] of a request that a worker has passed
+/// on. No real edge has this number.
 const STAND_IN_EDGE: u32 = u32::MAX;
 
 /// Requests and commands that were passed on and have no answer yet.
 #[derive(Debug, Default)]
 pub(crate) struct Relays {
     pub(super) waiting: BTreeMap<u64, Relay>,
-    /// Time at which each of them is sent again, the earliest first, with its number.
+    /// Time at which each request or command in `waiting` is sent again, the earliest first, with its number.
     pub(super) resends: BTreeSet<(Monotonic, u64)>,
-    /// Number that the latest one got.
+    /// Number of the request or command that was passed on last. The next one gets the following number.
     pub(crate) last: u64,
-    /// Commands of other workers that this worker is running.
+    /// Admin commands that other workers have passed on and this worker is running, each with the address for its
+    /// answer.
     pub(super) running: BTreeMap<AdminId, ReplyTo>,
 }
 
-/// A request or command that was passed on.
+/// A request or admin command that was passed on to the owner of `vnode`, kept until its answer arrives.
 #[derive(Debug)]
 pub(crate) struct Relay {
     pub(super) origin: Origin,
     pub(super) vnode: VnodeId,
     pub(super) message: Ephemeral,
-    /// Time after which it is refused.
+    /// Time after which the request or command is refused with `unavailable` if no answer has arrived.
     pub(super) until: Monotonic,
 }
 
@@ -47,12 +49,14 @@ pub(crate) enum Origin {
 }
 
 impl Relays {
-    /// Returns an empty state whose numbers follow `last`. Late answers may still have earlier ones.
+    /// Returns an empty state whose requests and commands get numbers after `last`, so that a late answer to an earlier
+    /// one matches none of them.
     pub(crate) fn after(last: u64) -> Self {
         Self { last, ..Self::default() }
     }
 
-    /// Forgets the requests of a vnode's users, because it leaves. Their edges send them to the next owner.
+    /// Drops the passed-on requests of a vnode's users, because the vnode is being released. Their edges send them to
+    /// the next owner.
     pub(crate) fn forget(&mut self, vnode: VnodeId) {
         self.waiting
             .retain(|_, relay| !matches!(relay.origin, Origin::Request { home, .. } if home == vnode));
@@ -64,14 +68,15 @@ impl Relays {
 }
 
 impl ReplyTo {
-    /// Returns the id of a connection that stands in for the caller, so that the request is decided like any other.
+    /// Encodes this address as a made-up connection id, so that a request that was passed on is decided and answered
+    /// like any other.
     pub(crate) const fn stand_in(self) -> ConnectionId {
         let [a, b, c, d, e, f, g, h] = self.number.to_be_bytes();
         let (slot, generation) = (u32::from_be_bytes([a, b, c, d]), u32::from_be_bytes([e, f, g, h]));
         ConnectionId { edge: STAND_IN_EDGE, event_loop: self.worker.0, slot, generation }
     }
 
-    /// Returns the caller for whom a connection stands in. `None` for a real connection.
+    /// Decodes the address that `stand_in` has encoded as a connection id. `None` for the id of a real connection.
     pub(crate) fn behind(session: ConnectionId) -> Option<Self> {
         (session.edge == STAND_IN_EDGE).then(|| Self {
             worker: WorkerIndex(session.event_loop),

@@ -54,8 +54,8 @@ pub(crate) fn mark_read(
     schedule_ack_soon(vnodes, cx, slot);
 }
 
-/// Commits the recorded read markers, at most as many as one chunk has room for. Adds the receipts for the
-/// conversations to `marks`.
+/// Commits the user's pending read markers and answers their requests, for at most `PAGE_ITEMS_MAX` conversations; the
+/// rest follows soon. Adds the resulting receipt markers to `marks`, for the caller to send.
 pub(crate) fn apply_read_markers(
     vnodes: &mut Vnodes,
     cx: &mut Context,

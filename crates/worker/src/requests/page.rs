@@ -32,8 +32,9 @@ pub(crate) fn read_page(
     }
 }
 
-/// Sends the page, or starts to read runs. If the page needs more rows than its range had, returns it with its next
-/// range, and the caller calls this again.
+/// Answers with the page if its rows are in memory, and otherwise starts to read them from runs. Returns `None`, unless
+/// a page of a conversation list needs further rows: then returns it with its next range, and the caller calls this
+/// again.
 fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> {
     if !cx.has_room_to_wait() {
         cx.refuse(&page.caller, ErrorCode::Busy, ChunkNumber::default());
@@ -103,8 +104,8 @@ fn read_runs(vnodes: &mut Vnodes, cx: &mut Context, page: Page, limit: Limit) {
     push_read(vnodes, cx, vnode, what, LoadPurpose::Page(Box::new(page)));
 }
 
-/// Sends the page. If it needs more rows than its range had, returns it with its next range instead, for the caller to
-/// read.
+/// Builds the page from its rows in memory and the rows `found` in runs, and answers with it. Returns `None`, unless a
+/// page of a conversation list needs further rows: then returns it with its next range, for the caller to read.
 fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row>) -> Option<Page> {
     let Page { caller, rows, memory, kind } = page;
     let found = overlay(memory, found, rows.direction);

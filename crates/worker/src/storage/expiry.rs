@@ -52,7 +52,7 @@ impl ClockJumpDetector {
 #[derive(Debug)]
 pub(crate) struct Expiry {
     clock: ClockJumpDetector,
-    /// The last day whose expiry has begun.
+    /// Day on which the latest expiry began. `None` before the first one of this worker.
     day: Option<Window>,
     /// Vnodes that the expiry of this day has not checked yet.
     due: BTreeSet<VnodeId>,
@@ -76,7 +76,8 @@ impl Expiry {
         !self.held.is_empty()
     }
 
-    /// Adds a vnode that has come to this worker. Its last owner may not have checked it today.
+    /// Adds a newly claimed vnode to those that are checked for expired runs, because its last owner may not have
+    /// checked it today.
     pub(crate) fn add(&mut self, vnode: VnodeId) {
         self.due.insert(vnode);
     }
@@ -118,7 +119,8 @@ impl Storage {
         }
     }
 
-    /// Starts the expiry of the next vnodes. Only the flushes of these vnodes wait for it.
+    /// Starts a call that reads the expired runs of some of the vnodes that were not checked on `day` yet. These vnodes
+    /// are not flushed until the runs are dropped.
     fn expire_batch(&mut self, vnodes: &mut Vnodes, cx: &mut Context, day: Window) {
         let (mut batch, mut bytes) = (Vec::new(), 0);
         for vnode in std::mem::take(&mut self.expiring.due) {

@@ -30,7 +30,7 @@ const NO_FLUSH: &str = "a step of a flush while none is running";
 /// Number of times per flush interval that the worker looks for vnodes whose rows are old enough for a flush.
 const LOOKS_PER_INTERVAL: u64 = 16;
 
-/// State of flushing: the running flush, the next check and the next retry.
+/// State of flushing: the running flush, the time of the next check for due vnodes, and the time of the next retry.
 #[derive(Debug)]
 pub(crate) struct Flusher {
     next_look: Monotonic,
@@ -179,9 +179,10 @@ impl Storage {
         self.write_frozen(cx);
     }
 
-    /// Returns the vnodes to flush next, those with the oldest rows first. If `is_pressed` is set, also those with few
-    /// and recent rows. The size of one flush is bounded, because rows are in memory several times while they are
-    /// built, sealed and written. The next flush follows at once with the other vnodes.
+    /// Returns the vnodes to flush next, those with the oldest rows first. `is_pressed` means that memory should be
+    /// freed: then vnodes with few and recent rows are included. The size of one flush is bounded, because rows are in
+    /// memory several times while they are built, encrypted and written. The next flush follows at once with the other
+    /// vnodes.
     fn due_vnodes(&mut self, vnodes: &mut Vnodes, cx: &mut Context, is_pressed: bool) -> Vec<VnodeId> {
         let is_due =
             |one: &&Vnode| self.is_flush_due(cx, one, is_pressed || vnodes.leaving.contains(&one.id));

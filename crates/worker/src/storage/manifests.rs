@@ -48,7 +48,7 @@ pub(crate) struct ManifestChange {
     /// `true` if `added` has all rows of the frozen memory table that are still needed. The table is dropped when this
     /// change is stored.
     pub(crate) unfreezes: bool,
-    /// `true` if the worker gives the vnode up with this change.
+    /// `true` if this change releases the vnode: its directory entry then names no owner.
     pub(crate) releases: bool,
 }
 
@@ -81,8 +81,8 @@ pub(crate) struct ManifestPublisher {
     /// The compare-and-set under way may have been carried out already, by an earlier attempt that ended with an error.
     is_in_doubt: bool,
     retry_at: Option<Monotonic>,
-    /// Lists of runs that no manifest names any more. Engine calls from before the call with this id may still read
-    /// them. Once all of these calls are done, the runs are deleted.
+    /// Lists of runs that no manifest names any more, each with the id of the first call that cannot read them. The
+    /// runs are deleted once all reading calls with smaller ids are done.
     garbage: Vec<(CallId, Vec<RunName>)>,
     /// Time at which a failed deletion of runs is repeated.
     drop_at: Option<Monotonic>,

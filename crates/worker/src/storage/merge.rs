@@ -29,7 +29,7 @@ pub(crate) struct MergeScheduler {
     /// Vnodes with a finished merge that the directory does not have yet. They are skipped, because the same merge
     /// would be planned again.
     unpublished: BTreeSet<VnodeId>,
-    /// Vnodes that are to be released. Their next owner merges their runs.
+    /// Vnodes for which no merges are started, because they are to be released. Their next owner merges their runs.
     paused: BTreeSet<VnodeId>,
     /// Time windows with an unreadable run. They are neither merged nor expired, because an operator has to repair the
     /// run first.
@@ -170,8 +170,8 @@ impl Storage {
         }
     }
 
-    /// Records that a merge or an expiry could not read a run. If the run is damaged, its window is blocked;
-    /// otherwise the work is repeated later.
+    /// Records that a merge or an expiry could not read a run. If the run is damaged or missing, its time window is
+    /// neither merged nor expired any more. Otherwise the work is repeated later.
     pub(crate) fn unreadable(
         &mut self,
         cx: &Context,

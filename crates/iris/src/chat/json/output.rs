@@ -20,9 +20,9 @@ pub(super) struct Output {
     written: u64,
     /// Number of the last written event that the script has to confirm.
     number: u64,
-    /// Written events that the script may not have read yet. For each: the event number that the script has to confirm,
-    /// or the number of bytes that it has to read from the output, and the mark that then tells the client that the
-    /// event is handled.
+    /// Written events that the script may not have read yet, each with the mark that confirms it to the client. The
+    /// number says when the event counts as read: it is the event's number with `--confirm`, the value of `written`
+    /// after its line for a pipe, and 0 if it counts at once.
     kept: VecDeque<(u64, HandledUpTo)>,
 }
 

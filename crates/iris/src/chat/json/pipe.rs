@@ -13,8 +13,8 @@ const LOOK: Duration = Duration::from_millis(50);
 
 /// Waits until another process reads from a pipe to which this process writes.
 pub(super) struct PipeReader {
-    /// `None` if the operating system does not report reads, for example because this user has too many inotify
-    /// instances (`fs.inotify.max_user_instances`).
+    /// Descriptors through which the operating system reports reads of the pipe. `None` if it cannot, for example
+    /// because this user has too many inotify instances (`fs.inotify.max_user_instances`).
     reports: Option<Reports>,
 }
 
@@ -27,7 +27,7 @@ struct Reports {
 }
 
 impl PipeReader {
-    /// Prepares reports for the pipe whose writing end is `writer`.
+    /// Asks the operating system to report reads of the pipe whose writing end is `writer`.
     pub(super) fn new(writer: impl AsFd) -> Self {
         let reports = Reports::new(writer);
         if let Err(error) = &reports {

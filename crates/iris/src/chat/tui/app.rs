@@ -36,7 +36,7 @@ pub(super) struct App {
     pub(super) selected: Option<ConversationId>,
     pub(super) shows_archived: bool,
     pub(super) compose: Compose,
-    /// Number of lines by which the open conversation is scrolled up from its end.
+    /// Number of lines by which the displayed conversation is scrolled up from its newest message.
     pub(super) scroll: usize,
     /// Height of the area for messages, in lines.
     page: usize,
@@ -51,7 +51,8 @@ pub(super) struct App {
     sends: BTreeMap<MessageNumber, (ConversationId, u64)>,
     tickets: u64,
     watched: Vec<PresenceTarget>,
-    /// Typed names that were replaced by similar known ones. If the user types such a name again, it is accepted.
+    /// Typed user names that were replaced by a known name which differs only in letter case. If the user types such a
+    /// name again, it is accepted.
     insisted: BTreeSet<UserId>,
     effects: Vec<Effect>,
 }
@@ -79,12 +80,12 @@ pub(super) enum Link {
     Lost(Option<String>),
 }
 
-/// Values that are known only after drawing.
+/// Sizes of the area for messages, which are known only after the screen is drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct RenderResult {
     pub(super) page: usize,
-    /// Greatest possible value of `scroll`. It is known only if the first loaded message is visible, and otherwise
-    /// `None`.
+    /// Greatest number of lines by which the conversation can be scrolled up. `None` if the oldest loaded message is
+    /// not visible, because only the visible lines are counted.
     pub(super) scroll_max: Option<usize>,
 }
 
@@ -166,7 +167,7 @@ impl App {
         self.mark_read();
     }
 
-    /// Stores the values that are known after drawing. Loads older messages if the first loaded message is visible.
+    /// Stores the sizes that drawing has measured. Loads older messages if the oldest loaded message is visible.
     pub(super) fn rendered(&mut self, rendered: RenderResult) {
         self.page = rendered.page;
         let Some(scroll_max) = rendered.scroll_max else { return }; // The first message is not visible.

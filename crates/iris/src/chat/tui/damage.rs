@@ -11,18 +11,18 @@ pub(super) struct DamageSearch {
     step: Step,
 }
 
-/// The next query of a search. It leaves out a number of messages directly before [`DamageSearch::before`].
+/// The next query of a search. It skips the `left_out` messages directly before [`DamageSearch::before`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
-    /// Loads messages to show them.
+    /// Query for up to `limit` messages before the skipped ones. They are shown.
     Load { left_out: u64, limit: u64 },
-    /// Finds out if a message can be read after `left_out` others. After `lost` others it cannot. After `readable`
-    /// others it can, if that is known already.
+    /// Query for the one message before the skipped ones, to learn if it is readable. It narrows down how many have to
+    /// be skipped: `lost` are known to be too few, and `readable`, if known, are enough.
     Probe { lost: u64, left_out: u64, readable: Option<u64> },
 }
 
 impl DamageSearch {
-    /// Begins a search, because the server has refused the page before this message.
+    /// Begins a search, because the server has refused the page of messages before the message `before` as damaged.
     pub(super) const fn new(before: Seq) -> Self {
         Self { before, step: Step::Load { left_out: 0, limit: SCREEN_PAGE_MAX / 2 } }
     }
@@ -36,18 +36,19 @@ impl DamageSearch {
         (HistoryFrom::Before(Seq(self.before.0.saturating_sub(left_out))), limit)
     }
 
-    /// Returns `true` if the answer of the next query only guides the search and is not shown.
+    /// Returns `true` if the next query only tests if one message is readable. Its answer is not shown.
     pub(super) const fn is_probe(self) -> bool {
         matches!(self.step, Step::Probe { .. })
     }
 
-    /// Returns the last message of the lost part, or `None` if no message was left out.
+    /// Returns the `seq` of the newest message that the search skips as unreadable, or `None` if it skips none.
     pub(super) fn last_lost(self) -> Option<Seq> {
         let is_lost = !matches!(self.step, Step::Load { left_out: 0, .. });
         self.before.0.checked_sub(1).filter(|_| is_lost).map(Seq)
     }
 
-    /// Continues after the server has refused the query. Returns `None` if no message can be read.
+    /// Returns the next step of the search after the server has refused the query. Returns `None` if no older message
+    /// can be read.
     pub(super) fn refused(self) -> Option<Self> {
         let step = match self.step {
             Step::Load { left_out, limit } if limit > 1 => Step::Load { left_out, limit: limit / 2 },
@@ -62,7 +63,7 @@ impl DamageSearch {
         Some(Self { step, ..self })
     }
 
-    /// Continues after a probe was answered.
+    /// Returns the next step of the search after the server has returned the single message that a probe asked for.
     pub(super) const fn found(self) -> Self {
         match self.step {
             Step::Load { .. } => self,
@@ -71,7 +72,8 @@ impl DamageSearch {
     }
 }
 
-/// Returns the next step, if a message can be read after leaving out `readable` others, but not after `lost` others.
+/// Returns the next step of the binary search for the number of unreadable messages. Skipping `lost` messages is known
+/// to be too few, and skipping `readable` is enough.
 const fn between(lost: u64, readable: u64) -> Step {
     if readable - lost > 1 {
         Step::Probe { lost, left_out: lost.midpoint(readable), readable: Some(readable) }

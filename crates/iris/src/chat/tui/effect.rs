@@ -31,7 +31,7 @@ pub(super) enum Purpose {
     Newest(ConversationId),
     /// Load messages that are older than the loaded ones.
     Older(ConversationId),
-    /// Load messages behind a part of the history that the server has lost by damage.
+    /// Load messages that are older than a part of the history that the server has lost by damage.
     PastDamage(ConversationId, DamageSearch),
     /// Read the receipts of the last message that the user has written. If `shown` is set, a panel shows them.
     Receipts {

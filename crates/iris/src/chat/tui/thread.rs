@@ -21,11 +21,11 @@ pub(super) struct Thread {
     pub(super) unread: u64,
     pub(super) last_at: Timestamp,
     pub(super) preview: String,
-    /// The loaded messages by `seq`. Between the first and the last one, only those are missing that are lost.
+    /// The loaded messages by `seq`. They have no holes, except where the server has lost messages by damage.
     pub(super) messages: BTreeMap<Seq, ShownMessage>,
-    /// The last message of each part that the server has lost by damage.
+    /// The last `seq` of each range of messages that the server has lost by damage.
     pub(super) lost: BTreeSet<Seq>,
-    /// The last message of the conversation, as far as it is known.
+    /// Greatest `seq` of the conversation that this device has seen, in its inbox or in the list of conversations.
     pub(super) newest: Seq,
     pub(super) pending: Vec<Pending>,
     /// `true` if the newest messages are loaded.
@@ -230,8 +230,8 @@ impl Thread {
         self.is_loading = false;
     }
 
-    /// Removes all data from the server, because the server was restored to an earlier state. Drafts and unsent
-    /// messages remain.
+    /// Removes everything that was received from the server, because the server was restored to an earlier state. The
+    /// title, the draft and unsent messages remain.
     pub(super) fn start_over(&mut self) {
         let former = std::mem::replace(self, Self::new(self.target.clone()));
         self.title = former.title;
@@ -239,18 +239,18 @@ impl Thread {
         self.draft = former.draft;
     }
 
-    /// Returns the last message that is loaded, read, or known to be lost.
+    /// Returns the greatest `seq` among the messages that are loaded, marked as read, or lost by damage on the server.
     pub(super) fn last_seq(&self) -> Seq {
         let loaded = self.messages.last_key_value().map(|(seq, _)| *seq);
         loaded.max(self.lost.last().copied()).map_or(self.read, |seq| seq.max(self.read))
     }
 
-    /// Returns `true` if the messages directly before `seq` are lost.
+    /// Returns `true` if the server has lost the message directly before `seq` by damage.
     pub(super) fn is_after_loss(&self, seq: Seq) -> bool {
         seq.0.checked_sub(1).is_some_and(|before| self.lost.contains(&Seq(before)))
     }
 
-    /// Returns `true` if the newest messages are lost.
+    /// Returns `true` if the server has lost messages by damage that are newer than all loaded ones.
     pub(super) fn ends_with_loss(&self) -> bool {
         self.lost.last() > self.messages.last_key_value().map(|(seq, _)| seq)
     }

@@ -88,8 +88,9 @@ fn correct_one(
     Ok(())
 }
 
-/// Gives each user the membership of the newest trace, unless the roster's is newer. So a removed member stays out. A
-/// member whose row is lost can read only later messages, because it is not known when the member joined.
+/// Sets each user's membership to the one that the group's messages and the conversation lists show (`traces`), unless
+/// the roster's is newer. So a removed member stays out. A member whose row is lost can read only messages after
+/// `last`, because it is not known when the member joined. Chooses an owner if the group has none.
 fn correct_roster(group: &mut Group, traces: &Traces, last: Seq) {
     for (user, (got, standing)) in &traces.members {
         let mut member = group.roster.get(user).cloned().unwrap_or(Member::never_joined());

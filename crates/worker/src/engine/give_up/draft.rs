@@ -25,26 +25,27 @@ use crate::ids::IdGenerator;
 
 const ALL: Limit = Limit { rows: usize::MAX, bytes: usize::MAX };
 
-/// The data that are given up, and whom that concerns, as far as the remaining data say.
+/// Report of a repair that gives up lost rows: their number, and the users and conversations that are affected, as far
+/// as the remaining rows show.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Loss {
     /// Number of lost rows, including those that newer rows had replaced.
     pub rows: u64,
     pub messages: u64,
-    /// Users whose devices, revocations and settings may be older ones. They need new tokens.
+    /// Users whose devices, revocations and settings may have gone back to an older state. They need new tokens.
     pub users: BTreeSet<UserId>,
     /// Users whose devices are told of a gap.
     pub gaps: BTreeSet<UserId>,
-    /// Pairs of users whose blocks and receipts may be older ones.
+    /// Pairs of users whose direct conversation may have gone back to older blocks and receipts.
     pub direct: BTreeSet<[UserId; 2]>,
-    /// Groups whose roles and settings may be older ones.
+    /// Groups whose roles and settings may have gone back to an older state.
     pub groups: BTreeSet<ConversationId>,
-    /// Conversations whose members are not known. A direct one is in their lists again after its next message. A group has
-    /// ended.
+    /// Conversations whose members could not be found out. A direct one returns to its members' conversation lists with
+    /// its next message. A group cannot be used any more.
     pub nameless: BTreeSet<ConversationId>,
 }
 
-/// All vnodes with the changes that are not valid yet.
+/// Working copy of all vnodes during a repair. Its changes take effect only when its directory entries are stored.
 pub(super) struct Draft<'a> {
     engine: &'a Engine,
     blocks: EngineBlocks<'a>,
@@ -61,7 +62,8 @@ pub(super) struct DraftVnode {
     /// The directory entry. Its manifest is replaced by that of `runs` in the end.
     pub(super) entry: Entry,
     pub(super) runs: RunSet,
-    /// The runs with their damage. A read of them fails if it may need a lost row.
+    /// The runs as they were before the damaged ones were replaced. A read of them fails if it may need a lost row,
+    /// which shows what the loss affects.
     damaged: RunSet,
     /// Number of lost rows by table and time window.
     pub(super) lost: BTreeMap<(Table, Window), u64>,
@@ -169,7 +171,8 @@ impl<'a> Draft<'a> {
         self.vnodes.get(&vnode).ok_or_else(|| StoreError::Corrupt { what: what() })
     }
 
-    /// Returns `true` if a lost row may have been in this range. A server refuses the requests that read it.
+    /// Returns `true` if a lost row may have had a key in the range `keys`, which means that a read of the range fails
+    /// in the damaged runs.
     pub(super) fn is_concerned(
         &self,
         vnode: VnodeId,
@@ -239,7 +242,8 @@ impl DraftVnode {
     }
 }
 
-/// Returns the number of a part that follows `before` in a manifest, so that a lost part leaves no hole in its sequence.
+/// Returns the part number for `run`: one more than that of `before`, the run before it in the manifest, if both are in
+/// the same sequence, otherwise 0. So a lost run leaves no hole in the numbers of its sequence.
 fn part_after(before: Option<&RunMeta>, run: &RunMeta) -> u16 {
     let sequence = |run: &RunMeta| (run.table, run.window, run.age);
     before

@@ -14,8 +14,9 @@ use super::draft::{Draft, malformed};
 use super::streams::under_way;
 use super::users::{put_gap, read_state};
 
-/// Corrects the lists of vnodes that have lost rows of them, and of the vnodes in `missed`, whose users may have missed forwards.
-/// Users of the latter whose lists were behind get a gap.
+/// Brings users' conversation lists up to date from the conversations, in vnodes that have lost rows of such lists, and
+/// in the vnodes `missed`, whose users may have missed forwards. Users of the latter whose lists were behind get a gap
+/// in their inbox.
 pub(super) fn correct(draft: &mut Draft<'_>, missed: &BTreeSet<VnodeId>) -> Result<(), StoreError> {
     let homes = &draft.with_loss(Table::ConversationLists) | missed;
     let mut corrected: BTreeMap<VnodeId, MemTable> = BTreeMap::new();
@@ -61,7 +62,7 @@ pub(super) fn correct(draft: &mut Draft<'_>, missed: &BTreeSet<VnodeId>) -> Resu
     corrected.iter().try_for_each(|(vnode, rows)| draft.add(*vnode, rows))
 }
 
-/// A conversation as the lists of its members should have it.
+/// A conversation as the conversation lists of its members should show it: its last seq, and its title for each member.
 struct Listed {
     id: ConversationId,
     last: Seq,

@@ -25,7 +25,8 @@ use crate::engine::blocks::SharedCache;
 use crate::engine::directory;
 use crate::ids::IdGenerator;
 
-/// A repair that is written but not valid yet. If it is dropped, the next start deletes its runs.
+/// A repair whose runs are written, but not named by the directory until `commit` is called. Without that call, the
+/// next start deletes them.
 #[derive(Debug)]
 pub struct GiveUp {
     pub loss: Loss,
@@ -60,7 +61,7 @@ impl GiveUp {
         Ok(Self { loss: draft.loss, changes: draft.vnodes.into_iter().map(change).collect() })
     }
 
-    /// Makes the repair valid. It cannot be undone.
+    /// Stores the new directory entries, so that the repair takes effect. It cannot be undone.
     ///
     /// # Errors
     /// Any [`StoreError`].

@@ -11,8 +11,9 @@ use iris_vnode::stream_ends::StreamProgress;
 
 use super::draft::{Draft, malformed};
 
-/// Gives the remaining forwards of each stream its last positions, and lets both ends count the positions before as done.
-/// Returns the vnodes whose users may have missed a forward.
+/// Repairs streams that have lost unconfirmed forwards. The remaining forwards are renumbered so that they end at the
+/// stream's last position, and both ends count all positions before them as done. Returns the vnodes whose users may
+/// have missed a forward.
 pub(super) fn close_holes(draft: &mut Draft<'_>) -> Result<BTreeSet<VnodeId>, StoreError> {
     // Parked forwards for a vnode's own users are in the same table.
     let mut missed = draft.with_loss(Table::Pending);

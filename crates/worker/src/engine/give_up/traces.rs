@@ -15,23 +15,26 @@ use iris_vnode::{Author, Malformed};
 use super::draft::{Draft, malformed};
 use crate::memory::direct_ids::ordered;
 
-/// Everything that other tables say about a conversation.
+/// State of a conversation as far as its messages and its members' conversation lists show it. Its lost rows are
+/// rebuilt from this.
 #[derive(Default)]
 pub(super) struct Traces {
     pub(super) last: Seq,
-    /// The members of a direct conversation. The other fields are for a group.
+    /// The two members of a direct conversation. `None` for a group, or if no conversation list names them.
     pub(super) names: Option<[UserId; 2]>,
     pub(super) title: Newest<GroupTitle>,
     pub(super) policy: Newest<Policy>,
     pub(super) owner: Newest<UserId>,
-    /// The last message at which the membership of each user is known, and that membership.
+    /// For each user of a group, the seq of the latest message that shows the user's membership, and that membership.
     pub(super) members: BTreeMap<UserId, (Seq, MembershipStatus)>,
 }
 
-/// The value that was noted with the greatest seq.
+/// The latest value of a property of a group, such as its title, with the seq at which it had that value. `None` if no
+/// value was found.
 pub(super) struct Newest<T>(Option<(Seq, T)>);
 
-/// Returns the known conversations of the vnodes that have lost rows of conversations.
+/// Returns, for each vnode that has lost rows of the table of conversations, all its conversations that any remaining
+/// row mentions, each with what the messages and conversation lists say about it.
 pub(super) fn find_traces(
     draft: &Draft<'_>,
 ) -> Result<BTreeMap<VnodeId, BTreeMap<ConversationId, Traces>>, StoreError> {

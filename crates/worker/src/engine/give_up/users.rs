@@ -46,7 +46,9 @@ fn known_users(draft: &Draft<'_>, vnode: VnodeId) -> Result<BTreeMap<UserId, Off
     Ok(users)
 }
 
-/// Lets a user go on behind every offset that a device can have. Refuses all present tokens, because revocations may be lost.
+/// Corrects a user whose state has lost rows. The inbox continues after a gap, far beyond any offset that a device can
+/// have. All tokens issued until now are revoked, because revocations may be lost. `in_inbox` is the greatest offset
+/// among the remaining entries.
 fn correct_state(
     draft: &Draft<'_>,
     vnode: VnodeId,

@@ -14,7 +14,8 @@ impl App {
         others.chain(here.map(|shown| &shown.from))
     }
 
-    /// Replaces the user names in a command by similar known ones. A name that is typed a second time is accepted.
+    /// Replaces each user name in a command by a known name that differs only in letter case, if there is one. A name
+    /// that is typed a second time is accepted.
     pub(super) fn correct_names(&mut self, slash: &mut SlashCommand) {
         for user in slash.users_mut() {
             if self.insisted.contains(user) {

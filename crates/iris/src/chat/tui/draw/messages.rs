@@ -15,7 +15,7 @@ use crate::chat::tui::wrap::{cut, one_line, printable, width, wrap};
 /// Colours of user names. Each name always has the same colour.
 const COLOURS: [Color; 6] =
     [Color::Cyan, Color::Magenta, Color::Yellow, Color::Blue, Color::LightRed, Color::LightGreen];
-/// Stands for messages that the server has lost by damage.
+/// Notice that is shown in place of messages that the server has lost by damage.
 const LOST: &str = "Messages are missing here: the server cannot read them any more";
 /// Maximum number of columns by which further lines of a message are indented.
 const INDENT: usize = 16;
@@ -106,7 +106,7 @@ fn message_lines<'a>(
     message(&time, &name, name_colour, text, Span::from(sign).fg(colour), columns)
 }
 
-/// Returns the lines of a sentence that is no message.
+/// Returns the centred, dim lines of a notice among the messages, such as a change of the group.
 fn notice_lines<'a>(sentence: &str, columns: usize) -> Vec<Line<'a>> {
     let lines = wrap(sentence, columns.saturating_sub(2));
     lines.into_iter().map(|line| centred(&line, columns).dim()).collect()
