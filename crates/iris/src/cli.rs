@@ -343,7 +343,7 @@ pub(crate) struct Backup {
     /// Number of backups to keep. Older ones are removed
     #[arg(long, requires = "to", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) keep: Option<u32>,
-    /// Read the newest backup of this directory completely, and start a server on a copy of it
+    /// Verify the newest backup in this directory: read all its files, and test that a server starts on a temporary copy
     #[arg(long, conflicts_with = "to")]
     pub(crate) check: Option<PathBuf>,
     #[command(flatten)]

@@ -9,8 +9,8 @@ use crate::admin::AdminId;
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 
-/// Edge number that marks a `ConnectionId` as made up: it encodes the [`ReplyTo`] of a request that a worker has passed
-/// on. No real edge has this number.
+/// Edge number that no real edge has. A request that another worker has passed on has no connection here, so its
+/// [`ReplyTo`] is packed into a [`ConnectionId`] with this number.
 const STAND_IN_EDGE: u32 = u32::MAX;
 
 /// Requests and commands that were passed on and have no answer yet.
