@@ -123,7 +123,7 @@ impl Core {
         let shared = Arc::new(CoreState {
             mailboxes: (0..workers).map(mailbox).collect(),
             edges: Arc::new(Edges::new(config.edges)),
-            cluster: ClusterState::default(),
+            cluster: ClusterState::new(config.member.is_some()),
             call_queues: CallQueues::new(workers),
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
             isolations: Mailbox::new(bound),

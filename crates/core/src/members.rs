@@ -25,7 +25,6 @@ pub struct Member {
 }
 
 /// State that the threads of a core share about its cluster: the latest status, and the size of the packets that wait.
-#[derive(Default)]
 pub(crate) struct ClusterState {
     status: Mutex<Option<Arc<ClusterStatus>>>,
     /// Bytes of the packets in the worker's mailbox.
@@ -44,13 +43,21 @@ pub(crate) struct Peers {
 }
 
 impl ClusterState {
+    /// Returns the state at the start. A member knows nobody and is in doubt until its worker reports a status.
+    pub(crate) fn new(is_member: bool) -> Self {
+        let status =
+            is_member.then(|| Arc::new(ClusterStatus { is_in_doubt: true, ..ClusterStatus::default() }));
+        Self { status: Mutex::new(status), waiting_bytes: AtomicUsize::new(0) }
+    }
+
     pub(crate) fn packet_taken(&self, bytes: usize) {
         self.waiting_bytes.fetch_sub(bytes, Ordering::Relaxed);
     }
 }
 
 impl Core {
-    /// Returns the cluster as this member sees it. `None` if the core is not a member, or has not joined yet.
+    /// Returns the cluster as this member sees it. `None` if the core is not a member. Until the core has joined, the
+    /// status is in doubt and lists neither members nor vnodes.
     #[must_use]
     pub fn cluster(&self) -> Option<Arc<ClusterStatus>> {
         lock(&self.shared.cluster.status).clone()
@@ -154,4 +161,15 @@ impl Peers {
 
 fn member(status: &ClusterStatus, index: WorkerIndex) -> Option<&MemberStatus> {
     status.members.iter().find(|member| member.index == index)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn member_that_has_not_joined_is_not_taken_for_a_single_server() {
+        assert!(lock(&ClusterState::new(true).status).as_ref().is_some_and(|status| status.is_in_doubt));
+        assert!(lock(&ClusterState::new(false).status).is_none());
+    }
 }

@@ -144,6 +144,9 @@ fn state(member: &MemberStatus) -> &'static str {
 impl PlanChange {
     /// Checks the change against the cluster, and stores it. Returns a text for the operator.
     pub(crate) async fn store(self, cluster: &ClusterStatus, engine: Engine) -> Result<String> {
+        if cluster.owners.is_empty() {
+            bail!("this core has not joined its cluster yet: wait with `iris admin status --until-settled`");
+        }
         let active = |member: &MemberStatus| state(member) == "active";
         let (change, text): (PlanEdit, _) = match self {
             Self::Pin { vnode, .. } if usize::from(vnode) >= cluster.owners.len() => {
@@ -257,6 +260,7 @@ impl Report {
         let (all, unowned) =
             (self.vnodes.len(), self.vnodes.iter().filter(|vnode| vnode.owner.is_none()).count());
         let vnodes = match (self.in_doubt, unowned, self.unsettled) {
+            _ if all == 0 => "The core that was asked has not joined its cluster yet.".to_owned(),
             (true, ..) => {
                 "The core that was asked cannot write its heartbeats, so this may be out of date.".to_owned()
             }
