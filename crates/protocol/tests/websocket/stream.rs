@@ -197,5 +197,8 @@ fn debug_output_hides_content() {
     let mut socket = WebSocket::new();
     receive(&mut socket, &frame(PING, b"secret")[..9]);
     receive(&mut socket, &frame(PING, b"secret")[9..]);
-    assert_eq!(format!("{socket:?}"), "WebSocket { end: None, is_said: false, pending_output_bytes: 8, .. }");
+    assert_eq!(
+        format!("{socket:?}"),
+        "WebSocket { end: None, is_close_sent: false, pending_output_bytes: 8, .. }"
+    );
 }
