@@ -171,11 +171,12 @@ impl World {
         if fault == MemberFault::Killed {
             return self.start_member(life, number);
         }
+        // The recording has one mode for all members, so this one learns it before the requests that were held.
+        self.tell_worker(life, worker, Input::ReadOnly(read_only));
         held.into_iter().for_each(|event| self.handle(event));
         if !has_link && life == self.server.life {
             self.link_member(worker);
         }
-        self.tell_worker(life, worker, Input::ReadOnly(read_only));
     }
 
     /// Keeps an event that has to wait for the end of a member's fault. Returns it if it can be handled now.
