@@ -138,9 +138,14 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
 
 /// Runs a user's command, immediately or when the user is loaded. If the user is not in memory and too many commands
 /// wait already, the command is refused.
+///
+/// A request for permits is never refused for that reason: the commands that fill the room may be messages that wait
+/// for permits, here or on the asking worker, and they would wait forever. Its bound is the room of the asking worker,
+/// because only one request of that worker waits for each user.
 pub(crate) fn user_command(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, command: UserCommand) {
     let is_loaded = vnodes.user_index.get(user).is_some_and(|slot| vnodes.is_user_loaded(*slot));
-    if !is_loaded && !cx.has_room_to_wait() {
+    let asker = command.permits_for();
+    if !is_loaded && asker.is_none() && !cx.has_room_to_wait() {
         return refuse_user_command(vnodes, cx, command, ErrorCode::Busy);
     }
     let Some(slot) = ensure_user(vnodes, cx, user) else {
@@ -148,8 +153,12 @@ pub(crate) fn user_command(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId,
     };
     match vnodes.users.get_mut(slot) {
         Some(user) if user.state.is_none() => {
-            user.waiters.push(Waiter::Command(Box::new(command)));
-            cx.loading.waiting += 1;
+            let is_repeated =
+                |waiter: &Waiter| matches!(waiter, Waiter::Command(one) if one.permits_for() == asker);
+            if asker.is_none() || !user.waiters.iter().any(is_repeated) {
+                user.waiters.push(Waiter::Command(Box::new(command)));
+                cx.loading.waiting += 1;
+            }
         }
         _ => run_user_command(vnodes, cx, slot, command),
     }

@@ -96,6 +96,13 @@ pub(crate) enum UserCommand {
     },
 }
 
+impl UserCommand {
+    /// Returns the worker that asks, if the command is a request for permits.
+    pub(crate) const fn permits_for(&self) -> Option<WorkerIndex> {
+        if let Self::Permits { reply_to } = self { Some(*reply_to) } else { None }
+    }
+}
+
 /// A command that waits until the commands before it are decided and its state is loaded.
 #[derive(Debug)]
 pub(crate) struct QueuedCommand {

@@ -89,3 +89,18 @@ fn large_message_to_many_counts_as_several_on_any_worker() {
     }
     assert_eq!(is_remote, [true; 2]);
 }
+
+#[test]
+fn workers_that_are_full_of_messages_for_each_others_permits_still_grant_them() {
+    let mut world = World::cluster(2, WorkerLimits { waiting_max: 1, ..WorkerLimits::default() });
+    let requests = [(0, 1), (1, 0)].map(|(own, other)| {
+        let (from, to, id) = (world.user_of(own, 'z'), world.user_of(other, 'a'), world.id());
+        let request = Request::SendMessage(message(id, &to, "text"));
+        assert_eq!(world.worker_of(&crate::world::user(&from), &request), other);
+        world.begin_any(&from, request)
+    });
+    world.run();
+    for request in requests {
+        assert!(matches!(world.answer(request), Some(Answer::Sent(_))), "{:?}", world.answer(request));
+    }
+}
