@@ -87,6 +87,7 @@ fn title(scenario: &str, rate: &str, connections: &str) -> String {
         "latency" => format!("Latency at {rate} messages/s, {connections} connections"),
         "connections" => format!("{connections} connections at rest"),
         "backup" => format!("Backups at {rate} messages/s, {connections} connections"),
+        "cluster" => format!("A cluster on one machine at {rate} messages/s, {connections} connections"),
         "crash" => "Crashes".to_owned(),
         other => other.to_owned(),
     }

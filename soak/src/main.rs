@@ -1,4 +1,4 @@
-//! Test scenarios that use the real binary: `cargo xtask bench backup | crash | fill | document`.
+//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | document`.
 //!
 //! They are not part of the product. `iris-bench` generates the load, and the checkers of `iris-history` verify what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
@@ -6,6 +6,7 @@
 mod backup;
 mod chaos;
 mod chatters;
+mod cluster;
 mod crash;
 mod document;
 mod fill;
@@ -31,7 +32,10 @@ fn main() -> ExitCode {
 }
 
 fn run(scenario: Scenario) -> Result<()> {
-    let iris = std::env::current_exe().context("cannot find this program's file")?.with_file_name("iris");
+    let iris = match &scenario {
+        Scenario::Cluster(options::Cluster { iris: Some(iris), .. }) => iris.clone(),
+        _ => std::env::current_exe().context("cannot find this program's file")?.with_file_name("iris"),
+    };
     if !iris.exists() {
         bail!("{} is missing: build package iris with the same profile", iris.display());
     }
@@ -39,6 +43,9 @@ fn run(scenario: Scenario) -> Result<()> {
         Scenario::Backup(mut options) => {
             options.load.program = Some(iris);
             backup::backup(&options)?.publish(options.load.json.as_deref())
+        }
+        Scenario::Cluster(options) => {
+            cluster::cluster(&options, &iris)?.publish(options.load.json.as_deref())
         }
         Scenario::Crash(mut options) => {
             options.load.program = Some(iris);

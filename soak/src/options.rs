@@ -16,6 +16,8 @@ pub(crate) struct Options {
 pub(crate) enum Scenario {
     /// Measure how much backups delay messages, then restore the last backup and check that nothing is missing
     Backup(Backup),
+    /// Measure a cluster on this machine at a given rate: latencies, and the processor time of each of its processes
+    Cluster(Cluster),
     /// Kill a server repeatedly under load, and check that no message is lost, duplicated or out of order
     Crash(Crash),
     /// Fill a server with many users and messages. With --spawn, also measure it after a restart
@@ -35,6 +37,21 @@ pub(crate) struct Backup {
     /// Number of pairs of periods, one without backups and one with them
     #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) pairs: u32,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Cluster {
+    #[command(flatten)]
+    pub(crate) load: Load,
+    /// Number of cores
+    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(1..=9))]
+    pub(crate) cores: u8,
+    /// A line for the section [worker] of the cores, like `linger_ms = 20`. Can be repeated
+    #[arg(long, value_name = "SETTING")]
+    pub(crate) worker: Vec<String>,
+    /// The `iris` binary to measure, instead of the one beside this program
+    #[arg(long)]
+    pub(crate) iris: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]

@@ -37,19 +37,31 @@ enum Pace {
 
 /// Measures how many messages per second the server can make durable.
 pub(crate) fn throughput(load: &Load) -> Result<Report> {
-    run(load, "throughput", Pace::Closed { window: load.window.max(1) })
+    check_body(load)?;
+    let pace = Pace::Closed { window: load.window.max(1) };
+    run(load, &Target::open(load, "")?, "throughput", pace, || Ok(()))
 }
 
 /// Sends messages at a fixed rate. Measures how long it takes until the server acknowledges them, and until their
 /// recipients get them.
 pub(crate) fn latency(load: &Load) -> Result<Report> {
-    run(load, "latency", Pace::Open { per_second: load.rate.unwrap_or(RATE) })
+    check_body(load)?;
+    latency_of(load, &Target::open(load, "")?, || Ok(()))
 }
 
-fn run(load: &Load, scenario: &str, pace: Pace) -> Result<Report> {
-    check_body(load)?;
+/// Runs the scenario `latency` against `target`. Calls `sample` when the measured period begins, and when it ends.
+pub fn latency_of(load: &Load, target: &Target, sample: impl FnMut() -> Result<()>) -> Result<Report> {
+    run(load, target, "latency", Pace::Open { per_second: load.rate.unwrap_or(RATE) }, sample)
+}
+
+fn run(
+    load: &Load,
+    target: &Target,
+    scenario: &str,
+    pace: Pace,
+    mut sample: impl FnMut() -> Result<()>,
+) -> Result<Report> {
     let connections = load.connections.unwrap_or(CONNECTIONS).max(1);
-    let target = Target::open(load, "")?;
     let window = if let Pace::Closed { window } = pace { window } else { OPEN_WINDOW };
     let mut pool = ClientPool::new(target.access(load, window)?, connections, load.body)?;
     pool.log_in(None)?;
@@ -66,7 +78,9 @@ fn run(load: &Load, scenario: &str, pace: Pace) -> Result<Report> {
     pool.run("warm-up", from_us, schedule.as_mut())?;
     let cpu_before_us = (process::cpu_us(target.pid())?, process::cpu_us(std::process::id())?);
     let profile = load.profile.then(|| Profile::start(target.pid(), load.seconds)).transpose()?;
+    sample()?;
     pool.run("measuring", until_us, schedule.as_mut())?;
+    sample()?;
     let server_cpu_us = process::cpu_us(target.pid())? - cpu_before_us.0;
     let generator_cpu_us = process::cpu_us(std::process::id())? - cpu_before_us.1;
     pool.drain()?;
@@ -90,7 +104,7 @@ fn run(load: &Load, scenario: &str, pace: Pace) -> Result<Report> {
     report.put("server", statistics);
     let rate = pool.traffic.tally.window.per_second(acked);
     drop(pool);
-    put_surroundings(&mut report, &target, load, rate, connections)?;
+    put_surroundings(&mut report, target, load, rate, connections)?;
     Ok(report)
 }
 

@@ -1,17 +1,46 @@
 //! Reads the processor time and the memory of a process from `/proc`.
 
 use std::fs;
+use std::ops::RangeInclusive;
 
 use anyhow::{Context, Result};
 
 /// Length of a clock tick in microseconds. Linux reports processor time in ticks of 10 ms on all supported systems.
 const TICK_US: u64 = 10_000;
+/// Field of `/proc/PID/stat` with the id of the parent process.
+const PARENT_FIELD: RangeInclusive<usize> = 4..=4;
+/// Fields of `/proc/PID/stat` with the ticks in user mode and in the kernel.
+const CPU_FIELDS: RangeInclusive<usize> = 14..=15;
+/// Fields of `/proc/PID/stat` with the ticks of the process, and those of its children that have ended.
+const FAMILY_CPU_FIELDS: RangeInclusive<usize> = 14..=17;
 
 /// Returns the processor time that a process has used in microseconds, for all threads and including the kernel.
 pub fn cpu_us(pid: u32) -> Result<u64> {
     let path = format!("/proc/{pid}/stat");
     let text = fs::read_to_string(&path).with_context(|| format!("cannot read {path}"))?;
-    stat_cpu_ticks(&text).map(|ticks| ticks * TICK_US).context("a strange stat file")
+    stat_sum(&text, CPU_FIELDS).map(|ticks| ticks * TICK_US).context("a strange stat file")
+}
+
+/// Returns the processor time of a process and its children in microseconds, including the children that have ended.
+pub fn family_cpu_us(pid: u32) -> Result<u64> {
+    let mut ticks = None;
+    for entry in fs::read_dir("/proc")?.flatten() {
+        let Some(id) = entry.file_name().to_str().and_then(|name| name.parse::<u32>().ok()) else { continue };
+        // The process has ended since the directory was listed.
+        let Ok(text) = fs::read_to_string(entry.path().join("stat")) else { continue };
+        if id == pid || stat_sum(&text, PARENT_FIELD) == Some(pid.into()) {
+            *ticks.get_or_insert(0) += stat_sum(&text, FAMILY_CPU_FIELDS).context("a strange stat file")?;
+        }
+    }
+    Ok(ticks.with_context(|| format!("the process {pid} has ended"))? * TICK_US)
+}
+
+/// Returns the time for which the machine's processors were idle since its start, in microseconds. Waits for disks
+/// count as idle.
+pub fn idle_us() -> Result<u64> {
+    let text = fs::read_to_string("/proc/stat").context("cannot read /proc/stat")?;
+    let ticks = text.split_whitespace().skip(4).take(2).map(str::parse::<u64>).sum::<Result<u64, _>>();
+    Ok(ticks.context("a strange /proc/stat")? * TICK_US)
 }
 
 /// Returns the resident memory of a process in bytes.
@@ -27,13 +56,11 @@ pub fn kilobytes(text: &str, name: &str) -> Option<u64> {
     line.split_whitespace().next()?.parse().ok()
 }
 
-/// Returns the processor time in the contents of `/proc/PID/stat`, in ticks: the sum of fields 14 and 15. Counting
-/// begins after the program's name in brackets, because it may contain spaces.
-fn stat_cpu_ticks(text: &str) -> Option<u64> {
-    let mut fields = text.rsplit_once(')')?.1.split_whitespace().skip(11);
-    let user: u64 = fields.next()?.parse().ok()?;
-    let system: u64 = fields.next()?.parse().ok()?;
-    Some(user + system)
+/// Returns the sum of some fields in the contents of `/proc/PID/stat`, numbered as in proc(5). Counting begins after the
+/// program's name in brackets, because it may contain spaces.
+fn stat_sum(text: &str, fields: RangeInclusive<usize>) -> Option<u64> {
+    let after_name: Vec<&str> = text.rsplit_once(')')?.1.split_whitespace().collect();
+    fields.map(|field| after_name.get(field - 3)?.parse::<u64>().ok()).sum()
 }
 
 #[cfg(test)]
@@ -42,9 +69,10 @@ mod tests {
 
     #[test]
     fn a_stat_line_reads_in_spite_of_the_name() {
-        let line = "7 (a b) c) S 1 7 7 0 -1 4194560 100 0 0 0 25 17 0 0 20 0 9 0 55 0 0";
-        assert_eq!(stat_cpu_ticks(line), Some(42));
-        assert_eq!(stat_cpu_ticks("7 (a) S 1"), None);
+        let line = "7 (a b) c) S 1 7 7 0 -1 4194560 100 0 0 0 25 17 3 4 20 0 9 0 55 0 0";
+        assert_eq!(stat_sum(line, CPU_FIELDS), Some(42));
+        assert_eq!((stat_sum(line, FAMILY_CPU_FIELDS), stat_sum(line, PARENT_FIELD)), (Some(49), Some(1)));
+        assert_eq!(stat_sum("7 (a) S 1", CPU_FIELDS), None);
         assert_eq!(kilobytes("VmPeak:\t 9 kB\nVmRSS:\t  123 kB\n", "VmRSS:"), Some(123));
     }
 

@@ -39,7 +39,11 @@ impl Target {
         if !load.spawn {
             return Ok(Self { ready: Ready::read(&DevFiles::new(&load.dir)?.ready())?, own: None });
         }
-        let mut own = OwnServer::new(load, overrides)?;
+        Self::start(OwnServer::new(load, overrides)?)
+    }
+
+    /// Starts `own`, and waits until it is ready.
+    pub fn start(mut own: OwnServer) -> Result<Self> {
         let ready = own.start()?;
         Ok(Self { ready, own: Some(own) })
     }
@@ -95,6 +99,8 @@ pub struct OwnServer {
     folder: PathBuf,
     child: Option<Child>,
     kept: bool,
+    /// Number of cores for `iris dev --cluster`. `None` for a single server.
+    pub cores: Option<u8>,
 }
 
 impl OwnServer {
@@ -111,7 +117,7 @@ impl OwnServer {
         let name = format!("iris-bench-{}", &hexadecimal(&random::<6>()?[..])[..]);
         let folder = std::env::temp_dir().join(name);
         fs::create_dir(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-        let own = Self { program, folder, child: None, kept: false };
+        let own = Self { program, folder, child: None, kept: false, cores: None };
         fs::write(own.overrides(), overrides)?;
         Ok(own)
     }
@@ -154,6 +160,7 @@ impl OwnServer {
             .arg(&directory)
             .args(["--listen", "127.0.0.1:0", "--overrides"])
             .arg(self.overrides())
+            .args(self.cores.map(|cores| format!("--cluster={cores}")))
             .stdin(Stdio::null())
             .stdout(Stdio::null())
             .stderr(log)
@@ -190,6 +197,9 @@ impl OwnServer {
     /// Stops the process with SIGTERM. Kills it if it does not end in time.
     pub fn stop(&mut self) -> Result<()> {
         let Some(child) = &mut self.child else { return Ok(()) }; // Killed before.
+        if child.try_wait()?.is_some() {
+            return self.kill(); // The id of an ended process may be another one's by now.
+        }
         let pid = rustix::process::Pid::from_child(child);
         rustix::process::kill_process(pid, rustix::process::Signal::TERM)?;
         let clock = Stopwatch::start();
@@ -226,7 +236,8 @@ impl OwnServer {
 impl Drop for OwnServer {
     fn drop(&mut self) {
         // An error is ignored, because `drop` cannot return it.
-        let _ = self.kill();
+        // The databases of a killed cluster would still write to the directory while it is removed.
+        let _ = if self.cores.is_some() { self.stop() } else { self.kill() };
         if !self.kept {
             let _ = fs::remove_dir_all(&self.folder);
         }
