@@ -15,7 +15,7 @@ use crate::traffic::{Logins, Traffic};
 
 /// Maximum number of logins that are under way at once, if the options give no login rate.
 const LOGINS_AT_ONCE: usize = 128;
-/// Number of seconds without progress after which a benchmark fails.
+/// Number of seconds that a benchmark waits for the next login, acknowledgement or delivery before it gives up.
 const STALL_S_MAX: u64 = 60;
 
 /// All simulated users of a benchmark, with the counters of their messages.
@@ -24,13 +24,14 @@ pub(crate) struct ClientPool {
     pub(crate) generator: Generator,
     pub(crate) traffic: Traffic,
     pub(crate) progress: Progress,
-    /// Random generator that chooses which users send.
+    /// Random number generator that chooses the sender of each message when messages are sent at a fixed rate.
     random: fastrand::Rng,
     size: usize,
 }
 
 impl ClientPool {
-    /// Creates users without logging them in. Their names have never been used before on the server.
+    /// Creates `size` simulated users without logging them in. Their names have never been used before on the server.
+    /// `body_bytes` is the length of each message that they will send.
     pub(crate) fn new(access: Access, size: usize, body_bytes: usize) -> Result<Self> {
         let clock = Stopwatch::start();
         let seed = seed()?;
@@ -69,8 +70,8 @@ impl ClientPool {
         Ok(())
     }
 
-    /// Lets the users send and receive messages until the benchmark's clock reaches `until_us`. If there is a
-    /// `schedule`, a random user sends a message at each of its times.
+    /// Lets the users send and receive messages until the benchmark's clock reaches `until_us` microseconds. If there
+    /// is a `schedule`, a random user sends a message whenever one is due. `phase` is the label for the progress lines.
     pub(crate) fn run(
         &mut self,
         phase: &str,
@@ -103,8 +104,8 @@ impl ClientPool {
         }
     }
 
-    /// Stops sending, and waits until all acknowledged messages are delivered. If nothing happens for too long, the
-    /// missing messages count as lost.
+    /// Stops sending, and waits until all messages are acknowledged and delivered. Gives up after `STALL_S_MAX` seconds
+    /// without an acknowledgement or delivery. Acknowledged messages that are then undelivered count as lost.
     pub(crate) fn drain(&mut self) -> Result<()> {
         self.traffic.window = None;
         let mut stall = StallDetector::new(self.clock);
@@ -120,7 +121,8 @@ impl ClientPool {
         Ok(())
     }
 
-    /// From now on, lets each user send a new message whenever fewer than `window` messages are unacknowledged.
+    /// From now on, lets each user send a new message whenever fewer than `window` of its own messages are
+    /// unacknowledged.
     pub(crate) fn keep_sending(&mut self, window: usize) {
         self.traffic.window = Some(window);
         (0..self.size).for_each(|index| self.generator.touch(index));
@@ -172,8 +174,8 @@ impl StallDetector {
     }
 }
 
-/// Adds users, each with one device, to the generator. Their names have never been used before on the server. They are
-/// not logged in.
+/// Adds `size` users, each with one device, to the load generator, and returns their names. The names have never been
+/// used before on the server. The users are not logged in yet.
 pub(crate) fn add_users(generator: &mut Generator, size: usize) -> Result<Vec<UserId>> {
     let (run, device) = (run_name()?, DeviceId::new("bench")?);
     let name = |number| Ok(UserId::new(&format!("bench-{run}-{number}"))?);

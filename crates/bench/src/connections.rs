@@ -14,7 +14,7 @@ use crate::target::Target;
 const CONNECTIONS: usize = 1_000;
 /// Number of logins per second, if the options give no rate.
 const RATE: f64 = 100.0;
-/// Time in microseconds for which the connections are idle before the memory is measured.
+/// Time in microseconds for which the connections stay idle before the memory of the server and the kernel is measured.
 const IDLE_US: u64 = 10_000_000;
 /// Maximum number of unacknowledged messages of a user. Each user sends only one message.
 const WINDOW: usize = 1;

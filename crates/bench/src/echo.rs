@@ -22,8 +22,9 @@ const CONNECTIONS_MAX: usize = 2_000;
 const SECONDS: f64 = 3.0;
 const EVENTS_PER_TURN: usize = 1_024;
 
-/// Measures how fast TCP is without Iris: messages go to a second thread and come back. Returns the latencies, each
-/// counted from the time at which the message was to be sent, and the processor time of both ends.
+/// Measures how fast TCP is without Iris: sends `rate` messages per second over loopback to a second thread, which
+/// sends them back. Returns JSON with the round-trip times and the processor time of both ends. Each round trip is
+/// counted from the time at which its message was due to be sent.
 pub(crate) fn measure(body_bytes: usize, rate: f64, connections: usize) -> Result<Value> {
     let (mut caller, peers) = connect(connections.clamp(1, CONNECTIONS_MAX))?;
     let stop = Arc::new(AtomicBool::new(false));
@@ -38,7 +39,8 @@ pub(crate) fn measure(body_bytes: usize, rate: f64, connections: usize) -> Resul
     result
 }
 
-/// Opens connections between two ends within this process. Returns both ends.
+/// Opens `connections` TCP connections over loopback within this process. Returns the `Caller`, which has their sending
+/// ends, and the accepted sockets, which are to echo the messages.
 fn connect(connections: usize) -> Result<(Caller, Vec<TcpStream>)> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     let (epoll, address) = (epoll::create(CreateFlags::CLOEXEC)?, listener.local_addr()?);
@@ -51,7 +53,7 @@ fn connect(connections: usize) -> Result<(Caller, Vec<TcpStream>)> {
     Ok((Caller { epoll, streams, on_their_way, missed: 0 }, peers))
 }
 
-/// Returns all received bytes to the end that has sent them, until `stop` is `true`.
+/// Runs the echo server: writes all bytes that arrive on a socket in `peers` back to it, until `stop` is `true`.
 fn answer(peers: Vec<TcpStream>, stop: &AtomicBool) -> Result<()> {
     let epoll = epoll::create(CreateFlags::CLOEXEC)?;
     let numbered = peers.into_iter().enumerate();
@@ -74,8 +76,8 @@ fn answer(peers: Vec<TcpStream>, stop: &AtomicBool) -> Result<()> {
 struct Caller {
     epoll: std::os::fd::OwnedFd,
     streams: Vec<TcpStream>,
-    /// For each connection, the due times of the messages that have not come back yet, oldest first, and the number of
-    /// bytes of the oldest one that have already come back.
+    /// One pair for each connection. The queue has the scheduled send time, in microseconds, of each message whose echo
+    /// is outstanding, oldest first. The number says how many bytes of the oldest message have come back so far.
     on_their_way: Vec<(std::collections::VecDeque<u64>, usize)>,
     /// Number of messages that were not sent because the socket buffer was full.
     missed: u64,

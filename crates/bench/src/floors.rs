@@ -1,5 +1,5 @@
-//! Measures the limits of the machine itself: how fast it flushes, sends over TCP and encrypts. Reports contain them,
-//! so that results of different machines can be compared.
+//! Measures what the machine can do without Iris (its *floors*): how fast it syncs a file, sends over TCP and encrypts.
+//! Reports contain these values, so that results of different machines can be compared.
 
 use std::fs::{self, File};
 use std::os::unix::fs::FileExt;
@@ -21,8 +21,9 @@ const BLOCKS: u64 = 256;
 const FLUSHES: u64 = 400;
 const SEALS: u32 = 100_000;
 
-/// Measures the limits of the machine: how fast it makes data durable, sends over TCP and encrypts. `directory` has to
-/// be on the server's disk. `rate` and `connections` are those of the TCP test.
+/// Measures how fast this machine makes data durable, echoes messages over TCP and encrypts, all without Iris. Returns
+/// the results as JSON. `directory` has to be on the server's disk. The TCP test sends `rate` messages per second over
+/// `connections` connections.
 pub(crate) fn measure(directory: &Path, body_bytes: usize, rate: f64, connections: usize) -> Result<Value> {
     Ok(json!({
         "flush_ms": flush(directory)?.json(),

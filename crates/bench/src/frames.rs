@@ -5,7 +5,7 @@ use iris_types::limits::FRAME_PAYLOAD_BYTES_MAX;
 /// Collects the bytes of one direction of a connection until a frame is complete.
 #[derive(Debug, Default)]
 pub(crate) struct Frames {
-    /// Received bytes of an incomplete frame.
+    /// Bytes at the start of a frame whose remaining bytes have not arrived yet.
     partial: Vec<u8>,
 }
 

@@ -1,7 +1,7 @@
 //! The load generator. One thread drives many simulated devices over epoll.
 //!
-//! Each device is a [`ClientCore`], as in the SDKs. Data that it stores counts as durable at once. An [`Application`]
-//! decides what the devices send, and observes what they receive.
+//! Each device is a [`ClientCore`], as in the SDKs, but without a local database: its requests to store data are
+//! confirmed immediately. An [`Application`] decides what the devices send, and observes what they receive.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -30,7 +30,8 @@ const EVENTS_MANY: usize = 16;
 /// Duration of the load generator's pause after a busy turn: 1 ms. It is part of every measured latency.
 const REST: Timespec = Timespec { tv_sec: 0, tv_nsec: 1_000_000 };
 
-/// The behaviour of a scenario's devices. `index` is the number of a device, as [`Generator::add`] returns it.
+/// Callbacks through which a benchmark scenario decides what the simulated devices send, and observes what they
+/// receive. `index` is the number of a device, as [`Generator::add`] returns it.
 pub trait Application {
     /// `true` if the generator has to decode the frames that devices send, and to pass them to [`Self::sent`].
     const SEES_SENT_FRAMES: bool;
@@ -39,18 +40,23 @@ pub trait Application {
     fn arrived(&mut self, index: usize, frame: &ServerFrame);
     /// Handles a frame that a device sends to the server.
     fn sent(&mut self, _who: usize, _frame: &ClientFrame) {}
-    /// Handles an event of the client core. When this method returns, the core considers the event as processed.
+    /// Handles an event that the client core of device `index` reports, such as a new message. `at_us` is the time of
+    /// the event on the generator's clock, in microseconds. After the call, the generator confirms the event to the
+    /// client core as processed.
     fn event(&mut self, index: usize, event: &ClientEvent, at_us: u64);
-    /// Handles data that the client core stores. When this method returns, the core considers the data as durable.
+    /// Receives the changes that a device's client core wants to write to its local database. After the call, the
+    /// generator tells the client core that they are durable. The default implementation discards them.
     fn store(&mut self, _who: usize, _operations: Vec<StoreOperation>) {}
     /// Lets the scenario give the client core of a device new messages or queries to send. The generator calls this
     /// method before each turn of the client core.
     fn refill(&mut self, _who: usize, _core: &mut ClientCore, _now: Now) {}
-    /// Handles the loss of an established connection.
+    /// Handles the end of a device's connection, whether it was lost, closed by the device, or ended by
+    /// `Generator::kill`.
     fn closed(&mut self, _who: usize) {}
 }
 
-/// Everything that devices need to connect and log in.
+/// Settings with which the simulated devices connect and log in: the server's address and TLS settings, the secret for
+/// signing their tokens, the protocol versions to offer, and the send window.
 #[derive(Clone)]
 pub struct Access {
     pub endpoint: Endpoint,
@@ -60,10 +66,12 @@ pub struct Access {
     pub window: usize,
 }
 
-/// The load generator with all of its devices.
+/// The load generator: an event loop that runs many simulated devices on one thread, each with a client core and a TLS
+/// connection to the server.
 pub struct Generator {
     access: Access,
-    /// Addresses that devices use in turn. If there are none, they use the one in `access`.
+    /// Addresses of the servers to which the devices connect. A device uses the next address for each new connection.
+    /// If the list is empty, all devices use the address in `access`.
     servers: Vec<SocketAddr>,
     epoll: OwnedFd,
     events: Vec<Event>,
@@ -87,9 +95,10 @@ struct Device {
     secured: bool,
     listens_for_room: bool,
     connect_at: Option<Monotonic>,
-    /// Number of connections that the client core has begun since its start.
+    /// Number of connection attempts since the device's client core was started. It selects the next address in
+    /// `Generator::servers`.
     attempts: usize,
-    /// Time at which a connection is closed if its TLS handshake is not done.
+    /// Deadline for the TLS handshake, at which the connection is closed. `None` if no handshake is under way.
     give_up_at: Option<Monotonic>,
     timer: Option<Monotonic>,
     touched: bool,
@@ -135,8 +144,8 @@ impl Generator {
         self.devices.len() - 1
     }
 
-    /// Starts the client core of a device. `restored` is the contents of its database. The device connects in the next
-    /// turn.
+    /// Starts the client core of device `index`, with `restored` as the contents of its local database. The device
+    /// connects to the server in the generator's next turn.
     pub fn start(&mut self, index: usize, restored: Restored) {
         let (window, versions, seed) = (self.access.window, self.access.versions, self.random.u64(..));
         let device = &mut self.devices[index];
@@ -155,7 +164,8 @@ impl Generator {
         device.connect_at = None;
     }
 
-    /// Sets the address of a restarted server. Devices that wait to connect again do so immediately.
+    /// Tells the generator that the server has restarted and now listens at `endpoint`. Devices that are waiting to
+    /// reconnect do so immediately.
     pub fn server_is_back(&mut self, endpoint: Endpoint) {
         self.access.endpoint = endpoint;
         let now = self.now().monotonic;
@@ -168,8 +178,8 @@ impl Generator {
         }
     }
 
-    /// Spreads the devices over several servers with the same certificate. A device takes the next one for each new
-    /// connection, as in the Rust SDK.
+    /// Spreads the devices' connections over the addresses `servers`, which must all present the same certificate. For
+    /// each new connection, a device takes the next address in the list, as the Rust SDK does.
     pub fn spread_over(&mut self, servers: Vec<SocketAddr>) {
         self.servers = servers;
     }
@@ -193,7 +203,8 @@ impl Generator {
         }
     }
 
-    /// Waits for events and handles them. Returns at the latest when the clock reaches `until_us` microseconds.
+    /// Runs one turn of the event loop: waits for socket events or a timer, and then runs the devices concerned. The
+    /// wait ends at the latest when the generator's clock reaches `until_us` microseconds.
     ///
     /// # Errors
     /// epoll fails, or no file descriptor is free.
@@ -267,7 +278,8 @@ impl Generator {
         }
     }
 
-    /// Passes received bytes first to the application and then to the client core.
+    /// Processes the decrypted bytes in `self.plain`, which device `index` has received. Passes each complete frame to
+    /// `Application::arrived`, and then the bytes to the device's client core.
     fn received(&mut self, index: usize, app: &mut impl Application) {
         let now = self.clock.now();
         let plain = std::mem::take(&mut self.plain);
@@ -298,7 +310,8 @@ impl Generator {
         }
     }
 
-    /// Serves a device: handles due timers, runs its client core and sends its data.
+    /// Does all pending work of device `index`: checks the handshake deadline, runs its client core, connects if that
+    /// is due, sends its data, and sets its next timer.
     fn serve(&mut self, index: usize, app: &mut impl Application) -> Result<()> {
         let now = self.clock.now();
         let device = &mut self.devices[index];
@@ -416,7 +429,8 @@ impl Generator {
         Ok(())
     }
 
-    /// Sets the time at which a device is served without an event. An earlier timer is kept: serving a device too early
+    /// Sets the timer of device `index` to its next deadline: that of its client core, its next connection attempt, or
+    /// its TLS handshake. A timer that is already set to an earlier time is kept, because running a device too early
     /// costs less than changing its timer each time.
     fn set_timer(&mut self, index: usize) {
         let now = self.now().monotonic;

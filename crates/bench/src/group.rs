@@ -38,8 +38,8 @@ struct Seen {
 struct Count {
     group: ConversationId,
     members: Vec<Seen>,
-    /// Time in microseconds at which each unsettled message was to be sent, by the index of its sender and the number
-    /// of the message.
+    /// Scheduled send time, in microseconds, of each message that the server has not answered yet. The key is the index
+    /// of the sender and the number that its client core gave the message. Latencies are measured from this time.
     intended: HashMap<(usize, u64), u64>,
     sent: u32,
     send_to_receive: Latency,
@@ -49,13 +49,14 @@ struct Count {
     reordered: u64,
     duplicated: u64,
     failed: u64,
-    /// Id of the message at each `seq`, from the first member who has received it. The other members must receive the
-    /// same message there.
+    /// Id of the message at each `seq`, as the first member to receive that `seq` saw it. If another member receives a
+    /// different message with the same `seq`, that counts as `reordered`.
     order: BTreeMap<Seq, MessageId>,
     receipts: u64,
 }
 
-/// Sends messages to a group at a fixed rate. Waits until each member has received all of them.
+/// Runs `iris bench group`: sends messages to a group at a fixed rate, and waits until each member has received all of
+/// them. Returns a report of the latencies and of lost, duplicated and reordered messages.
 pub(crate) fn group(load: &Load) -> Result<Report> {
     probe::check(load)?;
     let size = probe::size(load.members.or(load.connections), MEMBERS);
@@ -95,7 +96,8 @@ pub(crate) fn group(load: &Load) -> Result<Report> {
     Ok(report)
 }
 
-/// Sends messages from random members at a fixed rate.
+/// Sends `rate` messages per second to the group, each from a random member, for `load.seconds` seconds. Records the
+/// acknowledgements and deliveries of that time in `count`.
 fn send_messages(probe: &mut Probe, count: &mut Count, load: &Load, rate: f64) -> Result<()> {
     let start_us = probe.clock.micros();
     let (mut schedule, until_us) = (Schedule::new(rate, start_us), start_us + load.seconds * 1_000_000);
@@ -115,7 +117,8 @@ fn send_messages(probe: &mut Probe, count: &mut Count, load: &Load, rate: f64) -
     Ok(())
 }
 
-/// Creates a group of all users. Waits until each of them has learnt about it.
+/// Creates a group with all simulated users as members, and returns its id. Waits until each user has received the
+/// message that announces the group.
 fn create(probe: &mut Probe) -> Result<ConversationId> {
     let size = probe.names.len();
     let members = probe.names.iter().skip(1).cloned().collect();

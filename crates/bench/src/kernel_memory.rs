@@ -8,12 +8,12 @@ use serde_json::{Value, json};
 
 use crate::process::kilobytes;
 
-/// Least number of new objects per connection for which a slab cache counts as memory of the connections. Each end of a
-/// connection needs at least one object of every kind, and both ends are on this machine, so smaller growth has other
+/// Minimum growth of a kernel slab cache, in objects per new connection, for its growth to be attributed to the
+/// connections. A cache that sockets use grows by at least one object per connection, so smaller growth has other
 /// causes.
 const OBJECTS_PER_CONNECTION_MIN: u64 = 1;
 
-/// Slab caches that connections do not use. They grow because of other processes.
+/// Name prefixes of kernel slab caches that sockets do not use. Their growth has other causes, and is ignored.
 const NOT_SOCKETS: &[&str] = &[
     "anon_vma",
     "buffer_head",
@@ -28,18 +28,19 @@ const NOT_SOCKETS: &[&str] = &[
     "vm_area",
     "xfs_",
 ];
-/// Slab caches that have one object for each socket, but also one for each open file. Their new objects count only up
-/// to the number of new sockets.
+/// Kernel slab caches that have one object for each socket, but also one for each open file. To leave out files, at
+/// most one new object per new socket is attributed to the connections.
 const ONE_PER_SOCKET: &[&str] = &["dentry", "lsm_inode_cache"];
-/// The slab cache that has exactly one object per socket.
+/// Name of the kernel slab cache that has exactly one object per socket. Its growth is the number of new sockets.
 const SOCKETS: &str = "sock_inode_cache";
 
-/// The kernel's memory at one moment.
+/// Snapshot of the kernel's memory use: its slab caches and TCP buffers. The difference between two snapshots shows the
+/// memory that new connections take.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct KernelMemory {
     /// Number and size of the objects in each slab cache.
     caches: BTreeMap<String, Objects>,
-    /// Total size of the TCP buffers in bytes.
+    /// Total size in bytes of the kernel's buffers for all TCP sockets on this machine.
     socket_bytes: u64,
 }
 
@@ -54,7 +55,8 @@ struct Objects {
 pub(crate) struct Growth {
     /// Bytes that the kernel needs for the server's end of one connection.
     pub(crate) bytes_per_connection: u64,
-    /// Number of new objects in each slab cache, and the bytes of the TCP buffers.
+    /// JSON for the report: the growth of the TCP buffers in bytes, and the number and size of the new objects in each
+    /// slab cache that was counted.
     pub(crate) details: Value,
 }
 
@@ -69,8 +71,8 @@ impl KernelMemory {
         Ok(Self { caches: caches(&table, page_bytes), socket_bytes })
     }
 
-    /// Returns the kernel memory that `connections` new connections have taken since `before`. Both of their ends are
-    /// on this machine and need the same objects, so half of it belongs to the server.
+    /// Returns the kernel memory that `connections` new connections have taken since the snapshot `before`. Both ends
+    /// of each connection are on this machine, so half of the growth is attributed to the server.
     pub(crate) fn since(&self, before: &Self, connections: u64) -> Growth {
         let connections = connections.max(1);
         let mut bytes = self.socket_bytes.saturating_sub(before.socket_bytes);
@@ -96,15 +98,17 @@ impl KernelMemory {
     }
 }
 
-/// Returns the number of memory pages in a line like `TCP: inuse 5 orphan 0 tw 0 alloc 6 mem 3`.
+/// Returns the number of memory pages that TCP buffers take. `text` is the contents of `/proc/net/sockstat`, where the
+/// number follows `mem` in a line like `TCP: inuse 5 orphan 0 tw 0 alloc 6 mem 3`.
 fn tcp_pages(text: &str) -> Option<u64> {
     let line = text.lines().find_map(|line| line.strip_prefix("TCP:"))?;
     let mut words = line.split_whitespace().skip_while(|word| *word != "mem");
     words.nth(1)?.parse().ok()
 }
 
-/// Parses the table of slab caches. Its columns are name, active objects, objects, object size, objects per slab, and
-/// pages per slab.
+/// Parses `table`, the contents of `/proc/slabinfo`. Returns the number of active objects and the bytes per object for
+/// each slab cache, by name. The columns are name, active objects, objects, object size, objects per slab, and pages
+/// per slab.
 fn caches(table: &str, page_bytes: u64) -> BTreeMap<String, Objects> {
     let line = |line: &str| {
         let mut words = line.split_whitespace();

@@ -4,7 +4,7 @@
 //! The scenarios are in [`load`] (throughput, latency), `connections`, `group` and `presence`. The server is always
 //! another process ([`target`]).
 //!
-//! The scenarios of the repository (`soak/`) use the public modules, too.
+//! The long-running tests in `soak/` use this crate's public modules, too.
 
 mod client_pool;
 pub mod clock;

@@ -139,8 +139,8 @@ pub(crate) fn put_faults(report: &mut Report, pool: &ClientPool) {
         .put("unanswered", pool.generator.cores().map(ClientCore::unsettled).sum::<usize>());
 }
 
-/// Adds the latency of the server's storage to the report: the time from the arrival of a request at its worker until
-/// it is durable. It covers all requests since the server's start.
+/// Copies the storage latency from the server's `statistics` to the report. This is the time from the arrival of a
+/// request at its worker until the request's change is durable, over all requests since the server's start.
 pub fn put_storage(report: &mut Report, statistics: &Value) {
     let mut figures = statistics.pointer("/worker/storage_write_ms").cloned().unwrap_or(Value::Null);
     if let Value::Object(figures) = &mut figures {
@@ -149,8 +149,9 @@ pub fn put_storage(report: &mut Report, statistics: &Value) {
     report.put("storage_write_ms", figures);
 }
 
-/// Adds a description of the machine to the report, with its limits: how fast it makes data durable, sends over TCP and
-/// encrypts. The server has to be idle while they are measured.
+/// Adds a description of the machine to the report, and measures how fast the machine itself makes data durable, sends
+/// over TCP and encrypts. `rate` (messages per second) and `connections` are for the TCP test. The server has to be
+/// idle during this call.
 pub(crate) fn put_surroundings(
     report: &mut Report,
     target: &Target,

@@ -8,7 +8,8 @@ use serde_json::{Value, json};
 use crate::clock::wall;
 use crate::process::kilobytes;
 
-/// Returns the number of cores, the processor, kernel, memory, the disk that contains `path`, and the date.
+/// Describes this machine as JSON for a benchmark's report: its processor and number of processor cores, kernel, memory
+/// and load, the disk that contains `path`, the date, and the build profile.
 pub fn describe(path: &Path) -> Value {
     let read = |path: &str| fs::read_to_string(path).unwrap_or_default();
     let processor = read("/proc/cpuinfo")

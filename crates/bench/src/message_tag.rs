@@ -3,10 +3,12 @@
 use bytes::Bytes;
 use iris_types::{Body, BodyKind};
 
-/// Kind of the benchmark's messages. The server does not read their contents.
+/// Kind byte of the bodies of benchmark messages. It is not the kind for text, so the server does not inspect the
+/// bodies.
 const KIND: BodyKind = BodyKind(2);
 
-/// The first bytes of a benchmark message. The rest of the message is filling.
+/// The first 16 bytes of a benchmark message's body, from which the receiver computes the latency and detects lost or
+/// reordered messages. The rest of the body is padding.
 ///
 /// ```text
 /// 0  8 intended time of the send, microseconds of the generator's clock, big-endian
@@ -23,8 +25,8 @@ pub struct MessageTag {
 impl MessageTag {
     pub const BYTES: usize = 16;
 
-    /// Returns `filling` as a message, with its first bytes replaced by the tag. Returns `None` if `filling` is too
-    /// short.
+    /// Returns a message body that is a copy of the padding `filling` with this tag in its first 16 bytes. Returns
+    /// `None` if `filling` is shorter than the tag, or too long for a body.
     pub fn body(self, filling: &[u8]) -> Option<Body> {
         let mut bytes = filling.to_vec();
         bytes.get_mut(..8)?.copy_from_slice(&self.intended_us.to_be_bytes());

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 /// Detects duplicates and gaps in the numbers of received messages. The complete sequence is 0, 1, 2, and so on.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Order {
-    /// Greatest number that was received, plus one.
+    /// Message number that is expected next: one more than the greatest number received so far, or 0 at the start.
     next: u32,
     /// Numbers below `next` that were not received.
     missing: BTreeSet<u32>,
@@ -14,9 +14,9 @@ pub(crate) struct Order {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Arrival {
     InOrder,
-    /// The number is higher than expected, because earlier messages are missing.
+    /// The message has a higher number than the next expected one, so earlier messages were skipped.
     Ahead,
-    /// The number was missing before, because a later message has arrived first.
+    /// The message arrives out of order: for the first time, but after a message with a higher number.
     Late,
     Again,
 }

@@ -18,12 +18,12 @@ use crate::target::Target;
 const CONNECTIONS: usize = 1_000;
 /// Number of presence queries per second, if the options give no rate.
 const RATE: f64 = 500.0;
-/// Number of times that the watched user disconnects, connects again and types.
+/// Number of measurements of presence notifications. In each, a watched user disconnects, connects again and types.
 const ROUNDS: usize = 20;
 const WINDOW: usize = 8;
 
-/// Makes users contacts, so that they may see each other's presence. Then measures presence queries at a fixed rate,
-/// and notifications about a watched user.
+/// Runs `iris bench presence`. First makes the users contacts, so that they may see each other's presence. Then
+/// measures the latency of presence queries at a fixed rate, and of notifications about a watched user.
 pub(crate) fn presence(load: &Load) -> Result<Report> {
     probe::check(load)?;
     let size = probe::size(load.connections, CONNECTIONS);
@@ -54,7 +54,8 @@ pub(crate) fn presence(load: &Load) -> Result<Report> {
     Ok(report)
 }
 
-/// Sends a message from each user to both neighbours in a ring. Messages in both directions make users contacts.
+/// Makes each user a contact of the users with the previous and the next index, by sending a message to both. The first
+/// user follows the last one. Waits until all these messages are delivered.
 fn make_contacts(probe: &mut Probe, load: &Load) -> Result<()> {
     let (size, filling) = (probe.names.len(), vec![b'.'; load.body]);
     let mut shown = 0;
@@ -74,12 +75,14 @@ fn make_contacts(probe: &mut Probe, load: &Load) -> Result<()> {
     })
 }
 
-/// Returns the user whose presence the user `index` watches: the next one in the ring.
+/// Returns the user whose presence the user `index` asks for or watches: the one with the next index, or the first user
+/// after the last one.
 fn watched(probe: &Probe, index: usize) -> PresenceTarget {
     PresenceTarget { user: probe.names[(index + 1) % probe.names.len()].clone(), group: None }
 }
 
-/// Sends presence queries at a fixed rate. Returns the latencies of the answers.
+/// Sends `rate` presence queries per second, from random users, for `seconds` seconds. Returns the latencies of the
+/// answers.
 fn look_up(probe: &mut Probe, rate: f64, seconds: u64) -> Result<Latency> {
     let (mut latency, start_us) = (Latency::new()?, probe.clock.micros());
     let (mut schedule, until_us) = (Schedule::new(rate, start_us), start_us + seconds * 1_000_000);

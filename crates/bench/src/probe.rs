@@ -1,4 +1,5 @@
-//! Simulated users whose events the scenario handles one by one.
+//! Simulated users for the scenarios `group` and `presence`. Their client events are queued, so that a scenario can
+//! inspect each event or wait for a particular one.
 
 use std::collections::VecDeque;
 
@@ -14,7 +15,7 @@ use crate::generator::{Access, Application, Generator};
 use crate::options::Load;
 use crate::run_seed::seed;
 
-/// Maximum time in microseconds to wait for an expected event.
+/// Maximum time in microseconds that a scenario waits for an expected client event, or for all users to log in.
 const WAIT_US_MAX: u64 = 60_000_000;
 /// Maximum number of logins that are under way at once.
 const LOGINS_AT_ONCE: usize = 128;
@@ -28,7 +29,8 @@ pub(crate) struct Probe {
     pub(crate) unread: UnreadEvents,
 }
 
-/// Events that the scenario has not handled yet, and the numbers of finished syncs, refusals and lost connections.
+/// Queue of the simulated users' client events that the scenario has not handled yet. Also counts completed inbox
+/// syncs, refusals and lost connections.
 #[derive(Default)]
 pub(crate) struct UnreadEvents {
     pub(crate) events: VecDeque<ReceivedEvent>,
@@ -102,7 +104,9 @@ impl Probe {
         Ok(number)
     }
 
-    /// Waits until `look` returns a value for an event, and returns this value. Events before it are dropped.
+    /// Runs the simulated users and passes each of their events to `look`, until `look` returns a value. Returns that
+    /// value, and discards the events before it. Fails after a minute, or if a query is refused; `what` names the
+    /// awaited event in the error.
     pub(crate) fn wait_for<T>(
         &mut self,
         what: &str,
@@ -126,12 +130,13 @@ impl Probe {
     }
 }
 
-/// Returns the number of users for a scenario, which needs at least 2.
+/// Returns the number of users for a scenario: `wanted` if the options give it, otherwise `default`, but at least 2.
 pub(crate) fn size(wanted: Option<usize>, default: usize) -> usize {
     wanted.unwrap_or(default).max(2)
 }
 
-/// Returns an error if messages cannot have the length that the options request.
+/// Returns an error if the message length in the option `--body` is too short for a `MessageTag`, or above the limit
+/// for bodies.
 pub(crate) fn check(load: &Load) -> Result<()> {
     crate::load::check_body(load)
 }

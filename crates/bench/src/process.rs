@@ -50,7 +50,8 @@ pub fn resident_bytes(pid: u32) -> Result<u64> {
     kilobytes(&text, "VmRSS:").map(|kilobytes| kilobytes * 1_024).context("a strange status file")
 }
 
-/// Returns the number in a line like `VmRSS:   123 kB`. `name` is the start of the line.
+/// Finds the line of `text` that begins with `name`, like `VmRSS:   123 kB`, and returns its number of kilobytes.
+/// `text` is the contents of a file in `/proc`. Returns `None` if there is no such line.
 pub fn kilobytes(text: &str, name: &str) -> Option<u64> {
     let line = text.lines().find_map(|line| line.strip_prefix(name))?;
     line.split_whitespace().next()?.parse().ok()

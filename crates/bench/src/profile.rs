@@ -1,5 +1,4 @@
-//! Shows for what the server uses its processor time. `perf` samples the running functions, which are then grouped by
-//! their names.
+//! Profiles the server with `perf` during a benchmark, and sums up its processor time by categories such as TLS or TCP.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -8,13 +7,13 @@ use std::process::{Child, Command, Stdio};
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-/// Number of samples that `perf` takes per second on each core.
+/// Number of samples that `perf` takes per second on each processor core.
 const FREQUENCY: &str = "499";
-/// Number of single functions that the report lists.
+/// Number of functions that the report lists by name: those that take the most processor time.
 const LISTED: usize = 25;
 
-/// Purposes for which the server uses processor time, each with parts of function names. The time of a function counts
-/// for the first purpose with a part that occurs in the function's name.
+/// Categories by which the profile sums up the server's processor time, each with substrings of function names. A
+/// function belongs to the first category that has a substring of its name.
 const GROUPS: &[(&str, &[&str])] = &[
     (
         "TLS and encryption",
@@ -62,7 +61,7 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("copying and comparing", &["memcpy", "memmove", "memcmp", "memset", "__memcpy", "__memmove"]),
 ];
 
-/// Groups like [`GROUPS`], but for functions of the kernel.
+/// Categories for the processor time of kernel functions, each with substrings of function names, as in [`GROUPS`].
 const KERNEL_GROUPS: &[(&str, &[&str])] = &[
     (
         "kernel: disk and files",
@@ -140,7 +139,7 @@ const KERNEL_GROUPS: &[(&str, &[&str])] = &[
     ("kernel: other", &[""]),
 ];
 
-/// A recording of `perf` that is under way.
+/// A running `perf record` process that samples the server, and the file to which it writes.
 pub(crate) struct Profile {
     perf: Child,
     data: PathBuf,
@@ -165,7 +164,8 @@ impl Profile {
         Ok(Self { perf, data })
     }
 
-    /// Waits for the end of the recording. Returns how much processor time each group of functions has taken.
+    /// Waits until `perf` has finished recording. Returns JSON with the percentages of the server's processor time by
+    /// category, by thread and by function.
     pub(crate) fn finish(mut self) -> Result<Value> {
         self.perf.wait()?;
         let output = Command::new("perf")
@@ -184,8 +184,8 @@ impl Profile {
     }
 }
 
-/// Summarises the output of `perf report`. Each line names a function with its share of the processor time, its thread,
-/// and `[k]` if it belongs to the kernel.
+/// Sums up `text`, the output of `perf report`, as JSON: percentages of processor time by category, by thread and by
+/// function. Each line of `text` has a percentage, a thread and a function, with `[k]` before functions of the kernel.
 fn summary(text: &str) -> Value {
     let (mut groups, mut threads) = (BTreeMap::new(), BTreeMap::new());
     let mut functions: BTreeMap<String, f64> = BTreeMap::new();
@@ -220,7 +220,8 @@ fn group(is_kernel: bool, name: &str) -> &'static str {
         .map_or("other", |(group, _)| group)
 }
 
-/// Returns the `most` names with the greatest shares, in descending order.
+/// Sorts `shares`, which are names with their percentages of processor time, in descending order. Returns the first
+/// `most` as JSON pairs, with the percentages rounded to one decimal.
 fn descending<K: ToString>(shares: impl Iterator<Item = (K, f64)>, most: usize) -> Vec<Value> {
     let mut list: Vec<_> = shares.map(|(name, share)| (name.to_string(), share)).collect();
     list.sort_by(|a, b| b.1.total_cmp(&a.1));

@@ -20,8 +20,8 @@ impl Progress {
         Self { clock, next_us: 0, said: None }
     }
 
-    /// Prints how many messages per second were acknowledged and delivered since the last line, if a second has passed
-    /// since then.
+    /// Prints a progress line, labelled `phase`, with the messages per second that were acknowledged and delivered
+    /// since the previous line. Does nothing if the previous line is less than a second old.
     pub fn show(&mut self, phase: &str, tally: &Tally) {
         let now_us = self.clock.micros();
         if now_us < self.next_us {

@@ -5,12 +5,12 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use serde_json::{Map, Value};
 
-/// Measured values with their names, in the order in which they are printed.
+/// Report of a benchmark: measured values with their names, in the order in which they are printed.
 #[derive(Clone, Debug, Default)]
 pub struct Report(Vec<(String, Value)>);
 
-/// Names that every report contains, so that programs can rely on them. A value that the scenario does not measure is
-/// `null`.
+/// JSON keys that every report contains, so that programs can rely on them. The value is `null` if the scenario does
+/// not measure it.
 const KEYS: &[&str] = &[
     "scenario",
     "seconds",
@@ -32,11 +32,12 @@ const KEYS: &[&str] = &[
     "machine",
 ];
 
-/// Names of values that must be 0. Otherwise the benchmark fails, because the server has broken a guarantee.
+/// Keys of the report's counters of broken guarantees, such as lost messages. The benchmark fails if one of these
+/// counters is not 0.
 const PROMISES: [&str; 5] = ["lost", "duplicated", "reordered", "unanswered", "violations"];
 
-/// Name under which a report contains the server's own statistics. Only the JSON has them, because they are too long
-/// for the table.
+/// Key under which a report contains the server's statistics from `/stats`. They appear only in the JSON file, because
+/// they are too long for the printed table.
 const DETAILS: &str = "server";
 
 impl Report {
@@ -67,7 +68,8 @@ impl Report {
         self.0.iter().find(|(name, _)| name == key).map(|(_, value)| value)
     }
 
-    /// Prints the table, and writes the JSON to a file if `json` names one.
+    /// Prints the report as a table on standard output. If `json` is a path, also writes the report to that file as
+    /// JSON.
     ///
     /// # Errors
     /// The file cannot be written, or a message was lost, duplicated, out of order or not answered.
@@ -104,8 +106,8 @@ pub fn rows<'f>(figures: impl Iterator<Item = (&'f str, &'f Value)>) -> Vec<(Str
     rows
 }
 
-/// Adds the rows for `value` to the table, with names that begin with `prefix`. Each number or text in `value` gets a
-/// row, but all percentiles of a latency share one.
+/// Appends the table rows for the JSON `value` to `rows`, as pairs of name and text. The name is `prefix`, followed by
+/// `.key` for each level of nested objects. All percentiles of a latency share one row.
 fn flatten(prefix: &str, value: &Value, rows: &mut Vec<(String, String)>) {
     match value {
         Value::Null => {}
@@ -125,7 +127,7 @@ fn flatten(prefix: &str, value: &Value, rows: &mut Vec<(String, String)>) {
     }
 }
 
-/// Returns a value as text, with numbers rounded for people.
+/// Formats a JSON value for the report's table. Floating-point numbers get two decimals, or none from 1,000 on.
 pub fn plain(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),

@@ -4,8 +4,8 @@ use anyhow::Result;
 use iris_console::print_error;
 use iris_server_files::{hexadecimal, random};
 
-/// Returns the seed for all random choices, and prints it. The environment variable `TEST_SEED` repeats an earlier run;
-/// otherwise the seed is new.
+/// Returns the seed for a benchmark's random choices, and prints it. The seed is taken from the environment variable
+/// `TEST_SEED`, with which an earlier benchmark can be repeated. If the variable is not set, the seed is random.
 ///
 /// # Errors
 /// `TEST_SEED` is not a number.
@@ -18,7 +18,8 @@ pub fn seed() -> Result<u64> {
     Ok(seed)
 }
 
-/// Returns a random text that makes the user names of this run different from those of all others.
+/// Returns 8 random hexadecimal digits. A benchmark puts them into its user names, so that these differ from the names
+/// of earlier benchmarks on the same server.
 ///
 /// # Errors
 /// The operating system returns no random bytes.

@@ -18,8 +18,8 @@ impl Schedule {
         Self { start_us, interval_us: 1e6 / per_second.max(0.001), given: 0 }
     }
 
-    /// Returns the time at which the next message was to be sent, or `None` if that time has not come yet. Each time is
-    /// returned once.
+    /// Returns the scheduled send time of the next message, in microseconds, and advances the schedule by one message.
+    /// Returns `None` if that time is after `now_us`.
     pub fn due(&mut self, now_us: u64) -> Option<u64> {
         let at_us = self.next_us();
         (at_us <= now_us).then(|| {
@@ -28,7 +28,7 @@ impl Schedule {
         })
     }
 
-    /// Returns the time in microseconds until the schedule has to be checked again.
+    /// Returns how many microseconds the caller can wait before the next message is due, but at least `TICK_US`.
     pub fn wait_us(&self, now_us: u64) -> u64 {
         self.next_us().saturating_sub(now_us).max(TICK_US)
     }

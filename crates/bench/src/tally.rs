@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 /// Greatest latency that can be recorded: two minutes, in microseconds. A longer one is recorded as this value.
 const LATENCY_US_MAX: u64 = 120_000_000;
 
-/// Distribution of latencies in microseconds, with a precision of three digits.
+/// Histogram of latencies in microseconds, with a precision of three significant digits.
 #[derive(Clone, Debug)]
 pub struct Latency(Histogram<u64>);
 
@@ -31,7 +31,8 @@ impl Latency {
         in_ms(self.0.value_at_quantile(share))
     }
 
-    /// Returns the percentiles in milliseconds, or `null` if no latency was recorded.
+    /// Returns the 50th, 99th and 99.9th percentile and the maximum as a JSON object, in milliseconds. Returns `null`
+    /// if no latency was recorded.
     pub fn json(&self) -> Value {
         if self.0.is_empty() {
             return Value::Null;
@@ -61,18 +62,20 @@ pub struct Tally {
     pub errors: u64,
     /// Number of lost connections.
     pub disconnects: u64,
-    /// Number of messages that a user has received twice, except for entries in `redelivered`.
+    /// Number of messages that a user has received more than once. An inbox entry that arrives again at the same offset
+    /// is counted in `redelivered` instead.
     pub duplicated: u64,
     pub reordered: u64,
     /// Number of inbox entries that were received again at the same offset. This is allowed after a reconnect.
     pub redelivered: u64,
-    /// Number of refusals by reason. Clients repeat most of the refused requests.
+    /// Number of refusals that the clients have received, by the name of the error code. Clients retry most refused
+    /// requests, so these do not count as `errors`.
     pub refusals: BTreeMap<&'static str, u64>,
     pub window: Window,
 }
 
-/// Counters and latencies of the messages in the measured period: after the logins, and before the benchmark waits for
-/// the last messages.
+/// Counters and latencies of the messages in the measured period of a benchmark, which begins after the logins and the
+/// warm-up. It lasts from `from_us` to `until_us`, in microseconds on the benchmark's clock.
 #[derive(Clone, Debug)]
 pub struct Window {
     pub from_us: u64,
@@ -100,7 +103,7 @@ impl Tally {
         })
     }
 
-    /// Counts the frame if it is a refusal.
+    /// Counts a frame from the server in `refusals` if it is a refusal, and ignores all other frames.
     pub fn arrived(&mut self, frame: &ServerFrame) {
         if let ServerFrame::Refused(frame) = frame {
             *self.refusals.entry(frame.refusal.code.name()).or_default() += 1;

@@ -21,7 +21,7 @@ use crate::transport::Endpoint;
 
 /// Maximum number of seconds to wait until a server that the benchmark has started is ready, or has stopped.
 const START_S_MAX: f64 = 60.0;
-/// Interval at which the benchmark checks the server's process and files while it waits for them.
+/// Interval at which the benchmark polls while it waits for the server's process to become ready or to exit.
 const LOOK: Duration = Duration::from_millis(2);
 /// Maximum time to wait for an answer of the server's administration listener.
 const STATS_MAX: Duration = Duration::from_secs(2);
@@ -67,7 +67,8 @@ impl Target {
     }
 }
 
-/// Returns everything that clients need to log in. `protocol` is the highest protocol version that they offer.
+/// Returns the settings with which simulated devices connect and log in to the server that `ready` describes.
+/// `protocol` is the highest protocol version that they offer, and `window` is their send window.
 pub fn access(ready: &Ready, protocol: u8, window: usize) -> Result<Access> {
     Ok(Access {
         endpoint: Endpoint { address: ready.address, tls: tls::client_config(&ready.ca_file)? },
@@ -122,12 +123,13 @@ impl OwnServer {
         Ok(own)
     }
 
-    /// Returns the directory that the server gets with `iris dev --dir`.
+    /// Returns the directory for the server's files, which is passed to it with `iris dev --dir`.
     pub fn directory(&self) -> PathBuf {
         self.folder.join("server")
     }
 
-    /// Starts the process and waits until the server is ready.
+    /// Starts the server's process and waits until it is ready. Returns the contents of its `ready.json`, with its
+    /// addresses.
     pub fn start(&mut self) -> Result<Ready> {
         self.launch()?;
         let clock = Stopwatch::start();
@@ -170,14 +172,16 @@ impl OwnServer {
         Ok(())
     }
 
-    /// Returns the server's addresses, or `None` if the current process is not ready yet.
+    /// Returns the contents of the server's `ready.json`, with its addresses. Returns `None` until the process that was
+    /// started last has written that file.
     pub fn ready(&self) -> Option<Ready> {
         let path = DevFiles::new(&self.directory()).ok()?.ready();
         let ready = if path.exists() { Ready::read(&path).ok()? } else { return None };
         (Some(ready.pid) == self.child.as_ref().map(Child::id)).then_some(ready)
     }
 
-    /// Returns the exit status if the process has ended by itself.
+    /// Returns the exit status of the server's process if it has exited. Returns `None` if it is still running, was
+    /// never started, or was ended by `kill` or `stop`.
     pub fn ended(&mut self) -> Result<Option<ExitStatus>> {
         Ok(match &mut self.child {
             Some(child) => child.try_wait()?,
@@ -194,7 +198,8 @@ impl OwnServer {
         Ok(())
     }
 
-    /// Stops the process with SIGTERM. Kills it if it does not end in time.
+    /// Stops the server's process with SIGTERM and waits for it. Kills it if it has not exited after `START_S_MAX`
+    /// seconds.
     pub fn stop(&mut self) -> Result<()> {
         let Some(child) = &mut self.child else { return Ok(()) }; // Killed before.
         if child.try_wait()?.is_some() {
@@ -216,7 +221,7 @@ impl OwnServer {
         &self.folder
     }
 
-    /// Returns the last lines of the server's log.
+    /// Returns the last 20 lines that the server has written to standard error, for error messages.
     pub fn log_tail(&self) -> String {
         let text = fs::read_to_string(self.log()).unwrap_or_default();
         let lines: Vec<_> = text.lines().collect();

@@ -1,5 +1,5 @@
-//! The behaviour of the users in `throughput`, `latency` and `connections`: each user writes to its neighbours in a
-//! ring.
+//! The behaviour of the simulated users in the scenarios `throughput`, `latency` and `connections`. Each user sends
+//! direct messages to the users with the next indices, and checks the order of the messages that it receives.
 
 use std::collections::VecDeque;
 
@@ -16,10 +16,12 @@ use crate::message_tag::MessageTag;
 use crate::order::{Arrival, Order};
 use crate::tally::Tally;
 
-/// Number of users to whom each user writes: those with the next indices. The first user follows the last one.
+/// Maximum number of recipients of each simulated user. The user with index `i` writes to the users `i + 1` to
+/// `i + PEERS`, modulo the number of users.
 pub(crate) const PEERS: usize = 20;
 
-/// The state of all users, and the counters of their messages.
+/// The `Application` for the scenarios with direct messages: it sends the simulated users' messages, checks those that
+/// they receive, and counts both.
 pub(crate) struct Traffic {
     pub(crate) tally: Tally,
     /// Number of messages that each user keeps unacknowledged, by sending a new one after each acknowledgement. If it
@@ -34,7 +36,8 @@ pub(crate) struct Traffic {
     pub(crate) logins: Option<Logins>,
 }
 
-/// Times at which connections were to be opened, and the latencies until the users were logged in.
+/// Measurement of the logins. `intended_us` has, for each user whose login is under way, the time in microseconds at
+/// which it was scheduled to connect. `latency` has the durations from that time until the login succeeded.
 pub(crate) struct Logins {
     pub(crate) intended_us: Vec<Option<u64>>,
     pub(crate) latency: crate::tally::Latency,
@@ -44,14 +47,16 @@ struct User {
     name: UserId,
     /// Index in `lanes` of the user to whom this user sends the next message.
     turn: usize,
-    /// Counters of this user's messages, one item for each recipient.
+    /// Counts of the messages that this user has sent and that the server has acknowledged, one item for each
+    /// recipient.
     lanes: Vec<Lane>,
-    /// Numbers of the messages that this user has received, one item for each sender, to find duplicates and gaps.
-    /// `arrived` is for the received frames, `shown` for the events of the client core.
+    /// Detectors of duplicates and gaps in the messages that this user receives, one for each sender. `arrived` checks
+    /// the messages in the frames from the server, and `shown` those that the client core reports to the application.
     arrived: Vec<Order>,
     shown: Vec<Order>,
-    /// For each unsettled message, the time at which it was to be sent, and the index in `lanes` of its recipient. The
-    /// first item belongs to the message with the number `first`.
+    /// For each message that the server has not answered yet: its scheduled send time in microseconds, and the index of
+    /// its recipient in `lanes`. The items are in the order of the message numbers, beginning with the number `first`.
+    /// An item is `None` if its message was answered before an earlier one.
     unsettled: VecDeque<Option<(u64, usize)>>,
     first: MessageNumber,
     /// Offset of the last inbox entry that was received.
@@ -90,7 +95,8 @@ impl Traffic {
         })
     }
 
-    /// Sends a message from the user `index` to one of its [`PEERS`] recipients, which it takes in rotation. Returns
+    /// Sends a message from the user `index` to the next of its [`PEERS`] recipients, in round-robin order. `core` is
+    /// that user's client core. `intended_us` is the scheduled send time, from which latencies are measured. Returns
     /// `false` if the client core refused the message.
     pub(crate) fn send(&mut self, index: usize, core: &mut ClientCore, intended_us: u64, now: Now) -> bool {
         let users = self.users.len();
@@ -160,10 +166,11 @@ impl Traffic {
         }
     }
 
-    /// Checks the number of a message that the user `index` has received. This method is called twice for each message:
-    /// for the received frame, with `None`, and for the event of the client core, with the event's time. Only the
-    /// second call counts the message as delivered. A message that no user of this benchmark has sent counts as an
-    /// error.
+    /// Checks a message that the user `index` has received for duplication and wrong order, by its `MessageTag`. A
+    /// message that no user of this benchmark has sent counts as an error.
+    ///
+    /// It is called twice for each message. `shown_at_us` is `None` when the frame arrives, and is the time in
+    /// microseconds when the client core reports the message. Only the second call counts it as delivered.
     fn message(&mut self, index: usize, message: &InboxMessage, shown_at_us: Option<u64>) {
         let users = self.users.len();
         let user = &mut self.users[index];
@@ -188,7 +195,8 @@ impl Traffic {
         }
     }
 
-    /// Records the offset of a received inbox entry. Returns `true` if the entry was not received before.
+    /// Records that the user `index` has received the inbox entry at `offset`. Returns `true` if the offset is higher
+    /// than all earlier ones; otherwise the entry counts as redelivered. A skipped offset counts as reordered.
     fn entry(&mut self, index: usize, offset: Offset) -> bool {
         let user = &mut self.users[index];
         if offset <= user.offset {

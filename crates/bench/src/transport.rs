@@ -11,8 +11,8 @@ use rustls_pki_types::ServerName;
 
 /// Maximum number of bytes that are read from a socket at once.
 pub const READ_BYTES: usize = 64 * 1_024;
-/// Number of connections from the same source address. It is a little lower than the number of ports that one address
-/// has for outgoing connections.
+/// Number of connections that the load generator opens from one source IP address before it uses the next. It is a
+/// little lower than the number of ephemeral ports that Linux has for one address.
 const CONNECTIONS_PER_SOURCE: usize = 25_000;
 
 /// Address of the server, and the TLS settings for connecting to it.
@@ -28,7 +28,7 @@ pub struct Transport {
     tls: ClientConnection,
 }
 
-/// State of the server's end of a connection.
+/// State of the server's end of a connection, as a read has found it: still open, or closed by the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Peer {
     Open,
@@ -59,7 +59,8 @@ impl Transport {
         self.tls.wants_write()
     }
 
-    /// Reads and decrypts everything that was received, and appends it to `plain`. `buffer` is working memory.
+    /// Reads the available bytes from the socket, decrypts them, and appends the result to `plain`. `buffer` is scratch
+    /// space. Returns `Peer::Closed` if the server has closed the connection.
     pub fn read(&mut self, buffer: &mut [u8], plain: &mut Vec<u8>) -> io::Result<Peer> {
         loop {
             let length = match self.socket.read(buffer) {
@@ -76,7 +77,8 @@ impl Transport {
         }
     }
 
-    /// Encrypts `plain` and writes as much as the socket accepts. The rest waits: see [`Self::is_behind`].
+    /// Encrypts `plain` and writes as much as the socket accepts. The rest is buffered until `flush` is called.
+    /// [`Self::is_behind`] tells if anything is buffered.
     pub fn write(&mut self, plain: &[u8]) -> io::Result<()> {
         self.tls.writer().write_all(plain)?;
         self.flush()
@@ -94,7 +96,7 @@ impl Transport {
         Ok(())
     }
 
-    /// Closes the connection. Tells the server about it, if this is possible without waiting.
+    /// Closes the connection. First sends the TLS alert `close_notify`, if the socket accepts it without blocking.
     pub fn close(mut self) {
         self.tls.send_close_notify();
         // If the message cannot be sent, the server still notices that the connection has ended.
@@ -136,8 +138,9 @@ fn connect(address: SocketAddr, number: usize) -> io::Result<TcpStream> {
     }
 }
 
-/// Returns the source address for the connection with this number, or `None` to let the operating system choose. Each
-/// source address has its own ports.
+/// Returns the source IP address for connection `number` to the server at `address`. On IPv4 loopback, each further
+/// `CONNECTIONS_PER_SOURCE` connections after the first get another address, so that the ports do not run out.
+/// Otherwise returns `None`, which lets the operating system choose.
 fn source(address: SocketAddr, number: usize) -> Option<Ipv4Addr> {
     let block = u8::try_from(number / CONNECTIONS_PER_SOURCE).unwrap_or(u8::MAX);
     match address.ip() {

@@ -28,13 +28,15 @@ impl ClientCore {
         }
     }
 
-    /// Closes the connection, and plans the next one. If there is a `refusal`, it can ask for a delay before that.
+    /// Closes the connection, and schedules a reconnect. If the server has sent a `refusal`, its retry-after is the
+    /// minimum delay before the reconnect.
     pub(crate) fn give_up(&mut self, refusal: Option<Refusal>, now: Now) {
         self.outputs.push(Output::Disconnect);
         self.lose(refusal, now);
     }
 
-    /// Records that the connection has ended, and plans the next one. `refusal` is the reason, `None` if it is unknown.
+    /// Records that the connection has ended, and schedules a reconnect unless the client has stopped. `refusal` is the
+    /// reason for the end, `None` if it is unknown.
     pub(crate) fn lose(&mut self, refusal: Option<Refusal>, now: Now) {
         self.forget_connection();
         let Some(at) = self.link.lost(refusal, now.monotonic, &mut self.random) else {
@@ -156,7 +158,8 @@ impl ClientCore {
         Ok(())
     }
 
-    /// Processes the answer to a query, a read marker, or a list of watched users.
+    /// Passes the server's answer to the part of the client that sent the request: queries, read markers, or the list
+    /// of watched users.
     fn answered(&mut self, request: RequestId, answer: Answer, now: Now) {
         match (self.requests.answered(request), answer) {
             (Some(RequestPurpose::Query(query)), answer) => {

@@ -1,5 +1,5 @@
-//! Delay before a retry: a random part of a limit that doubles with each attempt. It is random, so that many clients do
-//! not reconnect at the same moment.
+//! Exponential backoff with jitter: the delay before a retry is random, up to a limit that doubles with each attempt.
+//! The jitter keeps many clients from reconnecting at the same moment.
 
 use iris_types::Monotonic;
 use iris_types::limits::{RETRY_BASE_MS, RETRY_CAP_MS};
@@ -8,7 +8,7 @@ use iris_types::limits::{RETRY_BASE_MS, RETRY_CAP_MS};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RetryDelay {
     from: Monotonic,
-    /// Least delay in milliseconds that the server has asked for.
+    /// Minimum delay in milliseconds: the retry-after of the server's refusal, or 0 if there is none.
     least_ms: u32,
     draw: u64,
 }
@@ -18,8 +18,8 @@ impl RetryDelay {
         Self { from, least_ms, draw: random.u64(..) }
     }
 
-    /// Returns the time of the next attempt after `before` failed ones. The delay is random, up to 0.5 s after the
-    /// first failure, 1 s after the second, and so on up to 60 s.
+    /// Returns the time of the next attempt. `before` is the number of failures before the current one. The delay is
+    /// random, up to 0.5 s after the first failure, 1 s after the second, and so on up to 60 s.
     pub(crate) fn at(self, before: u32) -> Monotonic {
         let bound = RETRY_BASE_MS.saturating_mul(1 << before.min(16)).min(RETRY_CAP_MS);
         let jittered = self.draw % (bound + 1);

@@ -4,11 +4,11 @@ use iris_types::Timestamp;
 
 use crate::Now;
 
-/// Estimates the server's time from the last one that the server has sent. Before that, it uses the clock of the
-/// device.
+/// Estimator of the server's current time, based on the last timestamp received from the server. Until the first
+/// timestamp arrives, it uses the device's wall clock.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct ServerClock {
-    /// Last time that the server has sent, and the device's clocks at that moment.
+    /// Last timestamp received from the server, and the device's clocks at its arrival. `None` until the first one.
     last: Option<(Timestamp, Now)>,
 }
 
@@ -17,10 +17,11 @@ impl ServerClock {
         self.last = Some((server_time, now));
     }
 
-    /// Returns the estimated time, for new message ids: the last time that the server has sent, plus the time since
-    /// then. Of the device's two clocks, the one that has advanced more counts, because in many browsers the monotonic
-    /// clock stops while the device sleeps. An estimate ahead of the server's clock does little harm: the server
-    /// refuses the id and sends its own time, so the next id is right. An id that is days old can be refused for good.
+    /// Returns the server's estimated time, for new message ids: its last timestamp plus the time elapsed since then.
+    ///
+    /// The elapsed time is taken from whichever device clock has advanced more, because in many browsers the monotonic
+    /// clock stops during sleep. Estimating too late a time is the safer error: the server refuses the id and sends its
+    /// time, and the client retries with a new id. An id that is days too old can be refused for good.
     pub(crate) fn read(&self, now: Now) -> Timestamp {
         let Some((server_time, at)) = self.last else { return now.wall };
         let elapsed_ms = now.monotonic.millis_since(at.monotonic).max(now.wall.millis_since(at.wall));

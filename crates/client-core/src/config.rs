@@ -27,7 +27,8 @@ impl Config {
 /// The time on the device's wall clock and on its monotonic clock, read together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Now {
-    /// Time of the calendar. It can be wrong, and can jump. The client uses it until the server has sent its own time.
+    /// Wall-clock time of the device, which can be wrong or jump. The client uses it in logins and message ids until
+    /// the server has sent its own time.
     pub wall: Timestamp,
     pub monotonic: Monotonic,
 }

@@ -1,11 +1,11 @@
-//! The conversations that the device knows, and the targets by which requests name them.
+//! Maps conversation ids to targets, because requests name a conversation by its target and not by its id.
 
 use std::collections::HashMap;
 
 use foldhash::fast::FixedState;
 use iris_types::{ConversationId, InboxMessage, Target};
 
-/// The conversations that the device knows, each with the target that names it in requests.
+/// Target of each conversation that this device has seen in a message or a conversation list, by conversation id.
 #[derive(Debug, Default)]
 pub(crate) struct Conversations {
     targets: HashMap<ConversationId, Target, FixedState>,

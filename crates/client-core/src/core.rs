@@ -45,8 +45,8 @@ pub struct ClientCore {
     pub(crate) watch: Watch,
     pub(crate) typing_users: TypingUsers,
     pub(crate) outputs: TurnOutputs,
-    /// Number of messages that may wait for their answers on this connection: the smaller of the client's and the
-    /// server's limit.
+    /// Send window of this connection: the maximum number of sent messages without an answer. It is the smaller of the
+    /// client's setting and the server's limit.
     pub(crate) window: usize,
 }
 
@@ -78,7 +78,7 @@ impl ClientCore {
         }
     }
 
-    /// Starts the login, after the driver has opened a connection. `token` contains the name of the user.
+    /// Starts the login, after the driver has opened a connection. `token` is the JWT that authenticates the user.
     pub fn connected(&mut self, token: Bytes, now: Now) {
         let mut nonce = [0; NONCE_BYTES];
         self.random.fill(&mut nonce);
@@ -116,14 +116,16 @@ impl ClientCore {
         self.handle_events(events, now);
     }
 
-    /// Records that the connection has ended or could not be opened, and plans the next one.
+    /// Records that the connection has ended or could not be opened, and schedules a reconnect.
     pub fn disconnected(&mut self, now: Now) {
         self.lose(None, now);
     }
 
-    /// Records that the operations of the [`Output::Store`] with this token, and of all earlier ones, are durable.
-    /// `repeated` has the ascending offsets of stored messages that the application had already got before the server
-    /// was restored from a backup. They are not delivered again.
+    /// Records that the [`Output::Store`] with this token, and all earlier ones, are durable.
+    ///
+    /// `repeated` lists, in ascending order, the offsets of newly stored messages that the database recognised as
+    /// duplicates: the device had received them before the server was restored from a backup. The application does not
+    /// get them again.
     pub fn stored(&mut self, token: StoreToken, repeated: &[Offset]) {
         for after in self.outputs.stored(token) {
             match after {
@@ -148,11 +150,11 @@ impl ClientCore {
         self.outbox.accept(message, new_id, &mut self.outputs)
     }
 
-    /// Starts a query. This also works without a connection. The query is repeated until it is answered by an event
-    /// with the returned number.
+    /// Starts a query. This also works without a connection. The client retries the query until the server answers. The
+    /// event with the answer contains the returned number.
     ///
-    /// A query can change something. Wait for its answer before you change the same thing again: otherwise the first
-    /// change could be repeated after the second one.
+    /// Some queries change data on the server. Wait for the answer before you change the same data again: otherwise a
+    /// retry of the first change could overwrite the second.
     ///
     /// # Errors
     /// [`QueryError`] if the query was not accepted.
@@ -191,8 +193,8 @@ impl ClientCore {
         self.ask(Query::Conversations(ConversationsQuery::default()))
     }
 
-    /// Tells the other members that the user has started or stopped writing. The application can call this at each key
-    /// press, because the client limits the notices that it sends. Without a connection it sends none. A sent message
+    /// Tells the other members of `target` that the user has started (`on`) or stopped typing. Does nothing without a
+    /// connection. It can be called at each key press, because the client limits the rate of notices. Sending a message
     /// also ends the notice.
     pub fn typing(&mut self, target: &Target, on: bool, now: Now) {
         let Some(connection) = self.link.ready() else { return }; // The notice would be too late.
@@ -207,7 +209,8 @@ impl ClientCore {
         self.conversations.target(conversation)
     }
 
-    /// Records that the application has processed an event. For inbox entries, this includes all earlier ones.
+    /// Records that the application has processed an event. `mark` is the event's [`ClientEvent::mark`]. The mark of an
+    /// inbox entry also confirms all earlier entries.
     pub fn handled(&mut self, mark: HandledUpTo) {
         match mark {
             HandledUpTo::Entries(up_to) => self.inbox.handled(up_to, &mut self.outputs),
@@ -216,7 +219,8 @@ impl ClientCore {
         }
     }
 
-    /// Ends a turn: appends the work for the driver to `outputs`.
+    /// Ends a turn: handles expired timers, queues the requests that are due, and appends the work for the driver to
+    /// `outputs`.
     pub fn turn(&mut self, now: Now, outputs: &mut Vec<Output>) {
         if self.link.start() {
             self.outputs.push(Output::Connect { at: now.monotonic });
@@ -234,13 +238,13 @@ impl ClientCore {
         outputs.append(&mut self.outputs.ready);
     }
 
-    /// Moves all output for the server to `out`. Returns `true` if there was any. Call it again once these bytes are
-    /// written.
+    /// Moves the bytes that are ready to be sent to the server into `out`. Returns `true` if there were any. Call it
+    /// again once these bytes are written.
     pub fn transmit(&mut self, out: &mut Vec<u8>) -> bool {
         self.link.connection().is_some_and(|connection| connection.transmit(out))
     }
 
-    /// Returns the time at which the next turn is due, `None` if nothing is waiting.
+    /// Returns the latest time at which the driver has to call `turn` again, `None` if no timer is running.
     #[must_use]
     pub fn deadline(&self) -> Option<Monotonic> {
         let asks = self.link.is_ready() && !self.link.is_draining();
@@ -258,7 +262,7 @@ impl ClientCore {
         [self.link.deadline(), answer, retry, acknowledgement, typing].into_iter().flatten().min()
     }
 
-    /// Returns the number of messages that are not settled.
+    /// Returns the number of messages in the outbox: the server has neither committed them nor refused them for good.
     #[must_use]
     pub fn unsettled(&self) -> usize {
         self.outbox.len()

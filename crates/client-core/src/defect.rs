@@ -1,7 +1,7 @@
 //! Reports states that should be impossible.
 
-/// Reports a state that should be impossible. Tests and the simulator stop. A released client skips the step and goes
-/// on, because the user could do nothing about it. The next connection repeats everything that is not settled.
+/// Reports a state that should be impossible. Panics in builds with debug assertions, such as tests and the simulator.
+/// Does nothing in release builds: the caller skips its step, and the next connection resends all unsettled messages.
 #[cold]
 #[track_caller]
 pub(crate) fn defect(what: &str) {

@@ -11,34 +11,35 @@ use crate::{MessageNumber, SettledMessage, StoreOperation, StoreToken};
 /// Work for the driver. The driver has to carry out the outputs in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Output {
-    /// Open a connection at this time, and get a new token for it. Then call [`crate::ClientCore::connected`], or
-    /// [`crate::ClientCore::disconnected`] if the connection failed. This replaces an earlier output of this kind that
-    /// is still waiting.
+    /// Wait until `at`, get a new login token, and open a connection. Then call [`crate::ClientCore::connected`], or
+    /// [`crate::ClientCore::disconnected`] if that failed. This cancels an earlier `Connect` that has not finished.
     Connect { at: Monotonic },
     /// Close the connection if there is one. Do not tell the client core about its end, or pass on bytes from it.
     Disconnect,
-    /// Make all of these changes durable together, or none of them, after all changes with a smaller token. Then call
-    /// [`crate::ClientCore::stored`]. Several outputs of this kind can be waiting.
+    /// Write `operations` to the local database in one durable transaction, after those of all smaller tokens. Then
+    /// call [`crate::ClientCore::stored`] with `token`. The next `Store` can come before this one is finished.
     Store { token: StoreToken, operations: Vec<StoreOperation> },
     /// Pass an event to the application, in the order of these outputs.
     Event(ClientEvent),
 }
 
-/// Number of a query on this device. Later queries have greater numbers. The numbers begin again at each start.
+/// Number that matches a query to the events that answer it. Later queries have greater numbers. The numbering restarts
+/// whenever the client starts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct QueryNumber(pub u64);
 
-/// Event for the application. If [`ClientEvent::mark`] returns a value, the event is repeated after each restart until
-/// the application has reported that value as processed.
+/// Event for the application. If [`ClientEvent::mark`] returns a value, the application has to pass it to
+/// `ClientCore::handled` after processing the event. Until then, inbox entries and results of sent messages are
+/// delivered again after each restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientEvent {
     /// The device has logged in. Occurs on each connection.
     Ready,
     /// The application has got all entries that were in the inbox at the login. Occurs once on each connection.
     Synced,
-    /// The message is stored on the device. The client tries to send it until it is settled.
+    /// A message passed to `ClientCore::send` is now durable in the outbox. The client retries it until it is settled.
     Accepted { number: MessageNumber },
-    /// The message was sent or has failed. Occurs once for each message.
+    /// The server has committed a message of the outbox, or has refused it for good. Occurs once for each message.
     Settled(SettledMessage),
     /// A message from another user or another device of this user, or a change of a group (see
     /// [`iris_types::Change::from_body`]). Occurs once for each message. The messages of a conversation come ascending
@@ -55,7 +56,7 @@ pub enum ClientEvent {
     /// Inbox entries have expired before the device received them. The history of the conversations may still contain
     /// the messages.
     Gap { first: Offset, last: Offset },
-    /// The server was restored from a backup, and has lost all that it had sent since then. The application has to
+    /// The server was restored from a backup, and has lost everything newer than the backup. The application has to
     /// discard the conversations that it shows, with their `seq` and read markers, and to read the conversation list
     /// and the histories again. The outbox is kept. Messages that the device already has are not delivered again.
     ServerRestored { offset: Offset },
@@ -70,12 +71,12 @@ pub enum ClientEvent {
     Conversations { query: QueryNumber, items: Vec<ConversationSummary>, next: Option<ConversationId> },
     /// Answer to a query for the user's devices, in the order of their first logins.
     Devices { query: QueryNumber, items: Vec<DeviceSummary> },
-    /// The requested change is durable.
+    /// The server has carried out a query that returns no data, such as a change of flags. Stored changes are durable.
     Done { query: QueryNumber },
     /// The requested group was created. The user is its owner.
     GroupCreated { query: QueryNumber, group: ConversationId },
-    /// The requested change of a group is durable. `seq` is the place of the message that describes it, `None` if the
-    /// group was already as requested.
+    /// The requested change of a group is durable. `seq` identifies the message that announces the change in the group.
+    /// It is `None` if nothing had to change, so that no message was written.
     GroupChanged { query: QueryNumber, group: ConversationId, seq: Option<Seq> },
     /// Answer to a query for a group's title, description, policy and size.
     Group { query: QueryNumber, group: GroupSummary },
@@ -90,10 +91,10 @@ pub enum ClientEvent {
     Presences { query: QueryNumber, items: Vec<Presence> },
     /// The presence of a watched user has changed. Under load, changes can be left out, but never the latest one.
     Presence(Presence),
-    /// Another user has started or stopped writing. The event may be missing under load. If a user does not repeat the
-    /// notice for too long, the client reports that the user has stopped.
+    /// Another user has started or stopped typing. A server under load may drop such notices. If a notice is not
+    /// renewed in time, the client itself reports that the user has stopped.
     Typing(Typing),
-    /// The server has refused a query for good.
+    /// A query has failed: the server has refused it for good, and the client does not retry it.
     QueryFailed { query: QueryNumber, refusal: Refusal },
     /// The server has refused the login or a sync, or has closed the connection, with this reason. The client tries
     /// again by itself.
@@ -137,7 +138,7 @@ impl ClientEvent {
     }
 
     /// Returns the value to pass to [`crate::ClientCore::handled`] once the application has processed the event. `None`
-    /// if the client need not know that.
+    /// if the event needs no confirmation.
     #[must_use]
     pub const fn mark(&self) -> Option<HandledUpTo> {
         match self {
@@ -156,18 +157,19 @@ impl ClientEvent {
     }
 }
 
-/// Event that the application has processed, as a value for [`crate::ClientCore::handled`].
+/// Mark of an event: the value that the application passes to [`crate::ClientCore::handled`] to confirm that it has
+/// processed the event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HandledUpTo {
     /// All inbox entries up to this offset.
     Entries(Offset),
     /// The event [`ClientEvent::Settled`] of this message.
     Send(MessageNumber),
-    /// The last [`ClientEvent::HistoryPage`] of this query.
+    /// The latest [`ClientEvent::HistoryPage`] of this query. The client then requests the next page.
     Query(QueryNumber),
 }
 
-/// Reason why a message was not accepted. It is not in the outbox.
+/// Reason why `ClientCore::send` rejected a message. The message was not added to the outbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SendError {
     #[error("the outbox is full: too many messages wait for the server, or outcomes for the application")]

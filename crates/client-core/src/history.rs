@@ -1,4 +1,5 @@
-//! Reads the history of a conversation page by page, and searches it for messages whose answer was lost.
+//! Reads the history of a conversation page by page. Also searches the history to find out if the server has committed
+//! a message whose answer was lost.
 
 use iris_types::limits::{HISTORY_HELD_BYTES_MAX, ID_AHEAD_MS_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory};
@@ -8,14 +9,15 @@ use crate::outbox::InDoubt;
 use crate::pending_query::{Fate, SendLookupResult};
 use crate::{HistoryQuery, Outcome};
 
-/// Memory in bytes that a message in a history is assumed to take in addition to its body.
+/// Estimated memory in bytes of one history message without its body. Used to limit the memory that a query holds.
 const ENTRY_BYTES: usize = 128;
 
-/// State of a history query: the pages to read next. The application gets the messages ascending by `seq`.
+/// Paging state of a history query, which determines the next page to request. In every state, the application gets the
+/// messages ascending by `seq`.
 #[derive(Debug)]
 pub(crate) enum Plan {
-    /// The query asks for the newest messages of a direct conversation, and has read no page yet. If the first page has
-    /// too few, the query reads the `limit` messages up to the last one of that page, oldest first.
+    /// The query asks for the newest `limit` messages of a direct conversation, and has read no page yet. If they do
+    /// not fit one page, the query computes the `seq` of the oldest one and continues as `Forward` from there.
     Newest {
         from: HistoryFrom,
         limit: u64,
@@ -28,9 +30,9 @@ pub(crate) enum Plan {
     Backward(Backward),
 }
 
-/// State of a query for the newest messages of a group. A member may not see all of them, so the first `seq` to read
-/// cannot be computed. The query reads backward until it has found enough messages, and then reads those again for
-/// which the memory had no room.
+/// State of a query for the newest messages of a group. Some messages may be hidden from the user, so the first `seq`
+/// to read cannot be computed. The query therefore pages backward until it has found enough messages. If they do not
+/// fit in memory, it drops the newest ones and reads them again afterwards.
 #[derive(Debug)]
 pub(crate) struct Backward {
     from: HistoryFrom,
@@ -38,7 +40,8 @@ pub(crate) struct Backward {
     limit: u64,
     /// Number of messages found so far.
     count: u64,
-    /// The oldest messages found so far, ascending by `seq`.
+    /// Messages found so far, ascending by `seq`, kept for the application until the backward reading ends. The newest
+    /// ones are dropped if they exceed `HISTORY_HELD_BYTES_MAX`.
     held: Vec<HistoryEntry>,
     held_bytes: usize,
 }
@@ -53,8 +56,9 @@ pub(crate) enum More {
     Before(bool),
 }
 
-/// Result of processing a page. `entries` are messages for the application. `ended` is `None` if the query needs
-/// another page. Otherwise it is `true` if the history has more messages.
+/// Result of processing one page of history. `entries` are the messages to pass to the application now. `ended` is
+/// `None` if the query needs another page, and `Some(more)` if it is finished. `more` is `true` if the history has
+/// messages beyond the requested ones.
 #[derive(Debug)]
 pub(crate) struct Step {
     pub(crate) entries: Vec<HistoryEntry>,
@@ -128,8 +132,8 @@ impl Plan {
 }
 
 impl Backward {
-    /// Adds a page with older messages. The `Step` has the messages for the application once the backward reading has
-    /// ended. If newer messages were dropped to save memory, also returns the [`Plan`] that reads them again.
+    /// Processes the next older page. The returned `Step` has no messages until the backward reading has ended. The
+    /// returned [`Plan`] is `Some` if newer messages were dropped to save memory: the query reads them again with it.
     fn step(&mut self, mut page: Vec<HistoryEntry>, page_more: bool) -> (Option<Plan>, Step) {
         let wanted = self.limit - self.count;
         let surplus = (page.len() as u64).saturating_sub(wanted) as usize;
@@ -168,9 +172,10 @@ impl Backward {
     }
 }
 
-/// Searches a page of history for the message `send`, and returns if it was committed, is missing, or cannot be
-/// determined. Returns `None` if an older page can contain it, and sets `before` to the `seq` before which that page
-/// ends. The search ends at messages that are certainly older than `send`.
+/// Searches one page of history for the message `send`, to find out if the server has committed it.
+///
+/// Returns the result once the message is found, the page reaches messages that are certainly older, or the history
+/// ends. Otherwise returns `None` and sets `before` to the page's first `seq`, so that the caller reads the older page.
 pub(crate) fn search_page(
     send: &InDoubt,
     before: &mut Option<Seq>,

@@ -20,14 +20,16 @@ use crate::{ClientEvent, StoreOperation, UndeliveredEntry};
 /// Assumed size in bytes of an inbox entry that is not a message. It counts towards [`Inbox::unacknowledged_bytes`].
 const SMALL_ENTRY_BYTES: usize = 64;
 
-/// Progress of the device through the user's inbox. The offsets are those of the local database. They continue when the
-/// server is restored from a backup and its own offsets go back.
+/// Progress of the device through the user's inbox.
+///
+/// Offsets here are local offsets: the server's offset plus `base`. They keep growing even when the server is restored
+/// from a backup and its offsets go back.
 #[derive(Debug)]
 pub(crate) struct Inbox {
     /// Difference between an offset of the local database and the server's offset of the same entry. See
     /// [`crate::Restored::base`].
     base: Offset,
-    /// Offset of the last received entry. All entries up to it are stored, or are being stored.
+    /// Local offset of the last entry received from the server. All entries up to it are stored, or are being stored.
     received: Offset,
     /// Fingerprint of the entry at `received`. `None` if the entry has expired, or if this version does not know its
     /// kind.
@@ -35,12 +37,14 @@ pub(crate) struct Inbox {
     /// Cursor of this device as the server has stored it, received at the login. Its offset is the server's, not that
     /// of the local database.
     server_cursor: Cursor,
-    /// `true` if the server has confirmed on this connection that it has the entry at the device's cursor.
+    /// `true` once the server has accepted the device's cursor by answering a sync on this connection. Until then the
+    /// device sends no acknowledgements or read markers, because the server may have been restored from a backup.
     is_accepted: bool,
     stored: Offset,
     /// Offset up to which the device has acknowledged the inbox on this connection.
     acknowledged: Offset,
-    /// Bytes of the entries that were received since the last acknowledgement.
+    /// Approximate size in bytes of the entries received since the last acknowledgement. When it reaches a quarter of
+    /// the push window, the device acknowledges without further delay.
     unacknowledged_bytes: usize,
     /// Time since which stored entries wait for their acknowledgement to the server. `None` if none is waiting.
     unacknowledged_since: Option<Monotonic>,
@@ -48,13 +52,14 @@ pub(crate) struct Inbox {
     unprocessed: VecDeque<Offset>,
     sync: Sync,
     synced: bool,
-    /// Number of syncs that the server has refused since the last successful one.
+    /// Number of syncs that the server has refused since the last successful one. It determines the retry delay.
     refusals: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Sync {
-    /// The device has to sync, once all received entries are stored and the application has processed enough of them.
+    /// The device has to sync. It sends the request once all received entries are stored, and at most
+    /// `UNDELIVERED_ENTRIES_MAX` of them wait for the application.
     Needed,
     /// The server has refused the sync. The device repeats it at this time.
     At(Monotonic),
@@ -62,11 +67,12 @@ enum Sync {
     Live,
 }
 
-/// The server has sent an entry that does not follow the last one. The client has to open a new connection.
+/// Error: the server has sent an inbox entry whose offset skips entries that the device has not received. The client
+/// reconnects, and gets the missing entries with the next sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MissingEntries;
 
-/// A message of this device that is in the user's inbox, so the server has committed it.
+/// A message sent by this device, with the `seq` and the time at which the server has committed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct CommittedSend {
     pub(crate) conversation: ConversationId,
@@ -94,7 +100,7 @@ impl Inbox {
         }
     }
 
-    /// Passes those entries to the application that it had not processed when the client stopped.
+    /// Delivers again, at startup, the stored entries that the application had not processed before the last stop.
     pub(crate) fn redeliver(&mut self, undelivered: Vec<UndeliveredEntry>, outputs: &mut TurnOutputs) {
         for entry in undelivered {
             self.unprocessed.push_back(entry.offset());
@@ -117,9 +123,11 @@ impl Inbox {
         self.synced = false;
     }
 
-    /// Continues after the server was restored from a backup and does not have the entry at the device's cursor. The
-    /// device continues from the cursor that the server has stored, or from the beginning of the inbox if the server
-    /// has refused that cursor. Returns `false` if the server has refused the beginning, too.
+    /// Resets the device's position in the inbox, after the server has refused its cursor because it was restored from
+    /// a backup. Also notifies the application.
+    ///
+    /// The next sync starts at the cursor that the server has stored. If that is the refused one, it starts at the
+    /// beginning of the inbox. Returns `false`, and changes nothing, if the refused cursor was already the beginning.
     pub(crate) fn start_over(&mut self, outputs: &mut TurnOutputs) -> bool {
         let refused = self.remote(self.received);
         if refused == Offset::ZERO {
@@ -139,7 +147,7 @@ impl Inbox {
         true
     }
 
-    /// Returns `true` if the server has confirmed on this connection that it has the entry at the device's cursor.
+    /// Returns `true` once the server has accepted the device's cursor by answering a sync on this connection.
     pub(crate) const fn is_accepted(&self) -> bool {
         self.is_accepted
     }
@@ -180,8 +188,9 @@ impl Inbox {
         }
     }
 
-    /// Processes entries from the server. Skips those that the device already has. Returns the entries for messages
-    /// that this device has sent.
+    /// Stores inbox entries from the server and queues their events, skipping duplicates. `gap` has the first and last
+    /// offset of expired entries before them, if any. Returns the messages among them that this device has sent, so
+    /// that the caller can settle them in the outbox.
     pub(crate) fn take(
         &mut self,
         gap: Option<(Offset, Offset)>,
@@ -215,7 +224,8 @@ impl Inbox {
         Ok(own)
     }
 
-    /// Records the inbox entry of a message from this device. The server has sent only its offset, in the answer.
+    /// Advances the cursor over the inbox entry of a message that this device has sent. The server does not push this
+    /// entry, but includes its `offset` in the answer to the send.
     pub(crate) fn take_own_entry(
         &mut self,
         offset: Offset,
@@ -247,12 +257,12 @@ impl Inbox {
         }
     }
 
-    /// Returns the offset to acknowledge now. `None` if there is nothing new, or if it is better to wait.
+    /// Returns the server offset to acknowledge now, and records it as acknowledged. Returns `None` if there is nothing
+    /// new, or if the acknowledgement is delayed.
     ///
-    /// If the application has too many unprocessed entries, the device does not acknowledge, so the server stops
-    /// pushing and the memory of both sides stays limited. If pushes are coming in, the device waits a little for more
-    /// entries, because an acknowledgement of its own costs as much as a message. If `is_sending` is set, another frame
-    /// is sent anyway, and the device does not wait.
+    /// It is withheld while the application has too many unprocessed entries, so that the server stops pushing. It is
+    /// also delayed briefly to cover several pushes, because a separate acknowledgement costs as much as a message.
+    /// That short delay is skipped if `is_sending` is set, which means that another frame is being sent anyway.
     pub(crate) fn acknowledgement(&mut self, now: Monotonic, is_sending: bool) -> Option<Offset> {
         let has_none = self.stored <= self.acknowledged || !self.is_accepted;
         if has_none || self.unprocessed.len() > UNDELIVERED_ENTRIES_MAX {
@@ -314,7 +324,8 @@ impl Inbox {
         Ok(())
     }
 
-    /// Records that the entry at `offset` was received. Returns `false` if the device already has it.
+    /// Advances the cursor to the received entry at `offset`. Returns `false` if the device already has the entry, and
+    /// an error if entries before it are missing.
     fn advance(
         &mut self,
         offset: Offset,

@@ -7,19 +7,19 @@ use iris_types::{ErrorCode, Monotonic, Refusal};
 
 use crate::backoff::RetryDelay;
 
-/// State of the connection to the server, and data for the delay before the client connects again.
+/// State of the client's connection to the server, including the counters for the reconnect backoff.
 #[derive(Debug, Default)]
 pub(crate) struct Link {
     state: State,
     /// Number of failed or ended connections, on which the delay before the next one depends. It is reset by a
     /// connection that has lasted for [`STABLE_CONNECTION_MS`].
     failures: u32,
-    /// Number of logins that were repeated without a delay, since the last successful login.
+    /// Number of immediate login retries since the last successful login. It is limited by `LOGIN_REPEATS_MAX`.
     repeats: u32,
     ready_at: Option<Monotonic>,
-    /// Time at which the client disconnects from a server that is stopping. `None` if the server is not stopping.
+    /// Time at which the client disconnects from a server that has announced a drain. `None` if none was announced.
     leave_at: Option<Monotonic>,
-    /// `true` if the application knows that there is no connection.
+    /// `true` if `ClientEvent::Disconnected` was emitted since the last login, so that it is not emitted twice.
     loss_reported: bool,
 }
 
@@ -62,7 +62,7 @@ pub(crate) const fn after_refusal(code: ErrorCode) -> AfterRefusal {
 }
 
 impl Link {
-    /// Returns `true` at the first call. The driver then has to open the first connection.
+    /// Leaves the initial state. Returns `true` only at the first call: the caller then requests the first connection.
     pub(crate) fn start(&mut self) -> bool {
         let is_new = matches!(self.state, State::New);
         if is_new {
@@ -112,7 +112,8 @@ impl Link {
         self.loss_reported = false;
     }
 
-    /// Counts a login that is to be repeated without a delay. Returns `false` if there were too many.
+    /// Counts an immediate retry of a refused login. Returns `false` if there were more than `LOGIN_REPEATS_MAX` since
+    /// the last successful login: the client then backs off instead.
     pub(crate) fn may_repeat(&mut self) -> bool {
         self.repeats += 1;
         self.repeats <= LOGIN_REPEATS_MAX
@@ -144,7 +145,7 @@ impl Link {
         Some(self.leave_at.take().map_or(at, |leave_at| leave_at.max(now)))
     }
 
-    /// Prepares another login, for which the driver connects again immediately.
+    /// Drops the connection for an immediate retry of the login, without counting a failure for the backoff.
     pub(crate) fn repeat(&mut self) {
         self.state = State::ConnectRequested;
         self.ready_at = None;
@@ -161,13 +162,14 @@ impl Link {
         !std::mem::replace(&mut self.loss_reported, true)
     }
 
-    /// Returns the next deadline of the connection, `None` if there is none.
+    /// Returns the time of the connection's next timer: a ping, a timeout, or leaving a draining server. `None` if no
+    /// connection is open or no timer is running.
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
         let State::Open(connection) = &self.state else { return None };
         [connection.deadline(), self.leave_at].into_iter().flatten().min()
     }
 
-    /// Returns `true` if the server is stopping, and the client has to leave it now.
+    /// Returns `true` if the server has announced a drain, and the time to disconnect from it has come.
     pub(crate) fn must_leave(&self, now: Monotonic) -> bool {
         self.is_open() && self.leave_at.is_some_and(|at| at <= now)
     }

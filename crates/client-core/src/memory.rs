@@ -25,17 +25,18 @@ pub struct MemoryDatabase {
     targets: BTreeMap<ConversationId, Target>,
     read_marks: BTreeMap<Target, Seq>,
     messages: BTreeMap<(ConversationId, Seq), Body>,
-    /// Ids of the received messages.
+    /// Ids of the messages received since the server was last restored from a backup. A restore moves them to `former`.
     received: BTreeSet<MessageId>,
-    /// Ids of the messages that were received before the server was restored from a backup.
+    /// Ids of the messages received before the server was restored from a backup. If the server sends one of them
+    /// again, the application does not get it a second time.
     former: BTreeSet<MessageId>,
-    /// Changes that are not durable yet.
+    /// Changes added by `queue` and not yet applied, oldest first. A simulated crash loses them.
     queued: VecDeque<(StoreToken, Vec<StoreOperation>)>,
 }
 
 impl MemoryDatabase {
-    /// Stores the changes of one [`crate::Output::Store`]. Returns the offsets for the argument `repeated` of
-    /// [`crate::ClientCore::stored`].
+    /// Applies the changes of one [`crate::Output::Store`] immediately. Returns the offsets of duplicate messages, to
+    /// be passed as `repeated` to [`crate::ClientCore::stored`].
     pub fn apply(&mut self, operations: Vec<StoreOperation>) -> Vec<Offset> {
         operations.into_iter().filter_map(|operation| self.apply_one(operation)).collect()
     }
@@ -51,14 +52,15 @@ impl MemoryDatabase {
         !self.queued.is_empty()
     }
 
-    /// Stores the oldest changes of the queue. Returns the arguments for [`crate::ClientCore::stored`].
+    /// Applies the oldest queued changes. Returns the arguments for [`crate::ClientCore::stored`], `None` if the queue
+    /// is empty.
     pub fn apply_next(&mut self) -> Option<(StoreToken, Vec<Offset>)> {
         let (token, operations) = self.queued.pop_front()?;
         Some((token, self.apply(operations)))
     }
 
-    /// Stores the queued changes, up to the application's last report of processed events. This models an application
-    /// that stores its own results in the same transaction, so that a crash loses both or nothing.
+    /// Applies the queued changes up to the last one that marks an event as processed. This simulates an application
+    /// that commits its own results together with that mark, so that a crash cannot make it process an event twice.
     pub fn apply_reports(&mut self) {
         let is_report = |operation: &StoreOperation| {
             matches!(operation, StoreOperation::SetShown(_) | StoreOperation::DropSettled(_))

@@ -32,7 +32,7 @@ pub(crate) struct Outbox {
     queue: BTreeSet<MessageNumber>,
     /// Lanes that may not send for some time after a refusal, with the time at which they open again.
     timers: BTreeSet<(Monotonic, Target)>,
-    /// Number of messages that use the send window, because they are in flight or about to be.
+    /// Number of messages that count against the send window: those in flight, and those whose id is being stored.
     in_window: usize,
     body_bytes: usize,
     /// Settled messages whose result the application has not processed.
@@ -44,7 +44,7 @@ pub(crate) struct Outbox {
 struct Pending {
     unsent: UnsentMessage,
     state: State,
-    /// `true` if the message was sent with its current id since the client started.
+    /// `true` if sent with its current id since the client started. Only the planted bug `ClientRenamesRetry` reads it.
     was_sent: bool,
     /// Id of the lane's previous message, as the last request for this message named it. `None` if it named none.
     previous: Option<MessageId>,
@@ -56,11 +56,11 @@ enum State {
     Accepting,
     /// The message waits in the queue, or for its lane to open.
     Waiting,
-    /// The id of the message is being stored on the device.
+    /// The message's id is being written to the local database. The message is sent only after that.
     StoringId,
     InFlight,
-    /// The server refuses the id, because it is too old. The client searches the history of the conversation for the
-    /// message.
+    /// The server has refused the id as too old. The client searches the conversation's history to find out if an
+    /// earlier attempt was committed.
     LookedUp,
 }
 
@@ -75,7 +75,7 @@ struct Lane {
     /// Numbers of the messages in the lane, ascending.
     sends: VecDeque<MessageNumber>,
     state: LaneState,
-    /// Number of refusals since a message of the lane was last settled.
+    /// Number of refusals since a message of the lane was last settled. It determines the retry delay.
     refusals: u32,
 }
 
@@ -126,12 +126,13 @@ impl Outbox {
         self.sends.len()
     }
 
-    /// Returns the number of messages that use the send window.
+    /// Returns the number of messages that count against the send window: in flight, or having their id stored.
     pub(crate) const fn in_window(&self) -> usize {
         self.in_window
     }
 
-    /// Adds a message to the outbox. If it has no id, and `new_id` is `None`, it gets an id when it is sent.
+    /// Adds a message to the outbox and returns its number. Without an id it gets `new_id`, or else one when first
+    /// sent.
     pub(crate) fn accept(
         &mut self,
         message: NewMessage,
@@ -154,7 +155,7 @@ impl Outbox {
         Ok(number)
     }
 
-    /// Puts a message into the queue for sending, because the local database has now stored it, or its new id.
+    /// Queues a message for sending, once the local database has stored the message or its new id.
     pub(crate) fn row_stored(&mut self, number: MessageNumber) {
         if matches!(self.state(number), Some(State::Accepting | State::StoringId)) {
             self.set_state(number, State::Waiting);
@@ -183,13 +184,14 @@ impl Outbox {
         }
     }
 
-    /// Removes the first message from the queue. Returns its number.
+    /// Removes the oldest message from the queue of those ready to be sent. Returns its number, `None` if there is
+    /// none.
     pub(crate) fn pop(&mut self) -> Option<MessageNumber> {
         self.queue.pop_first()
     }
 
-    /// Returns the message to send, or the reason why it has to wait. `new_message_id` creates an id with the current
-    /// time.
+    /// Tries to send message `number`. Returns its request, or the reason why it has to wait. `new_message_id` is
+    /// called if the message needs an id.
     pub(crate) fn attempt(
         &mut self,
         number: MessageNumber,
@@ -255,8 +257,8 @@ impl Outbox {
         is_this.then_some(*number)
     }
 
-    /// Processes the refusal of a message because the one before it is not committed. If that one has been settled or
-    /// has a new id, the refused message is sent again immediately. Otherwise its lane is closed for a while.
+    /// Processes an `OutOfOrder` refusal: the predecessor that the request named is not committed. If the predecessor
+    /// has since been settled or got a new id, resends the message at once. Otherwise closes the lane until a retry.
     pub(crate) fn refused_order(&mut self, number: MessageNumber, retry: RetryDelay) {
         let Some(pending) = self.sends.get(&number).filter(|pending| pending.state == State::InFlight) else {
             return; // The inbox has already shown that the message is committed.
@@ -411,7 +413,7 @@ impl Outbox {
         MessageAttempt::Transmit(SendMessage { id, to: to.clone(), previous, body: body.clone() })
     }
 
-    /// Gives a message a new id, which the server has never seen.
+    /// Gives a message the new id `id`, and stores it in the local database before the message is sent again.
     fn replace_id(&mut self, number: MessageNumber, id: MessageId, outputs: &mut TurnOutputs) {
         let Some(pending) = self.sends.get_mut(&number) else { return defect("a renamed send is settled") };
         let former = pending.unsent.id.replace(id);
@@ -477,14 +479,14 @@ impl Outbox {
 }
 
 impl Lane {
-    /// Returns the unsettled message before `number` in the lane, `None` if there is none.
+    /// Returns the message that directly precedes `number` in the lane, `None` if `number` is the first.
     fn before(&self, number: MessageNumber) -> Option<MessageNumber> {
         let at = self.sends.binary_search(&number).ok()?;
         self.sends.get(at.checked_sub(1)?).copied()
     }
 
-    /// Returns `true` if a closed lane opens now, because one of its messages was settled. `state` is the last state of
-    /// this message. `failed` is `true` if the server has refused it for good.
+    /// Returns `true` if this closed lane should reopen now that one of its messages is settled. `state` is the last
+    /// state of that message. `failed` is `true` if the server has refused it for good.
     fn opens_early(&self, state: State, failed: bool) -> bool {
         match self.state {
             LaneState::Open => false,

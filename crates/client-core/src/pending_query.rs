@@ -65,10 +65,10 @@ enum QueryKind {
         seq: Seq,
         page: ReceiptPage,
     },
-    /// A request with a single answer. It can be sent again after a reconnect, because a second attempt has no further
-    /// effect.
+    /// A request whose answer has only one page. It is idempotent, so it can be sent again after a reconnect.
     Plain(Request),
-    /// A change that must happen only once. All attempts have the same id, by which the server recognises them.
+    /// The creation or a change of a group, which must not be applied twice. All attempts carry the same `id`, so that
+    /// the server detects retries. `id` is `None` until the first attempt.
     IdempotentChange {
         id: Option<MessageId>,
         change: IdempotentChange,
@@ -93,13 +93,14 @@ pub(crate) struct SendLookupResult {
     pub(crate) fate: Fate,
 }
 
-/// Fate of a message that the server may have committed, as the history of its conversation shows it.
+/// Conclusion of a history search for a message whose answer was lost: settled, never committed, or unknown.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Fate {
     Settled(Outcome),
     /// The message was not committed. It never will be, because the server refuses its id from now on.
     Missing,
-    /// The history cannot be read, or does not go back far enough.
+    /// The search could not tell if the message was committed: the history cannot be read, or does not go back far
+    /// enough. The message is reported as failed.
     Unknown,
 }
 
@@ -123,8 +124,8 @@ impl PendingQueries {
         Ok(self.insert(QueryKind::of(query)))
     }
 
-    /// Starts to search the history for a message that the server may have committed. There is no limit on such
-    /// searches, because each recipient has at most one.
+    /// Starts a history search for a message that the server may have committed. Such searches are not subject to
+    /// `QUERIES_MAX`, so that they cannot be rejected.
     pub(crate) fn look_up(&mut self, send: InDoubt) {
         self.insert(QueryKind::Lookup { send, before: None });
     }
@@ -135,8 +136,8 @@ impl PendingQueries {
         }
     }
 
-    /// Returns the requests to send now, and records them as sent. `new_message_id` creates an id with the current
-    /// time.
+    /// Returns the requests of the queries that are due, and records them as in flight. `new_message_id` provides the
+    /// id for a creation or change of a group that has none yet.
     pub(crate) fn due(
         &mut self,
         now: Monotonic,
@@ -157,7 +158,7 @@ impl PendingQueries {
         self.queries.values().filter_map(time).min()
     }
 
-    /// Continues with the next part of the answer, because the application has processed the previous one.
+    /// Lets query `number` request its next page, because the application has processed the previous one.
     pub(crate) fn part_handled(&mut self, number: QueryNumber) {
         if let Some(query) = self.queries.get_mut(&number)
             && query.state == State::Held
@@ -178,8 +179,8 @@ impl PendingQueries {
         }
     }
 
-    /// Ends a query that the server has refused for good. If it was the search for a message, returns that the
-    /// message's fate is unknown.
+    /// Ends a query that the server has refused for good. For a history search, returns a result with `Fate::Unknown`.
+    /// For a query of the application, emits `QueryFailed` and returns `None`.
     pub(crate) fn refused(
         &mut self,
         number: QueryNumber,
@@ -194,8 +195,8 @@ impl PendingQueries {
         None
     }
 
-    /// Processes an answer, or one page of it. If the query was the search for a message, returns the result once it is
-    /// known.
+    /// Processes an answer to a query, or one page of it, and emits the events for the application. Returns `Some` only
+    /// if this answer finishes a history search for a message of the outbox.
     pub(crate) fn answered(
         &mut self,
         number: QueryNumber,
@@ -241,7 +242,7 @@ enum AnswerStep {
     Part(ClientEvent),
     /// The query is answered. The application gets the last part, if there is one, and the final event.
     Last(Option<ClientEvent>, ClientEvent),
-    /// The search for a message has a result.
+    /// The history search for a message of the outbox is finished, with this result.
     LookedUp(SendLookupResult),
 }
 
@@ -335,8 +336,8 @@ fn history(
     }
 }
 
-/// Adds a page to `items`. Returns `None` if another page is needed. Otherwise returns `true` if the server has more
-/// than `limit` items.
+/// Appends a page to `items`, up to `limit` items. `more` is `true` if the server has further pages. Returns `None` if
+/// another page has to be requested, otherwise `Some(true)` if the server has items beyond `limit`, or `Some(false)`.
 fn extend<T>(items: &mut Vec<T>, page: Vec<T>, limit: u64, more: bool) -> Option<bool> {
     items.extend(page);
     let count = items.len() as u64;

@@ -8,8 +8,8 @@ use iris_types::{
     ConversationId, Flags, GroupChange, GroupDescription, GroupTitle, Policy, Seq, Target, UserId,
 };
 
-/// A query for [`crate::ClientCore::ask`]. Each query ends with one event that has its number. The variants name this
-/// event. If the server refuses the query, it is [`crate::ClientEvent::QueryFailed`].
+/// A query for [`crate::ClientCore::ask`]. Each query ends with one event that carries its query number. That is the
+/// event documented on the variant, or [`crate::ClientEvent::QueryFailed`] if the server refuses the query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Query {
     /// A request with a single answer. Ends with [`crate::ClientEvent::Done`], `Devices`, `Group`, `Settings` or
@@ -84,7 +84,7 @@ pub struct NewGroup {
     pub members: Vec<UserId>,
 }
 
-/// Reason why a query was not accepted. The client does not send it.
+/// Reason why `ClientCore::ask` rejected a query without sending it to the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QueryError {
     #[error("too many queries wait for their answers")]
@@ -100,7 +100,7 @@ pub enum QueryError {
 }
 
 impl Query {
-    /// Checks the query. Refuses those that every server would refuse.
+    /// Returns an error if every server would refuse the query, for example because it exceeds a limit of the protocol.
     pub(crate) fn check(&self) -> Result<(), QueryError> {
         match self {
             Self::Request(request) => check_request(request),
@@ -145,8 +145,8 @@ const fn is_plain(answer: AnswerKind) -> bool {
 }
 
 impl NewGroup {
-    /// Returns `true` if the request that creates the group fits one frame. 32 bytes are enough for request id, message
-    /// id, policy and lengths.
+    /// Returns `true` if the group has an allowed number of members, and the request that creates it fits one frame.
+    /// The estimate allows 32 bytes for request id, message id, policy and length fields.
     fn fits(&self) -> bool {
         let names: usize = self.members.iter().map(|member| 1 + member.as_bytes().len()).sum();
         let bytes = 32 + self.title.as_bytes().len() + self.description.as_bytes().len() + names;

@@ -21,7 +21,7 @@ pub(crate) struct ReadMarks {
 struct PendingMark {
     up_to: Seq,
     state: State,
-    /// Queries that are answered when the server confirms a marker, each with the `seq` that it asked for.
+    /// `MarkRead` queries of the application that wait for the server's answer, each with the `seq` that it marks.
     queries: Vec<(QueryNumber, Seq)>,
     refusals: u32,
 }
@@ -52,7 +52,8 @@ impl ReadMarks {
         self.marks.values().all(|waiting| matches!(waiting.state, State::Paused(_)))
     }
 
-    /// Accepts a new read marker for `target`.
+    /// Stores a new read marker for `target` and schedules it for sending. `query` is answered once the server has
+    /// confirmed or refused it. Fails if too many markers or queries are waiting.
     pub(crate) fn mark(
         &mut self,
         MarkRead { target, up_to }: MarkRead,

@@ -26,7 +26,7 @@ pub(crate) struct Requests {
 }
 
 impl Requests {
-    /// Returns an id that no unanswered request has. It is never 0 or `u32::MAX`, which the server uses itself.
+    /// Returns a request id that no unanswered request has. It is never 0 or `u32::MAX`, which the server reserves.
     pub(crate) fn fresh(&mut self) -> RequestId {
         loop {
             self.last = if self.last >= u32::MAX - 1 { 1 } else { self.last + 1 };
@@ -50,8 +50,8 @@ impl Requests {
         self.waiting.clear();
     }
 
-    /// Returns the time at which the oldest request has waited too long for its answer. It is the one with the lowest
-    /// id, except when the ids begin again after four billion requests.
+    /// Returns the time at which the oldest unanswered request times out, `None` if there is none. The request with the
+    /// lowest id is taken as the oldest, which is wrong only when the ids wrap around.
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
         self.waiting.first_key_value().map(|(_, (_, at))| at.plus_millis(ANSWER_MS_MAX))
     }

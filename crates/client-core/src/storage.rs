@@ -12,8 +12,8 @@ pub struct StoreToken(pub u64);
 /// Number of a message that this device sends. Later messages have greater numbers, and a database never uses a number
 /// twice.
 ///
-/// The message id cannot serve for this. It is created at the first attempt to send, because the server's time is not
-/// known before.
+/// The message id cannot identify a message locally. It contains the server's time, so a message written offline gets
+/// its id only when it is first sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageNumber(pub u64);
 
@@ -36,15 +36,15 @@ pub struct UnsentMessage {
     pub number: MessageNumber,
     pub to: Target,
     pub body: Body,
-    /// Id of the message. `None` until the first attempt to send it. If there is an id, the server may have got the
-    /// message.
+    /// Id of the message. `None` if the message was accepted offline and has not been sent yet. Once there is an id,
+    /// the server may have received the message.
     pub id: Option<MessageId>,
     /// `true` if the application has chosen the message id.
     pub id_given: bool,
     pub reference: Option<Bytes>,
 }
 
-/// A message with its final result.
+/// A message that has left the outbox, with its final result: committed by the server, or refused for good.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SettledMessage {
     pub number: MessageNumber,
@@ -92,15 +92,16 @@ pub enum StoreOperation {
     /// Adds an entry that the application has not processed, under its offset. If it is a message, also adds it to its
     /// conversation, and stores the target of the conversation.
     ///
-    /// If the database had the message before a [`Self::StartOver`], the application does not get it again: the change
-    /// only adds it to its conversation, and its offset is passed to [`crate::ClientCore::stored`] as `repeated`.
+    /// A message that the database already had before a [`Self::StartOver`] is a duplicate. It is only added to its
+    /// conversation, and the driver passes its offset to [`crate::ClientCore::stored`] in `repeated`.
     PutReceived { offset: Offset, item: InboxItem },
     /// Adds the notice that the entries from `first` to `last` have expired. It has the offset `last`, and stays until
     /// the application has processed it.
     PutGap { first: Offset, last: Offset },
-    /// Removes the entries up to this offset from those that the application has not processed.
+    /// Removes the unprocessed inbox entries up to and including this offset, because the application has now processed
+    /// them. Messages stay in their conversations.
     SetShown(Offset),
-    /// Stores the cursor: the device has all entries up to it.
+    /// Stores the device's cursor. The device has received all inbox entries up to it, and the next sync starts there.
     SetCursor(Cursor),
     /// Adds the notice that the server was restored from a backup. It has the offset `at`, which also becomes
     /// [`Restored::base`]. Removes all messages and read markers, but keeps entries that the application has not
@@ -144,12 +145,12 @@ impl UndeliveredEntry {
 /// Content of the local database when the client starts. A new database is empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Restored {
-    /// Cursor up to which the device has the inbox.
+    /// Cursor up to which the device has stored the user's inbox. Its offset is the server's offset plus `base`.
     pub cursor: Cursor,
     /// Difference between offsets of the database and those of the server: the offset of the last
     /// [`StoreOperation::StartOver`], 0 if there was none.
     pub base: Offset,
-    /// Greatest number that a message of this database ever had.
+    /// Greatest `MessageNumber` assigned so far, 0 if none. New messages get greater numbers.
     pub last_number: MessageNumber,
     /// Messages in the outbox, ascending by number.
     pub unsent: Vec<UnsentMessage>,

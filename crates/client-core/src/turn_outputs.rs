@@ -10,9 +10,9 @@ use crate::{ClientEvent, MessageNumber, Output, StoreOperation, StoreToken};
 #[derive(Debug)]
 pub(crate) enum AfterStored {
     Event(ClientEvent),
-    /// The outbox on the device has the message, so it can be sent.
+    /// A new message is durable in the outbox. Report `ClientEvent::Accepted`, and queue the message for sending.
     Accepted(MessageNumber),
-    /// The outbox on the device has the message's id, so the message can be sent.
+    /// The id of a message in the outbox is durable. Queue the message for sending.
     IdStored(MessageNumber),
     /// The device has stored all inbox entries up to this offset, so it can acknowledge them.
     Cursor(Offset),
@@ -56,7 +56,7 @@ impl TurnOutputs {
         self.shown = self.shown.max(Some(shown));
     }
 
-    /// Returns `true` if all changes are stored: none is left here, and the driver has confirmed all that it got.
+    /// Returns `true` if no database change is waiting to be passed to the driver or to be confirmed by it.
     pub(crate) fn is_empty(&self) -> bool {
         self.stores.is_empty()
             && self.operations.is_empty()
@@ -65,7 +65,7 @@ impl TurnOutputs {
             && self.shown.is_none()
     }
 
-    /// Returns the steps that can follow now, because all changes up to `token` are stored.
+    /// Removes and returns the steps that were waiting for the `Output::Store`s up to `token`, which are now durable.
     pub(crate) fn stored(&mut self, token: StoreToken) -> Vec<AfterStored> {
         let mut done = Vec::new();
         while self.stores.front().is_some_and(|(front, _)| *front <= token) {
@@ -76,8 +76,9 @@ impl TurnOutputs {
         done
     }
 
-    /// Combines the changes of this turn into one [`Output::Store`], for which the collected steps then wait. Returns
-    /// these steps instead if nothing is to be stored and no earlier store is under way, so that they can run now.
+    /// Emits the database changes of this turn as one [`Output::Store`]. The turn's `AfterStored` steps wait until all
+    /// stores so far are durable. Returns the steps if no store is outstanding, so that the caller runs them now.
+    /// Otherwise returns an empty list.
     pub(crate) fn finish(&mut self) -> Vec<AfterStored> {
         if let Some(cursor) = self.cursor.take() {
             self.operations.push(StoreOperation::SetCursor(cursor));

@@ -40,8 +40,8 @@ impl TypingUsers {
         true
     }
 
-    /// Records that this device has sent a message. It ends the user's typing notice without another frame, because the
-    /// readers' devices end the notice when the message arrives.
+    /// Forgets this device's typing notice for `target`, because the user has sent a message there. No stop notice is
+    /// needed: the recipients end the notice when the message arrives.
     pub(crate) fn sent(&mut self, target: &Target) {
         self.last_sent.remove(target);
     }
@@ -90,7 +90,8 @@ impl TypingUsers {
         }
     }
 
-    /// Ends all typing notices of others, because without a connection their end is not reported.
+    /// Reports all other users as no longer typing, because their stop notices cannot arrive without a connection. Also
+    /// forgets the notices that this device has sent.
     pub(crate) fn connection_lost(&mut self, outputs: &mut TurnOutputs) {
         self.last_sent.clear();
         self.timers.clear();

@@ -7,10 +7,11 @@ use crate::backoff::RetryDelay;
 use crate::turn_outputs::TurnOutputs;
 use crate::{ClientEvent, QueryError, QueryNumber};
 
-/// Number of a list of watched users. It tells to which list an answer belongs.
+/// Sequence number of a list of watched users, incremented whenever the application sets a new list. It tells answers
+/// for the current list from answers for replaced ones.
 pub(crate) type ListNumber = u64;
 
-/// The latest list of watched users, and the state of its transmission.
+/// The latest list of users whose presence the device watches, and whether it still has to be sent to the server.
 #[derive(Debug, Default)]
 pub(crate) struct Watch {
     items: Vec<PresenceTarget>,
@@ -24,7 +25,7 @@ pub(crate) struct Watch {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum State {
-    /// The server has confirmed the list, or the list is empty.
+    /// Nothing has to be sent: the server has confirmed the list of watched users, or the list is empty.
     #[default]
     Known,
     Due,
@@ -73,7 +74,8 @@ impl Watch {
         self.answered(number, outputs, |query| ClientEvent::Done { query });
     }
 
-    /// Processes a final refusal of a list. The device then watches nobody.
+    /// Processes a permanent refusal of the watch list `number`, and fails the queries that wait for it. If it is the
+    /// current list, clears it, so that it is not sent again.
     pub(crate) fn refused(&mut self, number: ListNumber, refusal: Refusal, outputs: &mut TurnOutputs) {
         if number == self.number {
             self.items.clear();

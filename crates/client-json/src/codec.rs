@@ -20,7 +20,7 @@ pub struct EventCodec {
     device: DeviceId,
 }
 
-/// A message from the inbox, from a history, or from this device, with all that its JSON event needs.
+/// Common view of a message from the inbox, a history or this device, from which its JSON event is built.
 struct Source<'a> {
     conversation: ConversationId,
     seq: Seq,
@@ -245,8 +245,8 @@ impl EventCodec {
     }
 }
 
-/// Returns the JSON fields of a group change that the user `by` made. The field `user` names the member whom the change
-/// is about, such as a removed one. If it is about nobody else, for example a new title, the field names `by`.
+/// Returns the JSON fields of a group change made by the user `by`. The field `user` is the affected member, for
+/// example the removed one. For changes that affect no other member, such as a new title, it is `by`.
 fn change_fields(by: &UserId, change: &Change) -> ChangeFields {
     let user = match change {
         Change::Invited(user) | Change::Added(user) | Change::Removed(user) | Change::Role(_, user) => user,
@@ -281,7 +281,7 @@ fn settings_event(settings: Settings, at: Option<Timestamp>) -> Event {
     })
 }
 
-/// Returns the name of a member's role, or `invited` without a role.
+/// Returns the name of a role in a group, or `invited` for `None`, which stands for a user who is only invited.
 fn role_name(role: Option<Role>) -> &'static str {
     role.map_or("invited", Role::name)
 }

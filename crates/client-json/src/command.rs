@@ -40,7 +40,8 @@ pub const NAMES: [&str; 28] = [
     "quit",
 ];
 
-/// A command, with the value `ref` that the application gave it. Events that answer the command repeat this value.
+/// One parsed line of JSON input: the command or the reason why it is invalid, and its `ref` value, if any. Events that
+/// answer the command repeat the `ref`.
 #[derive(Debug, PartialEq)]
 pub struct Line {
     pub command: Result<Command, BadCommand>,
@@ -57,7 +58,8 @@ pub enum Command {
     },
     Ask(Query),
     About(Place, About),
-    /// Reads the presence of users. If `watch` is set, also reports each change.
+    /// Reads the presence of `users`. If `watch` is set, also reports each later change. `group` optionally names a
+    /// group that they share with this user, which makes them contacts.
     Presence {
         users: Vec<UserId>,
         group: Option<ConversationId>,
@@ -77,7 +79,8 @@ pub enum Place {
     Conversation(ConversationId),
 }
 
-/// A command that concerns one conversation. [`Command::About`] names the conversation separately.
+/// Action of a command on one conversation: mark as read, get receipts, set flags, or send a typing notice.
+/// [`Command::About`] pairs it with the conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum About {
     Read(Seq),
@@ -151,7 +154,8 @@ impl Line {
     }
 }
 
-/// Finds the value `ref` in a text that is not a valid command: the last readable value of a field with this name.
+/// Extracts `ref` from a text that may not be valid JSON, by searching for the last `"ref":` that a JSON value follows.
+/// Returns `None` if there is none.
 fn reference_in(text: &str) -> Option<Value> {
     text.rmatch_indices("\"ref\"").find_map(|(at, name)| {
         let value = text.get(at + name.len()..)?.trim_start().strip_prefix(':')?;

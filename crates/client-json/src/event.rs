@@ -8,7 +8,8 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-/// An event for the application, as JSON. Only events that local databases store can be read back from JSON.
+/// An event for the application, serialised as JSON. Only the variants that a local database stores can be
+/// deserialised.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
@@ -22,8 +23,8 @@ pub enum Event {
     Sent(Sent),
     Message(Message),
     Member(Member),
-    /// The end of the answer to a history command. `with` is the other member of a direct conversation, `group` the id
-    /// of a group.
+    /// The end of the answer to a `history` command. The conversation is named by `with` (the other user) or `group`
+    /// (the group's id). `count` messages were returned, and `more` is `true` if further ones exist in that direction.
     #[serde(skip_deserializing)]
     HistoryEnd {
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -240,7 +241,8 @@ pub struct Summary {
     pub last: Last,
 }
 
-/// Beginning of the last message of a conversation. `text` is `null` if the message is not text.
+/// Preview of the last message of a conversation. `text` is the beginning of a text message. Otherwise it is `null`,
+/// and `change` describes a change of a group, or `kind` is the kind of the body.
 #[derive(Clone, PartialEq, Serialize)]
 pub struct Last {
     pub from: String,
@@ -252,7 +254,8 @@ pub struct Last {
     pub change: Option<ChangeFields>,
 }
 
-/// State of a conversation for the user. All of the user's devices show the same.
+/// The event `conversation`: the user's read marker, unread count and flags for one conversation, as changed at the
+/// time `at`. All devices of the user share this state.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Conversation {
     pub conversation: String,
@@ -272,15 +275,15 @@ pub struct FlagFields {
     pub blocked: bool,
 }
 
-/// `seq` of the last message that was received, and of the last one that was read: in some events by a single member,
-/// in others by every member of the conversation.
+/// Receipt markers: the `seq` of the last message received (`delivered`) and of the last one read. In `GroupReceipt`
+/// they hold for all members, elsewhere for one member.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Marks {
     pub delivered: u64,
     pub read: u64,
 }
 
-/// Messages that the other member of a direct conversation has received and read.
+/// The event `receipt`: up to which messages `user`, the other member of a direct conversation, has received and read.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Receipt {
     pub conversation: String,
@@ -290,7 +293,8 @@ pub struct Receipt {
     pub at: u64,
 }
 
-/// Number of members who have received and read the user's last message in a group. `seq` is the place of that message.
+/// The event `group_receipt`: how many of a group's `members` have received (`delivered`) and `read` the user's last
+/// message there. `seq` identifies that message.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct GroupReceipt {
     pub conversation: String,
@@ -311,7 +315,8 @@ pub struct Reader {
     pub marks: Marks,
 }
 
-/// Description of a group.
+/// Details of a group in the event `group`. `members` and `invited` are counts, `role` is the role of the client's
+/// user, and `seq` is that of the group's last message.
 #[derive(Clone, PartialEq, Serialize)]
 pub struct Group {
     pub name: String,
@@ -363,8 +368,8 @@ pub struct Device {
     pub current: bool,
 }
 
-/// Refusal of a command by the server or the client. If a sent message has failed, `id`, `to` and `group` are those of
-/// the message.
+/// The event `error`: the server or the client has refused a command. `id`, `to` and `group` are set only if sending a
+/// message has failed, and identify that message and its recipient.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct ErrorEvent {
     pub code: u16,

@@ -216,7 +216,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
     }
 }
 
-/// Returns the command about a group with this name, converted from its JSON fields.
+/// Parses the JSON fields of the group command `name`, such as `group_invite` or `roster`. Fails for other names.
 fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
     let change = |group: &str, change| Ok(ask(Query::ChangeGroup { group: id("group", group)?, change }));
     let about_user = |fields, of: fn(UserId) -> GroupChange| {
@@ -348,8 +348,8 @@ fn read<T: DeserializeOwned>(fields: Value) -> Result<T, BadCommand> {
     serde_json::from_value(fields).map_err(|error| BadCommand::Fields(without_value(&error.to_string())))
 }
 
-/// Removes the value from an error message like `invalid type: string "a text", expected u64`, because it can be
-/// private.
+/// Removes the quoted input from a serde error such as `invalid type: string "a text", expected u64`, because the input
+/// can be private.
 fn without_value(message: &str) -> String {
     match (message.find(" \""), message.rfind("\", expected")) {
         (Some(from), Some(to)) if from < to => {

@@ -44,7 +44,7 @@ pub struct UnsentRow {
     group: Option<String>,
     #[serde(flatten)]
     content: Content,
-    /// Message id. `null` until the first attempt to send the message.
+    /// Message id. `null` if the message was accepted offline and has not been sent yet.
     id: Option<String>,
     id_given: bool,
     #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
@@ -101,8 +101,7 @@ impl TryFrom<UnsentRow> for UnsentMessage {
     }
 }
 
-/// Parses a stored row that tells by which target requests name a conversation. Returns the id of the conversation and
-/// that target.
+/// Parses a stored pair of a conversation id and the target by which requests name that conversation.
 ///
 /// # Errors
 /// [`InvalidRow`] if one of them is not valid.

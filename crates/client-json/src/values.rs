@@ -24,8 +24,8 @@ pub fn reference_bytes(reference: &Value) -> Bytes {
     reference.to_string().into()
 }
 
-/// Converts the bytes that [`reference_bytes`] has returned for a message back into JSON. `None` if they are no JSON,
-/// because another program has stored them.
+/// Parses the stored bytes of a message's `ref`, the inverse of [`reference_bytes`]. Returns `None` if they are not
+/// JSON, which can happen if another program stored them.
 #[must_use]
 pub fn reference_value(reference: &Bytes) -> Option<Value> {
     serde_json::from_slice(reference).ok()
@@ -47,7 +47,8 @@ pub(crate) fn target(
     }
 }
 
-/// Returns a direct conversation as (name of the other member, `None`), and a group as (`None`, id of the group).
+/// Splits a target into the two JSON fields for it: `(Some(user name), None)` for a direct conversation, and `(None,
+/// Some(group id))` for a group.
 pub(crate) fn target_fields(target: &Target) -> (Option<String>, Option<String>) {
     match target {
         Target::User(user) => (Some(user.to_string()), None),

@@ -21,8 +21,8 @@ pub struct Machine(crate::Machine);
 
 #[wasm_bindgen]
 impl Machine {
-    /// Creates the client from the content of its local database. Throws a text if a name is not valid or the database
-    /// is damaged.
+    /// Creates the client. `restored` is the content of its local database as JSON, and `seed` is a new random number.
+    /// Throws a string if the user or device name is invalid, or if the database is damaged.
     #[wasm_bindgen(constructor)]
     pub fn new(user: &str, device: &str, restored: &str, seed: u64) -> Result<Self, String> {
         crate::Machine::new(user, device, restored, seed).map(Self).map_err(|error| error.to_string())

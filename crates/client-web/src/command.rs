@@ -5,7 +5,7 @@ use iris_client_json::{About, BadCommand, Command, ErrorEvent, Line, NAMES, Plac
 use iris_types::request::Request;
 use iris_types::{ErrorCode, PresenceTarget};
 
-/// Commands that exist only in `iris chat --json`.
+/// Names of the commands that only `iris chat --json` has, and that a web application cannot use.
 const OF_LINES: [&str; 2] = ["handled", "quit"];
 
 /// Reason why a command was refused. Such a command has changed nothing.
@@ -13,8 +13,8 @@ const OF_LINES: [&str; 2] = ["handled", "quit"];
 pub enum CommandError {
     #[error("{0}")]
     BadCommand(#[from] BadCommand),
-    /// This device has never seen the conversation. If an application has only its id, it has to read the conversation
-    /// list first.
+    /// The command names a conversation by an id that this device has never seen, so its target is unknown. The
+    /// application has to read the conversation list first.
     #[error("unknown conversation")]
     UnknownConversation,
     #[error("{0}")]
@@ -39,7 +39,8 @@ pub fn commands() -> impl Iterator<Item = &'static str> {
     NAMES.into_iter().filter(|name| !OF_LINES.contains(name))
 }
 
-/// Carries out a command. Returns the number of the message or query, 0 if the command has no answer.
+/// Parses the JSON command `text` and passes it to the client core. Returns the number that identifies the message or
+/// query in later events, or 0 for a typing notice, which has no answer.
 pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, CommandError> {
     let Line { command, reference } = Line::parse(text);
     match command? {

@@ -29,8 +29,8 @@ pub enum StartError {
     Json(#[from] InvalidJson),
 }
 
-/// The text is not the expected JSON. The message of `serde_json` is not used, because it could contain a part of the
-/// text.
+/// Error for a text that is not the expected JSON. It has only the position, because the message of `serde_json` could
+/// quote private data.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not the expected JSON from line {line}, column {column}")]
 pub struct InvalidJson {
@@ -52,8 +52,8 @@ impl Machine {
         Ok(Self { core, codec, outputs: Vec::new() })
     }
 
-    /// Starts the login, after the browser has opened a connection. `token` contains the name of the user. `wall` is
-    /// the time of the calendar, `monotonic` a time that never jumps.
+    /// Starts the login, after the browser has opened a connection. `token` is the JWT that authenticates the user.
+    /// `wall` is the current time in milliseconds since 1970, and `monotonic` that of a clock that never jumps.
     pub fn connected(&mut self, token: &str, wall: u64, monotonic: u64) {
         self.core.connected(Bytes::copy_from_slice(token.as_bytes()), now(wall, monotonic));
     }
@@ -68,20 +68,21 @@ impl Machine {
         self.core.probe(now(wall, monotonic));
     }
 
-    /// Records that the connection has ended or could not be opened, and plans the next one.
+    /// Records that the connection has ended or could not be opened, and schedules a reconnect.
     pub fn disconnected(&mut self, wall: u64, monotonic: u64) {
         self.core.disconnected(now(wall, monotonic));
     }
 
-    /// Records that the changes of all `store` outputs up to number `token` are durable. `repeated` has the ascending
-    /// offsets of messages that the application got before a restore of the server, and does not get again.
+    /// Records that all `store` outputs up to `token` are durable. `repeated` lists, in ascending order, the offsets of
+    /// stored messages that the device had already received before the server was restored from a backup. The
+    /// application does not get them again.
     pub fn stored(&mut self, token: u64, repeated: &[u64]) {
         let repeated: Vec<Offset> = repeated.iter().copied().map(Offset).collect();
         self.core.stored(StoreToken(token), &repeated);
     }
 
-    /// Carries out a command in JSON, one of [`crate::commands`]. Returns the number of the message or query, 0 if the
-    /// command has no answer.
+    /// Carries out a command in JSON, one of [`crate::commands`]. Returns the number that identifies the message or
+    /// query in later events, or 0 for a typing notice, which has no answer.
     ///
     /// # Errors
     /// [`CommandError`] if the command was refused. It has then changed nothing.
@@ -99,7 +100,8 @@ impl Machine {
         Ok(())
     }
 
-    /// Ends a turn, after one or more inputs. Returns the work for the TypeScript SDK, a list of [`OutputJson`]s.
+    /// Ends a turn. Call it after one or more inputs, and at the deadline. Returns the work for the TypeScript SDK as a
+    /// JSON array of [`OutputJson`]s.
     pub fn turn(&mut self, wall: u64, monotonic: u64) -> String {
         self.core.turn(now(wall, monotonic), &mut self.outputs);
         let outputs: Vec<OutputJson> =
@@ -108,20 +110,22 @@ impl Machine {
         serde_json::to_string(&outputs).unwrap_or_default()
     }
 
-    /// Returns the output for the server: complete frames, or nothing.
+    /// Removes and returns the bytes to send to the server. They are complete frames, or empty if there is nothing to
+    /// send.
     pub fn transmit(&mut self) -> Vec<u8> {
         let mut out = Vec::new();
         self.core.transmit(&mut out);
         out
     }
 
-    /// Returns the time at which [`Self::turn`] has to be called even without an input, `None` if nothing is waiting.
+    /// Returns the monotonic time in milliseconds at which [`Self::turn`] has to be called even without an input.
+    /// `None` if no timer is running.
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {
         self.core.deadline().map(|at| at.0)
     }
 
-    /// Returns the number of messages that are not settled.
+    /// Returns the number of messages in the outbox: the server has neither committed them nor refused them for good.
     #[must_use]
     pub fn unsettled(&self) -> usize {
         self.core.unsettled()

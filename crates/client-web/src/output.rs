@@ -19,7 +19,7 @@ pub enum OutputJson {
         token: u64,
         operations: Vec<OperationRow>,
     },
-    /// The message with this number is stored on the device.
+    /// The message for which the command `send` returned this number is now durable in the outbox.
     Accepted {
         number: u64,
     },
@@ -31,8 +31,8 @@ pub enum OutputJson {
     Stopped {
         error: ErrorEvent,
     },
-    /// Events for the application. Once it has processed all of them, `mark` has to be passed to
-    /// [`crate::Machine::handled`], unless it is `null`.
+    /// Events for the application. `answer` names the query that they answer, if any. Unless `mark` is `null`, pass it
+    /// to [`crate::Machine::handled`] once the application has processed all of them.
     Events {
         events: Vec<Event>,
         answer: Option<AnswerJson>,
@@ -44,7 +44,7 @@ pub enum OutputJson {
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct AnswerJson {
     query: u64,
-    /// `false` if further events with parts of the answer follow.
+    /// `true` if these events end the answer to the query, `false` if further pages of it follow.
     is_complete: bool,
 }
 

@@ -35,7 +35,8 @@ pub enum OperationRow {
     SetShown {
         offset: u64,
     },
-    /// Stores the cursor. `fingerprint` is `null` if it is not known.
+    /// Stores the device's cursor in the inbox. `fingerprint` is that of the entry at `offset`, or `null` if the entry
+    /// has expired or is of an unknown kind.
     SetCursor {
         offset: u64,
         fingerprint: Option<u32>,

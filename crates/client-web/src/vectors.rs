@@ -11,7 +11,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use crate::client_fields::{client_from_json, client_to_json};
 use crate::server_fields::{server_from_json, server_to_json};
 
-/// Converts a frame to JSON, for tests. `from`, its sender, is `client` or `server`. Throws a text if it is not valid.
+/// Decodes one frame into JSON with its name and fields, for tests. `from` is the frame's sender, `client` or `server`.
+/// Throws a string if `bytes` is not exactly one valid frame.
 #[wasm_bindgen(js_name = vectorFields)]
 pub fn vector_fields(from: &str, bytes: &[u8]) -> Result<String, String> {
     let split = frame::split(bytes, FRAME_PAYLOAD_BYTES_MAX).map_err(|error| format!("{error:?}"))?;
@@ -24,7 +25,7 @@ pub fn vector_fields(from: &str, bytes: &[u8]) -> Result<String, String> {
     Ok(json!({ "frame": name, "fields": fields }).to_string())
 }
 
-/// Returns the bytes of the frame `name` with these JSON `fields`, for tests. `from`, its sender: `client` or `server`.
+/// Encodes the frame `name` from its JSON `fields`, for tests. `from` is the frame's sender, `client` or `server`.
 #[wasm_bindgen(js_name = vectorBytes)]
 pub fn vector_bytes(from: &str, name: &str, fields: &str) -> Result<Vec<u8>, String> {
     let fields: Value = serde_json::from_str(fields).map_err(|error| error.to_string())?;

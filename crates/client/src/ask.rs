@@ -1,4 +1,5 @@
-//! Methods for single queries and changes. Each returns a number, and the event with the answer has the same number.
+//! Convenience methods of `Client`, one for each kind of query. Each returns a query number, which is also in the event
+//! that answers the query.
 
 use iris_client_core::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryNumber, RosterQuery};
 use iris_types::request::{BlockUser, MarkRead, RenameDevice, Request, RevokeDevice, SetFlags};
@@ -29,9 +30,9 @@ impl Client {
         self.ask(Request::ListDevices).await
     }
 
-    /// Gives one of the user's devices a label for people. The name of the device does not change. Answered by
-    /// `ClientEvent::Done` once the label is durable. Wait for that before you change the label again: otherwise the
-    /// first change could be repeated after the second one.
+    /// Sets the display label of one of the user's devices. The name with which the device logs in does not change.
+    /// Answered by `ClientEvent::Done` once the label is durable. Wait for that before you change the label again:
+    /// otherwise the first change could be repeated after the second one.
     pub async fn rename_device(
         &self,
         device: &DeviceId,
@@ -85,8 +86,8 @@ impl Client {
         self.ask(Query::Receipts { target: target.into(), seq }).await
     }
 
-    /// Changes the user's flags for a conversation: muted, pinned, archived. Flags outside `mask` stay as they are.
-    /// Answered by `ClientEvent::Done`.
+    /// Changes the user's flags for a conversation: muted, pinned, archived. The flags in `mask` are set as in
+    /// `values`, and the others stay as they are. Answered by `ClientEvent::Done`.
     pub async fn set_flags(
         &self,
         target: impl Into<Target>,

@@ -93,9 +93,9 @@ impl Client {
         self.call(|reply| Command::Target { conversation, reply }).await
     }
 
-    /// Starts a query or a change, and returns its number. The event with the answer has the same number. The variants
-    /// of [`Query`] name this event. The methods from [`Self::history`] to [`Self::presence`] do the same for single
-    /// queries.
+    /// Starts a query, which may also change data, and returns its number. The event that answers it has the same
+    /// number, and is documented on each variant of [`Query`]. The methods from [`Self::history`] to [`Self::presence`]
+    /// are shortcuts for this one.
     ///
     /// # Errors
     /// [`ClientError::Query`] if the query was not accepted, because it is not valid or too many are waiting.
@@ -122,7 +122,7 @@ impl Client {
     }
 }
 
-/// Runs `work`, which blocks, on a thread that tokio has for such functions. Returns its result.
+/// Runs `work` on tokio's blocking thread pool and returns its result. Returns `ClientError::Closed` if it panics.
 #[allow(clippy::disallowed_methods, reason = "reading files and opening the database block")]
 async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, ClientError> {
     tokio::task::spawn_blocking(work).await.map_err(|_| ClientError::Closed)

@@ -20,7 +20,7 @@ use crate::race::{Progress, race};
 use crate::transport::Transport;
 use crate::{ConnectError, Options, TokenError, TokenSource, Trust};
 
-/// Opens connections with options that were checked.
+/// Opener of TLS connections to the configured servers. It also gets the login token for each connection.
 #[derive(Clone)]
 pub(crate) struct Connector {
     /// The servers in a random order, so that clients spread over them.
@@ -33,7 +33,7 @@ pub(crate) struct Connector {
     user: UserId,
 }
 
-/// One of the servers in [`Options::server`].
+/// One of the comma-separated servers in [`Options::server`]: its `HOST:PORT`, and the name in its certificate.
 struct Server {
     address: String,
     name: ServerName<'static>,
@@ -75,8 +75,8 @@ impl Connector {
         asked.await.map_err(|error| TokenError::Provider(error.to_string()))?
     }
 
-    /// Opens a connection to one of the servers' addresses. Each address has its own time limit, so that one that does
-    /// not answer takes no time from the others. The operating system limits the time of the name lookups.
+    /// Resolves the names of all servers, and returns the first TLS connection that succeeds to one of their addresses.
+    /// Each attempt has its own timeout. Name lookups have only the timeout of the operating system.
     async fn open(&self) -> Result<Transport, ConnectError> {
         let (mut addresses, mut failure) = (Vec::new(), None);
         let servers = self.servers.iter().enumerate().cycle().skip(self.first.load(Ordering::Relaxed));

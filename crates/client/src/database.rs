@@ -59,7 +59,7 @@ impl Database {
         Ok(repeated)
     }
 
-    /// Stores user and device in a new database. Refuses an existing database of another user or device.
+    /// Records user, device and layout version in a new database. Fails if an existing database has different ones.
     fn claim(&self, path: &Path, user: &UserId, device: &DeviceId) -> Result<(), DatabaseError> {
         let transaction = self.engine.begin_write()?;
         // This creates all tables of a new database.
@@ -127,8 +127,8 @@ impl Database {
     }
 }
 
-/// Creates the directory and the file, if they are missing. Only the user of the operating system can read them,
-/// because they contain messages.
+/// Creates the state directory and the database file, if they are missing. Only their owner gets access, because the
+/// database contains messages.
 fn prepare(state_dir: &Path, path: &Path) -> Result<(), DatabaseError> {
     use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
     let failed = |path: &Path| {

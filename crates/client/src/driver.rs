@@ -25,7 +25,7 @@ use crate::events::{EventQueue, FinishOnDrop};
 use crate::transport::{TransferredBytes, Transport};
 use crate::{Closed, ConnectError, DatabaseError, Event};
 
-/// Sends the number of a query, or the reason why it was refused, back to the caller.
+/// Channel on which the driver replies to `Client::ask` with the query's number, or the reason for rejecting it.
 type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;
 
 /// A call of a method of [`crate::Client`], which the [`Driver`] carries out on its task.
@@ -49,8 +49,8 @@ enum DriverEvent {
     Timer,
 }
 
-/// Result of a database transaction: the number of the last [`Output::Store`] that is now durable, and the offsets of
-/// messages that the application must not get again, because it got them before the server was restored from a backup.
+/// Result of a database transaction: the arguments for `ClientCore::stored`. They are the token of the last durable
+/// [`Output::Store`], and the offsets of messages that are duplicates from before a restore of the server.
 type Stored = Result<(StoreToken, Vec<Offset>), DatabaseError>;
 type Connecting = Pin<Box<dyn Future<Output = Result<(Transport, Bytes), ConnectError>> + Send>>;
 
@@ -64,17 +64,17 @@ pub(crate) struct Driver {
     commands: mpsc::Receiver<Command>,
     connecting: Option<Connecting>,
     transport: Option<Transport>,
-    /// Changes for the next transaction. They wait until the current one has finished.
+    /// Database changes collected for the next transaction, which starts when the running one has finished.
     unstored: Vec<StoreOperation>,
     unstored_token: StoreToken,
     storing: Option<JoinHandle<Stored>>,
-    /// Callers who wait until their message is stored, by the number of the message.
+    /// Reply channels of `Client::send` calls, by message number. Each gets its reply once the message is durable.
     accepting: BTreeMap<MessageNumber, oneshot::Sender<Result<MessageNumber, SendError>>>,
     closing: Option<Closing>,
     reported_failure: Option<String>,
 }
 
-/// Steps in which the client is closed. From the first one on, it accepts no more calls.
+/// Stage of the client's shutdown. In every stage, the client accepts no more calls.
 enum Closing {
     Until {
         deadline: Instant,
@@ -150,7 +150,8 @@ impl Driver {
         }
     }
 
-    /// Returns the time at which the driver has to wake up without an event, `None` if there is none.
+    /// Returns the time of the driver's next timer: the client core's deadline, or the deadline for closing. `None` if
+    /// no timer is needed. Long waits are split, because tokio's timers stop while the device sleeps.
     fn wake_at(&self) -> Option<Instant> {
         let look = Clock::instant_after(Duration::from_millis(SLEEP_CHECK_INTERVAL_MS));
         let core = self.core.deadline().map(|at| self.clock.instant(at).min(look));
@@ -274,8 +275,9 @@ impl Driver {
         self.storing = Some(tokio::task::spawn_blocking(commit));
     }
 
-    /// Closes the client step by step: waits until everything is settled, disconnects, and waits until the application
-    /// has read its events.
+    /// Advances the shutdown, if one was requested. Disconnects once the client is idle, has stopped, or the deadline
+    /// has passed. Returns `Finished` when, after that, all changes are stored and the application has confirmed all
+    /// events.
     async fn finish_closing(&mut self) -> TaskState {
         if let Some(Closing::Until { deadline, reply }) = &mut self.closing {
             let is_over = Clock::is_past(*deadline);
@@ -311,7 +313,7 @@ impl Driver {
     }
 }
 
-/// Waits for the result of the future. Without a future it waits for ever.
+/// Awaits `future`, or never completes if it is `None`. This disables a branch of `select!`.
 async fn or_pending<F: Future>(future: Option<F>) -> F::Output {
     match future {
         Some(future) => future.await,
@@ -319,8 +321,7 @@ async fn or_pending<F: Future>(future: Option<F>) -> F::Output {
     }
 }
 
-/// Returns the result of a transaction. If its task has panicked, the result is unknown, and the database counts as
-/// failed.
+/// Unwraps the result of the task that ran a database transaction. A panic becomes `DatabaseError::Panicked`.
 fn flatten(stored: Result<Stored, tokio::task::JoinError>) -> Stored {
     stored.unwrap_or(Err(DatabaseError::Panicked))
 }

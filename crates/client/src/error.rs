@@ -60,8 +60,8 @@ from_engine!(
     redb::CommitError
 );
 
-/// Reason why the client has no connection. The client tries again by itself, except when [`crate::Client::connect`]
-/// returns the error.
+/// Reason why a connection could not be opened. If [`crate::Client::connect`] returns it, the client was not started.
+/// If it arrives as an event, the client retries by itself.
 #[derive(Debug, thiserror::Error)]
 pub enum ConnectError {
     #[error("{0} is not HOST:PORT or ADDRESS:PORT")]

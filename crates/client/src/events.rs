@@ -62,8 +62,8 @@ impl Events {
         }
     }
 
-    /// Returns the next event without confirming the previous one, for applications that process several events at a
-    /// time. Each event with a [`ClientEvent::mark`] is kept until that value is passed to [`Self::handled`]. The
+    /// Returns the next event like `next`, but a later call does not confirm it automatically. This lets an application
+    /// process several events at a time. It has to pass each event's [`ClientEvent::mark`] to [`Self::handled`]. The
     /// call can be cancelled without losing an event.
     pub async fn next_kept(&mut self) -> Option<Event> {
         let event = self.next().await;
@@ -77,8 +77,8 @@ impl Events {
         self.queue.confirm_kept(mark);
     }
 
-    /// Waits until the client, which is being closed, has closed its database. Events that were not read are delivered
-    /// after the next start.
+    /// Stops reading events, and waits until the client has shut down and closed its database. Call `Client::close`
+    /// first. Unread inbox entries and results of messages are delivered after the next start.
     pub async fn finished(self) {
         self.queue.abandon();
         loop {
@@ -110,8 +110,8 @@ pub(crate) struct EventQueue {
 #[derive(Debug, Default)]
 struct State {
     events: VecDeque<Event>,
-    /// Value that confirms the event on which the application is working. `None` if there is no such event, or if it
-    /// needs no confirmation.
+    /// Mark of the event that `Events::next` returned last. The next call confirms it as processed. `None` if there is
+    /// no such event, or if it needs no confirmation.
     current: Option<HandledUpTo>,
     /// Number of events that [`Events::next_kept`] has returned and that are not confirmed.
     kept: usize,
@@ -209,7 +209,8 @@ impl EventQueue {
     }
 }
 
-/// Ends the queue when the driver's task ends, even by a panic. Otherwise the application could wait for ever.
+/// Guard that marks the event queue as finished when the driver's task ends, even by a panic. Otherwise `Events::next`
+/// could wait for ever.
 pub(crate) struct FinishOnDrop(pub(crate) Arc<EventQueue>);
 
 impl Drop for FinishOnDrop {
@@ -243,7 +244,7 @@ const fn is_answer(event: &Event) -> bool {
     }
 }
 
-/// Returns `true` if the next event about the same user replaces this one.
+/// Returns `true` for presence and typing events, which the next such event about the same user makes obsolete.
 const fn is_soon_replaced(event: &Event) -> bool {
     matches!(event, Event::Machine(ClientEvent::Presence(_) | ClientEvent::Typing(_)))
 }

@@ -11,8 +11,8 @@ use crate::TokenSource;
 #[derive(Clone, Debug)]
 pub struct Options {
     /// Address of the server: `HOST:PORT` or `ADDRESS:PORT`, with an IPv6 address in brackets. The certificate of the
-    /// server must contain the host or address. Several servers are separated by commas: the client takes any that
-    /// answers, and the next one when its connection ends.
+    /// server must contain the host or address. Several servers are separated by commas: the client connects to one
+    /// that answers, and tries the next one first when it reconnects.
     pub server: String,
     pub trust: Trust,
     pub token: TokenSource,
@@ -26,7 +26,7 @@ pub struct Options {
     pub versions: Versions,
 }
 
-/// Certificates by which the client recognises the server.
+/// Root certificates against which the client verifies the server's TLS certificate.
 #[derive(Clone, Debug)]
 pub enum Trust {
     /// Root certificates from a PEM file.

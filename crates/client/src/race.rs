@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use iris_types::limits::{CONNECT_ATTEMPT_DELAY_MS, SECURE_ATTEMPT_DELAY_MS};
 
-/// Records that the server has answered at an address. The TLS handshake there then gets more time before the next
-/// address is tried.
+/// Flag that a connection attempt sets once its TCP connection is established. `race` then waits longer for the TLS
+/// handshake before it tries the next address.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Progress(Arc<AtomicBool>);
 
@@ -21,9 +21,9 @@ impl Progress {
     }
 }
 
-/// Tries to open a connection to the addresses, one after another. Starts the next attempt when the previous one has
-/// failed or takes too long. Returns the first open connection, or the last error. Returns `None` if there are no
-/// addresses. Each address comes with the server that has it.
+/// Calls `open` for each address in turn, starting the next attempt when one fails or is slow. Slow attempts keep
+/// running. Returns the first connection that succeeds, the last error if all fail, or `None` if `addresses` is empty.
+/// `S` identifies the server of an address, and is passed to `open`.
 pub(crate) async fn race<S, T, E, F: Future<Output = Result<T, E>>>(
     addresses: Vec<(SocketAddr, S)>,
     open: impl Fn(SocketAddr, S, Progress) -> F,
@@ -50,8 +50,8 @@ pub(crate) async fn race<S, T, E, F: Future<Output = Result<T, E>>>(
     }
 }
 
-/// Waits until it is time to try the next address. This takes longer if the server has answered at the previous
-/// address.
+/// Waits until the next connection attempt may start. Waits longer if the previous attempt has established its TCP
+/// connection and is in the TLS handshake.
 async fn attempt_delay(progress: &Progress) {
     tokio::time::sleep(Duration::from_millis(CONNECT_ATTEMPT_DELAY_MS)).await;
     if progress.0.load(Ordering::Relaxed) {

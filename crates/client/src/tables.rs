@@ -12,9 +12,9 @@ use crate::row::{
 
 /// User and device to which the database belongs, under the keys `user` and `device`.
 pub(crate) const OWNER: TableDefinition<'_, &str, &str> = TableDefinition::new("owner");
-/// Single numbers, by name: the version of the layout, the offset and the fingerprint of the cursor (the latter is
-/// missing if unknown), `last_number` (the greatest number that a message ever had), and `base`. Offsets in the
-/// database are the server's plus `base`, which is 0 until the server is restored from a backup.
+/// Table of single numbers, by name. `layout` is the format version. `cursor` and `fingerprint` are the device's
+/// cursor; `fingerprint` is missing if unknown. `last_number` is the greatest message number assigned. `base` is added
+/// to the server's offsets to get local ones, and is 0 until the server is restored from a backup.
 pub(crate) const COUNTERS: TableDefinition<'_, &str, u64> = TableDefinition::new("counters");
 /// Messages in the outbox, by their numbers.
 pub(crate) const UNSENT: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("unsent");
@@ -59,8 +59,9 @@ impl<'t> Tables<'t> {
         })
     }
 
-    /// Applies a change. If it adds a received message that the application must not get again, because it got it
-    /// before the server was restored from a backup, returns the offset of the message.
+    /// Applies one change to the tables. Returns `None`, unless the change adds a message that the device had already
+    /// received before the server was restored from a backup. Then returns its offset, so that it is not delivered
+    /// twice.
     pub(crate) fn apply(&mut self, operation: &StoreOperation) -> Result<Option<Offset>, DatabaseError> {
         match operation {
             StoreOperation::PutUnsent(unsent) => {
@@ -116,8 +117,8 @@ impl<'t> Tables<'t> {
         Ok(None)
     }
 
-    /// Removes messages and read markers, because the server was restored and may not have them. Messages that the
-    /// application has not processed are kept.
+    /// Removes messages and read markers, because the server was restored from a backup and may not have them. Keeps
+    /// unprocessed messages and the ids of received ones. `at` is the offset of the restore notice, and the new `base`.
     fn start_over(&mut self, at: Offset) -> Result<(), DatabaseError> {
         let mut kept = Vec::new();
         for row in self.waiting.iter()? {

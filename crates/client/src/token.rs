@@ -45,8 +45,8 @@ impl fmt::Debug for TokenSource {
     }
 }
 
-/// Checks that the token names `user`. The server takes the user from the token, so with another one this device would
-/// get the inbox of somebody else. Only the server can check the signature.
+/// Checks that the token's `sub` claim is `user`. Otherwise the server would log this device in as another user, and
+/// send it that user's inbox. The signature is not checked, because only the server can do that.
 fn check_user(token: &str, user: &UserId) -> Result<(), TokenError> {
     let claims = token.split('.').nth(1).ok_or(TokenError::Malformed)?;
     let claims = BASE64_URL_SAFE_NO_PAD.decode(claims).map_err(|_| TokenError::Malformed)?;

@@ -22,8 +22,8 @@ pub(crate) struct Transport {
 /// Result of [`Transport::transfer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum TransferredBytes {
-    /// Number of bytes that were received: the argument for [`Transport::incoming`], which returns them. 0 if the
-    /// server has closed the connection.
+    /// Number of bytes received, 0 if the server has closed the connection. Pass it to [`Transport::incoming`] to get
+    /// the bytes.
     Read(usize),
     Written,
 }
@@ -60,8 +60,8 @@ impl Transport {
         }
     }
 
-    /// Writes the remaining output and closes the connection, within a limited time. The client repeats messages that
-    /// do not arrive.
+    /// Writes the remaining output and closes the connection, giving up after `DISCONNECT_MS_MAX`. Errors are ignored,
+    /// because unsettled messages are sent again on the next connection.
     pub(crate) async fn shut_down(mut self) {
         let close = async {
             write(&mut self.writer, &self.outgoing, &mut self.written, &mut self.flushed).await?;

@@ -1,4 +1,4 @@
-//! One end of a connection between two cores. It carries messages that it does not look into, in their order.
+//! One end of a connection between two cores. It carries opaque messages, in order.
 
 use iris_protocol::wire::Reader;
 use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, LINK_OUTPUT_BYTES_MAX};
@@ -24,7 +24,8 @@ pub struct BetweenCores {
 }
 
 impl BetweenCores {
-    /// Creates the state machine for a new network connection. `process` is a random id of this process.
+    /// Creates the state machine for a new network connection. `process`, the random id of this process, and `clock`,
+    /// the wall-clock time, are sent in the greeting.
     #[must_use]
     pub fn new(process: [u8; 16], clock: Timestamp, now: Monotonic) -> Self {
         Self { connection: PeerConnection::new(&greeting(process, clock), now), partial: Vec::new() }
@@ -61,8 +62,8 @@ impl BetweenCores {
         })
     }
 
-    /// Moves output for the other core to `out`. Takes messages from `next` while the other core has room for them. None
-    /// may be longer than [`CORE_MESSAGE_BYTES_MAX`].
+    /// Appends the bytes to send to the other core to `out`. Takes new messages from `next` as long as there is credit
+    /// and the output is not full. No message may be longer than [`CORE_MESSAGE_BYTES_MAX`].
     pub fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic, mut next: impl FnMut() -> Option<Vec<u8>>) {
         self.connection.give_credit();
         while self.connection.may_send()
@@ -103,7 +104,8 @@ fn put_parts(out: &mut Vec<u8>, mut message: &[u8]) {
     }
 }
 
-/// Reads a frame with a part of a message. Returns `true` if it is the last part of the message, and the part's bytes.
+/// Decodes a frame that carries a part of a message. Returns a flag that is `true` for the message's last part, and the
+/// part's bytes.
 fn read_part(kind: u8, payload: &[u8]) -> Result<(bool, &[u8]), FrameError> {
     if kind != kind::MESSAGE_PART {
         return Err(FrameError::Kind(kind));

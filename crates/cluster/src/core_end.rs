@@ -13,36 +13,38 @@ use crate::frame::to_edge::Writer;
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
 use crate::{Routed, ToCore, ToEdge};
 
-/// Request id in the answer to a login.
+/// Request id with which the core answers a login, which has no id of its own.
 const LOGIN: RequestId = RequestId(0);
 
 /// The core's end of the link to an edge in another process: a state machine that lives as long as the network
 /// connection.
 #[derive(Debug)]
 pub struct CoreEnd {
-    /// Number of the edge in the core, for [`ConnectionId::edge`].
+    /// Number that the core has given this edge. It is put into [`ConnectionId::edge`] of each received message.
     edge: u32,
     vnodes: VnodeCount,
     connection: PeerConnection,
     writer: Writer,
-    /// Vnodes that the core serves, with their epochs, from the latest `ToEdge::Serving` for the edge.
+    /// Vnodes that the core serves, with their epochs, as last reported to the edge. Messages for other vnodes or
+    /// epochs are dropped.
     serving: BTreeMap<VnodeId, Epoch>,
     sessions: BTreeMap<ConnectionId, Session>,
-    /// Messages from the edge that the caller has not yet taken for the core.
+    /// Messages from the edge that wait for `take_messages`, by which the caller passes them to the core.
     received: Vec<Routed>,
     /// Acknowledgements, detaches and registrations for which the core had no room. They are offered to the core again,
     /// because the edge does not repeat them.
     kept: Vec<Routed>,
-    /// Time at which the messages in `kept` are offered to the core again. `None` if none waits for that.
+    /// Time at which the messages in `kept` are offered to the core again. `None` if no retry is planned.
     retry_at: Option<Monotonic>,
     to_edge: VecDeque<ToEdge>,
 }
 
-/// A session of the edge that the core knows.
+/// A session that the edge has attached or registered over this link. It is tracked so that it can be detached when the
+/// link ends.
 #[derive(Debug)]
 struct Session {
     user: UserId,
-    /// Vnode of the user, and its epoch when the session began.
+    /// Vnode of the session's user, and the vnode's epoch when the session was attached or registered.
     home: (VnodeId, Epoch),
     is_accepted: bool,
 }
@@ -54,8 +56,8 @@ impl Session {
 }
 
 impl CoreEnd {
-    /// Creates the state machine for a new network connection from the edge with the number `edge`. `process` is a
-    /// random id of this process.
+    /// Creates the state machine for a new network connection from the edge with the number `edge`. `process`, the
+    /// random id of this process, and `clock`, the wall-clock time, are sent in the greeting.
     #[must_use]
     pub fn new(process: [u8; 16], edge: u32, vnodes: VnodeCount, clock: Timestamp, now: Monotonic) -> Self {
         let hello = Hello { vnodes: vnodes.get(), ..greeting(process, clock) };
@@ -79,7 +81,7 @@ impl CoreEnd {
         self.connection.peer()
     }
 
-    /// Processes bytes from the edge.
+    /// Decodes bytes received from the edge. The resulting messages are queued for `take_messages`.
     ///
     /// # Errors
     /// [`LinkError`] if the connection has to be closed.
@@ -104,17 +106,17 @@ impl CoreEnd {
         })
     }
 
-    /// Moves the messages for the core to `messages`. The caller passes those that the core does not take to
-    /// [`Self::refuse`].
+    /// Appends the messages that wait for the core to `messages`. The caller submits them to the core, and passes those
+    /// for which the core has no room to [`Self::refuse`].
     pub fn take_messages(&mut self, messages: &mut Vec<Routed>) {
         self.retry_at = None;
         messages.append(&mut self.kept);
         messages.append(&mut self.received);
     }
 
-    /// Handles messages for which the core had no room. Requests and logins get the refusal `busy`, and typing notices
-    /// are dropped. Acknowledgements, detaches and registrations are kept. Until the core has taken these, the edge
-    /// gets no credit to send more bytes.
+    /// Handles messages for which the core had no room. Requests and logins are refused with `busy`, and typing notices
+    /// are dropped. Acknowledgements, detaches and registrations are kept for a retry, and the edge gets no new credit
+    /// until the core has taken them.
     pub fn refuse(&mut self, messages: Vec<Routed>, now: Monotonic) {
         for message in messages {
             match &message.message {
@@ -156,8 +158,8 @@ impl CoreEnd {
         }
     }
 
-    /// Moves output for the edge to `out`. Returns `true` if the output has reached `LINK_OUTPUT_BYTES_MAX`, so that
-    /// another call may have more.
+    /// Encodes queued messages as far as the credit allows, and appends the bytes for the edge to `out`. Returns `true`
+    /// if it stopped at `LINK_OUTPUT_BYTES_MAX`, so that another call may produce more.
     pub fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic) -> bool {
         while self.connection.may_send()
             && let Some(message) = self.to_edge.pop_front()
@@ -200,8 +202,9 @@ impl CoreEnd {
         ended.chain(self.sessions.iter().map(|(id, session)| session.detach(*id))).collect()
     }
 
-    /// Ends the sessions of vnodes that the core does not serve any more, because the edge registers them with the next
-    /// owner. A core that only pauses still knows them, and their ends would not reach it meanwhile.
+    /// Stores the new list of served vnodes, and queues a detach for each session whose vnode is no longer served under
+    /// the same epoch. The edge registers these sessions with the next owner and sends their detaches there, so this
+    /// core would otherwise keep them for ever.
     fn note_serving(&mut self, serving: BTreeMap<VnodeId, Epoch>) {
         let ended = self.sessions.extract_if(.., |_, one| serving.get(&one.home.0) != Some(&one.home.1));
         self.received.extend(ended.map(|(id, session)| session.detach(id)));

@@ -1,5 +1,5 @@
-//! The edge's end of the link to a core in another process. It lives as long as the network connection. [`crate::Routes`]
-//! keeps what has to outlive it.
+//! The edge's end of the link to a core in another process. It lives as long as the network connection. State that has
+//! to survive a lost connection, such as unanswered requests, is in [`crate::Routes`].
 
 use iris_types::placement::VnodeCount;
 use iris_types::{Monotonic, Timestamp};
@@ -21,7 +21,8 @@ pub struct EdgeEnd {
 }
 
 impl EdgeEnd {
-    /// Creates the state machine for a new network connection to a core. `process` is a random id of this process.
+    /// Creates the state machine for a new network connection to a core. The greeting carries `process`, the random id
+    /// of this process, the edge's number of `event_loops`, and `clock`, the wall-clock time.
     #[must_use]
     pub fn new(process: [u8; 16], event_loops: u16, clock: Timestamp, now: Monotonic) -> Self {
         let hello = Hello { event_loops, ..greeting(process, clock) };
@@ -72,8 +73,8 @@ impl EdgeEnd {
         })
     }
 
-    /// Moves output for the core to `out`. Takes messages from `next` while the core has room for them, until the
-    /// output reaches `LINK_OUTPUT_BYTES_MAX`.
+    /// Appends the bytes to send to the core to `out`. Takes new messages from `next` as long as there is credit and
+    /// the output is below `LINK_OUTPUT_BYTES_MAX`.
     pub fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic, mut next: impl FnMut() -> Option<Routed>) {
         self.connection.give_credit();
         while let Some(vnodes) = self.vnodes

@@ -8,12 +8,11 @@ use iris_types::request::ConnectionId;
 
 use crate::ToEdge;
 
-/// Queue of messages for an edge.
+/// Bounded queue of messages from workers to an edge.
 ///
-/// Its length is limited. Answers are limited by the requests in flight, other messages by [`LINK_ITEMS_MAX`]. Above
-/// this number, only the last push of each session is kept. Its connection then notices the missing offsets, and tells
-/// the device to sync. In the same way, only the latest presence of each watched user is kept. Typing notices are
-/// dropped.
+/// Answers are always queued, because the requests in flight bound their number. Once the queue has [`LINK_ITEMS_MAX`]
+/// messages, only the last push of each session is kept. Its connection then notices the missing offsets, and tells the
+/// device to sync. Likewise, only the latest presence of each watched user is kept, and typing notices are dropped.
 #[derive(Debug, Default)]
 pub struct EdgeQueue {
     items: Vec<ToEdge>,
@@ -22,7 +21,8 @@ pub struct EdgeQueue {
 }
 
 impl EdgeQueue {
-    /// Adds messages in their order, and leaves `batch` empty.
+    /// Moves the messages of `batch` to the end of the queue, in order. If the queue is full, pushes and presences
+    /// replace earlier ones, and typing notices are dropped.
     pub fn add(&mut self, batch: &mut Vec<ToEdge>) {
         if self.items.len() + batch.len() <= LINK_ITEMS_MAX {
             self.items.append(batch);
@@ -31,8 +31,8 @@ impl EdgeQueue {
         }
     }
 
-    /// Moves all messages to `items`, which must be empty. The queue takes over the memory of `items`, so that it need
-    /// not allocate any.
+    /// Moves all queued messages to `items`, which must be empty. The two vectors are swapped, so that their
+    /// allocations are reused.
     pub fn take(&mut self, items: &mut Vec<ToEdge>) {
         std::mem::swap(&mut self.items, items);
         items.extend(std::mem::take(&mut self.last_pushes).into_values());

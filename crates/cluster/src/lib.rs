@@ -9,7 +9,7 @@
 //! - [`EdgeEnd`], [`CoreEnd`]: the two ends of a link between processes.
 //! - [`BetweenCores`]: a connection between two cores.
 //! - [`frame`]: messages as bytes.
-//! - [`EdgeQueue`]: messages that wait for an edge, as few as possible.
+//! - [`EdgeQueue`]: a bounded queue of messages that wait for an edge.
 
 mod between_cores;
 mod core_end;

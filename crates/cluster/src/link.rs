@@ -8,7 +8,7 @@ use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
 use iris_types::{DeviceId, Epoch, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
 
-/// Message from an edge to a worker: the one that holds the vnode which [`ToCore::home`] returns.
+/// Message from an edge to a core. It goes to the worker that owns the vnode returned by [`ToCore::home`].
 #[derive(Clone, Debug)]
 pub enum ToCore {
     /// A client wants to log in. The worker answers with `Attached` or a refusal, both with [`RequestId`] 0.
@@ -16,8 +16,9 @@ pub enum ToCore {
         session: ConnectionId,
         login: Login,
     },
-    /// Tells the core of a session that it has lost, by a restart or a lost link, while the connection stayed open.
-    /// There is no answer, but the worker closes the connection if its device or token was revoked meanwhile.
+    /// Registers a session whose connection stayed open while the core lost track of it, for example after a restart or
+    /// a lost link. There is no answer, but the worker closes the connection if its device or token was revoked
+    /// meanwhile.
     Register {
         session: ConnectionId,
         registration: Registration,
@@ -75,7 +76,7 @@ impl Borrow<ToCore> for Routed {
     }
 }
 
-/// Message from a worker to an event loop. The event loop drops it if the session has ended.
+/// Message from a core to an edge. An event loop drops a message whose session has ended.
 #[derive(Clone, Debug)]
 pub enum ToEdge {
     Answer {
@@ -111,13 +112,13 @@ pub enum ToEdge {
         session: ConnectionId,
         code: ErrorCode,
     },
-    /// The worker that holds these vnodes has restarted. Each event loop closes the sessions of their users, and all
-    /// sessions that wait for an answer, so that the clients reconnect and repeat their requests. It is not
-    /// sent to edges in other processes: they see new epochs.
+    /// The worker that owns these vnodes has restarted. Each event loop closes the sessions of the vnodes' users, and
+    /// all sessions that wait for an answer, so that the clients reconnect and repeat their requests. Edges in other
+    /// processes do not get this message, because they see the new epochs instead.
     VnodesRestarted(Arc<RestartedVnodes>),
-    /// The owners of these vnodes do not know the sessions of this edge, because they are new or the link was lost. Each
-    /// event loop calls [`CoreLink::register`] with the logged-in connections of their users, which stay open. This
-    /// message comes from [`crate::Routes`], never from a core.
+    /// The owners of these vnodes do not know this edge's sessions, because the owner has changed or the link was lost.
+    /// Each event loop passes the sessions of the vnodes' users to [`CoreLink::register`], and keeps their connections
+    /// open. This message comes from [`crate::Routes`], never from a core.
     RegisterSessions(Arc<RestartedVnodes>),
     /// All vnodes that the sending core serves now, with their epochs. A core sends the list to edges in other
     /// processes when they link, and whenever it changes. Once a vnode is new in the list or has a new epoch, the core
@@ -129,7 +130,7 @@ pub enum ToEdge {
 }
 
 impl ToEdge {
-    /// Returns the session for which the message is, `None` if it is for all sessions.
+    /// Returns the session to which the message is addressed. `None` if the message is for the edge as a whole.
     #[must_use]
     pub const fn session(&self) -> Option<ConnectionId> {
         match self {
@@ -153,7 +154,7 @@ pub struct RestartedVnodes {
 }
 
 impl RestartedVnodes {
-    /// Returns `true` if one of these vnodes holds the user.
+    /// Returns `true` if the user belongs to one of these vnodes.
     #[must_use]
     pub fn include_home_of(&self, user: &UserId) -> bool {
         self.vnodes.contains(&self.count.of_user(user))
@@ -162,28 +163,28 @@ impl RestartedVnodes {
 
 /// Sends messages from an edge to the core.
 pub trait CoreLink: Send + Sync {
-    /// Sends the messages of one turn, in their order. Messages for which the core has no room stay in `batch`, and the
-    /// edge refuses them with `busy`. Never blocks.
+    /// Sends the messages of one turn of an event loop to the core, in order. Messages for which the core has no room
+    /// stay in `batch`, and the edge refuses them with `busy`. Never blocks.
     fn submit(&self, batch: &mut Vec<ToCore>);
 
-    /// Sends a [`ToCore::Register`] for each session of an event loop, after [`ToEdge::RegisterSessions`]. Never blocks,
-    /// and the core has room for all of them.
+    /// Sends `sessions`, the [`ToCore::Register`] messages with which an event loop answers
+    /// [`ToEdge::RegisterSessions`]. Never blocks, and none of them is refused for lack of room.
     fn register(&self, _event_loop: u16, mut sessions: Vec<ToCore>) {
         self.submit(&mut sessions);
     }
 }
 
-/// A core to which edges in other processes link.
+/// Interface through which the links from edges in other processes reach the workers of a core.
 pub trait LinkedCore: Send + Sync {
-    /// Adds an edge, to which the workers send through `link`, beginning with the latest [`ToEdge::Serving`] and
-    /// [`ToEdge::Cores`]. Returns the edge's number for [`ConnectionId::edge`].
+    /// Adds a newly connected edge. The workers send their messages for it to `link`, beginning with the latest
+    /// [`ToEdge::Serving`] and [`ToEdge::Cores`]. Returns the edge's number for [`ConnectionId::edge`].
     fn connect_edge(&self, link: Arc<dyn EdgeLink>) -> u32;
 
     /// Removes an edge whose link is lost. The caller still has to submit a [`ToCore::Detach`] for each of its sessions.
     fn disconnect_edge(&self, edge: u32);
 
-    /// Takes messages as [`CoreLink::submit`] does. Those for which the core has no room stay in `batch`, but never a
-    /// [`ToCore::Detach`] or [`ToCore::Register`].
+    /// Passes messages from an edge to the workers, as [`CoreLink::submit`] does. Those for which the core has no room
+    /// stay in `batch`. A [`ToCore::Detach`] or [`ToCore::Register`] is always taken.
     fn submit_routed(&self, batch: &mut Vec<Routed>);
 }
 

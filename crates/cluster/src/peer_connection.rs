@@ -1,7 +1,8 @@
-//! One connection between two processes, the same at both ends: greeting, frames, heartbeats and credit.
+//! The part of a connection between two processes that is the same at both ends: greeting, frames, heartbeats and
+//! credit.
 //!
-//! Each end may send only as many bytes of messages as the other end has room for. When the other end has processed
-//! some, it gives new credit. Greeting, credit and heartbeats need none. An end that sends more loses the connection.
+//! Each end may send only as many bytes of messages as it has credit for, and is disconnected if it sends more. The
+//! receiver grants new credit as it processes messages. Greetings, credit frames and heartbeats cost no credit.
 
 use iris_protocol::DecodeError;
 use iris_protocol::wire::{Reader, put_u32};
@@ -14,10 +15,11 @@ use iris_types::{Monotonic, Timestamp};
 use crate::frame::hello::{Hello, VERSIONS};
 use crate::frame::{Envelope, FrameError, HEADER_BYTES, kind, put_frame, split};
 
-/// Divisor of `LINK_WINDOW_BYTES`: once a quarter of these bytes is processed, the other end gets credit to send as
-/// many more.
+/// Divisor of `LINK_WINDOW_BYTES` that gives the smallest grant of credit: new credit is sent once a quarter of the
+/// window is processed.
 const CREDIT_PARTS: usize = 4;
-/// Bytes that the other end may send without new credit: the window, and a last message with the headers of its frames.
+/// Maximum number of bytes that the other end may send without new credit before it is disconnected. It exceeds
+/// `LINK_WINDOW_BYTES`, because the last message may overdraw the credit.
 const UNCREDITED_BYTES_MAX: usize = LINK_WINDOW_BYTES + CORE_MESSAGE_BYTES_MAX + LINK_FRAME_BYTES_MAX;
 
 /// Reason why a connection between two processes has to be closed.
@@ -45,13 +47,13 @@ pub enum LinkError {
 #[derive(Debug)]
 pub(crate) struct PeerConnection {
     peer: Option<Hello>,
-    /// Beginning of a frame that is not complete.
+    /// Received bytes of a frame whose rest has not arrived yet.
     partial: Vec<u8>,
     output: Vec<u8>,
-    /// Bytes of messages that the other end accepts at the moment. A message may exceed them, so that any size is sent.
-    /// The number is negative then.
+    /// Bytes of messages that this end may still send. A message of any size may be sent while this is positive, so it
+    /// can become negative.
     credit: i64,
-    /// Bytes of received messages for which the other end has no new credit yet.
+    /// Bytes of messages received since this end last granted credit. The next grant has this size.
     processed: usize,
     opened_at: Monotonic,
     received_at: Monotonic,
@@ -67,7 +69,7 @@ pub(crate) enum Incoming<'a> {
 }
 
 impl PeerConnection {
-    /// Begins a connection with this end's greeting.
+    /// Creates the state of a new connection, and queues this end's greeting `hello` as its first output.
     pub(crate) fn new(hello: &Hello, now: Monotonic) -> Self {
         let mut output = Vec::new();
         hello.encode(&mut output);
@@ -88,7 +90,8 @@ impl PeerConnection {
         self.peer.as_ref()
     }
 
-    /// Processes received bytes, and passes complete frames to `handle`.
+    /// Processes received bytes, and passes the greeting and each complete message to `handle`. An error means that the
+    /// connection has to be closed.
     pub(crate) fn receive(
         &mut self,
         bytes: &[u8],
@@ -109,7 +112,8 @@ impl PeerConnection {
         Ok(())
     }
 
-    /// Processes all complete frames. Returns the bytes behind them.
+    /// Processes all complete frames in `bytes`. Returns the remaining bytes, which are the start of an incomplete
+    /// frame.
     fn receive_frames<'a>(
         &mut self,
         mut bytes: &'a [u8],
@@ -170,15 +174,15 @@ impl PeerConnection {
         self.output.len() >= LINK_OUTPUT_BYTES_MAX
     }
 
-    /// Sends a message, whose frame `write` appends.
+    /// Queues a message, and deducts its size from the credit. `write` appends the message's frames to the output.
     pub(crate) fn send(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
         let before = self.output.len();
         write(&mut self.output);
         self.credit = self.credit.saturating_sub_unsigned((self.output.len() - before) as u64);
     }
 
-    /// Allows the other end to send as many more bytes as this end has processed, by a credit frame. Does nothing until
-    /// these are a quarter of `LINK_WINDOW_BYTES`.
+    /// Queues a frame that grants the other end credit for the bytes received since the last grant. Does nothing while
+    /// these are less than a quarter of `LINK_WINDOW_BYTES`.
     pub(crate) fn give_credit(&mut self) {
         if self.processed >= LINK_WINDOW_BYTES / CREDIT_PARTS {
             let bytes = u32::try_from(std::mem::take(&mut self.processed)).unwrap_or(u32::MAX);
@@ -222,8 +226,8 @@ impl PeerConnection {
     }
 }
 
-/// Returns a greeting with 0 event loops and 0 vnodes. For a link between edge and core, the edge then fills in the
-/// first number, and the core the second.
+/// Returns this process's greeting, with the fields `event_loops` and `vnodes` set to 0. On a link between edge and
+/// core, the edge then sets `event_loops`, and the core sets `vnodes`.
 pub(crate) fn greeting(process: [u8; 16], clock: Timestamp) -> Hello {
     let window = u32::try_from(LINK_WINDOW_BYTES).unwrap_or(u32::MAX);
     Hello { versions: VERSIONS, process, clock, window, event_loops: 0, vnodes: 0 }

@@ -1,18 +1,18 @@
 //! Writes everything that Iris' programs print to standard output and standard error.
 //!
-//! `println!` and `eprintln!` end the process if the reader of the output has closed it, as in `iris token | true`.
-//! That is no error here, and must not end a server.
+//! `println!` and `eprintln!` panic if the reader has closed the pipe, as in `iris token | true`. This crate ignores a
+//! closed pipe, because it must not stop a server.
 
 use std::fmt::Arguments;
 use std::io::{self, Write};
 
-/// Writes a line for people to standard output. Errors are ignored.
+/// Prints a line to standard output like `println!`, but ignores write errors instead of panicking.
 #[macro_export]
 macro_rules! print_line {
     ($($text:tt)*) => { $crate::write_line(format_args!($($text)*)) };
 }
 
-/// Writes a line for people to standard error. Errors are ignored.
+/// Prints a line to standard error like `eprintln!`, but ignores write errors instead of panicking.
 #[macro_export]
 macro_rules! print_error {
     ($($text:tt)*) => { $crate::write_error_line(format_args!($($text)*)) };

@@ -15,12 +15,13 @@ use rustix::process::setpriority_process;
 use crate::event::Event;
 use crate::{CoreState, EventHandler, lock, spawn};
 
-/// Number of threads per processor that read rows for decisions, and of those that read pages. They spend most of their
-/// time waiting for the disk.
+/// Number of reader threads per processor, in each of two pools: one reads rows for decisions, the other reads pages.
+/// There is more than one per processor, because they mostly wait for the disk.
 const READERS_PER_PROCESSOR: usize = 2; // layout
-/// Least number of threads of each of these two kinds.
+/// Smallest number of threads in each of the two pools of readers (for decisions and for pages), however few processors
+/// there are.
 const READERS_MIN: usize = 4; // layout
-/// Number of threads that write flushes and registers.
+/// Number of threads that write the runs of flushes, and that change registers.
 const WRITERS: usize = 2; // layout
 /// Niceness of the thread that merges runs. It gets about a third of the processor time of a thread with niceness 0.
 const BACKGROUND_NICENESS: i32 = 5; // layout
@@ -32,8 +33,8 @@ pub(crate) struct Job {
     pub(crate) call: Call,
 }
 
-/// Queues of calls, one for each kind of thread. Their length is limited, because each worker limits its unfinished
-/// calls.
+/// Queues of the calls that wait for a thread, one queue for each pool of threads. They need no limit of their own,
+/// because each worker limits its unfinished calls.
 pub(crate) struct CallQueues {
     logs: Vec<Arc<JobQueue>>,
     reads: Arc<JobQueue>,
@@ -80,8 +81,8 @@ impl CallQueues {
         queue.put(job);
     }
 
-    /// Removes the calls of a worker that no thread has begun. Returns how many of the removed calls a restart of the
-    /// worker would have had to wait for ([`CallQueue::hinders_restart`]).
+    /// Removes the queued calls of a worker that has stopped. Returns how many of them were of a kind that must finish
+    /// before the worker can restart ([`CallQueue::hinders_restart`]), so that the driver no longer waits for them.
     pub(crate) fn withdraw(&self, worker: WorkerIndex) -> usize {
         let withdrawn = self.all().flat_map(|queue| queue.withdraw(worker));
         withdrawn.filter(|job| job.call.queue().hinders_restart()).count()

@@ -22,14 +22,16 @@ use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
 /// Greatest number of requests that a worker processes in one turn. At the end of each turn its outputs are carried
 /// out: calls to the storage engine, answers and pushes.
 const EVENTS_PER_TURN: usize = 1_024; // layout
-/// If at least this number of requests is waiting when a call to the storage engine has finished, the worker's outputs
-/// are carried out before it processes the requests. So the next append to the log begins earlier.
+/// Number of waiting requests from which on the driver gives priority to results of calls and other internal events. It
+/// then carries out the outputs of those events before it passes the requests to the worker, so that the next append to
+/// the log is not delayed.
 const EVENTS_BEHIND_MAX: usize = 64; // layout
-/// Reason why a worker has stopped after a panic. The place of the panic was already printed.
+/// Text of the defect that is reported when a worker has panicked. It has no details, because the panic itself has
+/// already printed its message and location.
 const PANIC: &str = "the worker panicked";
 
-/// Number of workers that have not finished their start, and number of workers that have not drained. When one of the
-/// numbers reaches zero, `report` is called.
+/// Counts of the workers that have not finished their start, and of those that have not drained. When a count reaches
+/// zero, `report` is called with `CoreEvent::Ready` or `CoreEvent::Drained`.
 pub(crate) struct Progress {
     starting: AtomicUsize,
     draining: AtomicUsize,
@@ -51,7 +53,8 @@ impl Progress {
 
 /// Runs one worker on its thread, and restarts it after a defect.
 pub(crate) struct Driver {
-    /// Number of the worker in this process. In a cluster it is 0, whatever the worker's number as a member is.
+    /// Index of the worker among the workers of this process. In a cluster it is always 0, because a process has one
+    /// worker, and it may differ from the worker's index as a member.
     index: WorkerIndex,
     worker: Worker,
     /// Sender of packets to the other members of the cluster. `None` if the worker is not a member of one.
@@ -60,7 +63,7 @@ pub(crate) struct Driver {
     mailbox: Arc<Mailbox<Event>>,
     shared: Arc<CoreState>,
     clock: CoreClock,
-    /// Messages for the edges.
+    /// Messages for the edges that the worker has output in the current turn. They are delivered together at its end.
     outbox: Outbox,
     progress: Arc<Progress>,
     /// Vnodes that this worker holds. After a restart, the event loops get this list, and close the connections whose
@@ -68,7 +71,8 @@ pub(crate) struct Driver {
     vnodes: Arc<RestartedVnodes>,
     /// Number of unfinished calls to the storage engine that have to end before the worker can restart.
     blocking_calls: usize,
-    /// Commands of an operator that the worker has not answered.
+    /// Ids of the admin commands that the worker has received and not answered. They are refused if the worker
+    /// restarts.
     admin: BTreeSet<AdminId>,
     /// Reason why the worker has stopped. `None` while it runs.
     stopped: Option<StopReason>,
@@ -259,8 +263,9 @@ impl Driver {
         }
     }
 
-    /// Restarts a worker that has stopped, once the calls for which a restart has to wait have finished. Clients are
-    /// told to reconnect. Operators whose command is unanswered are told that its outcome is unknown.
+    /// Restarts the worker if it has stopped, once its calls that could conflict with a restart have finished. Clients
+    /// are told to reconnect. Unanswered admin commands are refused with `unavailable`, although they may have taken
+    /// effect.
     fn restart(&mut self) {
         if self.stopped.is_some() {
             self.shared.edges.set_serving(self.index, Vec::new());
@@ -286,8 +291,8 @@ impl Driver {
         self.carry_out();
     }
 
-    /// Makes the worker's statistics visible to other threads. This happens each turn, because copying less than a
-    /// kilobyte costs less than reading the clock.
+    /// Copies the worker's statistics to where other threads can read them. This is done in every turn, because the
+    /// copy is cheaper than reading the clock for a timer.
     fn publish(&self) {
         if let Some(cell) = self.shared.statistics.get(usize::from(self.index.0)) {
             lock(cell).clone_from(self.worker.statistics());
@@ -295,8 +300,8 @@ impl Driver {
     }
 }
 
-/// Pause in which requests wait, because the worker would refuse them: it is overloaded or starting. In most cases that
-/// ends during the pause, and no request has to be refused and repeated.
+/// Timer for holding requests back in the mailbox while the worker is overloaded or starting, and would refuse them.
+/// That state usually ends within the pause, so that clients need not repeat their requests.
 #[derive(Default)]
 struct IntakePause {
     /// Time since which the worker would refuse requests. `None` if it would accept them.
@@ -304,9 +309,9 @@ struct IntakePause {
 }
 
 impl IntakePause {
-    /// Returns the time until which requests have to wait in the mailbox, `None` if the worker gets them now.
-    /// `must_wait` says that the worker would refuse them. After a pause of [`INTAKE_PAUSE_MS_MAX`] it gets them all
-    /// the same, and refuses them.
+    /// Updates the pause, and returns the time until which requests have to stay in the mailbox, or `None` if the
+    /// worker gets them now. `must_wait` is `true` if the worker would refuse them. A pause ends after at most
+    /// [`INTAKE_PAUSE_MS_MAX`], even if the worker then refuses the requests.
     fn update(&mut self, must_wait: bool, now: Monotonic) -> Option<Monotonic> {
         self.since = must_wait.then(|| self.since.unwrap_or(now));
         let until = self.since?.plus_millis(INTAKE_PAUSE_MS_MAX);

@@ -14,13 +14,14 @@ use crate::lock;
 /// Links to one edge: one for each of its event loops, or a single one for all of them.
 type Links = Arc<[Arc<dyn EdgeLink>]>;
 
-/// Vnodes with their epochs, by the number of the worker that serves them.
+/// The vnodes that each worker serves, with their epochs. The key is the index of the worker.
 type Serving = BTreeMap<u16, Vec<(VnodeId, Epoch)>>;
 
 /// All edges that are linked to the core. Edges in other processes come and go while the workers run.
 pub(crate) struct Edges {
     links: Mutex<BTreeMap<u32, Links>>,
-    /// Number of changes of `links`, by which workers notice them.
+    /// Counter that grows whenever an edge is added to `links` or removed. Workers compare it to notice such changes
+    /// without taking the lock.
     changes: AtomicU64,
     next: AtomicU32,
     /// Vnodes that each worker serves. Its lock is taken before that of `links`, and is held while the edges are told
@@ -44,13 +45,13 @@ pub(crate) struct Outbox {
 struct Batches {
     edge: u32,
     links: Links,
-    /// Messages for each of `links`.
+    /// Undelivered messages, in one list for each link. `messages[i]` is delivered to `links[i]`.
     messages: Vec<Vec<ToEdge>>,
 }
 
 impl Edges {
-    /// Returns a list that has only the edge in this process, under the number 0. `local` has the links to that edge's
-    /// event loops. If it is empty, there is no such edge, and the list is empty.
+    /// Creates the list of edges. `local` has the links to the event loops of the edge in this process, which gets the
+    /// number 0. If `local` is empty, the process has no edge of its own, and the list starts empty.
     pub(crate) fn new(local: Vec<Arc<dyn EdgeLink>>) -> Self {
         let links = if local.is_empty() { BTreeMap::new() } else { BTreeMap::from([(0, local.into())]) };
         Self {
@@ -112,8 +113,8 @@ impl Outbox {
         Self { edges, changes: 0, batches: Vec::new() }
     }
 
-    /// Adds a batch for each edge that has connected since the last call, and removes those of disconnected edges with
-    /// their messages.
+    /// Brings the outbox up to date with the linked edges: adds empty message lists for each edge that has connected,
+    /// and drops the lists and messages of those that have disconnected.
     pub(crate) fn update(&mut self) {
         let changes = self.edges.changes.load(Ordering::SeqCst);
         if changes == self.changes {
@@ -131,7 +132,8 @@ impl Outbox {
         }
     }
 
-    /// Adds a message for one session. It is dropped if the link to the session's edge is lost.
+    /// Queues a message for the edge of `session`, to be sent by `deliver`. Drops the message if that edge is no longer
+    /// linked to the core.
     pub(crate) fn push(&mut self, session: ConnectionId, message: ToEdge) {
         let batches = self.batches.iter_mut().find(|batches| batches.edge == session.edge);
         if let Some(Batches { messages, .. }) = batches {
@@ -142,14 +144,14 @@ impl Outbox {
         }
     }
 
-    /// Adds a message for each link to each edge, so that all event loops get it.
+    /// Queues a copy of `message` on every link of every edge, so that all event loops get it at the next `deliver`.
     pub(crate) fn push_to_all(&mut self, message: &ToEdge) {
         for batch in self.batches.iter_mut().flat_map(|batches| &mut batches.messages) {
             batch.push(message.clone());
         }
     }
 
-    /// Delivers all messages. Each event loop gets its messages together.
+    /// Passes all queued messages to the links of their edges, in one batch for each link.
     pub(crate) fn deliver(&mut self) {
         for Batches { links, messages, .. } in &mut self.batches {
             for (link, batch) in links.iter().zip(messages).filter(|(_, batch)| !batch.is_empty()) {

@@ -8,7 +8,7 @@ use crate::mailbox::MemorySize;
 /// An event for a worker. It wakes the worker's thread.
 pub(crate) enum Event {
     FromEdge(ToCore),
-    /// A message from an edge in another process.
+    /// A message from an edge in another process, with the epoch that the edge knows for the message's vnode.
     Routed(Routed),
     Done {
         call: CallId,
@@ -51,7 +51,7 @@ impl MemorySize for Event {
     }
 }
 
-/// Returns a message of an edge as the input of a worker.
+/// Converts a message from an edge into an input for a worker.
 pub(crate) fn input_of(message: ToCore) -> Input {
     match message {
         ToCore::Attach { session, login } => Input::Attach { session, login },

@@ -1,5 +1,5 @@
-//! The thread that keeps the workers' isolations and the stored ones the same: it stores those that defects call for, and
-//! passes those of other processes to the workers.
+//! The thread that synchronises isolations between the workers and the store. It stores the isolations that this core's
+//! defects have triggered, and regularly passes all stored ones to the workers, including those of other processes.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -13,7 +13,8 @@ use crate::CoreState;
 use crate::event::Event;
 use crate::mailbox::MemorySize;
 
-/// Function that is called once, with isolations or with the error of the store. It is dropped if the core stops before.
+/// Callback that receives the isolations that were read or lifted, or the error of the store. It is dropped without
+/// being called if the core stops first.
 pub type IsolationReply = Box<dyn FnOnce(Result<Vec<Isolation>, StoreError>) + Send>;
 
 /// An order for the thread that stores isolations: add some, read all, or lift some.
@@ -35,7 +36,7 @@ pub(crate) struct Isolations {
     shared: Arc<CoreState>,
     /// The list of stored isolations that was last sent to the workers.
     told: Vec<Isolation>,
-    /// Isolations that are not stored yet.
+    /// Isolations that this core's workers have triggered and that still have to be written to the store.
     new: Vec<Isolation>,
 }
 

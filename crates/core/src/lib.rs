@@ -42,7 +42,7 @@ pub use crate::members::{Member, PacketSender};
 use crate::router::Router;
 use iris_types::limits::{LINK_BYTES_MAX, LINK_ITEMS_MAX};
 
-/// Function that reads both clocks of the system: the time of the calendar, and a time that never jumps.
+/// Function that returns the current time of both clocks: the wall clock, and the monotonic clock.
 pub type CoreClock = Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>;
 
 /// Function that is called with each event of the core, on one of the core's threads. It must not block.
@@ -60,17 +60,19 @@ pub struct CoreConfig {
     pub engine: Engine,
     /// Bytes of decoded run blocks that are kept in memory, for all workers together.
     pub block_cache_bytes: usize,
-    /// Random bytes, one value for each worker, from which it makes the names of logs, chunks and runs.
+    /// One random seed for each worker, from which the worker generates unique names for its logs, chunks and runs.
     pub seeds: Vec<[u8; 32]>,
     pub clock: CoreClock,
-    /// Queues to the event loops of the edge in this process, in the order of the loops' numbers. Empty if there is none.
+    /// Links to the event loops of the edge in this process, indexed by the number of the loop. Empty if the process
+    /// has no edge.
     pub edges: Vec<Arc<dyn EdgeLink>>,
     pub report: EventHandler,
-    /// The core as a member of a cluster. It then has one worker. `None` if the core owns all vnodes.
+    /// Configuration for joining a cluster. If it is set, the core has one worker, whatever `workers` says. `None` for
+    /// a core that runs alone and owns all vnodes.
     pub member: Option<Member>,
 }
 
-/// Event of a running core.
+/// A change in the state of a running core, which is reported to the handler in `CoreConfig::report`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CoreEvent {
     /// All workers have finished their start, and process requests.
@@ -189,7 +191,8 @@ impl Core {
         self.administer(&revocation.user.clone(), AdminCommand::Repeat(revocation), reply);
     }
 
-    /// Passes each later revocation to `handler`, before its request is answered. Only the first handler is used.
+    /// Sets the function that is called with each revocation from now on, after it is committed and before its request
+    /// is answered. Does nothing if a handler is set already.
     pub fn report_revocations(&self, handler: RevocationHandler) {
         self.shared.on_revocation.get_or_init(|| handler);
     }
@@ -211,7 +214,8 @@ impl Core {
         self.send_to_all_workers(|| Event::ReadOnly(on));
     }
 
-    /// Makes the workers refuse new requests, and commit and flush everything. [`CoreEvent::Drained`] reports the end.
+    /// Starts a drain: the workers refuse new requests, and commit and flush everything. [`CoreEvent::Drained`] is
+    /// reported when all have finished.
     pub fn drain(&self) {
         self.send_to_all_workers(|| Event::Drain);
     }
@@ -307,13 +311,14 @@ impl CoreState {
     }
 }
 
-/// Locks a mutex, even if another thread has panicked while it held the lock. That is safe, because each change of
-/// these values is a single step.
+/// Locks a mutex, even if another thread has panicked while it held the lock. That is safe in this crate, because each
+/// protected value is changed in a single step, and so is never left half updated.
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Reports a panic of the thread that drops this value. Without the report, callers could wait for ever.
+/// Guard that reports `CoreEvent::Stopped` if it is dropped while its thread panics. Without the report, callers could
+/// wait for the dead thread for ever.
 struct PanicReporter(EventHandler);
 
 impl Drop for PanicReporter {

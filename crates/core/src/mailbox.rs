@@ -4,13 +4,15 @@ use std::collections::VecDeque;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-/// Greatest number of requests that the reader takes at once. The others stay in the mailbox, where its limit counts
-/// them. If the reader took all, twice the limit could be in memory.
+/// Greatest number of requests that one call of `Mailbox::take` returns. The others stay in the mailbox and count
+/// towards its limit. If all were taken at once, the mailbox could fill again, and twice the limit would be in memory.
 const REQUESTS_PER_TAKE: usize = 1_024; // layout
-/// Number of requests for which an empty mailbox keeps its memory.
+/// Capacity, in requests, to which the queue shrinks when it becomes empty. This frees the memory that a burst has
+/// allocated.
 const REQUESTS_KEPT_ROOM: usize = 32 * REQUESTS_PER_TAKE; // layout
 
-/// Queue of events for one thread. Senders never wait: requests for which there is no room stay with them.
+/// Queue of events for one thread. Senders never block: if the queue is full, the sender keeps the requests that did
+/// not fit.
 pub(crate) struct Mailbox<T> {
     queue: Mutex<Queue<T>>,
     arrived: Condvar,
@@ -26,7 +28,7 @@ pub(crate) struct Bound {
     pub(crate) bytes: usize,
 }
 
-/// Estimate of the memory that a value uses.
+/// A value that can estimate how many bytes of memory it uses, so that a mailbox can limit the size of its queue.
 pub(crate) trait MemorySize {
     fn bytes(&self) -> usize;
 }
@@ -53,7 +55,7 @@ impl<T: MemorySize> Queue<T> {
     }
 }
 
-/// The mailbox is closed. Nobody reads its events any more.
+/// Error of adding an event to a mailbox that is closed, because the core is stopping.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Closed;
 
@@ -97,7 +99,8 @@ impl<T: MemorySize> Mailbox<T> {
         })
     }
 
-    /// Adds an internal event. Internal events are processed before requests.
+    /// Adds an event that does not come from an edge, such as the result of a call. Such events do not count towards
+    /// the limit, and are processed before requests. Fails if the mailbox is closed.
     pub(crate) fn push_internal(&self, item: T) -> Result<(), Closed> {
         self.add(|queue| queue.internal.push_back(item))
     }
@@ -113,8 +116,9 @@ impl<T: MemorySize> Mailbox<T> {
         Ok(())
     }
 
-    /// Moves all waiting events into `internal`, and up to [`REQUESTS_PER_TAKE`] requests into `requests` unless that is
-    /// `None`. If there are none, waits for the first one, but not longer than `time_left`.
+    /// Moves all waiting internal events into `internal`, and up to [`REQUESTS_PER_TAKE`] requests into `requests`
+    /// unless that is `None`. If there is nothing to move, first blocks until an event arrives or `time_left` has
+    /// passed. If `time_left` is `None`, there is no timeout.
     pub(crate) fn take(
         &self,
         internal: &mut VecDeque<T>,

@@ -24,26 +24,30 @@ pub struct Member {
     pub send: PacketSender,
 }
 
-/// State that the threads of a core share about its cluster: the latest status, and the size of the packets that wait.
+/// State that the threads of a core share about its cluster: the latest status, and the bytes of received packets that
+/// the worker has not processed yet.
 pub(crate) struct ClusterState {
     status: Mutex<Option<Arc<ClusterStatus>>>,
-    /// Bytes of the packets in the worker's mailbox.
+    /// Total bytes of the packets from other members that wait in the worker's mailbox. Above a limit, new packets are
+    /// dropped.
     waiting_bytes: AtomicUsize,
 }
 
-/// The other members, as the thread of the worker knows them.
+/// The worker thread's view of the other members of the cluster, with the messages that it has collected for them.
 pub(crate) struct Peers {
     own: WorkerIndex,
     send: PacketSender,
     status: Arc<ClusterStatus>,
-    /// Messages of the current turn, by their receiver.
+    /// Messages that the worker has output in the current turn, encoded as packets, by the member to which they will be
+    /// sent.
     packets: BTreeMap<WorkerIndex, PacketWriter>,
-    /// The latest warning. It is not logged again while it repeats.
+    /// Text of the last warning that was logged. It is kept so that repetitions of the same warning are not logged.
     warning: String,
 }
 
 impl ClusterState {
-    /// Returns the state at the start. A member knows nobody and is in doubt until its worker reports a status.
+    /// Returns the state of a core that is starting. For a member of a cluster, the status lists no members and has
+    /// `is_in_doubt` set until the worker reports its first status. Otherwise there is no status.
     pub(crate) fn new(is_member: bool) -> Self {
         let status =
             is_member.then(|| Arc::new(ClusterStatus { is_in_doubt: true, ..ClusterStatus::default() }));
@@ -56,8 +60,8 @@ impl ClusterState {
 }
 
 impl Core {
-    /// Returns the cluster as this member sees it. `None` if the core is not a member. Until the core has joined, the
-    /// status is in doubt and lists neither members nor vnodes.
+    /// Returns the status of the cluster as this core sees it, or `None` if the core is not a member of a cluster.
+    /// Until the core has joined, the status has `is_in_doubt` set and lists neither members nor vnodes.
     #[must_use]
     pub fn cluster(&self) -> Option<Arc<ClusterStatus>> {
         lock(&self.shared.cluster.status).clone()
@@ -79,7 +83,8 @@ impl Core {
         }
     }
 
-    /// Tells the worker that an address has refused a connection, so that it suspects the member there sooner.
+    /// Tells the worker that a connection to `address` was refused. The member at that address may have crashed, so the
+    /// worker treats it as a suspect sooner than missing heartbeats alone would allow.
     pub fn refused_by(&self, address: &str) {
         for member in self.cluster().iter().flat_map(|status| &status.members) {
             if member.record.address == address {
@@ -98,7 +103,8 @@ impl Peers {
         self.packets.entry(to).or_default().push(message);
     }
 
-    /// Sends the messages of a turn. Those for a member that this one does not know yet are lost.
+    /// Sends the messages that were collected in this turn to the other members. Messages for a member whose address is
+    /// not known yet are dropped.
     pub(crate) fn send(&mut self) {
         for (to, writer) in &mut self.packets {
             let member = member(&self.status, *to);
@@ -110,7 +116,8 @@ impl Peers {
         }
     }
 
-    /// Takes the worker's new view of the cluster, logs what has changed, and tells the edges which cores there are.
+    /// Stores the new cluster status that the worker has reported, logs what has changed, and tells the edges the
+    /// addresses of the cores.
     pub(crate) fn update(&mut self, shared: &CoreState, status: &Arc<ClusterStatus>) {
         let before = std::mem::replace(&mut self.status, Arc::clone(status));
         self.log_changes(&before);

@@ -11,14 +11,15 @@ use iris_worker::{Placement, WorkerIndex};
 use crate::event::Event;
 use crate::mailbox::Mailbox;
 
-/// Finds the worker that holds the vnode of a request.
+/// Map from users and requests to the worker of this process that owns their vnode.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Router {
     pub(crate) vnodes: VnodeCount,
     pub(crate) placement: Placement,
 }
 
-/// A message from the edge in this process, or from one in another process.
+/// A message from an edge that the router can pass to a worker: `ToCore` from the edge in this process, or `Routed`
+/// from an edge in another process.
 pub(crate) trait Message: Borrow<ToCore> + Clone + Into<Event> {}
 
 impl<M: Borrow<ToCore> + Clone + Into<Event>> Message for M {}

@@ -14,7 +14,7 @@ use crate::web::Service;
 /// Milliseconds for which no connection is accepted after the process ran out of file descriptors or memory.
 const PAUSE_MS: u64 = iris_types::limits::ACCEPT_PAUSE_MS;
 
-/// A listening socket. epoll reports new connections on it while its event loop can accept them.
+/// A listening socket of one event loop. epoll reports new connections on it only while the loop can accept more.
 pub(crate) struct Acceptor {
     socket: OwnedFd,
     token: u64,
@@ -34,7 +34,8 @@ impl Acceptor {
         &self.service
     }
 
-    /// Accepts the next connection, `None` if no client is waiting.
+    /// Accepts the next connection. Returns `None` if no client is waiting, or after an error such as a lack of file
+    /// descriptors. Such an error also pauses the listener for a short time.
     pub(crate) fn accept(&mut self, now: Monotonic) -> Option<OwnedFd> {
         loop {
             match accept_with(&self.socket, SocketFlags::NONBLOCK | SocketFlags::CLOEXEC) {
@@ -55,8 +56,8 @@ impl Acceptor {
         }
     }
 
-    /// Lets epoll report new connections if the event loop has room for them (`has_room`) and the listener is not
-    /// paused after an error. Otherwise stops the reports.
+    /// Turns epoll's reports of new connections on or off. They are on if the event loop has room for another
+    /// connection (`has_room`) and the listener is not paused after an error.
     pub(crate) fn watch(&mut self, has_room: bool, now: Monotonic, epoll: &OwnedFd) -> io::Result<()> {
         let is_wanted = has_room && now >= self.pause_until;
         if is_wanted != self.is_watched {

@@ -1,18 +1,19 @@
 //! Limits on connections and logins, by address, device and account.
 //!
 //! - An address is an IPv4 address, or the first 64 bits of an IPv6 address, because a provider gives a customer a
-//!   network of that size. One person can be behind it, or an office of hundreds. Therefore only connections that never
-//!   log in count: after a login, the connection is no longer counted against its address.
-//! - An address that has reached its limit gets further connections with a short time for the login
+//!   network of that size. Hundreds of users can share one address, for example in an office. Therefore a connection
+//!   stops counting against the limit of its address once it has logged in.
+//! - An address that has reached its limit may still open *trial* connections, which have only a short time to log in
 //!   ([`LOGIN_TRIAL_MS_MAX`]), so that users with a valid token can always log in. If the client does not log in in
 //!   time, it is refused with `rate_limited`. These connections cost the server a handshake, so their number is
 //!   limited, too. Above that, connections are closed without an answer.
-//! - Browsers open several connections for a page. They have a higher limit of their own. A WebSocket also counts as a
-//!   connection that has to log in.
+//! - Browsers open several HTTP connections to load a page, so these have a separate, higher limit. One that becomes a
+//!   WebSocket is also counted as an ordinary connection.
 //! - The logins of each device are limited, so that a faulty client cannot log in again and again.
 //! - A token with a wrong signature counts as a failed login, because somebody may be guessing the secret. An expired
 //!   token, a revoked one, or one for another device does not count. After too many failed logins for an account,
-//!   further ones have to wait. Valid tokens are still accepted, so nobody can lock out a user.
+//!   further wrong tokens are refused with `rate_limited`. Valid tokens are still accepted, so nobody can lock out a
+//!   user.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -36,9 +37,10 @@ const HOUR_MS: u64 = 3_600_000; // layout
 pub struct AdmissionLimits {
     /// Connections that one address may open per minute without logging in. At least 1.
     pub connections_per_minute: u32,
-    /// Logins of one device per minute. At least 1.
+    /// Maximum number of logins of one device per minute. At least 1.
     pub logins_per_minute: u32,
-    /// Tokens with a wrong signature for one account per hour. At least 1.
+    /// Maximum number of logins per hour for one account whose token has a wrong signature. Further ones are refused
+    /// with `rate_limited`, but valid tokens are still accepted. At least 1.
     pub failed_logins_per_hour: u32,
 }
 
@@ -57,30 +59,32 @@ impl Default for AdmissionLimits {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct AddressKey([u8; 8]);
 
-/// Record that a connection counts towards the limit of its client's address. [`Admission::logged_in`] needs it to stop
-/// counting the connection.
+/// Record of how a connection that has not logged in was counted against the rate limit of its client's IP address.
+/// [`Admission::logged_in`] uses it to undo the count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Reservation {
     from: AddressKey,
     allowance: Allowance,
-    /// `true` if the client is a browser that has loaded the web client from this edge. After the login, the
-    /// connections on which it loaded the files no longer count against the address either.
+    /// `true` if the connection came in on a web listener. Its login then also undoes the count of the HTTP connections
+    /// that a browser is assumed to have used to load the web client.
     is_of_page: bool,
-    /// Time by which the client has to log in if its address has reached the limit, otherwise the greatest possible
-    /// time.
+    /// Shortened login deadline of a connection whose IP address is over its rate limit. For other connections, and
+    /// before the deadline is started, it is the greatest possible time.
     pub(crate) login_until: Monotonic,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Allowance {
-    /// A connection on which a browser loads files.
+    /// An HTTP connection on which a browser loads the web client's files. These have a separate, higher rate limit.
     Visit,
     Connection,
-    /// A connection of an address that has reached its limit. It has only a short time to log in.
+    /// A connection from an IP address that is over its rate limit. It is accepted, but has only a short time to log
+    /// in.
     Trial,
 }
 
-/// Counts connections and logins for all event loops of an edge.
+/// Rate limiter for connections (by IP address) and logins (by device and account). All event loops of an edge share
+/// it.
 #[derive(Debug)]
 pub(crate) struct Admission(Mutex<Counts>);
 
@@ -119,7 +123,8 @@ impl Reservation {
         Self::new(from, Allowance::Visit, false)
     }
 
-    /// Starts the short time in which the client has to log in, if its address has reached the limit of connections.
+    /// Starts the shortened login deadline if the client's IP address is over its rate limit. Does nothing for other
+    /// connections.
     pub(crate) fn await_login(&mut self, now: Monotonic) {
         if self.allowance == Allowance::Trial {
             self.login_until = now.plus_millis(LOGIN_TRIAL_MS_MAX);
@@ -140,8 +145,9 @@ impl Admission {
         }))
     }
 
-    /// Counts a new connection that has to log in. Returns `None` if its address has too many connections, and this one
-    /// has to be closed without an answer.
+    /// Counts a new connection against the rate limit of the address `from`. Above that limit, the connection is still
+    /// admitted, with a shortened login deadline. Returns `None` if the address has also used up these trial
+    /// connections, and the caller has to close this one without an answer.
     pub(crate) fn connect(&self, from: AddressKey, now: Monotonic) -> Option<Reservation> {
         let mut counts = self.lock();
         let allowance = if counts.connections.take(&from, now).is_ok() {
@@ -153,15 +159,16 @@ impl Admission {
         Some(Reservation::new(from, allowance, false))
     }
 
-    /// Counts a new connection on which a browser may load files. Returns `None` if its address has too many
-    /// connections, and this one has to be closed without an answer.
+    /// Counts a new HTTP connection on a web listener against the separate, higher rate limit for such connections.
+    /// Returns `None` if the address `from` is over that limit, and the caller has to close the connection without an
+    /// answer.
     pub(crate) fn visit(&self, from: AddressKey, now: Monotonic) -> Option<Reservation> {
         self.lock().visits.take(&from, now).ok()?;
         Some(Reservation::new(from, Allowance::Visit, true))
     }
 
-    /// Counts a browser's connection that becomes a WebSocket as a new connection. Returns `None` if its address has
-    /// too many connections.
+    /// Counts an HTTP connection that becomes a WebSocket against its address's rate limit for ordinary connections.
+    /// Returns the reservation that replaces the old one, or `None` if the address has too many connections.
     pub(crate) fn upgrade(&self, reservation: &Reservation, now: Monotonic) -> Option<Reservation> {
         let upgraded = self.connect(reservation.from, now)?;
         Some(Reservation { is_of_page: reservation.is_of_page, ..upgraded })
@@ -194,8 +201,9 @@ impl Admission {
         counts.logins.count(&(user.clone(), device.clone()), now);
     }
 
-    /// Checks the token of a login with `check`, and the number of logins of its device. Counts tokens with a wrong
-    /// signature.
+    /// Verifies the token of a login with `check`, and applies the rate limits on logins. A valid token is refused if
+    /// its device has logged in too often. A wrong signature counts as a failed login of the account that the token
+    /// names.
     ///
     /// # Errors
     /// The error of `check`, or [`ErrorCode::RateLimited`] with the time to wait.

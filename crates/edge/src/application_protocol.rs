@@ -24,7 +24,7 @@ use crate::refusals::RefusalReason;
 pub(crate) enum ApplicationProtocol {
     Frames {
         machine: EdgeMachine,
-        /// The WebSocket that carries the frames. `None` for clients that are no browsers.
+        /// State of the WebSocket that carries the frames. `None` if the client sends frames directly over TLS.
         socket: Option<Box<WebSocket>>,
     },
     Http {
@@ -49,9 +49,9 @@ impl ApplicationProtocol {
 
     /// Processes decrypted bytes from the client, in place.
     ///
-    /// Returns `Some` if a request has turned the HTTP connection into a WebSocket: the number of bytes that belong to
-    /// HTTP, and the address of the client if a proxy named it. The caller then has to send the output and to call
-    /// [`Self::upgrade`].
+    /// Returns `Some((length, client))` if an HTTP request has opened a WebSocket, otherwise `None`. `length` is the
+    /// number of input bytes that were HTTP, and `client` is the client's address if a proxy reported it. After `Some`,
+    /// the caller has to send the pending output and then call [`Self::upgrade`].
     pub(crate) fn receive(
         &mut self,
         plaintext: &mut [u8],
@@ -87,9 +87,9 @@ impl ApplicationProtocol {
         }
     }
 
-    /// Replaces HTTP by Iris frames in a WebSocket. The client has to log in within a limited time from now on. The
-    /// WebSocket counts as a new connection of the client's address, and `reservation` is replaced by the record of
-    /// this. If the address has too many connections, the client is refused.
+    /// Switches the connection from HTTP to Iris frames in a WebSocket, and starts the time limit for the login. Counts
+    /// the WebSocket against the rate limit of the client's address, and updates `reservation` accordingly. If the
+    /// address has too many connections, closes the connection with `rate_limited`.
     pub(crate) fn upgrade(
         &mut self,
         session: ConnectionId,
@@ -109,9 +109,9 @@ impl ApplicationProtocol {
         *self = Self::Frames { machine, socket: Some(Box::default()) };
     }
 
-    /// Closes a connection that has not logged in within the short time that clients get when their address has reached
-    /// its limit of connections. If the core is still deciding about the login, the connection stays open, because its
-    /// token is valid.
+    /// Closes the connection with `rate_limited`, because it has missed the shortened login deadline for addresses that
+    /// are over their rate limit. Leaves it open if the client has sent a valid token and only the core's answer is
+    /// pending.
     pub(crate) fn end_trial(&mut self, reservation: &Reservation, context: &mut LoopContext) {
         if self.machine().is_some_and(|machine| machine.logging_in().is_none()) {
             context.count_rate_limited();
@@ -119,8 +119,8 @@ impl ApplicationProtocol {
         }
     }
 
-    /// Appends output for the client to `out`. Files of the web client are sent in parts, as far as the socket accepts
-    /// them.
+    /// Appends the pending output for the client to `out`, unencrypted. HTTP output is limited per call, so a large
+    /// file takes several calls.
     pub(crate) fn transmit(&mut self, context: &mut LoopContext, out: &mut Vec<u8>) {
         match self {
             Self::Http { connection, .. } => {
@@ -140,7 +140,7 @@ impl ApplicationProtocol {
         }
     }
 
-    /// Returns `true` if no further input is processed. Output may still wait.
+    /// Returns `true` if the connection is closing and ignores further input. There may still be output to send.
     pub(crate) fn is_closing(&self) -> bool {
         match self {
             Self::Http { connection, .. } => connection.is_closing(),
@@ -160,9 +160,9 @@ impl ApplicationProtocol {
         matches!(self, Self::Http { connection, .. } if connection.pending_output_bytes() > 0)
     }
 
-    /// Returns `true` if more input may be read. `unsent` is the number of bytes that the socket has not accepted. A
-    /// client that does not read its answers has to wait. Over HTTP, each response has to be sent before the next
-    /// request is read.
+    /// Returns `true` if the server may read more from the client, `false` while too much output waits for it
+    /// (backpressure). `unsent` is the number of output bytes that the socket has not accepted yet. Over HTTP, reading
+    /// pauses while any output waits.
     pub(crate) fn may_read(&self, unsent: usize) -> bool {
         match self {
             Self::Http { .. } => unsent == 0 && !self.has_part(),

@@ -13,8 +13,8 @@ pub(crate) enum Channel {
 }
 
 impl Channel {
-    /// Decrypts the first TLS record of `input` in place. Returns its length and its content, or `None` if the record
-    /// is incomplete. Without TLS, all of `input` is the content.
+    /// Decrypts the first TLS record of `input` in place. Returns the number of input bytes consumed and the record's
+    /// content, or `None` if the record is incomplete. Without TLS, all of `input` is the content.
     pub(crate) fn open<'a>(
         &mut self,
         input: &'a mut [u8],
@@ -30,7 +30,8 @@ impl Channel {
         }
     }
 
-    /// Encrypts `plaintext` and appends it to `out`. Returns the number of TLS records.
+    /// Encrypts `plaintext` and appends it to `out`. Returns the number of TLS records written. Without TLS, appends
+    /// the bytes unchanged and returns 0.
     pub(crate) fn seal(
         &mut self,
         plaintext: &[u8],

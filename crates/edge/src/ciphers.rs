@@ -1,7 +1,7 @@
-//! Cipher contexts of the connections that were active recently.
+//! Cache of cipher contexts (TLS keys, expanded for use) for the connections that were active recently.
 //!
 //! A context takes 120 ns to create, and about 600 bytes of memory. Therefore an idle connection keeps only its keys,
-//! and the event loop keeps the contexts that were used last.
+//! and the event loop keeps the most recently used contexts.
 
 use aws_lc_rs::aead::{AES_128_GCM, AES_256_GCM, Algorithm, CHACHA20_POLY1305, LessSafeKey, UnboundKey};
 use rustls::ConnectionTrafficSecrets;
@@ -10,13 +10,13 @@ use rustls::ConnectionTrafficSecrets;
 /// 2.4 MiB if all are in use, and nothing if the loop is idle.
 const CONTEXTS_MAX: usize = iris_types::limits::CIPHER_CONTEXTS_MAX;
 
-/// Number of an encryption key. Each direction of a connection has its own, and an event loop never uses a number
-/// twice.
+/// Identifier of a TLS key in the event loop's cache of cipher contexts. Each direction of a connection has its own
+/// key, and an event loop never reuses an identifier.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct KeyNumber(u64);
 
-/// Cipher contexts of one event loop: encryption keys, prepared for use. They are in a table of fixed size, in which
-/// the number of a key determines the place of its context. A new context replaces the one that was in its place.
+/// One event loop's cache of cipher contexts: TLS keys, expanded for use. It is a table of fixed size, indexed by the
+/// `KeyNumber` modulo the size. A new context evicts the one at its index.
 #[derive(Debug)]
 pub(crate) struct Ciphers {
     contexts: Vec<Option<Context>>,
@@ -40,8 +40,8 @@ impl Ciphers {
         KeyNumber(self.next)
     }
 
-    /// Returns the cipher context of a key: the key, prepared for use. Creates it if it is not in the table. `None` if
-    /// the key has a wrong length or an unknown algorithm, which never happens with keys from rustls.
+    /// Returns the cached cipher context of the key `number`, creating it from `secrets` if it is not cached. Returns
+    /// `None` if the key has a wrong length or an unknown algorithm, which never happens with keys from rustls.
     pub(crate) fn context(
         &mut self,
         number: KeyNumber,

@@ -7,7 +7,8 @@ use iris_types::{Monotonic, Timestamp};
 /// The wall-clock time and the monotonic time, read together.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Now {
-    /// Time of the calendar, to compare it with dates from tokens and clients. It can jump when the clock is corrected.
+    /// Wall-clock time, for comparisons with timestamps from tokens and clients. It can jump when the system's clock is
+    /// corrected.
     pub wall: Timestamp,
     /// Time that never jumps, for deadlines.
     pub monotonic: Monotonic,

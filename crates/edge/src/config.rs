@@ -13,8 +13,8 @@ use crate::machine::TokenCheck;
 use crate::tls::TlsConfig;
 use crate::web::WebListener;
 
-/// Function that is called with the reason when an event loop fails. The connections of that loop are lost, and nobody
-/// reads the core's messages for them, so the process has to exit. The function must not block.
+/// Callback that gets the error message when an event loop fails. It has to make the process exit, because the loop's
+/// connections are lost and nobody reads its queue from the core any more. It must not block.
 pub type FailureHandler = Arc<dyn Fn(String) + Send + Sync>;
 
 /// Configuration of an edge.
@@ -39,8 +39,8 @@ pub struct EdgeConfig {
     /// Greatest number of open connections. Each needs a file descriptor. Further clients wait until a connection is
     /// closed. The number is divided equally among the event loops.
     pub connections_max: usize,
-    /// Greatest number of bytes that wait for slow clients, over all connections. Above it the slowest are closed. The number
-    /// is divided equally among the event loops.
+    /// Greatest number of output bytes that may wait for slow clients, summed over all connections. Above it, the
+    /// connections that have been stalled longest are closed. The number is divided equally among the event loops.
     pub output_bytes_max: usize,
     pub on_failure: FailureHandler,
 }

@@ -29,14 +29,15 @@ use crate::web::Service;
 pub(crate) struct Connection {
     socket: OwnedFd,
     key: Key,
-    /// Record that this connection counts towards the limit of its client's address. `None` after the login.
+    /// Record of how the connection was counted against its IP address's rate limit. The login undoes the count, and
+    /// sets this to `None`.
     reservation: Option<Box<Reservation>>,
     stage: Stage,
     partial: PartialRecord,
     /// Encrypted output that the socket has not accepted yet.
     unsent: Vec<u8>,
-    /// Time at which a closing connection is ended, even if the client has not read its last output. It is the greatest
-    /// possible time until the connection closes with unsent output.
+    /// Deadline for a closing connection: it is dropped then, even if the client has not read the remaining output. It
+    /// is the greatest possible time unless the connection is closing with unsent output.
     closing_until: Monotonic,
     /// Kinds of events that epoll reports for the socket.
     interest: Interest,
@@ -73,7 +74,7 @@ impl Connection {
         self.socket.as_fd()
     }
 
-    /// Returns `true` if the client has not sent a complete ClientHello.
+    /// Returns `true` if the connection is in its TLS handshake, and the client's ClientHello is not complete yet.
     pub(crate) fn awaits_hello(&self) -> bool {
         matches!(&self.stage, Stage::Handshake { tls, .. } if tls.awaits_hello())
     }
@@ -82,8 +83,8 @@ impl Connection {
         matches!(self.stage, Stage::Ended)
     }
 
-    /// Returns the kinds of events that epoll has to report from now on, `None` if they have not changed. Nothing is
-    /// read while too much output waits for the client.
+    /// Returns the events (readable, writable) for which epoll has to watch the socket from now on, or `None` if they
+    /// are unchanged. Readability is not watched while too much output waits for the client.
     pub(crate) fn changed_interest(&mut self, context: &mut LoopContext) -> Option<EventFlags> {
         let (may_read, has_part) = match &self.stage {
             Stage::Open { protocol, .. } => (protocol.may_read(self.unsent.len()), protocol.has_part()),
@@ -96,7 +97,7 @@ impl Connection {
         (wanted != before).then_some(wanted.into())
     }
 
-    /// Returns the bytes of output that wait for the client.
+    /// Returns the number of bytes of memory that are held by output which the socket has not accepted yet.
     pub(crate) fn waiting_output(&mut self) -> usize {
         let unsent = if self.has_ended() { 0 } else { self.unsent.capacity() };
         unsent + self.machine().map_or(0, |machine| machine.pending_output_bytes())
@@ -117,8 +118,8 @@ impl Connection {
         context.input = input;
     }
 
-    /// Handles an error that epoll has reported. Data that arrived before the error is still read, unless reading is
-    /// paused.
+    /// Handles an error or hang-up that epoll has reported for the socket. Reads the data that arrived before it, or
+    /// ends the connection at once if reading is paused.
     pub(crate) fn read_or_end(&mut self, context: &mut LoopContext) {
         if self.interest.reads { self.read(context) } else { self.end(context) }
     }
@@ -221,8 +222,8 @@ impl Connection {
         self.change_stage(Stage::Ended, context);
     }
 
-    /// Limits the time for the last output of a connection that closes. Otherwise a client that reads nothing would
-    /// keep it open for ever.
+    /// Sets the deadline by which a closing connection is dropped, unless it is already set. Without it, a client that
+    /// never reads the remaining output would keep the connection open for ever.
     fn limit_closing_time(&mut self, now: Now) {
         let is_ending = matches!(&self.stage, Stage::Open { protocol, .. } if protocol.is_ending());
         if is_ending && self.closing_until == Monotonic(u64::MAX) {
@@ -230,8 +231,8 @@ impl Connection {
         }
     }
 
-    /// Copies the incomplete record of earlier turns into `input`, and reads new data from the socket behind it.
-    /// Returns the length of both together, 0 if the client has closed the connection.
+    /// Fills `input` with the incomplete TLS record from earlier reads, followed by new data from the socket. Returns
+    /// the total length in bytes, or 0 if the client has closed the connection.
     fn fill(&mut self, input: &mut [u8]) -> Result<usize, Errno> {
         let partial = self.partial.bytes();
         let before = partial.len();
@@ -258,7 +259,7 @@ impl Connection {
         }
     }
 
-    /// Continues the TLS handshake with `input`. Returns the number of bytes that it has processed.
+    /// Feeds `input` to the TLS handshake, if one is in progress. Returns the number of bytes consumed.
     fn advance_handshake(&mut self, input: &mut [u8], context: &mut LoopContext) -> usize {
         let (header_length, reservation) = match self.stage.take_proxy_header(input, context) {
             Ok(Some(header)) => header,
@@ -322,7 +323,7 @@ impl Connection {
         ConnectionId { edge: 0, event_loop: context.event_loop, slot, generation }
     }
 
-    /// Decrypts and processes all complete records in `input`. Returns the number of bytes that they had.
+    /// Decrypts and processes all complete TLS records in `input`. Returns the number of bytes consumed.
     fn open_all(&mut self, input: &mut [u8], context: &mut LoopContext) -> Result<usize, Alert> {
         let mut consumed = 0;
         loop {
@@ -352,8 +353,8 @@ impl Connection {
         }
     }
 
-    /// Opens the WebSocket that the client has requested, and processes the data after the request (`behind`). `client`
-    /// is the address that a proxy named.
+    /// Switches the connection from HTTP to a WebSocket, and processes `behind`, the bytes that followed the upgrade
+    /// request. `client` is the client's address if a proxy reported it.
     fn upgrade(&mut self, behind: &mut [u8], client: Option<IpAddr>, context: &mut LoopContext) {
         self.transmit(context);
         let session = self.session(context);
@@ -367,7 +368,8 @@ impl Connection {
         self.await_login(context.now);
     }
 
-    /// Sends the output of the protocol. For a file, sends as much as the socket accepts, up to a limit per turn.
+    /// Encrypts and sends the application protocol's pending output. A file of the web client is sent in parts, until
+    /// the socket is full or the limit of bytes per turn is reached.
     fn transmit(&mut self, context: &mut LoopContext) {
         let end = context.totals.bytes_sent + HTTP_TURN_BYTES_MAX as u64;
         loop {
@@ -379,8 +381,8 @@ impl Connection {
         }
     }
 
-    /// Encrypts and sends the protocol's waiting output, or the next part of a file. Closes the connection after the
-    /// last output.
+    /// Encrypts and sends the application protocol's pending frames, or the next part of its HTTP responses. Closes the
+    /// connection if the protocol is closing and has no more output.
     fn transmit_once(&mut self, context: &mut LoopContext) {
         let Stage::Open { channel, protocol } = &mut self.stage else { return }; // No protocol creates output any more.
         if !self.is_counted && protocol.machine().is_some_and(|machine| machine.is_ready()) {
@@ -412,7 +414,7 @@ impl Connection {
         self.close(alert, context);
     }
 
-    /// Sends a TLS alert, and then waits until the client closes the connection.
+    /// Sends a TLS alert, and enters the stage in which the server waits for the client to close. Does not block.
     fn close(&mut self, alert: Alert, context: &mut LoopContext) {
         let Stage::Open { channel, .. } = &mut self.stage else { return }; // The connection is already closed.
         let mut output = Vec::new();
@@ -469,8 +471,8 @@ impl Connection {
         self.unsent.is_empty()
     }
 
-    /// Writes to the socket. Returns the number of bytes that it has accepted. If the socket has failed, ends the
-    /// connection and returns the number of all bytes.
+    /// Writes `output` to the socket, and returns the number of bytes accepted. If the socket has failed, ends the
+    /// connection and returns `output.len()`, so that the caller keeps nothing for a retry.
     fn send(&mut self, output: &[u8], context: &mut LoopContext) -> usize {
         if output.is_empty() {
             return 0;

@@ -8,7 +8,8 @@ use iris_protocol::DrainHint;
 
 use crate::refusals::Refusals;
 
-/// Numbers about an edge, summed over its event loops. Unless described otherwise, they count events since its start.
+/// Statistics of an edge, summed over its event loops. Unless stated otherwise, each field is a total since the edge
+/// started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Statistics {
     /// Connections that are open now, including those whose handshake is not complete.
@@ -20,7 +21,8 @@ pub struct Statistics {
     pub reading_paused: u64,
     /// Bytes of output that wait for clients now.
     pub output_waiting: u64,
-    /// Connections that were closed because too much output waited for all clients together.
+    /// Connections of slow clients that were closed because the unsent output of all connections together exceeded its
+    /// limit.
     pub closed_slow: u64,
     pub accepted: u64,
     pub handshakes_done: u64,
@@ -33,10 +35,11 @@ pub struct Statistics {
     pub records_sent: u64,
     /// System calls to write to a socket, also those that wrote nothing.
     pub writes: u64,
-    /// Requests and logins that were sent to the core. `refused_busy` counts those for which the core had no room.
+    /// Messages that the core has accepted from the edge: requests, logins and ends of sessions. `refused_busy` counts
+    /// those for which the core had no room.
     pub submitted: u64,
     pub refused_busy: u64,
-    /// Connections that were refused because their address had too many without a login.
+    /// Connections that were refused because their IP address had opened too many connections that did not log in.
     pub rate_limited: u64,
     /// Connections that became WebSockets.
     pub websockets: u64,
@@ -45,14 +48,15 @@ pub struct Statistics {
     pub event_loop_cpu_us: Vec<u64>,
 }
 
-/// Order to ask all clients to reconnect later, and to close the connections after a time.
+/// Order to the event loops to drain: they send `hint` to all clients, asking them to reconnect later, and close the
+/// connections that remain after `grace_ms` milliseconds.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct DrainOrder {
     pub(crate) hint: DrainHint,
     pub(crate) grace_ms: u64,
 }
 
-/// Tells the event loops of an edge to stop or to drain, and holds their counters.
+/// State that an edge shares with its event loops: the orders to stop or to drain, and the loops' counters.
 #[derive(Debug)]
 pub(crate) struct Control {
     stopping: AtomicBool,
@@ -63,7 +67,8 @@ pub(crate) struct Control {
     loops: Vec<Counters>,
 }
 
-/// Counters of one event loop. Only this event loop writes them. Readers always see values from the same moment.
+/// Snapshot of one event loop's statistics, for other threads to read. The loop replaces it as a whole at the end of
+/// each turn, so its values are consistent with each other.
 #[derive(Debug, Default)]
 pub(crate) struct Counters {
     shown: Mutex<Statistics>,

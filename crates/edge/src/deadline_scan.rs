@@ -1,15 +1,16 @@
-//! Finds connections whose deadline has passed, without a timer for each. It checks all slots of the slab, a part at a
-//! time.
+//! Finds connections whose deadline has passed, without a timer for each. The event loop scans all its connections
+//! periodically, a quarter of them at a time.
 //!
 //! Each connection is checked once a second, so a deadline is noticed at most a second late.
 
 use iris_types::Monotonic;
 
 const PARTS: u64 = 4;
-/// Milliseconds after which an event loop looks for passed deadlines in the next quarter of its connections.
+/// Interval in milliseconds between two scans for expired deadlines. Each scan covers a quarter of an event loop's
+/// connections.
 const PART_MS: u64 = iris_types::limits::DEADLINE_SCAN_PART_MS;
 
-/// Chooses the connections in which an event loop looks for passed deadlines: a quarter of them at a time.
+/// Schedule by which an event loop scans its connections for expired deadlines, a quarter of them at a time.
 #[derive(Debug)]
 pub(crate) struct DeadlineScan {
     next_at: Monotonic,
@@ -27,9 +28,9 @@ impl DeadlineScan {
         self.next_at
     }
 
-    /// Returns the slots of the connections whose deadlines have to be checked now. `slots` is the number of all slots.
-    /// Every [`PART_MS`], the next quarter of them is due. If several quarters are due, returns all of them, but no
-    /// slot twice.
+    /// Returns the slots whose connections have to be checked for expired deadlines now, and advances the schedule.
+    /// `slots` is the total number of slots. One quarter becomes due every [`PART_MS`]; a late call returns all overdue
+    /// quarters, but no slot twice.
     pub(crate) fn due_slots(&mut self, now: Monotonic, slots: usize) -> impl Iterator<Item = usize> + use<> {
         let is_due = now >= self.next_at;
         let parts = if is_due { (now.millis_since(self.next_at) / PART_MS + 1).min(PARTS) } else { 0 };

@@ -98,7 +98,8 @@ impl Edge {
     }
 
     /// Accepts no more connections, and asks every client to reconnect later. Connections that are still open after
-    /// `grace` are closed. Returns immediately. [`Self::wait_until_empty`] waits for the end.
+    /// `grace` are closed. Returns immediately; use [`Self::wait_until_empty`] to wait until all connections are
+    /// closed.
     pub fn drain(&self, hint: DrainHint, grace: Duration) {
         self.control
             .drain(DrainOrder { hint, grace_ms: u64::try_from(grace.as_millis()).unwrap_or(u64::MAX) });
@@ -152,7 +153,7 @@ impl Drop for Edge {
     }
 }
 
-/// Reports a panic of the thread that drops this value.
+/// Guard that calls the failure handler if it is dropped while its event loop's thread is panicking.
 struct PanicReporter(FailureHandler);
 
 impl Drop for PanicReporter {

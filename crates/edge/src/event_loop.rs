@@ -36,8 +36,8 @@ const ACCEPTS_PER_TURN: usize = 64;
 /// Milliseconds until the event loop tries again to pass on messages for which the core had no room.
 const CORE_RETRY_MS: u64 = iris_types::limits::CORE_RETRY_MS;
 
-/// Number with which epoll reports that the [`EdgeInbox`] has messages from the core. The listeners have the numbers
-/// from 1 on, and connections have numbers of at least 2^32.
+/// epoll token that stands for the [`EdgeInbox`], the queue of messages from the core. Listeners have tokens from 1 on,
+/// and connections have tokens of at least 2^32.
 const INBOX: u64 = 0;
 
 /// An event loop with its connections. It runs on its own thread.
@@ -56,10 +56,11 @@ pub(crate) struct EventLoop {
     context: LoopContext,
     deadline_scan: DeadlineScan,
     handshake_queue: HandshakeQueue,
-    /// Connections that may have output to send, or that have ended and have to be removed.
+    /// Connections to visit at the end of the current turn, to send their output or to remove them if they have ended.
     flush_queue: Vec<Key>,
     from_core: Vec<ToEdge>,
-    /// Time at which the remaining connections are closed. `None` if the edge is not draining.
+    /// End of the grace period of a drain, at which the remaining connections are closed. `None` before a drain, and
+    /// once that time has passed.
     close_at: Option<Monotonic>,
 }
 
@@ -134,7 +135,8 @@ impl EventLoop {
         }
     }
 
-    /// Returns the milliseconds until the next deadline, `None` if there is none.
+    /// Returns the milliseconds for which the loop may sleep in epoll until it has timed work to do, such as a scan for
+    /// expired deadlines. `None` if it may sleep indefinitely.
     fn sleep_ms(&self) -> Option<u64> {
         let now = self.context.now.monotonic;
         let deadline_scan = (self.slab.len() > 0).then(|| self.deadline_scan.next());
@@ -206,8 +208,9 @@ impl EventLoop {
         }
     }
 
-    /// Returns `true` if one more connection can be accepted. There must be room for the connection and for its
-    /// handshake, for which [`Self::make_room`] may close another connection.
+    /// Returns `true` if the loop can accept another connection. It must be below its limit of connections. It must
+    /// also be below its limit of concurrent TLS handshakes, or have a stalled handshake that [`Self::make_room`] can
+    /// close.
     fn has_room(&mut self) -> bool {
         self.slab.len() < self.connections_max && (self.has_free_place() || self.next_to_close().is_some())
     }
@@ -276,7 +279,8 @@ impl EventLoop {
         }
     }
 
-    /// Sends the messages of this turn to the core. Refuses those for which the core has no room.
+    /// Sends the messages collected during this turn to the core. Those for which the core has no room are refused with
+    /// `busy`, dropped, or kept for the next turn, depending on their kind.
     fn submit(&mut self) {
         if self.context.core_batch.to_core.is_empty() {
             return;
@@ -334,8 +338,8 @@ impl EventLoop {
         self.from_core = items;
     }
 
-    /// Registers with the core the sessions whose users belong to `vnodes`. These vnodes have new owners, which do not
-    /// know the connections that stayed open.
+    /// Registers with the core the sessions of all users who belong to `vnodes`. The owners of these vnodes do not know
+    /// the sessions, because the owners are new or the link to them was lost.
     fn register_sessions(&mut self, vnodes: &RestartedVnodes) {
         let mut sessions = Vec::new();
         self.for_each(|connection, _| {
@@ -379,7 +383,8 @@ impl EventLoop {
         Ok(())
     }
 
-    /// Ends the connections with the most unsent output, if that of all connections together exceeds the loop's limit.
+    /// Ends the connections whose output has been stalled longest, if the unsent output of all connections together
+    /// exceeds the loop's limit.
     fn end_slowest(&mut self) {
         for key in self.waiting_output.take_slowest() {
             self.slab.at(key).into_iter().for_each(|connection| connection.end(&mut self.context));

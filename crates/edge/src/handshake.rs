@@ -1,4 +1,4 @@
-//! A TLS handshake. rustls processes it in buffers of the event loop.
+//! The server's side of a TLS handshake. It uses the unbuffered API of rustls, so the buffers belong to the event loop.
 
 use iris_types::limits::HANDSHAKE_BYTES_MAX;
 use rustls::server::UnbufferedServerConnection;
@@ -8,14 +8,15 @@ use crate::ciphers::Ciphers;
 use crate::record::{RecordLayer, record_length};
 use crate::tls::TlsConfig;
 
-/// Greatest number of calls to rustls after a failed handshake, until it has returned the TLS alert for the client.
+/// Greatest number of calls to rustls with which the edge tries to get the TLS alert for the client after a failed
+/// handshake.
 const ALERT_STEPS_MAX: usize = iris_types::limits::ALERT_STEPS_MAX;
 
 /// A handshake in progress.
 pub(crate) struct Handshake {
     tls: UnbufferedServerConnection,
-    /// Number of bytes at the start of the next input that rustls has already seen but not used up. They have to be
-    /// passed to it again.
+    /// Number of bytes that rustls was given but has not consumed, because they are part of an incomplete handshake
+    /// message. The next input starts with these bytes again.
     seen: usize,
     has_answered: bool,
 }
@@ -23,12 +24,13 @@ pub(crate) struct Handshake {
 /// Result of [`Handshake::advance`].
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Progress {
-    /// Number of bytes of the input that are used up. The caller has to pass the others again, together with new input.
+    /// Number of input bytes that the handshake has consumed. The caller has to keep the rest, and pass it again in
+    /// front of new input.
     pub(crate) consumed: usize,
     pub(crate) is_done: bool,
 }
 
-/// The handshake has failed. The output contains a TLS alert for the client.
+/// Error for a failed TLS handshake. If rustls has produced an alert for the client, it is in the output buffer.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct HandshakeFailed;
 
@@ -38,11 +40,12 @@ impl Handshake {
         Ok(Self { tls, seen: 0, has_answered: false })
     }
 
-    /// Processes the records in `input`, and writes the answer to `out`, which must be empty. Stops after the client's
-    /// last handshake record, because the data after it is not for rustls. Must not be called again after an error.
+    /// Processes the TLS handshake records in `input`, and writes the server's reply to `out`, which must be empty.
+    /// Stops after the client's last handshake record, because `RecordLayer` decrypts everything after it. Must not be
+    /// called again after an error.
     ///
-    /// A handshake message can span several records, and rustls needs all of them in one call. Therefore the function
-    /// passes one record more each time, and moves on only when rustls has used up bytes.
+    /// A handshake message can span several records, and rustls needs all of them in one call. Therefore the slice that
+    /// is passed to rustls grows by one record at a time, and its start advances only as rustls consumes bytes.
     pub(crate) fn advance(
         &mut self,
         input: &mut [u8],
@@ -80,7 +83,7 @@ impl Handshake {
         !self.has_answered
     }
 
-    /// Returns the keys and counters with which [`RecordLayer`] continues after the handshake.
+    /// Converts the completed handshake into the [`RecordLayer`] that encrypts and decrypts the rest of the connection.
     pub(crate) fn into_records(self, ciphers: &mut Ciphers) -> Result<RecordLayer, HandshakeFailed> {
         RecordLayer::new(self.tls, ciphers).map_err(|_| HandshakeFailed)
     }
@@ -104,8 +107,9 @@ enum HandshakeStep {
     Failed,
 }
 
-/// Does what rustls asks for in its current state, and appends its output to `out`. Returns the number of input bytes
-/// that rustls has used up, and if the handshake can continue, needs more input, is done or has failed.
+/// Performs the action that rustls requests in its current state, and appends any output to `out`. Returns the number
+/// of input bytes that rustls has consumed, and whether the handshake can continue, needs more input, is done or has
+/// failed.
 fn step<Data>(
     UnbufferedStatus { discard, state }: UnbufferedStatus<'_, '_, Data>,
     out: &mut Vec<u8>,
@@ -130,7 +134,8 @@ fn step<Data>(
     (discard, step_result)
 }
 
-/// Appends the output of `write` to `out`. Makes `out` as large as `write` needs.
+/// Lets `write` encode TLS data at the end of `out`. `write` returns the number of bytes written, or as an error the
+/// space that it needs. In that case it is called again with that much space.
 fn encode(
     out: &mut Vec<u8>,
     mut write: impl FnMut(&mut [u8]) -> Result<usize, usize>,
@@ -157,9 +162,9 @@ fn needed_by(error: rustls::unbuffered::EncodeError) -> usize {
     }
 }
 
-/// Returns the end of the TLS record that begins at `end`, where the previous one ended. Returns `None` if the record
-/// is incomplete. If the bytes are no TLS record, returns the end of the input, so that rustls sees them and creates
-/// the alert.
+/// Returns the index in `input` at which the next TLS record ends, or `None` if that record is incomplete. `end` is the
+/// index at which it begins. If the bytes are not a TLS record, returns the length of `input`, so that rustls gets them
+/// and produces an alert.
 fn next_end(input: &[u8], end: usize) -> Option<usize> {
     let rest = input.get(end..)?;
     let is_record = rest.first().is_none_or(|content_type| (20..=23).contains(content_type));

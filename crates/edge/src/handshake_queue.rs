@@ -1,7 +1,8 @@
 //! Connections that have not sent a complete ClientHello, the oldest first.
 //!
 //! The number of handshakes at the same time is limited. If a new connection needs room, the oldest one in this queue
-//! is closed, so that clients that send nothing cannot keep others out. Each connection has at least [`HELLO_MS_MIN`].
+//! is closed, so that clients that send nothing cannot keep others out. No connection is closed for this reason before
+//! it is [`HELLO_MS_MIN`] old.
 
 use std::collections::VecDeque;
 
@@ -10,8 +11,9 @@ use iris_types::limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN};
 
 use crate::slab::{Key, Slab};
 
-/// Connections whose clients have not sent a complete ClientHello, with the times at which they were accepted. Those
-/// that have since sent one or ended stay in the queue until it is searched or grows too long.
+/// Queue of the connections that have not sent a complete TLS ClientHello, with the times at which they were accepted.
+/// They are the candidates for closing when too many handshakes are in progress. Connections that have since sent one,
+/// or have ended, are removed lazily.
 #[derive(Default)]
 pub(crate) struct HandshakeQueue(VecDeque<(Key, Monotonic)>);
 

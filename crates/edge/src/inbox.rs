@@ -11,7 +11,8 @@ use rustix::event::{EventfdFlags, eventfd};
 #[derive(Debug)]
 pub struct EdgeInbox {
     waiting: Mutex<EdgeQueue>,
-    /// `true` if the event loop reads the queue before it sleeps. Then nobody has to wake it.
+    /// `true` while the event loop is running and will check the queue before it sleeps again. Senders then skip the
+    /// system call that wakes it.
     awake: AtomicBool,
     wake_up: OwnedFd,
 }
@@ -26,7 +27,8 @@ impl EdgeInbox {
         Ok(Self { waiting: Mutex::default(), awake: AtomicBool::new(true), wake_up })
     }
 
-    /// Creates a queue for each of `event_loops`, in the order of [`iris_types::request::ConnectionId::event_loop`].
+    /// Creates `event_loops` empty queues, one per event loop. The result is indexed by
+    /// [`iris_types::request::ConnectionId::event_loop`].
     ///
     /// # Errors
     /// An error of the system if the process has no descriptor left.
@@ -40,24 +42,24 @@ impl EdgeInbox {
         let _ = rustix::io::write(&self.wake_up, &1_u64.to_ne_bytes());
     }
 
-    /// Moves all messages to `items`, which must be empty. The queue takes over the memory of `items`, so that it need
-    /// not allocate any.
+    /// Moves all queued messages to `items`, which must be empty. The queue reuses the old allocation of `items`.
     pub(crate) fn take(&self, items: &mut Vec<ToEdge>) {
         self.lock().take(items);
     }
 
-    /// Marks the event loop as asleep. Returns `false` if messages are waiting, so that it must not sleep.
+    /// Marks the event loop as asleep, so that the next sender wakes it. Returns `true` if it may sleep, `false` if
+    /// messages are already waiting.
     pub(crate) fn prepare_sleep(&self) -> bool {
         self.awake.store(false, Ordering::SeqCst);
         self.lock().is_empty()
     }
 
-    /// Marks the event loop as awake, so that nobody wakes it.
+    /// Marks the event loop as awake, so that senders skip the system call that wakes it.
     pub(crate) fn set_awake(&self) {
         self.awake.store(true, Ordering::SeqCst);
     }
 
-    /// Resets the file descriptor that has woken the event loop.
+    /// Resets the eventfd that has woken the event loop, so that epoll stops reporting it.
     pub(crate) fn reset_wake_up(&self) {
         let _ = rustix::io::read(&self.wake_up, &mut [0_u8; 8]);
     }

@@ -1,8 +1,8 @@
 //! The edge: listeners, event loops, TLS, tokens and limits.
 //!
-//! Each event loop has a thread and an epoll instance. A connection is an entry in the slab of its event loop. While it
-//! is idle it has no task, channel or buffer. The edge reaches no store and decides nothing about messages: it submits
-//! requests to the core over [`CoreLink`], and takes answers and pushes from the [`EdgeInbox`] of each event loop.
+//! Each event loop has a thread and an epoll instance. Each connection belongs to one event loop. An idle connection
+//! has no task, channel or buffer. The edge reaches no store and decides nothing about messages: it submits requests to
+//! the core over [`CoreLink`], and takes answers and pushes from the [`EdgeInbox`] of each event loop.
 //!
 //! - [`Edge`]: a running edge; [`EdgeConfig`]: its configuration.
 //! - [`EdgeMachine`]: one connection without its transport, which the simulator uses as well.

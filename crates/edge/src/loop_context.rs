@@ -15,7 +15,8 @@ use crate::machine::{CoreBatch, TokenCheck};
 use crate::refusals::{RefusalReason, Refusals};
 use crate::tls::TlsConfig;
 
-/// Greatest number of bytes that one turn reads from a socket, including an incomplete record from earlier turns.
+/// Size in bytes of an event loop's input buffer. It bounds one read from a socket, together with the incomplete TLS
+/// record left from earlier reads.
 const INPUT_BYTES: usize = iris_types::limits::SOCKET_READ_BYTES;
 
 /// Data that the connections of one event loop share. The loop lends it to each connection that it processes.

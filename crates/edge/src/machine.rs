@@ -23,20 +23,23 @@ use crate::token::TokenError;
 /// Function that checks the token of a login, as [`crate::token::verify`] does with a secret. Arguments: token, device,
 /// current time.
 pub type TokenCheck = dyn Fn(&[u8], &DeviceId, Timestamp) -> TokenResult<TokenError> + Send + Sync;
-/// A [`TokenCheck`] that may return any type of refusal.
+/// A function like [`TokenCheck`], but with any error type `E`. The event loop uses it to add refusals from rate
+/// limits.
 type Check<'a, E> = dyn Fn(&[u8], &DeviceId, Timestamp) -> TokenResult<E> + 'a;
-/// User and properties of a token, or the reason why the token is refused.
+/// Result of checking a token: its user and its properties, such as the expiry time, or the reason why it is refused.
 pub type TokenResult<E> = Result<(UserId, TokenInfo), E>;
 
 /// Messages to the core from the connections of one event loop, collected during one turn.
 #[derive(Debug, Default)]
 pub struct CoreBatch {
     pub to_core: Vec<ToCore>,
-    /// Buffer for events of a connection. It is empty between two calls, and kept so that its memory can be used again.
+    /// Scratch buffer for the events that `EdgeMachine::receive` gets from the protocol. It is empty between calls, and
+    /// is kept only to reuse its allocation.
     events: Vec<ServerEvent>,
 }
 
-/// State machine of one client connection.
+/// State machine of one client connection at the edge, without socket and TLS. It checks the client's token, and
+/// translates between the client's frames and the messages to and from the core.
 #[derive(Debug)]
 pub struct EdgeMachine {
     connection: ServerConnection,
@@ -44,8 +47,8 @@ pub struct EdgeMachine {
     login: Option<LoggedInUser>,
 }
 
-/// User of a connection. It is set when the login is sent to the core, and removed when the core refuses the login or
-/// the connection ends.
+/// User, device and token of a connection's login. The record exists from when the login is sent to the core until the
+/// core refuses it or the connection ends.
 #[derive(Debug)]
 struct LoggedInUser {
     user: UserId,
@@ -55,8 +58,8 @@ struct LoggedInUser {
     attached_at: Option<Timestamp>,
     /// Users whose presence the connection watches.
     watched: Box<[PresenceTarget]>,
-    /// Time at which the token expires on the monotonic clock. It is computed at the login. So the connection is closed
-    /// in time even if the system's clock is set back.
+    /// Time at which the token expires, converted to the monotonic clock at the login. It closes the connection in time
+    /// even if the system's clock is set back.
     expires_by: Monotonic,
 }
 
@@ -105,8 +108,9 @@ impl EdgeMachine {
         }
     }
 
-    /// Closes the connection if the restarted worker had its session, or may have had one of its unanswered requests.
-    /// The client reconnects and repeats these requests.
+    /// Handles the restart of the worker that holds the vnodes in `restarted`. Closes the connection if its user
+    /// belongs to one of them, or if any request is unanswered, since the worker may have lost it. The client then
+    /// reconnects and repeats its requests.
     fn handle_restart(&mut self, restarted: &RestartedVnodes) {
         let Some(login) = &self.login else { return }; // The worker knows nothing of this connection.
         if restarted.include_home_of(&login.user) || self.connection.awaits_answer() {
@@ -114,9 +118,9 @@ impl EdgeMachine {
         }
     }
 
-    /// Handles a message for which the core had no room. The client gets the refusal `busy`. Returns `true` if the
-    /// message has to be sent to the core again, because the client does not repeat it: the end of a session, or the
-    /// acknowledgement of an entry that exists. Typing notices are dropped.
+    /// Handles a message of this connection for which the core had no room. Returns `true` if the caller has to submit
+    /// it again, because the client will not repeat it: the end or registration of a session, or a valid
+    /// acknowledgement. Otherwise the client gets the refusal `busy`, except that typing notices are silently dropped.
     pub fn refuse(&mut self, refused: &ToCore, now: Now) -> bool {
         let refusal = Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS);
         match refused {
@@ -139,9 +143,9 @@ impl EdgeMachine {
         }
     }
 
-    /// Returns the message that registers the session at the new owner of the user's vnode. `None` if no device is logged
-    /// in, or if the user is in none of `vnodes`. The device is told to sync, because entries may have been committed
-    /// meanwhile.
+    /// Returns the message that registers this session with the owner of the user's vnode, which does not know the
+    /// session. Also tells the device to sync, because it may have missed pushes. Does nothing and returns `None` if no
+    /// device is logged in, or if the user's vnode is not in `vnodes`.
     pub fn register(&mut self, vnodes: &RestartedVnodes) -> Option<ToCore> {
         let login = self.login.as_ref().filter(|login| vnodes.include_home_of(&login.user))?;
         let logged_in_at = login.attached_at?;
@@ -206,14 +210,15 @@ impl EdgeMachine {
         self.connection.is_ready()
     }
 
-    /// Returns user and device of a login about which the core has not decided yet.
+    /// Returns the user and device of a login that waits for the core's answer. `None` if no login is pending.
     #[must_use]
     pub fn logging_in(&self) -> Option<(&UserId, &DeviceId)> {
         let login = self.login.as_ref().filter(|login| login.attached_at.is_none())?;
         Some((&login.user, &login.device))
     }
 
-    /// Ends the session. Returns the message that tells the core, `None` if the core does not know the session.
+    /// Ends the session, and returns the Detach message that the caller has to send to the core. Returns `None` if
+    /// there is no session: no login was sent to the core, it was refused, or the session has already ended.
     pub fn detach(&mut self) -> Option<ToCore> {
         let LoggedInUser { user, .. } = self.login.take()?;
         Some(ToCore::Detach { session: self.session, user })

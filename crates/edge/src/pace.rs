@@ -1,9 +1,9 @@
 //! Pauses between the turns of an event loop under load.
 //!
-//! Each write costs the kernel about 5 µs, whatever its size, and to wake a worker and write its log costs as much as a
-//! message. Therefore the event loop pauses after a turn with writes to many connections, for as long as the turn took,
-//! between [`LOOP_REST_MS_MIN`] and [`LOOP_REST_MS_MAX`]. What arrives during the pause is then processed and written
-//! together. After a turn with few writes there is no pause.
+//! Each write to a socket costs the kernel about 5 µs, whatever its size. Waking a worker and appending to its log has
+//! a fixed cost too, about that of one message. To save these costs by batching, the event loop pauses after a turn
+//! with many writes, and then handles together all that has arrived. The pause is as long as the turn took, clamped
+//! between [`LOOP_REST_MS_MIN`] and [`LOOP_REST_MS_MAX`].
 
 use std::time::{Duration, Instant};
 
@@ -14,7 +14,8 @@ use rustix::event::{Timespec, poll};
 /// gathers, which then needs fewer writes.
 const WRITES_MIN: u64 = 16; // layout
 
-/// Start of a turn of an event loop, and the number of writes to sockets before the turn.
+/// Measurement of one turn of an event loop, to decide whether the loop pauses afterwards. It holds the turn's start
+/// time, and the loop's total of socket writes at that time.
 pub(crate) struct Turn {
     began: Instant,
     writes_before: u64,
@@ -26,8 +27,8 @@ impl Turn {
         Self { began: Instant::now(), writes_before: writes }
     }
 
-    /// Ends the turn. Pauses if the turn had many writes to sockets. `writes` is their number since the start of the
-    /// event loop.
+    /// Ends the turn, and sleeps briefly if it made many writes to sockets, so that the next turn can batch more work.
+    /// `writes` is the event loop's total of socket writes since it started.
     pub(crate) fn rest(self, writes: u64) {
         if let Some(rest) = rest_after(self.began.elapsed(), writes - self.writes_before) {
             let timeout = Timespec { tv_sec: 0, tv_nsec: i64::from(rest.subsec_nanos()) };

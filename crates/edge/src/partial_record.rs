@@ -25,8 +25,8 @@ impl PartialRecord {
         self.until
     }
 
-    /// Keeps `rest`, the unprocessed end of `length` received bytes. The time limit starts with the first byte of a
-    /// record, and does not start again when more bytes of the same record arrive.
+    /// Buffers `rest`, the incomplete TLS record at the end of an input of `length` bytes, in place of the previous
+    /// content. The deadline starts when a new record begins, and is not extended when more of the same record arrives.
     pub(crate) fn keep(&mut self, rest: &[u8], length: usize, now: Monotonic) {
         if rest.is_empty() {
             return self.clear();

@@ -27,8 +27,9 @@ pub(crate) enum Proxy {
 pub(crate) struct Rejected;
 
 impl Proxy {
-    /// Returns the trusted proxy at `peer`, `None` if there is none. Proxies that forward HTTP requests are trusted
-    /// only on listeners for browsers. On these they send no [`ProxyHeader`].
+    /// Returns the kind of trusted proxy that has the address `peer`, or `None` if the peer is not trusted as a proxy
+    /// on this listener. Proxies that forward HTTP requests are trusted only on HTTPS listeners, where no
+    /// [`ProxyHeader`] is expected from them.
     fn at(peer: IpAddr, service: &Service, proxies: &Proxies) -> Option<Self> {
         match service {
             Service::LoopbackHttp(_) => None,
@@ -41,9 +42,9 @@ impl Proxy {
 }
 
 impl Stage {
-    /// Reads the [`ProxyHeader`] that a proxy sends before TLS, and counts the connection against the client's address
-    /// in it. Returns `None` while the header is incomplete. Otherwise returns its length, and the [`Reservation`] of the
-    /// client's address if it names one. A connection that is not from a proxy has no header, so the length is 0.
+    /// Reads the [`ProxyHeader`] that a proxy sends before TLS, and counts the connection against the rate limit of the
+    /// client that it names. Returns `None` while the header is incomplete. Otherwise returns its length in bytes (0 if
+    /// no header is expected), and the client's [`Reservation`] (`None` if no client is named).
     ///
     /// # Errors
     /// [`Rejected`] if the header is malformed, or the client has too many connections.
@@ -63,9 +64,10 @@ impl Stage {
 }
 
 impl LoopContext {
-    /// Counts a new connection against the address of its client, and returns the record of this, with the trusted
-    /// proxy from which it comes, if any. A proxy's connection is counted later, when the client is known. Returns
-    /// `None` if the address has too many connections, so that this one has to be closed without an answer.
+    /// Counts a newly accepted connection against the rate limit of its peer's address. Returns the resulting
+    /// reservation, and the peer as a `Proxy` if it is a trusted one; a proxy's connection is not counted until its
+    /// client is known. Returns `None` if the address has too many connections, and the caller has to close this one
+    /// without an answer.
     pub(crate) fn receive_connection(
         &mut self,
         socket: BorrowedFd<'_>,
@@ -81,9 +83,9 @@ impl LoopContext {
         Some((reservation, proxy))
     }
 
-    /// Reads the [`ProxyHeader`] at the beginning of `input`, and counts the connection against the client's address in
-    /// it. Returns the length of the header, and the [`Reservation`] that records the count. Returns `None` if the
-    /// header is incomplete.
+    /// Parses the [`ProxyHeader`] at the start of `input`, and counts the connection against the rate limit of the
+    /// client that it names. Returns the header's length in bytes, and the client's [`Reservation`] (`None` if no
+    /// client is named). Returns `Ok(None)` if the header is incomplete.
     ///
     /// # Errors
     /// [`Rejected`] if the header is malformed, or the client has too many connections.
@@ -103,7 +105,8 @@ impl LoopContext {
         Ok(Some((length, reservation)))
     }
 
-    /// Counts a refused HTTP request for the log, if the configuration of the server or of the proxy may be wrong.
+    /// Counts a refused HTTP request for the summary of refusals that is logged for operators. Only errors that suggest
+    /// a wrong configuration are counted: a forbidden host or origin, or a bad forwarding header from a proxy.
     pub(crate) fn count_refused_request(&self, error: UpgradeError, proxy: Option<IpAddr>) {
         match (error, proxy) {
             (UpgradeError::Forbidden, _) => self.refusals.count(RefusalReason::Origin),

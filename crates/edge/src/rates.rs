@@ -1,9 +1,8 @@
 //! Rate limits: token buckets in a table of limited size.
 //!
-//! A bucket is stored as one number: the time at which it is full again. Each use moves this time by the duration that
-//! refills one token. A use is allowed if the bucket is full again within the duration that fills an empty one. Full
-//! buckets are not stored. If the table is full, the bucket that is full again first is removed, so the keys that are
-//! used most are remembered longest.
+//! A token here is a permit for one use, not a login token. A bucket is stored as one number: the time at which it will
+//! be full again. Taking a token moves that time later by the refill time of one token. Full buckets are not stored.
+//! When the table is full, the bucket that is closest to full is evicted, so the busiest keys are remembered longest.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +13,7 @@ use iris_types::limits::RATE_ENTRIES_MAX;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rate {
     times: u64,
-    /// Microseconds after which a token is added to a bucket that is not full.
+    /// Refill interval in microseconds: a token bucket regains one use in this time.
     each_us: u64,
 }
 
@@ -23,7 +22,8 @@ pub(crate) struct Rate {
 pub(crate) struct TokenBuckets<K> {
     rate: Rate,
     full_at_us: BTreeMap<K, u64>,
-    /// Times at which the buckets are full again, with their keys, the earliest first.
+    /// Keys of the buckets, sorted by the time in microseconds at which each is full again. Used to find the buckets to
+    /// remove: full ones, and the fullest one when the table has no room.
     order: BTreeSet<(u64, K)>,
     entries_max: usize,
 }
@@ -41,7 +41,8 @@ impl<K: Clone + Ord> TokenBuckets<K> {
         Self { rate, full_at_us: BTreeMap::new(), order: BTreeSet::new(), entries_max: RATE_ENTRIES_MAX }
     }
 
-    /// Takes a token from the bucket of `key`. If the bucket is empty, returns the milliseconds until it has a token.
+    /// Counts one use for `key` if its rate limit allows it. Otherwise returns, as the error, the milliseconds until
+    /// the next use is allowed.
     pub(crate) fn take(&mut self, key: &K, now: Monotonic) -> Result<(), u64> {
         match self.wait_ms(key, now) {
             0 => {
@@ -52,7 +53,7 @@ impl<K: Clone + Ord> TokenBuckets<K> {
         }
     }
 
-    /// Returns the milliseconds until the bucket of `key` has a token, 0 if it has one.
+    /// Returns the milliseconds until the rate limit allows the next use for `key`, or 0 if it allows one now.
     pub(crate) fn wait_ms(&self, key: &K, now: Monotonic) -> u64 {
         let now = micros(now);
         let full_at = self.full_at_us.get(key).copied().unwrap_or(now).max(now);
@@ -60,7 +61,7 @@ impl<K: Clone + Ord> TokenBuckets<K> {
         earliest.saturating_sub(now).div_ceil(1_000)
     }
 
-    /// Puts tokens back into the bucket of `key`. A full bucket stays full.
+    /// Undoes `times` uses that were counted for `key`. The bucket never holds more than its capacity.
     pub(crate) fn give_back(&mut self, key: &K, times: u32) {
         let Some(full_at) = self.full_at_us.get_mut(key) else { return }; // The bucket is full.
         self.order.remove(&(*full_at, key.clone()));
@@ -68,7 +69,8 @@ impl<K: Clone + Ord> TokenBuckets<K> {
         self.order.insert((*full_at, key.clone()));
     }
 
-    /// Takes a token from the bucket of `key`. Does nothing if the bucket is empty.
+    /// Counts one use for `key` without checking the rate limit. An empty bucket stays empty, and does not go into
+    /// debt.
     pub(crate) fn count(&mut self, key: &K, now: Monotonic) {
         let now = micros(now);
         self.forget_full(now);

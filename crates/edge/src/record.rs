@@ -1,8 +1,8 @@
 //! The record layer of TLS 1.3 after the handshake (RFC 8446 section 5), with the keys that rustls negotiated.
 //!
-//! rustls needs about 3.5 KiB per connection for this, raw keys 120 bytes. This module also encrypts and decrypts in
-//! place, without an allocation per record. It does not derive keys: rustls's [`KernelConnection`] does that for
-//! updates (section 4.6.3).
+//! This module replaces the record layer of rustls, which needs about 3.5 KiB per connection, whereas the raw keys take
+//! 120 bytes. It also encrypts and decrypts in place, without an allocation per record. New keys for a key update
+//! (section 4.6.3) are still derived by rustls's [`KernelConnection`].
 //!
 //! ```text
 //! record      type 23 (1) · version 03 03 (2) · length (2) · ciphertext (length)
@@ -150,7 +150,8 @@ impl RecordLayer {
         self.sending.seal(ALERT, &[level, alert as u8], ciphers, out)
     }
 
-    /// Processes a handshake message. After the handshake, a client may only send `key_update`, alone in its record.
+    /// Processes a TLS handshake message that arrives on an established connection, and switches to the client's next
+    /// key. Fails unless the message is a `key_update` that is alone in its record.
     fn handshake(&mut self, message: &[u8], ciphers: &mut Ciphers) -> Result<(), Alert> {
         if message != KEY_UPDATE && message != KEY_UPDATE_REQUESTED {
             return Err(Alert::UnexpectedMessage);
@@ -228,8 +229,8 @@ pub(crate) fn record_length(input: &[u8]) -> Result<Option<usize>, Alert> {
     Ok((rest.len() >= length).then_some(HEADER_BYTES + length))
 }
 
-/// Splits a decrypted record into content type and content. Zeros may follow the content type as padding, so it is the
-/// last byte that is not zero (RFC 8446 section 5.4).
+/// Splits a decrypted TLS record into its content type and its content, and removes the padding. The content type is
+/// the last non-zero byte, and the zeros after it are padding (RFC 8446 section 5.4).
 fn without_padding(plaintext: &mut [u8]) -> Result<(u8, &mut [u8]), Alert> {
     let end = plaintext.iter().rposition(|byte| *byte != 0).ok_or(Alert::UnexpectedMessage)?;
     let (content, rest) = plaintext.split_at_mut(end);

@@ -1,4 +1,5 @@
-//! Counts refused connections and logins by reason. The log contains the sums instead of a line for each.
+//! Counts refused connections and logins by reason, so that the server can log a summary instead of one line per
+//! refusal.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -19,13 +20,14 @@ use crate::proxied::Proxy;
 pub enum RefusalReason {
     /// The client was refused with this error.
     Code(ErrorCode),
-    /// A page of another origin tried to open a WebSocket.
+    /// An HTTP request named a host that is not allowed, or a page of a foreign origin tried to open a WebSocket.
     Origin,
-    /// The trusted proxy at this address made a mistake.
+    /// The trusted proxy at this address sent something invalid, which suggests that it is misconfigured.
     Proxy(IpAddr, ProxyFault),
 }
 
-/// Mistake of a trusted proxy.
+/// Fault in a connection from a trusted proxy: a bad PROXY protocol header, a bad forwarding header, or a failed TLS
+/// handshake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ProxyFault {
     ProxyHeader(ProxyHeaderError),
@@ -45,7 +47,8 @@ impl Refusals {
         }
     }
 
-    /// Counts a message from the core if it refuses a login.
+    /// Counts a refused login if `message` is the core's refusal of the login that `machine` is waiting for. Ignores
+    /// all other messages.
     pub(crate) fn count_answer(&self, message: &ToEdge, machine: &EdgeMachine) {
         if let ToEdge::Answer { answer: Answer::Refused { refusal, .. }, .. } = message
             && machine.logging_in().is_some()
@@ -54,8 +57,8 @@ impl Refusals {
         }
     }
 
-    /// Counts a failed handshake if the client is a proxy that forwards requests. With other clients, a failed
-    /// handshake often has no cause that an operator could remove.
+    /// Counts a failed TLS handshake if the peer is a trusted proxy that forwards HTTP requests. Failed handshakes of
+    /// other peers are not counted, because an operator can seldom do anything about them.
     pub(crate) fn count_handshake(&self, proxy: Option<Proxy>) {
         if let Some(Proxy::Forwarding(address)) = proxy {
             self.count(RefusalReason::Proxy(address, ProxyFault::Handshake));

@@ -1,5 +1,5 @@
-//! The connections of one event loop, each in a numbered slot. A slot is used again for later connections, with another
-//! generation.
+//! The connections of one event loop, each in a numbered slot. Slots are reused. A slot's *generation* is a counter
+//! that grows with each reuse, and is unrelated to the generation of a cell.
 
 use crate::connection::Connection;
 
@@ -11,7 +11,8 @@ pub(crate) struct Slab {
     free: Vec<u32>,
 }
 
-/// Address of a connection in its event loop. The generation tells the connection from earlier ones in the same slot.
+/// Identifier of a connection in its event loop: its slot, and the slot's reuse counter (`generation`). The counter
+/// keeps a stale key from matching a later connection in the same slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Key {
     pub(crate) slot: u32,
@@ -25,7 +26,7 @@ struct Slot {
 }
 
 impl Key {
-    /// Returns the key as the number with which epoll reports the connection.
+    /// Packs the key into the 64-bit token with which epoll identifies the connection's socket.
     pub(crate) fn to_u64(self) -> u64 {
         u64::from(self.generation) << 32 | u64::from(self.slot)
     }
@@ -44,8 +45,8 @@ impl Slab {
         self.slots.len()
     }
 
-    /// Stores the connection that `make` creates for the new key. Returns `None` if `make` creates none, or if no slot
-    /// is free.
+    /// Allocates a slot, calls `make` with its key, and stores the resulting connection there. Returns the key, or
+    /// `None` if `make` returns `None` or the slot numbers are exhausted.
     pub(crate) fn insert(&mut self, make: impl FnOnce(Key) -> Option<Connection>) -> Option<Key> {
         let slot = match self.free.pop() {
             Some(slot) => slot,

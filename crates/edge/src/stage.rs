@@ -14,7 +14,8 @@ use crate::loop_context::LoopContext;
 use crate::proxied::Proxy;
 use crate::web::Service;
 
-/// Kinds of events that epoll reports for a socket. This type takes 2 bytes, [`EventFlags`] takes 4.
+/// Events for which epoll watches a socket: readable, writable, or both. Connections store this type because it takes 2
+/// bytes, whereas [`EventFlags`] takes 4.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Interest {
     pub(crate) reads: bool,
@@ -29,7 +30,8 @@ pub(crate) enum Stage {
     Handshake {
         tls: Box<Handshake>,
         until: Monotonic,
-        /// Files and allowed origins of the listener for browsers. `None` on the listener for other clients.
+        /// Files and allowed origins of the web listener that accepted the connection, which speaks HTTP after the
+        /// handshake. `None` if it came in on the listener for Iris frames.
         site: Option<Arc<Site>>,
         /// Trusted proxy from which the connection comes. `None` if there is none, or once its
         /// [`iris_protocol::proxy::ProxyHeader`], which precedes the handshake, has been read.
@@ -39,7 +41,8 @@ pub(crate) enum Stage {
         channel: Channel,
         protocol: ApplicationProtocol,
     },
-    /// All output was sent. The server waits until the client has read it and closes the connection.
+    /// The server has closed its side: it sends any remaining output and discards all input. It keeps the socket until
+    /// the client closes it or `until` is reached, so that the client can still read the last output.
     Lingering {
         until: Monotonic,
         is_shut: bool,

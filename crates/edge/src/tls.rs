@@ -1,4 +1,5 @@
-//! TLS settings: only version 1.3, one stateless ticket per connection, no early data.
+//! TLS settings of the edge: only TLS 1.3, one stateless session ticket per connection for resumption, and no early
+//! data (0-RTT).
 
 use std::sync::{Arc, PoisonError, RwLock};
 
@@ -69,8 +70,9 @@ impl TlsConfig {
     }
 }
 
-/// Returns the cryptographic algorithms of aws-lc-rs. They are chosen here, so that no feature of another crate can
-/// change them. Clients choose the key exchange: the hybrid with ML-KEM if they support it, otherwise X25519.
+/// Returns the cryptographic algorithms of aws-lc-rs. They are chosen explicitly, so that Cargo features enabled by
+/// other crates cannot change them. Clients choose the key exchange: the hybrid with ML-KEM if they support it,
+/// otherwise X25519.
 fn provider() -> CryptoProvider {
     CryptoProvider {
         kx_groups: vec![aws_lc_rs::kx_group::X25519MLKEM768, aws_lc_rs::kx_group::X25519],

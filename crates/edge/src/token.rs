@@ -1,9 +1,10 @@
 //! Tokens: JSON Web Tokens signed with HS256 and nothing else (RFC 7519, RFC 7518 section 3.2).
 //!
-//! A token names its user (`sub`), its device (`dev`), its lifetime (`iat` and `exp`, whole seconds, at most 24 hours
-//! apart) and itself (`jti`). `nbf` is honoured if present, and all other claims are ignored. A token without `dev` is
-//! *unbound*: any device can use it, and it is accepted only if the configuration allows that. Keys named in the header
-//! (`kid`, `jku`, `jwk`, `x5c`) are ignored, because there is only one secret. The core decides about revocation.
+//! A token's claims give its user (`sub`), its device (`dev`), its lifetime (`iat` and `exp`, whole seconds, at most 24
+//! hours apart) and its unique id (`jti`). `nbf` is honoured if present, and all other claims are ignored. A token
+//! without `dev` is *unbound*: any device can use it, and it is accepted only if the configuration allows that. Keys
+//! named in the header (`kid`, `jku`, `jwk`, `x5c`) are ignored, because there is only one secret. Revocation is
+//! checked by the core, not here.
 
 use std::fmt;
 
@@ -14,8 +15,8 @@ use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header, Validation};
 use serde::{Deserialize, Deserializer, Serialize};
 
-/// Least number of different byte values in a secret. 32 random bytes have about 30, and practically never 8 or fewer,
-/// but "00000000…" and repeated words do.
+/// Least number of distinct byte values that a token secret must contain. It rejects secrets such as "00000000…" or a
+/// repeated word. 32 random bytes have about 30 distinct values, and practically never fewer than this.
 const DISTINCT_BYTES_MIN: usize = 9;
 
 /// Secret key that signs and verifies tokens. It has at least 32 bytes, is overwritten when it is dropped, and is never
@@ -134,8 +135,8 @@ pub fn verify(
     claims.check(accept_unbound, device, now).map_err(TokenError::Refused)
 }
 
-/// Returns the user and the properties of a token with a valid signature, even if it has expired. Expired tokens can
-/// still be revoked.
+/// Verifies a token's signature, and returns its user and properties without checking its expiry or device. This allows
+/// a token to be revoked even if it has expired.
 ///
 /// # Errors
 /// [`TokenError::Signature`], or [`TokenError::Refused`] with [`ErrorCode::BadToken`] or [`ErrorCode::InvalidName`].
@@ -235,8 +236,8 @@ fn signed_claims(secret: &TokenSecret, token: &[u8]) -> Result<Claims, TokenErro
     Ok(data.claims)
 }
 
-/// Returns settings with which the library checks only algorithm and signature. This module checks the times, because
-/// it gets the current time as an argument.
+/// Returns settings with which `jsonwebtoken` checks only the algorithm and the signature. This module checks the times
+/// itself, against the time that its caller passes in instead of the system's clock.
 fn signature_only() -> Validation {
     let mut validation = Validation::new(Algorithm::HS256);
     validation.required_spec_claims.clear();

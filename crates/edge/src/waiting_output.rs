@@ -1,5 +1,5 @@
-//! Bounds the output that waits for slow clients, over all connections of an event loop. Each connection has a bound of its own,
-//! but many connections together could take all memory.
+//! Bounds the output that waits for slow clients, over all connections of an event loop. Each connection has its own
+//! bound, but many connections together could take all memory.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -10,13 +10,14 @@ use crate::slab::Key;
 
 /// Amount of unsent output for each slow connection of an event loop, and the limit for all of them together.
 pub(crate) struct WaitingOutput {
-    /// The output by the key of the connection.
+    /// Amount and age of the unsent output of each connection that has any, by the connection's `Key` packed into a
+    /// `u64`.
     connections: BTreeMap<u64, Waiting>,
     bytes: usize,
     bytes_max: usize,
 }
 
-/// The output that waits for one connection.
+/// Amount of one connection's unsent output in bytes, and the time since which it has been stalled.
 struct Waiting {
     bytes: usize,
     /// Time at which the output began to wait, or at which the socket has last accepted a part of it.
@@ -32,8 +33,9 @@ impl WaitingOutput {
         self.bytes
     }
 
-    /// Records the bytes that wait for a connection now: 0 if it has ended. `has_progressed` is `true` if its socket has just
-    /// accepted output.
+    /// Records that the connection `key` now has `bytes` bytes of unsent output. 0 removes it from the table.
+    /// `has_progressed` is `true` if its socket has just accepted output, which restarts the time for which it counts
+    /// as stalled.
     pub(crate) fn set(&mut self, key: Key, bytes: usize, has_progressed: bool, now: Monotonic) {
         let before = self.remove(key.to_u64());
         if bytes > 0 {
@@ -47,8 +49,9 @@ impl WaitingOutput {
         self.connections.remove(&key).inspect(|waiting| self.bytes -= waiting.bytes)
     }
 
-    /// If too much output waits, removes and returns the connections that have made no progress for longest, which have to end.
-    /// Their devices connect again and sync, so no entry is lost. A quarter of the limit is freed, so that they are seldom sorted.
+    /// Removes and returns the connections that have been stalled longest, if the total of unsent output exceeds the
+    /// limit. It takes enough of them to get down to three quarters of the limit, so that this is seldom needed. The
+    /// caller has to end them; no inbox entry is lost, because their devices reconnect and sync.
     pub(crate) fn take_slowest(&mut self) -> Vec<Key> {
         if self.bytes <= self.bytes_max {
             return Vec::new();

@@ -17,14 +17,14 @@ pub struct WebListener {
     pub assets: Arc<Assets>,
 }
 
-/// Address of a listener for browsers, and its protection.
+/// Address of a listener for browsers, and whether it uses TLS.
 #[derive(Clone, Debug)]
 pub enum WebAddress {
     /// HTTPS with the certificate of the edge. Pages of `origins` may open WebSockets, in addition to pages from this
     /// listener.
     Tls { address: SocketAddr, origins: Vec<String> },
-    /// HTTP without TLS, for a development server. Browsers open no WebSocket to a server whose certificate they do not
-    /// trust. The listener uses only the loopback addresses 127.0.0.1 and, if the machine has IPv6, ::1.
+    /// HTTP without TLS for a development server, because browsers refuse WebSockets to a server with an untrusted
+    /// certificate. The listener uses only the loopback addresses 127.0.0.1 and, if the machine has IPv6, ::1.
     Loopback { port: u16 },
 }
 
@@ -54,8 +54,9 @@ impl WebAddress {
 }
 
 impl WebListener {
-    /// Opens the listening sockets. Returns them with their address. If they have an IPv4 and an IPv6 address, returns
-    /// the IPv4 one.
+    /// Opens one listening socket per event loop for each address of this listener. Returns the bound address, and the
+    /// sockets grouped by address. A loopback listener may have both an IPv4 and an IPv6 address; the IPv4 one is
+    /// returned.
     ///
     /// # Errors
     /// An error of the system if the address is in use, does not belong to this machine, or is not permitted.

@@ -48,7 +48,8 @@ pub(crate) enum AdminRequest {
     LiftAll,
 }
 
-/// A request that takes long: a backup or a repair. The server serves other requests meanwhile.
+/// A long-running request to the server: a backup or a repair. It runs on its own thread, so that other requests of
+/// `iris admin` are served meanwhile.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum Job {
@@ -71,11 +72,12 @@ impl AdminResponse {
     }
 }
 
-/// Maximum time to wait for the reply. The server serves one request after the other, so this includes the time of an
-/// earlier request.
+/// Maximum time that `iris admin` waits for the server's reply. The server handles requests one at a time, so this
+/// allows for an earlier request to finish first.
 const RESPONSE_TIME_LIMIT: Duration = Duration::from_secs(35);
 
-/// Maximum time to wait for a status. A core that takes longer is probably frozen, and another one can be asked.
+/// Maximum time that `iris admin` waits for a core's report on the cluster. It is short, because a core that takes
+/// longer is probably frozen, and another one can be asked.
 const STATUS_TIME_LIMIT: Duration = Duration::from_secs(5);
 
 pub(crate) fn run(command: &Admin) -> Result<()> {
@@ -123,7 +125,7 @@ fn run_request(server: &ServerSelection, request: &AdminRequest) -> Result<()> {
     Ok(iris_console::print(format_args!("{}\n", ask(&server.socket()?, request)?))?)
 }
 
-/// Sends a request to the server at a socket, and returns the text of the reply.
+/// Sends a request to the administration socket at `path`, and returns the text of the reply. A refusal is an error.
 fn ask(path: &Path, request: &AdminRequest) -> Result<String> {
     let stream = socket::connect(path)
         .with_context(|| format!("no server answers at {}: is it running?", path.display()))?;
@@ -185,7 +187,8 @@ impl ServerSelection {
         })
     }
 
-    /// Returns the command-line arguments that select this server. Advice to the operator contains them in commands.
+    /// Returns ` --config FILE` or ` --dir DIR` for this server, to be appended to commands that are suggested to the
+    /// operator.
     pub(crate) fn as_arguments(&self) -> String {
         match &self.config {
             Some(file) => format!(" --config {}", file.display()),

@@ -28,8 +28,8 @@ use crate::status::Status;
 const REQUEST_BYTES: u64 = 4_096; // layout
 /// Time limit for receiving a request from `iris admin`, and for sending the reply.
 const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
-/// Time limit for executing a request of `iris admin`. It leaves time for a commit and, after a revocation, for the
-/// wait until new tokens are accepted.
+/// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
+/// delay of `until_new_tokens`.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
 /// Niceness of the thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
 /// clients. With much less, it would hold the store's locks for too long on a busy machine.
@@ -176,8 +176,8 @@ impl AdminSocket {
         }
     }
 
-    /// Waits until a revocation is recorded in the backup directories, so that a restore cannot undo it. Returns
-    /// `text`, with a warning appended if that has failed.
+    /// Waits until all revocations so far are recorded in the backup directories, so that a restore cannot undo them.
+    /// Returns `text`, the reply for the operator, with a warning appended if the recording has failed.
     async fn recorded(&self, text: String) -> String {
         match self.recorder.wait().await {
             Some(warning) => format!("{text}\nwarning: {warning}"),
@@ -199,7 +199,8 @@ impl AdminSocket {
     }
 }
 
-/// Repairs the files of the running server. Its users can log in again at once, so this also repeats their revocations.
+/// Repairs the running server's run files from the backups in `from`. Then reapplies revocations that were waiting for
+/// the repaired data, because the affected users can log in again at once. Returns a summary for the operator.
 fn repair(source: &backup::Source, core: &iris_core::Core, from: &Path) -> Result<String> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
     match source.repair(from) {
@@ -209,8 +210,8 @@ fn repair(source: &backup::Source, core: &iris_core::Core, from: &Path) -> Resul
     }
 }
 
-/// Repeats the revocations that a restore has undone and that the start could not repeat. Returns `text`, with a warning if some
-/// are still left.
+/// Reapplies revocations that a restore has undone, and that failed at startup because the user's data was damaged or
+/// isolated. Returns `text`, the reply for the operator, with a warning appended if some still fail.
 async fn repeat_left_revocations(
     source: &backup::Source,
     core: &iris_core::Core,
@@ -226,7 +227,7 @@ async fn repeat_left_revocations(
     Ok(text)
 }
 
-/// Calls a function of the core that replies with isolations, and returns each of them as text.
+/// Calls `ask` with a reply callback for the core, waits for the reply, and returns the isolations in it as text.
 async fn isolations(ask: impl FnOnce(IsolationReply)) -> Result<Vec<String>> {
     let (sender, receiver) = oneshot::channel();
     // If the administrator's connection has ended, nobody receives the answer.
@@ -235,8 +236,8 @@ async fn isolations(ask: impl FnOnce(IsolationReply)) -> Result<Vec<String>> {
     Ok(all.iter().map(ToString::to_string).collect())
 }
 
-/// Converts the result of an administrator's request to the reply for `iris admin`. Also logs the result, unless it is
-/// the success of a request that changes nothing.
+/// Converts the result of an administrator's request to the reply for `iris admin`. Logs every failure, and logs a
+/// success if `is_change` says that the request modifies the server.
 fn reply(result: Result<String>, is_change: bool) -> AdminResponse {
     match result {
         Ok(text) => {
@@ -268,9 +269,8 @@ async fn accepted<T, F: Future<Output = io::Result<T>>>(mut accept: impl FnMut()
 
 /// Returns the time from the commit of a revocation until new tokens are accepted.
 ///
-/// A token may be dated slightly in the future, and its date is in whole seconds. So a revocation refuses all tokens
-/// with dates up to a little after the commit. `iris admin` waits until then, so that a token made after its answer
-/// works.
+/// A token may be dated slightly in the future, and its date is in whole seconds. So revoking a user also refuses
+/// tokens dated shortly after the commit. `iris admin` waits until then, so that a token made after its answer works.
 fn until_new_tokens(committed_at: Timestamp) -> Duration {
     let refused_up_to = committed_at.plus_millis(TOKEN_AHEAD_MS_MAX);
     let next_second = Timestamp((refused_up_to.0 / 1_000 + 1) * 1_000);

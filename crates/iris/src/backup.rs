@@ -35,18 +35,18 @@ pub(crate) use revocations::{Recorder, has_revocations_to_repeat, repeat_revocat
 
 /// Interval at which `iris backup --every` tries again to reach the server, while it is not running.
 const LOOK_FOR_SERVER: Duration = Duration::from_secs(5);
-/// Maximum number of lost parts of the data that an error message lists.
+/// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
 const LINES_MAX: usize = 20; // layout
 
-/// An open store from which backups are made.
+/// The open store of a server on files, with the keys that backups and repairs need.
 pub(crate) struct Source {
     pub(crate) engine: LocalEngine,
     pub(crate) encrypted: Engine,
     pub(crate) key: DataKey,
     /// The data key, encrypted with the master key. Each backup contains it.
     pub(crate) wrapped: Vec<u8>,
-    /// `true` if a server is using the store. It refuses requests for data that it could not read when it started, so
-    /// it has to be restarted after a repair.
+    /// `true` if a running server uses the store. The summary of a repair then advises a restart, because the server
+    /// keeps refusing requests for data that it could not read at startup.
     pub(crate) serves: bool,
 }
 
@@ -158,8 +158,7 @@ struct Written {
     lost: Vec<String>,
 }
 
-/// Returns a list of descriptions as text for an error message. If there are too many, it ends with the number of the
-/// others.
+/// Formats `lines` as an indented list for an error message. After `LINES_MAX` lines it ends with "and N more".
 fn listed(lines: &[String]) -> String {
     let mut text: String = lines.iter().take(LINES_MAX).map(|line| format!("\n  {line}")).collect();
     if let Some(more @ 1..) = lines.len().checked_sub(LINES_MAX) {
@@ -182,8 +181,8 @@ pub(crate) fn run(arguments: &Backup) -> Result<()> {
     }
 }
 
-/// Asks the server for a backup after each interval, for ever. If no server is running, waits for one. It does not open
-/// the data directory itself, because the server's start would have to wait for it.
+/// Asks the server for a backup at the interval `every`, for ever. If no server is running, waits for one instead of
+/// opening the data directory, which would delay the server's start.
 fn repeat(server: &ServerSelection, job: &Job, every: Duration) -> ! {
     // This clock is monotonic. If the wall clock were used and set back, the next backup would be late by as much.
     let clock = SystemClock::new();
@@ -212,8 +211,8 @@ pub(crate) fn repair(arguments: &Repair) -> Result<()> {
     act(&arguments.server, &Job::Repair { from: from.clone() }, |source| source.repair(&from))
 }
 
-/// Sends a backup or repair job to the server, or does the job in this process if no server is running. Prints the
-/// result.
+/// Sends a backup or repair job to the running server, and prints the result. If no server is running, opens the data
+/// directory and calls `here` to do the job in this process.
 fn act(server: &ServerSelection, job: &Job, here: impl FnOnce(&Source) -> Result<String>) -> Result<()> {
     let text = match give_job(server, job)? {
         Some(text) => text,

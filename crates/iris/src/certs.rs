@@ -122,8 +122,8 @@ impl Authority {
         Ok(nodes)
     }
 
-    /// Issues a certificate with the same roles as the present one. The key stays, so that a node has to get only one
-    /// file. If the key is gone, a new one is made.
+    /// Issues a new certificate for `node`, valid for `days`, with the roles of its current one. Reuses the private
+    /// key, so that only one file has to be copied to the node. Creates a new key if the key file is missing.
     fn renew(&self, node: &str, days: u16) -> Result<()> {
         let file = self.certificate_of(node)?;
         let pem = read_certificate(&file, "make it with `iris admin certs issue`")?;

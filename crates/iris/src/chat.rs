@@ -36,7 +36,7 @@ const CLIENT_PANICKED: &str =
 struct Ended {
     /// Number of messages that are still in the outbox. They are sent after the next start.
     unsettled: usize,
-    /// Refusal after which the client does not try to connect again, if there was one.
+    /// Refusal with which the server has rejected the device for good. `None` if the chat ended for another reason.
     refusal: Option<Refusal>,
 }
 

@@ -18,8 +18,7 @@ pub(crate) use storage::{IN_A_DATABASE, OF_AN_EDGE, Postgres, Storage};
 /// explanation.
 pub(crate) const DEFAULT: &str = include_str!("iris.toml");
 
-/// Difference between the default port for browsers and the port for other clients. By default browsers get the higher
-/// one.
+/// Amount added to the port for native clients to get the default port for browsers.
 const WEB_PORT_DISTANCE: u16 = 1_000;
 
 /// The complete configuration of a server. `iris dev` creates it without a file.
@@ -78,8 +77,8 @@ pub(crate) struct Web {
     pub(crate) origins: Vec<String>,
 }
 
-/// Networks of the proxies in front of the server. There is one list for each method by which a proxy tells the address
-/// of a client.
+/// Networks of the trusted proxies in front of the server. There is one list for each way in which a proxy reports the
+/// client's address: the PROXY protocol, the header `X-Forwarded-For`, and the header `Forwarded`.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct Proxies {
@@ -102,7 +101,8 @@ pub(crate) struct Tls {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Tokens {
     pub(crate) secret_file: PathBuf,
-    /// `true` if the server accepts tokens without the claim `dev`, which any device can use.
+    /// `true` if the server accepts unbound tokens. They have no claim `dev` that names a device, so any device can use
+    /// them.
     #[serde(default)]
     pub(crate) accept_unbound: bool,
 }
@@ -120,7 +120,7 @@ pub(crate) struct Admin {
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct Limits {
-    /// Maximum number of connections per minute from one address that do not lead to a login. An IPv6 network /64
+    /// Maximum number of connections per minute that one IP address may open without logging in. An IPv6 /64 network
     /// counts as one address.
     pub(crate) connections_per_minute: u32,
     /// Maximum number of logins per minute of one device.
@@ -150,7 +150,7 @@ impl Default for Limits {
 }
 
 impl Limits {
-    /// Very high limits for development and benchmarks, where all clients have the same address.
+    /// Very high limits for development and benchmarks, where all clients connect from the same IP address.
     pub(crate) const HIGH: Self = Self {
         connections_per_minute: iris_types::limits::RATE_MAX,
         logins_per_minute: iris_types::limits::RATE_MAX,
@@ -223,7 +223,7 @@ fn both_versions() -> Vec<u8> {
     vec![1, 2]
 }
 
-/// Reason for which a configuration is refused. The text names the place and says what to write instead.
+/// Reason why a configuration file is refused. Its message names the file and, for an invalid value, the line.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ConfigError {
     #[error("cannot read {file}: {error}", file = file.display())]
@@ -269,7 +269,8 @@ impl Config {
         Ok(config)
     }
 
-    /// Checks the rules that types cannot express. An error contains the name of the key and an explanation.
+    /// Checks the values that parsing alone does not validate, such as ranges. An error is the name of the offending
+    /// key and an explanation.
     fn check(&self) -> Result<(), (&'static str, String)> {
         let versions = &self.server.protocol_versions;
         if versions.is_empty() || versions.iter().any(|version| ![1, 2].contains(version)) {

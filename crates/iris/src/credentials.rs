@@ -17,9 +17,9 @@ use crate::config::{Cluster, Config, Role, Tls, Tokens};
 
 /// The credentials that the server uses at present. A reload changes this value, which all parts of the server share.
 pub(crate) struct Credentials {
-    /// Certificate for clients. `None` if the process has no edge.
+    /// TLS certificate that the server presents to clients. `None` if the process has no edge.
     clients: Option<InUse<Tls, TlsConfig>>,
-    /// Certificate for other nodes. `None` if the process is the whole server.
+    /// TLS certificate that this node presents to other nodes. `None` outside a cluster.
     nodes: Option<InUse<Cluster, Identity>>,
     role: Role,
     tokens: Tokens,
@@ -30,7 +30,7 @@ pub(crate) struct Credentials {
 struct InUse<Files, Settings> {
     files: Files,
     settings: Settings,
-    /// Validity period of the certificate. `None` if the certificate does not show one.
+    /// Validity period of the certificate, for warnings before it expires. `None` if it could not be parsed.
     validity: RwLock<Option<Validity>>,
 }
 
@@ -120,7 +120,8 @@ impl Credentials {
         }
     }
 
-    /// Describes each problem with the validity period of a certificate in use. See [`Validity::problem`].
+    /// Returns a warning for each certificate in use that has expired, expires soon, or is not valid yet. See
+    /// [`Validity::problem`].
     pub(crate) fn certificate_problems(&self, now: Timestamp) -> impl Iterator<Item = String> {
         let clients = self.clients.as_ref().and_then(|clients| clients.problem("certificate", now));
         clients

@@ -1,5 +1,5 @@
-//! Reads and writes the data key, which is encrypted with the master key. It is in the data directory, or in a register of
-//! the database. Without it no data can be read, so it is stored in two files.
+//! Reads and writes the data key, which is stored encrypted with the master key. A database keeps it in a register. A
+//! data directory keeps two copies in separate files, because no data can be read without it.
 
 use std::path::Path;
 
@@ -11,7 +11,7 @@ use iris_store::{Change, Compared, Engine};
 /// Names of the two files that contain the data key.
 const FILES: [&str; 2] = ["keys", "keys.copy"];
 
-/// Advice for an operator whose data key is missing.
+/// Advice for an operator whose master key is missing or does not decrypt the data key.
 pub(crate) const PUT_THE_KEY_BACK: &str =
     "put the file back from your copy: without it the data cannot be read";
 
@@ -20,7 +20,8 @@ pub(crate) fn exists(directory: &Path) -> bool {
     FILES.iter().any(|name| directory.join(name).exists())
 }
 
-/// Reads and decrypts the data key from the first file that is intact. Also returns the bytes of the file.
+/// Reads and decrypts the data key from the first of its two files that is intact. Returns the key and its encrypted
+/// form.
 ///
 /// # Errors
 /// Both files are missing or damaged, or were encrypted with another master key.
@@ -37,8 +38,8 @@ fn read_file(file: &Path, master: &MasterKey) -> Result<(DataKey, Vec<u8>)> {
     Ok((key, wrapped))
 }
 
-/// Reads the data key, and writes a missing or damaged file again. Creates a new key if the store is empty. Also
-/// returns the encrypted key.
+/// Reads the data key from the data directory, and rewrites a copy that is missing or damaged. Creates a new key if
+/// there is none and the store is empty. Returns the key and its encrypted form.
 ///
 /// # Errors
 /// As [`read`], or a file cannot be written.
@@ -90,7 +91,7 @@ pub(crate) fn read_or_make_register(engine: &Engine, master: &MasterKey) -> Resu
     }
 }
 
-/// Writes the encrypted data key to each file that does not contain it.
+/// Writes the encrypted data key `wrapped` to both key files in `directory`, skipping a file that is already correct.
 ///
 /// # Errors
 /// A file cannot be written.

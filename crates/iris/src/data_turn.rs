@@ -1,21 +1,23 @@
 //! Lets a starting server and the commands that open its data directory wait for each other.
 //!
-//! The store has a lock that refuses a second process. A server must not be refused because a timer has started
-//! `iris backup` a moment earlier. So a command holds the turn for as long as it uses the store, and a server holds it
-//! until its administration socket accepts the jobs of commands. A second server is still refused by the store.
+//! The store's own lock makes a second process fail, but a server must not fail just because a scheduled `iris backup`
+//! is running. So both first wait for a second lock, the *turn*. A command holds it while it uses the store. A server
+//! holds it until its administration socket accepts jobs. A second server still fails on the store's lock.
 
 use std::fs::{File, TryLockError};
 use std::path::Path;
 
 use iris_console::print_line;
 
-/// The turn to open a data directory: a lock on the directory itself. It ends when this value is dropped.
+/// A lock on the data directory for which a starting server and commands such as `iris backup` wait, so that they open
+/// the store one after the other. It is released when this value is dropped.
 pub(crate) struct DataTurn {
     _directory: Option<File>,
 }
 
 impl DataTurn {
-    /// Waits until no other process has the turn, and takes it. `directory` is `None` if a database has the data.
+    /// Blocks until no other process holds the lock on `directory`, and takes it. Does nothing if `directory` is
+    /// `None`, as for data in a database.
     ///
     /// Does not wait if the directory is missing or cannot be locked. The lock of the store protects the data anyway,
     /// and opening the store reports what is wrong with the directory.

@@ -23,7 +23,7 @@ use crate::config::{
 };
 use crate::server::{self, Serving};
 
-/// Settings that benchmarks and tests can change with a file.
+/// Settings of `iris dev` that benchmarks and tests can override with a TOML file.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 struct Overrides {
@@ -33,7 +33,7 @@ struct Overrides {
     reserve_bytes: Option<u64>,
     limits: Option<Limits>,
     worker: Worker,
-    /// Database for the data, instead of the directory.
+    /// PostgreSQL database in which to store the data. `None` keeps them in the data directory.
     postgres: Option<Postgres>,
 }
 
@@ -72,8 +72,8 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
     result
 }
 
-/// Creates the directory, and locks it until the result is dropped or this process ends. Programs that this process starts
-/// do not inherit the lock, because the standard library closes its files in them.
+/// Creates the directory of `iris dev`, and locks it against a second `iris dev` until the returned file is dropped.
+/// Child processes do not inherit the lock, because the file is closed on exec.
 fn lock(directory: &Path) -> Result<File> {
     let shown = directory.display();
     fs::create_dir_all(directory).with_context(|| format!("cannot create {shown}"))?;

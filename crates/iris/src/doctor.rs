@@ -26,7 +26,7 @@ pub(crate) use verify::quarantine;
 pub(crate) struct Finding {
     pub(crate) what: &'static str,
     pub(crate) verdict: Verdict,
-    /// The values that the check has found, with their units.
+    /// Text that describes what the check has observed, such as a measured latency or an error.
     pub(crate) seen: String,
     /// Advice on how to solve the problem. Empty if there is no problem.
     pub(crate) advice: String,
@@ -71,7 +71,7 @@ impl fmt::Display for Finding {
 /// Files and addresses of the server that is being checked.
 pub(crate) struct Places {
     pub(crate) storage: Storage,
-    /// Files of the certificate and key that clients are shown. `None` for a core without an edge, which has no clients.
+    /// Paths of the TLS certificate and key for client connections. `None` for a core without an edge.
     pub(crate) tls: Option<Tls>,
     pub(crate) cluster: Option<Cluster>,
     pub(crate) tokens: Tokens,
@@ -131,7 +131,8 @@ impl Places {
         [clients.map(|listen| (listen, false)), browsers.map(|listen| (listen, true))].into_iter().flatten()
     }
 
-    /// Returns `true` if the server was never started and will create its files at the first start.
+    /// Returns `true` for a development server that was never started. Its missing files are no problem, because it
+    /// creates them at the first start.
     pub(crate) fn is_unused(&self) -> bool {
         self.makes_files && !self.data().is_some_and(Path::exists)
     }

@@ -60,7 +60,8 @@ async fn ready(State(health): State<Health>) -> impl IntoResponse {
     (code, problems.fold(text.to_owned(), |text, problem| text + &problem + "\n"))
 }
 
-/// Returns a text with the number of vnodes that have no owner. Returns `None` if all vnodes have one, or none has.
+/// Returns a warning for `/readyz` if some vnodes have no owner. Returns `None` if all have one. Also returns `None` if
+/// none has, because the page then reports that the edge is not ready.
 fn without_owner(LinkStatus { vnodes, vnodes_with_owner, .. }: LinkStatus) -> Option<String> {
     (1..vnodes)
         .contains(&vnodes_with_owner)

@@ -1,7 +1,7 @@
 //! `iris admin import`: copies the data of another server's store, for example from files to PostgreSQL.
 //!
-//! Runs are copied first, then the registers that name them, and at last the register [`REGISTER`] says that the copy is
-//! whole. Until then no server starts with it. An interrupted copy goes on with what is missing.
+//! Runs are copied first, then the registers that refer to them. Finally the register [`REGISTER`] marks the copy as
+//! complete. Until then no server starts on the target store. Running an interrupted import again resumes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -24,10 +24,10 @@ const UNFINISHED: &[u8] = b"unfinished";
 const WHOLE: &[u8] = b"whole";
 /// Greatest number of registers that an import writes with one compare-and-set.
 const REGISTERS_PER_CHANGE: usize = 32;
-/// Error for a source that has nothing to copy.
+/// Error message of `iris admin import` if the source store has no data.
 const NO_DATA: &str =
     "the other server has no data\n  check --from, and the section [storage] of that configuration";
-/// Advice for an operator whose target has to be empty.
+/// Advice on how to empty the target store of an import, for error messages.
 const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CASCADE in the database";
 
 /// Returns an error if an import into this store was interrupted, so that it has only a part of the data.
@@ -141,7 +141,8 @@ fn compare(
     Ok(())
 }
 
-/// Marks the store as unfinished, unless it is already. Refuses a store that has data of its own.
+/// Marks the target store as having an unfinished import, so that no server starts on it. Fails if the store contains
+/// data that do not come from an interrupted import.
 fn begin(to: &Engine) -> Result<()> {
     if is_unfinished(to)? {
         return Ok(());
@@ -170,7 +171,7 @@ fn set(to: &Engine, values: &[(String, bytes::Bytes)]) -> Result<()> {
     Ok(())
 }
 
-/// Writes the runs of an import to the target engine, many at a time.
+/// Writer that copies the runs of an import to the target engine in batches, and verifies them.
 struct Copy<'a> {
     to: &'a Engine,
     /// Runs that the target already has, from an interrupted import.

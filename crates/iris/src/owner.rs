@@ -8,10 +8,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
-/// Number of the user `root`, who may open every file.
+/// User id of `root`, who may open every file.
 const ROOT: u32 = 0;
 
-/// Returns an error if the data directory belongs to another user than the one who runs the command. Changes nothing.
+/// Returns an error if the data directory contains files of another user, usually because the command does not run as
+/// the server's user. Changes nothing.
 ///
 /// # Errors
 /// The text says as which user to run the command.
@@ -20,7 +21,8 @@ pub(crate) fn check(directory: &Path) -> Result<()> {
     found.map_or(Ok(()), |(file, owner)| refuse(directory, &file, owner))
 }
 
-/// Returns an error if a new data directory would belong to another user than its parent directory.
+/// Returns an error if `root` is about to create a data directory inside a directory of another user, whose server
+/// could then not open it.
 ///
 /// # Errors
 /// As [`check`].
@@ -50,8 +52,8 @@ fn refuse(directory: &Path, file: &Path, owner: u32) -> Result<()> {
     );
 }
 
-/// Returns a file in the data directory that belongs to another user and that `user` may not open, with the number of
-/// its owner. `root` may open every file, so for `root` any file of another user is returned.
+/// Finds a file in the data directory that belongs to another user and that the user id `user` cannot open. Returns its
+/// path and its owner's id, or `None` if there is none. For `root`, any file of another user counts.
 fn foreign_file(directory: &Path, user: u32) -> io::Result<Option<(PathBuf, u32)>> {
     for folder in ["", "logs", "runs"].map(|name| directory.join(name)) {
         let entries = match fs::read_dir(&folder) {
@@ -81,7 +83,8 @@ fn is_denied(file: &Path) -> bool {
     opened.is_err_and(|error| error.kind() == ErrorKind::PermissionDenied)
 }
 
-/// Returns the name of a user. If it is unknown, returns `#` and the user's number, which `sudo` accepts, too.
+/// Returns the name of the operating system user with this id. If it is unknown, returns `#` and the id, which `sudo`
+/// also accepts.
 fn name(user: u32) -> String {
     let users = fs::read_to_string("/etc/passwd").unwrap_or_default();
     let named = users.lines().find_map(|line| {

@@ -36,7 +36,7 @@ use crate::storage::Storage;
 const SUMMARY: Duration = Duration::from_secs(60);
 /// Interval at which the server logs again that its certificate ends soon.
 const REMINDER: Duration = Duration::from_secs(86_400);
-/// Time that a stopping server waits for the core to commit and flush.
+/// Maximum time for a clean stop, in which clients leave and the core commits and flushes. Then the process exits.
 const FLUSH_GRACE: Duration = Duration::from_secs(30);
 /// Advice for an operator whose server does not start because of its data.
 const HOW_TO_START: &str = "if data is damaged or missing, `iris doctor --verify` says what helps, and \
@@ -49,7 +49,8 @@ pub(crate) struct Serving {
     /// Address at which browsers get the web client over HTTPS, if there is one.
     pub(crate) https_address: Option<SocketAddr>,
     pub(crate) http_address: Option<SocketAddr>,
-    /// Address for other nodes. `None` if the process is not a core of a cluster.
+    /// Address at which other nodes of the cluster connect to this core. `None` if the process is not a core of a
+    /// cluster.
     pub(crate) cluster_address: Option<String>,
     pub(crate) admin_address: SocketAddr,
 }
@@ -230,8 +231,8 @@ pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
     }
 }
 
-/// Repeats the revocations that a restore has undone, if there are any. Starts a temporary core for this that no edge
-/// can reach, so that no revoked token is accepted meanwhile.
+/// Applies again the revocations that a restore has undone, if there are any. Uses a temporary core that no edge can
+/// reach, so that no revoked token is accepted meanwhile.
 async fn finish_restore(config: &Config, storage: Option<&Storage>) -> Result<()> {
     let Some(storage) = storage else { return Ok(()) }; // There are no files.
     if !has_revocations_to_repeat(&storage.engine())? {
@@ -255,8 +256,8 @@ fn start_task<T: Debug + Send + 'static>(name: &'static str, task: impl Future<O
     });
 }
 
-/// Waits until the core of this process is ready, if there is one. The edge of a cluster also waits until any core has
-/// answered on its link. Returns `false` if the operator stops the server first.
+/// Waits until the server can serve clients. That needs this process's core to be ready, if it has one. The edge of a
+/// cluster also needs a greeting from at least one core. Returns `false` if a signal stops the server first.
 async fn is_ready(
     (mut waits_for_core, links): (bool, &Links),
     reported: &mut mpsc::Receiver<CoreEvent>,
@@ -410,7 +411,8 @@ fn start_core(
     Ok(StopOnDrop(core))
 }
 
-/// Logs that a worker was restarted. The server continues, but after a defect somebody has to look at it.
+/// Logs the restart of a worker: as an error if a defect caused it, otherwise as a warning that the core has lost its
+/// vnodes and rejoins the cluster.
 fn log_restart(worker: u16, reason: &StopReason, restarted: iris_worker::Restarted) {
     if !matches!(reason, StopReason::Defect(_)) {
         return tracing::warn!(%reason, "this core has lost its vnodes, and joins the cluster again");

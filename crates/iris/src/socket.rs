@@ -9,8 +9,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::os::unix::net::{UnixListener, UnixStream};
 use std::path::Path;
 
-/// Listens at `path`. Only this user can connect. Replaces the socket of a server that has ended. Returns an error if
-/// another server listens there.
+/// Listens on a Unix socket at `path`, to which only the user of this process can connect. Replaces a stale socket
+/// file, but fails if another server is listening there.
 pub(crate) fn bind(path: &Path) -> io::Result<UnixListener> {
     through_folder(path, |short| {
         if UnixStream::connect(short).is_ok() {

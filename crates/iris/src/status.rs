@@ -10,7 +10,7 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Phase {
-    /// The server replays its logs from before the start. It is not ready yet.
+    /// The server is starting: a core replays its logs, or an edge waits for a core. It is not ready yet.
     Starting,
     Serving,
     /// The disk is nearly full. Reads work, but sends are refused until there is space again.
@@ -25,7 +25,8 @@ pub(crate) enum Phase {
 #[derive(Debug)]
 pub(crate) struct Status {
     phase: Mutex<Phase>,
-    /// Primary and standbys of the database. `None` if there is none, or if it does not answer.
+    /// Primary and standbys of the PostgreSQL database. `None` if the server uses no database, or if it does not
+    /// answer.
     replication: Mutex<Option<Replication>>,
 }
 

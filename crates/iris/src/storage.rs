@@ -32,7 +32,8 @@ pub(crate) use database::check as check_database;
 const HOW_TO_MAKE_A_KEY: &str =
     "make one with: head -c 32 /dev/urandom | od -An -tx1 | tr -d ' \\n' > FILE && chmod 600 FILE";
 
-/// Advice for an operator whose data has a lost part. `BACKUPS` stands for the directory of all backups.
+/// Advice for an operator whose run files are damaged beyond automatic repair. `BACKUPS` stands for the backup
+/// directory.
 pub(crate) const REPAIR: &str = "run `iris repair --from BACKUPS`, and restart the server";
 
 /// The open store of a server.
@@ -42,7 +43,8 @@ pub(crate) enum Storage {
 }
 
 impl Storage {
-    /// Returns `true` if a store has been opened before. Creates nothing, as opening it would.
+    /// Returns `true` if the configured store exists, which is recognised by its data key. Unlike `open`, creates
+    /// nothing.
     pub(crate) fn exists(config: &config::Storage) -> Result<bool> {
         match &config.postgres {
             Some(postgres) => database::has_data_key(postgres),
@@ -50,7 +52,8 @@ impl Storage {
         }
     }
 
-    /// Opens a store, which has to be whole.
+    /// Opens the configured store, and creates it if it is new. Fails if a restore or an import into it was
+    /// interrupted.
     pub(crate) fn open(config: &config::Storage) -> Result<Self> {
         let storage = Self::open_unfinished(config)?;
         check_imported(&storage.engine())?;
@@ -84,13 +87,14 @@ impl Storage {
         Self::checked(Self::Files(Files::open(config, config.directory()?)?))
     }
 
-    /// Returns `storage`, or an error if a newer version of Iris has written its data, so that no command changes them.
+    /// Returns `storage` after checking its format. Fails if a newer version of Iris has written the data, so that this
+    /// version does not modify them.
     fn checked(storage: Self) -> Result<Self> {
         Cell::read(&storage.engine())?;
         Ok(storage)
     }
 
-    /// Returns the engine, which encrypts all data.
+    /// Returns the store's engine, wrapped in the layer that encrypts and decrypts all data.
     pub(crate) fn engine(&self) -> Engine {
         match self {
             Self::Files(files) => files.encrypted.clone(),
@@ -125,7 +129,8 @@ impl Storage {
         }
     }
 
-    /// Starts the threads that maintain the store.
+    /// Starts the store's background threads. For files they write the durable mark, check free space and scrub. For a
+    /// database, one thread keeps the lease and checks that the database answers.
     pub(crate) fn maintain(
         &self,
         core: &Arc<Core>,
@@ -138,7 +143,8 @@ impl Storage {
         }
     }
 
-    /// Ends the use of the store, as the last step of a clean stop.
+    /// Closes the store, as the last step of a clean stop. On files this seals the logs. For a database it does
+    /// nothing.
     pub(crate) fn close(&self) {
         match self {
             Self::Files(files) => files.close(),

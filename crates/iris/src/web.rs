@@ -3,13 +3,13 @@
 use bytes::Bytes;
 use iris_protocol::http::{Asset, Assets};
 
-/// Path, contents and compressed contents of a file of the web client. Some files have no compressed contents.
+/// A file of the web client: its path, its contents, and its gzip-compressed contents if there are any.
 type File = (&'static str, &'static [u8], Option<&'static [u8]>);
 
 /// All files of the web client. `build.rs` writes this list.
 const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/web_client.rs"));
 
-/// Returns all files of the web client. Their contents are not copied.
+/// Returns the embedded files of the web client as assets for the edge to serve, without copying their contents.
 pub(crate) fn assets() -> Assets {
     Assets::new(FILES.iter().map(|(path, bytes, gzip)| Asset {
         path: (*path).to_owned(),

@@ -67,7 +67,8 @@ impl PeerError {
     }
 }
 
-/// State of the attempts to connect to one address: the source of random pauses, and the last failure that was logged.
+/// Retry state for connecting to one core. It randomises the pauses between attempts, and keeps a repeated failure from
+/// being logged again.
 pub(crate) struct Retries {
     random: fastrand::Rng,
     /// Text of the last failure that was logged. Empty if there was none since the last successful connection.
@@ -85,7 +86,8 @@ impl Retries {
         self.reason.clear();
     }
 
-    /// Logs the reason unless it is the same as before, and waits until the next attempt is due.
+    /// Logs `error` as the reason why there is no connection to `address`, unless the last failure was the same. Then
+    /// waits a random time before the next attempt.
     pub(crate) async fn pause(&mut self, address: &str, error: &PeerError) {
         let reason = error.to_string();
         if reason != self.reason {
@@ -103,8 +105,8 @@ impl Retries {
     }
 }
 
-/// Connects to the core at `address`, as a node with this role. TLS checks that the other end's certificate has the DNS
-/// name that all cores of this cluster share.
+/// Opens a TLS connection to the core at `address`. `role` is the role in which this node connects. The other end's
+/// certificate must have the DNS name that all cores of this cluster share.
 pub(crate) async fn connect(node: &Node, role: NodeRole, address: &str) -> Result<Stream, PeerError> {
     let socket = connect_socket(address).await?;
     socket.set_nodelay(true)?;
@@ -128,7 +130,8 @@ async fn connect_socket(address: &str) -> Result<TcpStream, PeerError> {
     last
 }
 
-/// Accepts a connection at a core. Returns it with the role and the name of the other end, which its certificate proves.
+/// Performs the TLS handshake of an incoming connection at a core. Returns the stream, and the role and node name that
+/// the other end's certificate proves.
 pub(crate) async fn accept(node: &Node, socket: TcpStream) -> Result<(Stream, NodeRole, String), PeerError> {
     socket.set_nodelay(true)?;
     let settings = node.identity.current();
@@ -149,18 +152,20 @@ async fn within<T>(limit_ms: u64, work: impl Future<Output = io::Result<T>>) -> 
     Ok(timeout(Duration::from_millis(limit_ms), work).await.map_err(|_| PeerError::TimedOut)??)
 }
 
-/// A state machine at one end of a connection, with the queues around it.
+/// One end of a connection between nodes, as `run` drives it: a state machine that consumes received bytes and produces
+/// bytes to send.
 pub(crate) trait End {
     fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError>;
     /// Does the work that is due at `now`, such as sending a heartbeat. An error ends the connection.
     fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError>;
-    /// Appends output. It is called only when all earlier output is written.
+    /// Appends the bytes to send to `out`. It is called only after all earlier output was written to the socket.
     fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic);
     fn deadline(&self) -> Monotonic;
 }
 
-/// Moves bytes between a connection and its state machine until the connection ends. Returns the reason. `wake` says that
-/// the state machine may have new output. Reading never waits for writing, so that two ends cannot block each other.
+/// Moves bytes between `stream` and the state machine `end` until the connection ends, and returns the reason. Other
+/// tasks notify `wake` when `end` may have new output. Reading never waits for writing, so that two ends cannot block
+/// each other.
 pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &Notify) -> PeerError {
     let (mut reader, mut writer) = tokio::io::split(stream);
     let (mut incoming, mut output) = (vec![0; LINK_READ_BYTES], Output::default());
@@ -195,7 +200,7 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
     }
 }
 
-/// Bytes that are being written.
+/// Output buffer of a connection, with the number of its bytes that are written to the socket already.
 #[derive(Default)]
 struct Output {
     bytes: Vec<u8>,
@@ -203,7 +208,8 @@ struct Output {
 }
 
 impl Output {
-    /// Writes all bytes, and then forgets them. The call can be cancelled without losing any.
+    /// Writes and flushes the rest of the buffer, and then clears it. This method is cancel safe: a later call
+    /// continues where it stopped.
     async fn write(&mut self, writer: &mut (impl AsyncWrite + Unpin)) -> io::Result<()> {
         while let Some(rest) = self.bytes.get(self.written..).filter(|rest| !rest.is_empty()) {
             match writer.write(rest).await? {

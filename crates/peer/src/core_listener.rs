@@ -27,11 +27,12 @@ pub struct CoreListenerConfig {
     pub node: Node,
     pub vnodes: VnodeCount,
     pub core: Arc<dyn LinkedCore>,
-    /// Function that gets each message of another core, on the listener's thread. It must not block.
+    /// Callback for each message received from another core. It runs on the listener's thread, and must not block.
     pub on_message: Arc<dyn Fn(Vec<u8>) + Send + Sync>,
 }
 
-/// The listener of a core. All its connections end when this value is dropped.
+/// Listener that accepts a core's connections from edges and other cores, and serves them on its own thread. They all
+/// end when this value is dropped.
 pub struct CoreListener {
     _thread: Thread,
 }
@@ -49,13 +50,13 @@ struct Shared {
 #[derive(Default)]
 struct Refusals {
     count: u64,
-    /// Those of them whose handshake had to make room for another one.
+    /// Number of the refused connections whose TLS handshake was aborted to make room for a newer one.
     evicted: u64,
     next_line_at: Monotonic,
 }
 
 impl CoreListener {
-    /// Begins to accept connections at a socket that listens already.
+    /// Starts the listener's thread, which accepts connections on `socket`. The socket must be listening already.
     ///
     /// # Errors
     /// The system's error if the thread cannot be started.
@@ -125,7 +126,8 @@ impl Shared {
         self.config.core.submit_routed(&mut ended);
     }
 
-    /// Serves an edge until its connection ends. Returns the reason, and the messages that end its sessions.
+    /// Serves an edge until its connection ends. Returns the reason, and a detach for each of the edge's sessions,
+    /// which the caller has to submit to the core.
     async fn serve_edge(&self, stream: Stream, name: &str) -> (PeerError, Vec<Routed>) {
         let CoreListenerConfig { node, vnodes, core, .. } = &self.config;
         let queue = Arc::new(Queue::default());
@@ -145,7 +147,8 @@ impl Shared {
         connection::run(node, stream, &mut end, &Notify::new()).await
     }
 
-    /// Logs a refused connection, but not so often that a stranger can fill the log.
+    /// Counts a refused connection, and logs it at most once per `LINK_REFUSAL_LOG_MS`, so that an attacker cannot
+    /// flood the log.
     fn log_refusal(&self, address: SocketAddr, error: &PeerError) {
         let (mut refusals, now) = (lock(&self.refusals), self.config.node.now());
         refusals.count += 1;
@@ -170,7 +173,7 @@ impl Drop for ConnectedEdge<'_> {
     }
 }
 
-/// Messages of the workers for one edge.
+/// Queue of the workers' messages for one edge. Adding messages wakes the task of the edge's connection.
 #[derive(Default)]
 struct Queue {
     messages: Mutex<EdgeQueue>,
@@ -190,7 +193,8 @@ struct FromEdge<'a> {
     name: &'a str,
     end: CoreEnd,
     queue: &'a Queue,
-    /// Buffers for messages. They are empty between two calls.
+    /// Scratch buffers for messages to the core (`to_core`) and to the edge (`to_edge`). They are empty between method
+    /// calls, and kept only to reuse their memory.
     to_core: Vec<Routed>,
     to_edge: Vec<ToEdge>,
 }

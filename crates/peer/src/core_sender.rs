@@ -13,7 +13,8 @@ use crate::connection::{self, End, PeerError, Retries, Stream};
 use crate::names::NodeRole;
 use crate::node::{Node, Tasks, Thread, lock};
 
-/// Sends messages to other cores, where a [`crate::CoreListener`] receives them.
+/// Sender of messages to other cores, where a [`crate::CoreListener`] receives them. It has one connection and one
+/// queue for each core.
 pub struct CoreSender {
     shared: Arc<Shared>,
     _thread: Thread,
@@ -28,7 +29,7 @@ struct Shared {
     queues: Mutex<BTreeMap<String, Queue>>,
 }
 
-/// Messages that wait for one connection.
+/// Messages that wait to be sent to one other core.
 #[derive(Default)]
 struct Queue {
     messages: VecDeque<Vec<u8>>,
@@ -37,8 +38,8 @@ struct Queue {
 }
 
 impl CoreSender {
-    /// Starts the thread. `on_refused` gets the address of a core whenever its machine has refused, reset or closed a
-    /// connection; silence does not count. It is called on the sender's thread, and must not block.
+    /// Starts the sender's thread. `on_refused` is called with a core's address whenever a connection to it is refused,
+    /// reset or closed, but not after a timeout. It runs on the sender's thread, and must not block.
     ///
     /// # Errors
     /// The system's error if the thread cannot be started.

@@ -1,4 +1,5 @@
-//! The links of an edge to all cores. [`Routes`] decides what goes where; this module dials, and moves the messages.
+//! The links of an edge to all cores. This module opens the connections and moves messages over them. [`Routes`]
+//! decides which core gets each message.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -34,9 +35,10 @@ pub struct LinkStatus {
 struct Shared {
     node: Node,
     tasks: Tasks,
-    /// Addresses of cores in the configuration.
+    /// Addresses of the cores that the configuration lists. The edge keeps connecting to them even if no core reports
+    /// them.
     configured: Vec<String>,
-    /// Queues to the event loops, in the order of their numbers.
+    /// Queue to each event loop of this edge, indexed by the event loop's number.
     inboxes: Vec<Arc<dyn EdgeLink>>,
     /// Flag that becomes `true` when the first greeting of a core arrives.
     has_greeted: watch::Sender<bool>,
@@ -53,19 +55,19 @@ struct State {
     members: BTreeSet<String>,
     /// Addresses of cores to which a task is connected, or tries to connect.
     dialled: BTreeSet<String>,
-    /// Buffer for the messages that the routes have for the event loops. `batches` has one for each event loop, into
-    /// which they are sorted. All are empty between two calls of `Shared::change`.
+    /// Scratch buffer for the messages from `routes` to the event loops. They are then sorted into `batches`, which has
+    /// one buffer per event loop. All are empty between calls of `Shared::change`.
     messages: Vec<ToEdge>,
     batches: Vec<Vec<ToEdge>>,
 }
 
-/// A link whose core has greeted.
+/// An open link to a core whose greeting has arrived.
 struct Link {
     wake: Arc<Notify>,
     members: Arc<[String]>,
-    /// Random id of the core's process.
+    /// Random id of the core's process, by which a second link to the same core is detected.
     process: [u8; 16],
-    /// Channel without messages, which is closed when the link ends.
+    /// Channel that carries no messages and is closed when the link ends. `Shared::end_of_link` waits for that.
     open: watch::Sender<()>,
 }
 
@@ -85,8 +87,8 @@ impl EdgeLinks {
         Ok(Self { shared, _thread: thread })
     }
 
-    /// Waits until the first greeting of a core has arrived, with the number of vnodes. Before that the edge takes no
-    /// message, because it cannot compute the message's vnode.
+    /// Waits until the first greeting of any core has arrived. Until then the edge cannot route messages, because it
+    /// learns the number of vnodes from that greeting.
     pub async fn first_greeting(&self) {
         // The sender lives as long as `self`.
         let _ = self.shared.has_greeted.subscribe().wait_for(|has_greeted| *has_greeted).await;
@@ -114,8 +116,9 @@ impl CoreLink for EdgeLinks {
 }
 
 impl Shared {
-    /// Applies `change` to the routes. Then wakes the links that have messages to send, and delivers the messages for
-    /// the event loops. The lock is held all the time, so that these arrive in their order.
+    /// Applies `change` to the routes, wakes the links that have messages to send, and delivers messages to the event
+    /// loops. The lock is held throughout, so that messages are delivered in order. Does nothing before the first
+    /// greeting of a core.
     fn change(&self, change: impl FnOnce(&mut Routes, Monotonic)) {
         let State { routes, links, messages, batches, .. } = &mut *lock(&self.state);
         let Some(routes) = routes else { return }; // No core has greeted yet.
@@ -137,7 +140,8 @@ impl Shared {
         }
     }
 
-    /// Handles the deadlines of the routes. New ones are many seconds away, so it is enough to look for them once a second.
+    /// Calls `Routes::handle_deadline` in an endless loop, at least every `LINK_HEARTBEAT_MS`. A new deadline needs no
+    /// wake-up, because it is always further away than that.
     async fn keep_deadlines(self: Arc<Self>) {
         loop {
             let mut pause_ms = LINK_HEARTBEAT_MS;
@@ -195,7 +199,8 @@ impl Shared {
         error
     }
 
-    /// Waits until the link to a process has ended, if there is one.
+    /// Waits until the link to the core with the process id `process` has ended. Returns at once if there is no such
+    /// link.
     async fn end_of_link(&self, process: [u8; 16]) {
         let open = lock(&self.state)
             .links
@@ -208,7 +213,8 @@ impl Shared {
         }
     }
 
-    /// Adds a link whose core has greeted, unless that core has one already.
+    /// Adds a link after its core's greeting has arrived, and returns the link's id. Fails if that core is linked
+    /// already, or if it has another number of vnodes than the first core.
     fn add_link(
         &self,
         process: [u8; 16],
@@ -251,7 +257,7 @@ struct OpenLink<'a> {
     wake: &'a Arc<Notify>,
     /// Number of this link in the routes. `None` until the core's greeting has arrived.
     id: Option<LinkId>,
-    /// Buffer for messages of the core. It is empty between two calls.
+    /// Scratch buffer for messages decoded from the core. It is empty between calls of `receive`.
     received: Vec<ToEdge>,
 }
 

@@ -1,9 +1,10 @@
-//! Chooses the handshake that has to make room for a new one.
+//! Chooses which unfinished TLS handshake the core's listener aborts when too many are under way.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv6Addr};
 
-/// Returns the position of the oldest handshake of the source that has the most. `addresses` begins with the oldest.
+/// Returns the index of the TLS handshake to abort: the oldest one from the source with the most handshakes.
+/// `addresses` has the remote address of each handshake, oldest first. `None` if it is empty.
 pub(crate) fn to_evict(mut addresses: impl Iterator<Item = IpAddr> + Clone) -> Option<usize> {
     let mut counts: BTreeMap<IpAddr, usize> = BTreeMap::new();
     addresses.clone().for_each(|address| *counts.entry(source(address)).or_default() += 1);
@@ -11,7 +12,8 @@ pub(crate) fn to_evict(mut addresses: impl Iterator<Item = IpAddr> + Clone) -> O
     addresses.position(|address| counts.get(&source(address)) == most)
 }
 
-/// Returns an IPv4 address itself, and the /64 network of an IPv6 address, because one machine may use all of that.
+/// Returns the source under which handshakes from `address` are counted: an IPv4 address itself, or the /64 network of
+/// an IPv6 address, because one machine may use a whole /64.
 fn source(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
         IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() >> 64 << 64).into(),

@@ -1,5 +1,5 @@
-//! Certificate and key of this node, and the TLS settings made of them: only version 1.3, certificates at both ends, and
-//! no resumption, so that each connection checks them anew.
+//! Certificate and key of this node, and the TLS settings built from them. Connections use only TLS 1.3, with
+//! certificates at both ends. Session resumption is off, so that each connection checks the certificates again.
 
 use std::sync::{Arc, PoisonError, RwLock};
 
@@ -30,7 +30,7 @@ pub(crate) struct Settings {
     core: Arc<ClientConfig>,
 }
 
-/// Reason why the files of a node cannot be used.
+/// Reason why a node's certificate, key or trusted authorities cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum IdentityError {
     #[error("the file of the authority holds no usable certificate in PEM form")]
@@ -85,13 +85,14 @@ impl Identity {
         Ok(Self(Arc::new(RwLock::new(Arc::new(Settings { names, server: Arc::new(server), edge, core })))))
     }
 
-    /// Returns the names in the node's certificate.
+    /// Returns the cluster, node name and roles that this node's certificate states.
     #[must_use]
     pub fn names(&self) -> NodeNames {
         self.current().names.clone()
     }
 
-    /// Uses the certificates and the key of `other` for new connections. Open ones are not affected.
+    /// Uses the certificates and the key of `other` for new connections. Connections that are open already are not
+    /// affected.
     pub fn replace(&self, other: &Self) {
         let new = other.current();
         *self.0.write().unwrap_or_else(PoisonError::into_inner) = new;

@@ -16,7 +16,7 @@ const DOMAIN: &str = ".iris.internal";
 /// Greatest number of bytes in a part of a DNS name between two dots.
 const LABEL_BYTES_MAX: usize = 63; // layout
 
-/// Role of a node at one end of a connection.
+/// Role in which a node takes part in a connection: as an edge or as a core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeRole {
     Edge,
@@ -32,10 +32,10 @@ impl fmt::Display for NodeRole {
     }
 }
 
-/// The names in the certificate of a node.
+/// The cluster, node name and roles that the DNS names in a node's certificate state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeNames {
-    /// Id of the cluster.
+    /// Id of the cluster, as it appears in the DNS names of the certificate.
     pub cluster: String,
     pub node: String,
     pub roles: Vec<NodeRole>,
@@ -68,14 +68,16 @@ impl NodeNames {
             && name.trim_matches('-') == name
     }
 
-    /// Returns the DNS names for the certificate.
+    /// Returns the DNS names to put into this node's certificate: one for the node itself, and one for each of its
+    /// roles.
     #[must_use]
     pub fn dns_names(&self) -> Vec<String> {
         let own = format!("{}.node.{}{DOMAIN}", self.node, self.cluster);
         std::iter::once(own).chain(self.roles.iter().map(|role| self.of_role(*role))).collect()
     }
 
-    /// Returns the DNS name that all nodes of this cluster with a role have.
+    /// Returns the DNS name shared by all nodes of this cluster that may have `role`, for example
+    /// `core.CLUSTER.iris.internal`.
     #[must_use]
     pub fn of_role(&self, role: NodeRole) -> String {
         format!("{role}.{}{DOMAIN}", self.cluster)

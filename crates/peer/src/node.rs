@@ -13,15 +13,15 @@ use tokio::task::AbortHandle;
 
 use crate::identity::Identity;
 
-/// This process as a node of a cluster.
+/// This process as a node of a cluster: the identity, clocks and failure handler that all its connections share.
 #[derive(Clone)]
 pub struct Node {
     pub identity: Identity,
-    /// Random id of this process.
+    /// Random id of this process, which it sends in each greeting.
     pub process: [u8; 16],
     /// Function that reads both clocks of the system: the wall clock and the monotonic clock.
     pub clock: Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>,
-    /// Function that is called after a defect in this crate. The process has to exit.
+    /// Callback that gets a description when a task of this crate panics. It has to make the process exit.
     pub on_failure: Arc<dyn Fn(String) + Send + Sync>,
 }
 
@@ -30,7 +30,8 @@ impl Node {
         (self.clock)().1
     }
 
-    /// Logs a warning if the clock of the node that has just greeted differs from this one's.
+    /// Logs a warning if the wall clock in the greeting `hello` differs from this node's by more than
+    /// `LINK_CLOCK_SKEW_MS_MAX`. `other` names the greeting's sender in the warning.
     pub(crate) fn compare_clocks(&self, other: &str, hello: &Hello) {
         let skew_ms = (self.clock)().0.0.abs_diff(hello.clock.0);
         if skew_ms > LINK_CLOCK_SKEW_MS_MAX {
@@ -41,13 +42,13 @@ impl Node {
     }
 }
 
-/// A thread that runs tasks. They end when this value is dropped.
+/// A thread with a single-threaded tokio runtime. The thread and its tasks end when this value is dropped.
 pub(crate) struct Thread {
     tasks: Tasks,
     running: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
 }
 
-/// Starts tasks on a [`Thread`].
+/// Handle for spawning tasks on a [`Thread`].
 #[derive(Clone)]
 pub(crate) struct Tasks {
     pub(crate) runtime: Handle,
@@ -118,7 +119,7 @@ impl Drop for PanicReporter {
     }
 }
 
-/// Locks a mutex, even if another thread has panicked while it held the lock. That panic ends the process.
+/// Locks a mutex and ignores poisoning. That is harmless, because a panic in this crate ends the process anyway.
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -5,8 +5,9 @@ use iris_types::Offset;
 use crate::frame::{opcode, put_frame};
 use crate::wire::{DecodeError, Reader, put_u64};
 
-/// Appends an Acknowledge frame. The server answers only if it refuses the frame, with request id 0. In version 1 the
-/// client sends one frame for each entry, in version 2 one frame for all entries up to `up_to`.
+/// Appends an Acknowledge frame, with which a device says that it has stored its inbox entries up to `up_to`. The
+/// server answers only with a refusal, which has request id 0. In protocol version 1 the client sends one frame for
+/// each entry, in version 2 one frame for all of them.
 ///
 /// ```text
 /// 0  8  offset

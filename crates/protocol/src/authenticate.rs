@@ -12,8 +12,8 @@ use crate::frame::{opcode, put_frame, refused};
 use crate::read_inbox::{put_fingerprint, read_fingerprint};
 use crate::wire::{DecodeError, Reader, put_name, put_u16, put_u32, put_u64};
 
-/// Frame with which a client logs in. It is the client's second frame after Hello, and need not wait for the server's
-/// Hello.
+/// Frame with which a client logs in. The client sends it right after its own Hello frame, and need not wait for the
+/// server's Hello.
 ///
 /// ```text
 /// 0     2  length of the token, t
@@ -32,7 +32,8 @@ pub struct Authenticate {
     pub at: Timestamp,
 }
 
-/// Answer to an accepted login.
+/// Frame with which the server accepts a login. It tells the device its cursor, the end of its inbox, and the server's
+/// limits.
 ///
 /// ```text
 /// 0   8  cursor: the last offset this device has acknowledged, 0 for none

@@ -1,4 +1,5 @@
-//! The frame Batch of version 2: answers to sent messages and inbox entries, in the order in which they happened.
+//! The Batch frame of protocol version 2, in which the server sends several items at once: inbox entries, and answers
+//! to the client's messages. The items are in the order in which they happened.
 
 use iris_types::request::{RequestId, Sent};
 
@@ -9,14 +10,14 @@ use crate::send_message::{SENT_BYTES, put_sent, read_sent};
 use crate::settings::SETTINGS_ENTRY_BYTES;
 use crate::wire::{DecodeError, Reader, put_u16};
 
-/// An item of a Batch.
+/// An item of a Batch frame: an inbox entry, or the answer Sent to a message that the client has sent.
 ///
 /// ```text
 /// 0  1  1: Delivery, 2: OwnSent, 3: Sent
 /// 1     that frame's fields
 /// ```
 ///
-/// Kinds from 16 on have a length, so that a client can skip those that it does not know:
+/// Items whose first byte (their kind) is 16 or more contain their length, so that a client can skip unknown kinds:
 ///
 /// ```text
 /// 0  1  16: GroupDelivery, 17: Receipt, 18: GroupReceipt, 19: ConversationState, 20: SettingsEntry
@@ -33,11 +34,12 @@ pub enum BatchItem {
 
 pub(crate) const KIND_SENT: u8 = 3;
 
-/// Number of bytes of the shortest item of a Batch.
+/// Size in bytes of the shortest item of a Batch frame. It bounds the memory that is reserved when a frame is decoded.
 const ITEM_BYTES_MIN: usize = 3 + SETTINGS_ENTRY_BYTES;
 const _: () = assert!(ITEM_BYTES_MIN <= 1 + OWN_BYTES && ITEM_BYTES_MIN <= 1 + SENT_BYTES);
 
-/// Appends a Batch frame. The caller checks that it is not too long.
+/// Appends a Batch frame with `items` to `out`. The caller has to check that the frame does not exceed the maximum
+/// size.
 pub(crate) fn encode(items: &[BatchItem], out: &mut Vec<u8>) {
     put_frame(out, opcode::BATCH, |out| {
         put_u16(out, items.len() as u16);

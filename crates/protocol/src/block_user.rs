@@ -1,4 +1,5 @@
-//! The request BlockUser: the server refuses messages from another user, or accepts them again. Answered with Done.
+//! The request BlockUser, with which a user blocks or unblocks another user. The server refuses direct messages from a
+//! blocked user. Answered with Done.
 
 use iris_types::request::BlockUser;
 

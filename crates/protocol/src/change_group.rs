@@ -39,7 +39,8 @@ impl Payload for ChangeGroup {
     }
 }
 
-/// A requested change of a group. Its layout is correct, but its values are not checked yet.
+/// The change in a ChangeGroup frame, parsed but not yet validated: user names, texts, roles and policies are raw
+/// bytes.
 enum RawChange<'a> {
     User(fn(iris_types::UserId) -> GroupChange, &'a [u8]),
     Plain(GroupChange),

@@ -15,7 +15,8 @@ use crate::set_flags::{STATE_BYTES, put_state, read_state};
 use crate::settings::{SETTINGS_ENTRY_BYTES, put_settings_entry, read_settings};
 use crate::wire::{DecodeError, Reader, put_u64};
 
-/// A kind of inbox entry. Each has an opcode for its frame, and a number for items of a Batch.
+/// A kind of inbox entry. On the wire, the kind is given by the opcode if the entry is a frame of its own, and by a
+/// leading byte if it is an item of a Batch frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum EntryKind {
     Delivery,
@@ -54,8 +55,8 @@ impl EntryKind {
         }
     }
 
-    /// Returns the byte with which an item of this kind begins in a Batch. 3 is missing, because it marks the answer
-    /// Sent.
+    /// Returns the byte that identifies this kind of entry in a Batch frame. No kind has the value 3, which identifies
+    /// the answer Sent.
     pub(crate) const fn number(self) -> u8 {
         match self {
             Self::Delivery => 1,
@@ -101,11 +102,13 @@ pub enum Entry {
     Whole(InboxEntry),
     /// An entry for a message that this device has sent. The body is missing, because the device has it.
     OwnSent(OwnSent),
-    /// An entry of a kind that only later versions know. Its offset is known, so it can be counted and acknowledged.
+    /// An entry of a kind that only newer software knows. The client can read its offset, and so can still acknowledge
+    /// it.
     Unknown(UnknownEntry),
 }
 
-/// An entry of a kind that only later versions know. Only its offset is understood.
+/// An inbox entry of a kind that only newer software knows. Its offset is decoded so that it can be acknowledged, and
+/// the rest is kept as raw bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnknownEntry {
     pub form: UnknownEntryForm,
@@ -113,12 +116,12 @@ pub struct UnknownEntry {
     pub rest: Bytes,
 }
 
-/// Form in which an entry of an unknown kind was received.
+/// The way in which an inbox entry of an unknown kind arrived: as a frame of its own, or inside a Batch frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnknownEntryForm {
     /// A frame with this opcode, one of [`opcode::LATER_ENTRIES`].
     Frame(u8),
-    /// An item of a Batch frame. The number is its kind.
+    /// An item of a Batch frame. The value is the item's first byte, which identifies its kind.
     Item(u8),
 }
 
@@ -142,14 +145,14 @@ impl Entry {
         EntryKind::of_opcode(opcode).map(|kind| Self::whole(kind, Reader::new(payload)))
     }
 
-    /// Reads an entry of this kind and the tagged fields behind it, up to the end of the payload.
+    /// Reads an inbox entry of the given `kind` that fills all of `reader`. Tagged fields after the entry are skipped.
     pub(crate) fn whole(kind: EntryKind, mut reader: Reader<'_>) -> Result<Self, DecodeError> {
         let entry = Self::read(kind, &mut reader)?;
         reader.finish()?;
         Ok(entry)
     }
 
-    /// Reads an entry of this kind, without tagged fields.
+    /// Reads the fields of an inbox entry of the given `kind`, and leaves any bytes after them in `reader`.
     pub(crate) fn read(kind: EntryKind, reader: &mut Reader<'_>) -> Result<Self, DecodeError> {
         if kind == EntryKind::OwnSent {
             return OwnSent::read(reader).map(Self::OwnSent);
@@ -181,7 +184,7 @@ impl UnknownEntry {
         Ok(Self { form, offset, rest: Bytes::copy_from_slice(reader.take_rest()) })
     }
 
-    /// Appends the entry in the form in which it was received.
+    /// Appends the entry to `out` as it was received: as a frame of its own, or as an item of a Batch frame.
     pub(crate) fn encode(&self, out: &mut Vec<u8>) {
         match self.form {
             UnknownEntryForm::Frame(opcode) => put_frame(out, opcode, |out| self.put(out)),
@@ -195,7 +198,7 @@ impl UnknownEntry {
     }
 }
 
-/// Writes an inbox entry for one device, as a frame or as an item of a Batch.
+/// Encoder of an inbox entry for one receiving device. It writes the entry as a frame, or as an item of a Batch frame.
 #[derive(Clone, Copy)]
 pub(crate) enum EntryEncoder<'a> {
     Whole(&'a InboxEntry),
@@ -203,8 +206,8 @@ pub(crate) enum EntryEncoder<'a> {
 }
 
 impl<'a> EntryEncoder<'a> {
-    /// Prepares an entry for `device`. If that device has sent the message, the body is left out. Changes of a group
-    /// always have their body, because the server wrote it.
+    /// Returns the encoder for sending `entry` to `device`. If the entry is a message from that same device, its body
+    /// is left out. A change of a group always keeps its body, because the server wrote that body.
     pub(crate) fn of(entry: &'a InboxEntry, device: Option<&DeviceId>) -> Self {
         match &entry.item {
             InboxItem::Message(message)
@@ -231,7 +234,7 @@ impl<'a> EntryEncoder<'a> {
         }
     }
 
-    /// Returns the number of bytes of the entry's fields.
+    /// Returns the encoded size of the entry in bytes, without the header of a frame or of a Batch item.
     pub(crate) fn len(&self) -> usize {
         match self {
             Self::Own(_) => OWN_BYTES,
@@ -275,8 +278,8 @@ impl<'a> EntryEncoder<'a> {
     }
 }
 
-/// Returns `true` if items of a Batch whose kind has this number contain their length. Clients that do not know the
-/// kind can then skip them.
+/// Returns `true` if a Batch item that begins with the kind byte `number` has a length field. The field lets clients
+/// skip kinds that they do not know.
 pub(crate) const fn has_length(number: u8) -> bool {
     number >= 16
 }

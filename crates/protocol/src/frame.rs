@@ -1,4 +1,5 @@
-//! Frames: their header, and one type for the frames of each direction.
+//! Frames of the client protocol: their header, their opcodes, and the enums of all client frames and all server
+//! frames.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -52,7 +53,7 @@ pub mod opcode {
     pub const WATCH: u8 = 0x16;
     pub const READ_PRESENCE: u8 = 0x17;
     pub const TYPING: u8 = 0x18;
-    /// Several messages in one frame. Exists from version 2 on.
+    /// Opcode of a frame in which a client sends several messages. Exists from protocol version 2 on.
     pub const SEND_BATCH: u8 = 0x20;
 
     pub const SERVER_HELLO: u8 = 0x81;
@@ -84,21 +85,24 @@ pub mod opcode {
     pub const PRESENCES: u8 = 0x9b;
     pub const PRESENCE: u8 = 0x9c;
     pub const TYPING_NOTICE: u8 = 0x9d;
-    /// Several inbox entries and answers to sent messages in one frame. Exists from version 2 on.
+    /// Opcode of a frame in which the server sends several inbox entries and Sent answers. Exists from protocol version
+    /// 2 on.
     pub const BATCH: u8 = 0xa0;
-    /// Several messages of a page of history in one frame. Exists from version 2 on.
+    /// Opcode of a frame in which the server sends several messages of a page of history. Exists from protocol version
+    /// 2 on.
     pub const HISTORY_BATCH: u8 = 0xa1;
     /// Opcodes for kinds of entries that later versions may add. Such frames begin with the entry's offset, so that
     /// older clients can count and acknowledge entries that they do not understand.
     pub const LATER_ENTRIES: std::ops::RangeInclusive<u8> = 0xb0..=0xbf;
 
-    /// Returns `true` if this version knows the opcode, and only servers send it.
+    /// Returns `true` if `opcode` is that of a known frame from server to client.
     #[must_use]
     pub const fn is_of_server(opcode: u8) -> bool {
         matches!(opcode, SERVER_HELLO..=TYPING_NOTICE | BATCH | HISTORY_BATCH)
     }
 
-    /// Returns `true` if a version of the protocol has frames with this opcode.
+    /// Returns `false` if `opcode` is that of a batch frame and the protocol `version` is below 2, which introduced
+    /// them. Returns `true` otherwise, also for unknown opcodes.
     #[must_use]
     pub const fn is_in_version(opcode: u8, version: u8) -> bool {
         version >= 2 || !matches!(opcode, SEND_BATCH | BATCH | HISTORY_BATCH)
@@ -111,9 +115,10 @@ pub enum ClientFrame {
     Hello(ClientHello),
     Authenticate(Authenticate),
     Ping(Ping),
-    /// A request with its id. Frames of Acknowledge and Typing contain no id, so it is [`ACKNOWLEDGE_REQUEST`] here.
+    /// A request with its id. Acknowledge and Typing frames have no id on the wire, and get [`ACKNOWLEDGE_REQUEST`].
     Request(RequestId, Request),
-    /// Messages in the order in which they were sent. If one is not valid, an error code takes its place.
+    /// Several messages that the client sends in one frame, in their order. An invalid message is decoded as an error
+    /// code.
     SendBatch(Vec<BatchedSend>),
 }
 
@@ -142,12 +147,12 @@ pub enum ServerFrame {
     HistoryBatch(HistoryBatch),
 }
 
-/// The payload is longer than a frame allows.
+/// Error for a frame whose payload exceeds the maximum size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a frame's payload has at most {FRAME_PAYLOAD_BYTES_MAX} bytes")]
 pub struct FrameTooLong;
 
-/// Appends the frame of a request. The caller checks that it is not too long.
+/// Appends the frame of a request to `out`. The caller has to check that the frame does not exceed the maximum size.
 pub(crate) fn encode_request(id: RequestId, request: &Request, out: &mut Vec<u8>) {
     match request {
         Request::SendMessage(send) => put(opcode::SEND_MESSAGE, id, send, out),
@@ -177,8 +182,8 @@ pub(crate) fn encode_request(id: RequestId, request: &Request, out: &mut Vec<u8>
     }
 }
 
-/// Appends the frame of an answer. The caller checks that it is not too long. Appends nothing for answers to logins,
-/// refusals, and pages of an inbox or a history, because other functions write their frames.
+/// Appends the frame of an answer. The caller has to check its size. Appends nothing for answers to logins, refusals,
+/// and pages of an inbox or a history, because other functions write their frames.
 pub(crate) fn encode_answer(id: RequestId, answer: &Answer, out: &mut Vec<u8>) {
     match answer {
         Answer::Sent(sent) => put(opcode::SENT, id, sent, out),
@@ -338,7 +343,7 @@ fn decode_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, Answer), Deco
     }
 }
 
-/// Appends a frame with a request id and further fields.
+/// Appends a frame to `out` whose payload is the request id `id`, followed by `fields`.
 fn put<T: Payload>(opcode: u8, id: RequestId, fields: &T, out: &mut Vec<u8>) {
     put_frame(out, opcode, |out| {
         put_u32(out, id.0);
@@ -346,7 +351,8 @@ fn put<T: Payload>(opcode: u8, id: RequestId, fields: &T, out: &mut Vec<u8>) {
     });
 }
 
-/// Reads a payload that [`put`] has written: request id, fields, and tagged fields up to its end.
+/// Decodes a payload that [`put`] has written, and skips the tagged fields at its end. Returns the request id, and the
+/// fields converted by `wrap`.
 fn read<T: Payload, F>(payload: &[u8], wrap: impl FnOnce(T) -> F) -> Result<(RequestId, F), DecodeError> {
     let mut reader = Reader::new(payload);
     let id = reader.request()?;
@@ -358,7 +364,7 @@ fn read<T: Payload, F>(payload: &[u8], wrap: impl FnOnce(T) -> F) -> Result<(Req
     }
 }
 
-/// The first frame of some received bytes.
+/// The first frame in a buffer of received bytes, with its payload not yet decoded, and the rest of the buffer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Envelope<'a> {
     pub opcode: u8,
@@ -398,7 +404,8 @@ pub(crate) fn set_length(out: &mut [u8], start: usize) {
     }
 }
 
-/// Removes the frame that begins at `start` and ends at the end of `out`, if it is too long.
+/// Checks the size of the last frame in `out`, which begins at index `start`. If it exceeds the maximum, removes the
+/// frame and returns an error.
 pub(crate) fn check_length(out: &mut Vec<u8>, start: usize) -> Result<(), FrameTooLong> {
     if out.len() - start <= HEADER_BYTES + FRAME_PAYLOAD_BYTES_MAX {
         return Ok(());
@@ -407,7 +414,8 @@ pub(crate) fn check_length(out: &mut Vec<u8>, start: usize) -> Result<(), FrameT
     Err(FrameTooLong)
 }
 
-/// Returns the error for a request whose layout is correct, but which breaks a rule.
+/// Returns the error for a well-formed request with an invalid value, such as a bad user name. The server refuses such
+/// a request with `code`, instead of treating the frame as malformed.
 pub(crate) const fn refused(request: RequestId, code: iris_types::ErrorCode) -> DecodeError {
     DecodeError::Refused(RefusedRequest { request, code })
 }

@@ -23,7 +23,8 @@ impl PartialFrame {
         self.bytes.capacity()
     }
 
-    /// Stores the beginning of a frame.
+    /// Buffers `bytes`, the beginning of an incomplete frame, and records `now` as its time of arrival. Does nothing if
+    /// `bytes` is empty.
     pub(crate) fn keep(&mut self, bytes: &[u8], now: Monotonic) {
         if !bytes.is_empty() {
             self.bytes = bytes.to_vec();
@@ -31,7 +32,8 @@ impl PartialFrame {
         }
     }
 
-    /// Takes the missing bytes of the incomplete frame from `input`. Returns the frame if it is complete then.
+    /// Moves bytes from the front of `input` into the buffered frame, as many as it lacks. Returns the whole frame with
+    /// its header once it is complete, or `None` if more bytes are needed.
     ///
     /// # Errors
     /// [`FrameTooLong`] if the header announces more than `payload_bytes_max` bytes, even if the frame is incomplete.
@@ -59,8 +61,8 @@ impl PartialFrame {
     }
 }
 
-/// Calls `handle` with each complete frame, until `handle` returns `false`. Begins with the incomplete frame of the
-/// previous call, and keeps one at the end for the next call.
+/// Splits `bytes` into frames, and calls `handle` with the opcode and payload of each, until it returns `false`. A
+/// frame that is split across two calls is buffered in the `PartialFrame` that `partial` selects from `machine`.
 ///
 /// # Errors
 /// [`FrameTooLong`] as soon as a header announces more than the current `payload_bytes_max`.

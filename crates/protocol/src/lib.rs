@@ -1,15 +1,15 @@
-//! The client protocol: frames, codec, and both connection machines.
+//! The client protocol: its frames, their encoding, and the state machines for both ends of a connection.
 //!
-//! Pure: bytes and time in, requests, events, bytes and deadlines out. No sockets, no TLS, no clock. Requests are
-//! decided in `iris-vnode`; a client's retries and its memory are in `iris-client-core`. `docs/protocol.md` describes the
-//! protocol for people who write a client in another language.
+//! The crate uses no sockets, TLS or clocks: callers pass in bytes and the time, and get back events, bytes and
+//! deadlines. Requests are decided in `iris-vnode`. A client's retries and stored state are in `iris-client-core`.
+//! `docs/protocol.md` describes the protocol for people who write a client in another language.
 //!
 //! - [`server::ServerConnection`]: the server's end of a connection.
 //! - [`client::ClientConnection`]: the client's end.
 //! - [`websocket`]: carries the same frames to and from browsers. [`http`]: serves the web client and opens WebSockets.
 //!   [`proxy`]: reads the client's address from proxies in between.
-//! - [`ClientFrame`], [`ServerFrame`]: every frame of both versions, to bytes and back. One file per action,
-//!   with the byte layouts of its frames.
+//! - [`ClientFrame`], [`ServerFrame`]: encode and decode every frame of both protocol versions. Each request has a
+//!   module of its own, which documents the byte layouts of its frames.
 
 pub mod acknowledge;
 pub mod authenticate;

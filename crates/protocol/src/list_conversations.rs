@@ -34,7 +34,8 @@ impl Payload for ListConversations {
     }
 }
 
-/// Fields of a Conversations frame. Conversations that do not fit one frame are left for the next page.
+/// Fields of a Conversations frame, the answer to ListConversations. Conversations that do not fit one frame are left
+/// for the next page.
 ///
 /// ```text
 /// 0  4  request
@@ -68,10 +69,11 @@ impl Payload for ConversationPage {
 }
 
 const ITEM_BYTES_MIN: usize = 57;
-/// Bytes of a Conversations frame before its items: request id, flag and number of items.
+/// Size in bytes of the payload of a Conversations frame before its items: the request id, the byte that says if more
+/// pages follow, and the number of items.
 const HEAD_BYTES: usize = 7;
 
-/// Returns the number of bytes of an item, as [`put_item`] writes it.
+/// Returns the number of bytes that [`put_item`] appends for one conversation of the list.
 fn item_len(item: &ConversationSummary) -> usize {
     53 + peer_len(&item.with) + name_len(item.last.from.as_bytes()) + item.last.text.len()
 }

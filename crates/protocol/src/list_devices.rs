@@ -5,8 +5,8 @@ use iris_types::{DeviceId, DeviceLabel, DeviceSummary};
 use crate::payload::{Fields, Payload};
 use crate::wire::{DecodeError, Reader, put_name, put_u16, put_u64};
 
-/// Fields of a Devices frame, in the order of the devices' first logins. A user has at most 10 devices with at most 147
-/// bytes each, so they always fit one frame.
+/// Fields of a Devices frame, the answer to ListDevices. The devices are ordered by their first login. A user has at
+/// most 10 devices of at most 147 bytes each, so the list always fits one frame.
 ///
 /// ```text
 /// 0  4  request

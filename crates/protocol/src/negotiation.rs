@@ -11,9 +11,10 @@ use iris_types::limits::{
 pub struct Versions(pub u32);
 
 impl Versions {
-    /// Version 1: each message has a frame of its own.
+    /// The set that contains only version 1, in which each message has a frame of its own.
     pub const ONLY_1: Self = Self(0b01);
-    /// Version 2: several messages can share a frame, and one acknowledgement stands for all entries up to it.
+    /// The set that contains only version 2, in which several messages can share a frame, and one acknowledgement
+    /// covers all inbox entries up to its offset.
     pub const ONLY_2: Self = Self(0b10);
     /// All versions that this code knows.
     pub const ALL: Self = Self(0b11);
@@ -51,7 +52,7 @@ impl Capabilities {
     }
 }
 
-/// Limits of the server, which it tells the client in Ready.
+/// Limits that the server announces to a client in the Ready frame, when it accepts the login.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServerLimits {
     pub body_bytes_max: u32,

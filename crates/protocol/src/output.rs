@@ -1,4 +1,5 @@
-//! Bytes that wait to be sent on a connection. In version 2, consecutive items share a batch frame.
+//! Output buffer of a connection. In protocol version 2, it combines consecutive messages, inbox entries or Sent
+//! answers into one batch frame.
 
 use std::fmt;
 
@@ -6,14 +7,16 @@ use iris_types::limits::{BATCH_ITEMS_MAX, FRAME_PAYLOAD_BYTES_MAX};
 
 use crate::frame::{HEADER_BYTES, set_length};
 
-/// Frames that wait to be sent, in their order. The last one may be an open batch frame, to which items can be added.
+/// Encoded frames that wait to be sent, in their order. The last one may be an *open* batch frame: one to which more
+/// items can still be added.
 #[derive(Default)]
 pub(crate) struct Output {
     bytes: Vec<u8>,
     open: Option<OpenBatch>,
 }
 
-/// Bytes of memory that are reserved when a batch frame begins.
+/// Bytes of buffer space that are reserved when a batch frame begins, so that adding items seldom reallocates the
+/// buffer.
 const FIRST_BYTES: usize = iris_types::limits::BATCH_CAPACITY_BYTES;
 
 #[derive(Clone, Copy, Debug)]
@@ -23,15 +26,16 @@ struct OpenBatch {
 }
 
 impl Output {
-    /// Ends an open batch frame. Returns the output buffer, to which the caller then appends whole frames.
+    /// Returns the output buffer, so that the caller can append whole frames. If the buffer ends with an unfinished
+    /// batch frame, that frame is finished first.
     pub(crate) fn frames(&mut self) -> &mut Vec<u8> {
         self.close_batch();
         &mut self.bytes
     }
 
-    /// Returns the output buffer, to which the caller then appends an item of `item_bytes` bytes. The item becomes part
-    /// of the open batch frame. If it does not fit, or no batch frame is open, a new one with this opcode is begun
-    /// first. All batch frames of a connection have the same opcode.
+    /// Returns the output buffer, so that the caller can append one batch item of `item_bytes` bytes. Begins a new
+    /// batch frame with `opcode` unless the buffer ends with an unfinished one that has room. `opcode` must be the same
+    /// in every call.
     pub(crate) fn item(&mut self, opcode: u8, item_bytes: usize) -> &mut Vec<u8> {
         let fits = self.open.is_some_and(|open| {
             let payload = self.bytes.len() - open.start as usize - HEADER_BYTES;

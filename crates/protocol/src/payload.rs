@@ -4,12 +4,12 @@ use iris_types::ErrorCode;
 
 use crate::wire::{DecodeError, Reader};
 
-/// Result of reading the fields of a frame. The outer error means that the layout is wrong: the connection closes. The
-/// inner error means that the layout is correct, but a value breaks a rule: only this request is refused.
+/// Result of reading the fields of a frame. The outer error means that the frame is malformed, which closes the
+/// connection. The inner error means that a value is invalid, such as a user name, which refuses only this request.
 pub(crate) type Fields<T> = Result<Result<T, ErrorCode>, DecodeError>;
 
-/// The fields of a request or an answer. Each type implements it in the file of its action, where the layout of the
-/// frame is described.
+/// Encoding of a request or an answer: the fields that follow the request id in its frame. Each implementation is in
+/// the module of its request, and documents the byte layout.
 pub(crate) trait Payload: Sized {
     /// Appends the fields to a frame.
     fn put(&self, out: &mut Vec<u8>);
@@ -18,7 +18,7 @@ pub(crate) trait Payload: Sized {
     fn read(reader: &mut Reader<'_>) -> Fields<Self>;
 }
 
-/// Fields of ListDevices, ReadSettings and Done: none.
+/// Encoding of the frames ListDevices, ReadSettings and Done, which have no fields besides the request id.
 ///
 /// ```text
 /// 0  4  request

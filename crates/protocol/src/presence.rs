@@ -1,5 +1,5 @@
-//! The requests Watch and ReadPresence, their answers, and the push Presence: users who are online, or the time at
-//! which they were last seen.
+//! The requests Watch and ReadPresence, their answers, and the Presence frame that the server pushes. They tell whether
+//! users are online, or when they were last seen.
 
 use iris_types::limits::WATCHED_MAX;
 use iris_types::{ConversationId, ErrorCode, Presence, PresenceState, PresenceTarget, Timestamp};
@@ -8,8 +8,8 @@ use crate::frame::{opcode, put_frame};
 use crate::payload::{Fields, Payload};
 use crate::wire::{DecodeError, Reader, put_name, put_u16, put_u64, user};
 
-/// Fields of a Watch frame: the users whose presence this connection watches from now on, and no others. After the
-/// answer Done, the connection gets a Presence for each of them, and another one after each change.
+/// Fields of a Watch frame: the users whose presence this connection watches from now on. The list replaces any earlier
+/// one. After the answer Done, the server pushes a Presence frame for each user, and another after each change.
 ///
 /// ```text
 /// 0  4  request
@@ -60,8 +60,8 @@ impl Payload for ReadPresence {
     }
 }
 
-/// Fields of a Presences frame, in the order of the requested users. It has at most 256 items with at most 74 bytes
-/// each, so they always fit one frame.
+/// Fields of a Presences frame, the answer to ReadPresence, with the users in the requested order. There are at most
+/// 256 items of at most 74 bytes each, so they always fit one frame.
 ///
 /// ```text
 /// 0  4  request
@@ -83,7 +83,8 @@ impl Payload for Vec<Presence> {
 const WATCHED_BYTES_MIN: usize = 2;
 const ITEM_BYTES_MIN: usize = 11;
 
-/// Appends a Presence frame. The server pushes it, and it is no inbox entry.
+/// Appends a Presence frame, with which the server pushes the presence of a watched user. It is not an inbox entry, so
+/// it has no offset and is not acknowledged.
 ///
 /// ```text
 /// 0    1  length of the name, n

@@ -22,7 +22,7 @@ impl Payload for ConversationId {
     }
 }
 
-/// Fields of a Group frame. Members and invited users can read it.
+/// Fields of a Group frame, the answer to ReadGroup. Only members and invited users of the group get it.
 ///
 /// ```text
 /// 0      4  request
@@ -73,7 +73,7 @@ fn read_policy(reader: &mut Reader<'_>) -> Result<Policy, DecodeError> {
     Policy::from_bits(reader.u8()? & known.bits()).ok_or(DecodeError::Value)
 }
 
-/// Reads the role of a member. Returns `None` for an invited user.
+/// Reads the role of a user in a group. Returns `None` for a user who is invited and has not joined.
 pub(crate) fn read_role(reader: &mut Reader<'_>) -> Result<Option<Role>, DecodeError> {
     match reader.u8()? {
         0 => Ok(None),

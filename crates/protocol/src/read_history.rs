@@ -100,7 +100,8 @@ pub struct HistoryEnd {
 
 const ENTRY_BYTES_MIN: usize = 36;
 
-/// Appends all frames of a page of history: the messages in the form of this protocol version, then HistoryEnd.
+/// Appends all frames of a page of history: the messages, and then HistoryEnd. The messages are in HistoryEntry frames
+/// in protocol version 1, and in HistoryBatch frames in version 2.
 pub(crate) fn encode_page(version: u8, request: RequestId, page: &HistoryPage, out: &mut Vec<u8>) {
     if version == 1 {
         page.entries.iter().for_each(|entry| {
@@ -119,8 +120,8 @@ pub(crate) fn encode_page(version: u8, request: RequestId, page: &HistoryPage, o
     HistoryEnd { request, conversation: page.conversation, more: page.more }.encode(out);
 }
 
-/// Splits off the first messages that fit one frame together, at least one. Returns them and the others. `None` if
-/// there are no messages.
+/// Splits `entries` into the leading messages that fit one HistoryBatch frame, and the rest. Returns `None` if
+/// `entries` is empty.
 fn split_fitting(entries: &[HistoryEntry]) -> Option<(&[HistoryEntry], &[HistoryEntry])> {
     let mut bytes = 6;
     let count = entries

@@ -9,7 +9,7 @@ use iris_types::{
 use crate::frame::{opcode, put_frame};
 use crate::wire::{DecodeError, Reader, body_len, name_len, put_body, put_name, put_u32, put_u64};
 
-/// Number of the tagged field with a fingerprint, in Sync and in Ready.
+/// Tag that identifies the optional fingerprint among the tagged fields of the Sync and Ready frames.
 const TAG_FINGERPRINT: u8 = 1;
 
 /// Inbox entry for a message that this device itself has sent. It has no body, because the device has the body.
@@ -31,7 +31,8 @@ pub struct OwnSent {
     pub sent_at: Timestamp,
 }
 
-/// First and last offset of inbox entries that have expired. It comes before the entries of a page.
+/// Frame that tells a syncing device the first and last offset of inbox entries that expired before it got them. The
+/// server sends it before the entries of a page.
 ///
 /// ```text
 /// 0   8  first offset
@@ -44,7 +45,8 @@ pub struct Gap {
     pub last: Offset,
 }
 
-/// End of a page of a sync.
+/// Frame that ends a page of inbox entries during a sync. It tells the device whether another page or live pushes
+/// follow.
 ///
 /// ```text
 /// 0   4  request of the Sync
@@ -73,7 +75,7 @@ pub struct SyncNeeded {
     pub last: Offset,
 }
 
-/// Number of bytes of an OwnSent in a Batch.
+/// Size in bytes of the fields of an encoded `OwnSent`, without the header of its frame or Batch item.
 pub(crate) const OWN_BYTES: usize = 56;
 
 /// Returns the number of bytes that [`put_message`] appends.
@@ -81,8 +83,8 @@ pub(crate) fn message_len(message: &InboxMessage) -> usize {
     56 + name_len(message.from.as_bytes()) + name_len(conversation_name(message)) + body_len(&message.body)
 }
 
-/// Appends the fields of a Delivery or GroupDelivery. These are entries with a message from another device, or with a
-/// change of a group.
+/// Appends the fields of an inbox entry that contains a message with its body: a Delivery for a direct conversation, or
+/// a GroupDelivery for a group. The message is from another device, or is a change of a group.
 ///
 /// ```text
 /// 0      8  offset

@@ -1,5 +1,5 @@
 //! The request ReadReceipts, and its answer Receipts: the members who have received and read a message. The inbox
-//! entries Receipt and GroupReceipt tell the same to the author.
+//! entries Receipt and GroupReceipt report deliveries and reads to the author without a request.
 
 use iris_types::request::ReadReceipts;
 use iris_types::{ErrorCode, GroupReceipt, Offset, Receipt, ReceiptMarkers, ReceiptPage, UserId};
@@ -38,8 +38,8 @@ impl Payload for ReadReceipts {
     }
 }
 
-/// Fields of a Receipts frame. The numbers do not include the author of the message. A page has at most 256 items with
-/// at most 81 bytes each, so it always fits one frame.
+/// Fields of a Receipts frame, the answer to ReadReceipts. The counts of members do not include the author of the
+/// message. A page has at most 256 items with at most 81 bytes each, so it always fits one frame.
 ///
 /// ```text
 /// 0   4  request
@@ -74,8 +74,8 @@ impl Payload for ReceiptPage {
 
 const ITEM_BYTES_MIN: usize = 18;
 
-/// Appends the fields of a Receipt. This is an inbox entry for the author in a direct conversation: it says up to which
-/// `seq` the other member has received the messages, and up to which the member has read them.
+/// Appends the fields of a Receipt, the inbox entry that tells an author in a direct conversation up to which `seq` the
+/// other user has received and read the messages.
 ///
 /// ```text
 /// 0    8  offset

@@ -33,7 +33,8 @@ impl Payload for ReadRoster {
     }
 }
 
-/// Fields of a Roster frame. A page has at most 256 items with at most 74 bytes each, so it always fits one frame.
+/// Fields of a Roster frame, the answer to ReadRoster. A page has at most 256 items with at most 74 bytes each, so it
+/// always fits one frame.
 ///
 /// ```text
 /// 0  4  request

@@ -6,7 +6,7 @@ use iris_types::{ErrorCode, Refusal, Timestamp};
 use crate::frame::{opcode, put_frame};
 use crate::wire::{DecodeError, Reader, put_u16, put_u32, put_u64};
 
-/// Number of the tagged field of Refused that repeats the opcode of the refused frame, if the server does not know it.
+/// Tag of the optional field in a Refused frame that tells the client which of its opcodes the server does not know.
 const TAG_OPCODE: u8 = 1;
 
 /// Refusal of a request, a login, an acknowledgement, or a frame with an unknown opcode.
@@ -28,7 +28,7 @@ pub struct Refused {
 }
 
 impl Refused {
-    /// Returns a refusal without the server's time.
+    /// Returns the Refused frame for `request`, with the server's time set to 0 (not given) and no opcode.
     pub(crate) fn of(request: RequestId, refusal: impl Into<Refusal>) -> Self {
         Self { request, refusal: refusal.into(), server_time: Timestamp(0), opcode: None }
     }

@@ -1,7 +1,7 @@
-//! Requests, answers and inbox entries on the way between an edge and a core in different processes.
+//! Encoding of requests, answers and inbox entries for the link between an edge and a core in different processes.
 //!
-//! Most have the layout of the client protocol's frames, so that a new request needs no second one. The request id in
-//! such a frame is always 1: the link has fields of its own for ids.
+//! Most are encoded as frames of the client protocol, so that a new request needs only one encoding. The request id in
+//! such a frame is always 1, because the link carries the real id in a separate field.
 
 use iris_types::request::{Answer, Attached, HistoryPage, InboxPage, Request, RequestId};
 use iris_types::{
@@ -15,14 +15,14 @@ use crate::refusal::{put_code, read_code};
 use crate::wire::{DecodeError, Reader, put_name, put_u16, put_u32, put_u64};
 use crate::{presence, typing};
 
-/// Request id in all frames of the client protocol that pass between edge and core. The real id is in a field of the
-/// link.
+/// Placeholder request id in the client-protocol frames that pass between edge and core. The link carries the real id
+/// in a separate field.
 const ID: RequestId = RequestId(1);
 /// Least number of bytes of an inbox entry between edge and core: the header of a frame, an offset, and the length of
 /// an empty device name.
 const ENTRY_BYTES_MIN: usize = 12;
 
-/// First byte of an answer, which tells its layout.
+/// Values of the first byte of an answer from core to edge. The byte tells how the rest of the answer is encoded.
 mod kind {
     pub(super) const FRAME: u8 = 0;
     pub(super) const ATTACHED: u8 = 1;
@@ -31,12 +31,13 @@ mod kind {
     pub(super) const HISTORY_PAGE: u8 = 4;
 }
 
-/// Appends a request as the frame that a client sends.
+/// Appends a request for the link from edge to core, encoded as the frame that a client would send.
 pub fn put_request(out: &mut Vec<u8>, request: &Request) {
     encode_request(ID, request, out);
 }
 
-/// Reads a request. The inner error refuses only this request: it breaks a rule, or only a newer version knows it.
+/// Reads a request that `put_request` has written. The inner error is the code with which to refuse this one request:
+/// it has an invalid value, or only a newer version knows its opcode.
 ///
 /// # Errors
 /// [`DecodeError`] if the layout is wrong.
@@ -59,7 +60,7 @@ pub fn put_watched(out: &mut Vec<u8>, watched: &[PresenceTarget]) {
 /// Reads the users whose presence a connection watches.
 ///
 /// # Errors
-/// [`DecodeError`] if the layout is wrong, or if a value breaks a rule.
+/// [`DecodeError`] if the bytes are malformed or contain an invalid value.
 pub fn read_watched(reader: &mut Reader<'_>) -> Result<Vec<PresenceTarget>, DecodeError> {
     match read_request(reader)? {
         Ok(Request::Watch(watched)) => Ok(watched),
@@ -67,7 +68,8 @@ pub fn read_watched(reader: &mut Reader<'_>) -> Result<Vec<PresenceTarget>, Deco
     }
 }
 
-/// Appends an answer.
+/// Appends an answer for the link from core to edge. Its first byte selects one of five layouts. Most answers use the
+/// first:
 ///
 /// ```text
 /// 0  1  0: a frame of the client protocol follows
@@ -148,10 +150,10 @@ pub fn put_answer(out: &mut Vec<u8>, answer: &Answer) {
     }
 }
 
-/// Reads an answer.
+/// Reads an answer from a core, as `put_answer` has written it.
 ///
 /// # Errors
-/// [`DecodeError`] if the layout is wrong, or if a value breaks a rule.
+/// [`DecodeError`] if the bytes are malformed or contain an invalid value.
 pub fn read_answer(reader: &mut Reader<'_>) -> Result<Answer, DecodeError> {
     Ok(match reader.u8()? {
         kind::FRAME => match read_server_frame(reader)? {
@@ -183,7 +185,8 @@ pub fn read_answer(reader: &mut Reader<'_>) -> Result<Answer, DecodeError> {
     })
 }
 
-/// Appends an inbox entry: the frame that a client gets, then the device that has sent the message.
+/// Appends an inbox entry for the link from core to edge: the frame that a client gets, then the name of the device
+/// that sent the message. The edge needs the name to leave out the body for that device.
 ///
 /// ```text
 ///     frame of the entry
@@ -195,10 +198,11 @@ pub fn put_entry(out: &mut Vec<u8>, entry: &InboxEntry) {
     put_name(out, origin(entry).map_or(&[][..], DeviceId::as_bytes));
 }
 
-/// Reads an inbox entry.
+/// Reads an inbox entry from a core, as `put_entry` has written it.
 ///
 /// # Errors
-/// [`DecodeError`] if the layout is wrong, if a value breaks a rule, or if only a newer version knows the kind of entry.
+/// [`DecodeError`] if the bytes are malformed or contain an invalid value, or if only a newer version knows the kind of
+/// entry.
 pub fn read_entry(reader: &mut Reader<'_>) -> Result<InboxEntry, DecodeError> {
     let ServerFrame::Entry(Entry::Whole(mut entry)) = read_server_frame(reader)? else {
         return Err(DecodeError::Value);
@@ -215,10 +219,10 @@ pub fn put_presence(out: &mut Vec<u8>, presence: &Presence) {
     presence::encode_push(presence, out);
 }
 
-/// Reads a change of presence.
+/// Reads a change of a user's presence from a core, as `put_presence` has written it.
 ///
 /// # Errors
-/// [`DecodeError`] if the layout is wrong, or if a value breaks a rule.
+/// [`DecodeError`] if the bytes are malformed or contain an invalid value.
 pub fn read_presence(reader: &mut Reader<'_>) -> Result<Presence, DecodeError> {
     match read_server_frame(reader)? {
         ServerFrame::Presence(presence) => Ok(presence),
@@ -231,10 +235,10 @@ pub fn put_typing(out: &mut Vec<u8>, typing: &Typing) {
     typing::encode_notice(typing, out);
 }
 
-/// Reads a typing notice.
+/// Reads a typing notice from a core, as `put_typing` has written it.
 ///
 /// # Errors
-/// [`DecodeError`] if the layout is wrong, or if a value breaks a rule.
+/// [`DecodeError`] if the bytes are malformed or contain an invalid value.
 pub fn read_typing(reader: &mut Reader<'_>) -> Result<Typing, DecodeError> {
     match read_server_frame(reader)? {
         ServerFrame::TypingNotice(typing) => Ok(typing),
@@ -251,7 +255,8 @@ fn read_frame<'a>(reader: &mut Reader<'a>) -> Result<(u8, &'a [u8]), DecodeError
     Ok((reader.u8()?, reader.long()?))
 }
 
-/// Returns the device that has sent the message of an entry, `None` if the entry does not name it.
+/// Returns the device that sent the message in `entry`. `None` if the entry is not a message, or does not record the
+/// device.
 fn origin(entry: &InboxEntry) -> Option<&DeviceId> {
     match &entry.item {
         InboxItem::Message(message) => message.origin.as_ref(),

@@ -1,4 +1,4 @@
-//! The request RenameDevice: gives a device a label for people. Answered with Done.
+//! The request RenameDevice, which sets the label (display name) of one of the user's devices. Answered with Done.
 
 use iris_types::request::RenameDevice;
 use iris_types::{DeviceId, DeviceLabel, ErrorCode};

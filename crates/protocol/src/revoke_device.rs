@@ -1,4 +1,4 @@
-//! The request RevokeDevice: a device can never log in again. Answered with Done.
+//! The request RevokeDevice, which bars one of the user's devices from ever logging in again. Answered with Done.
 
 use iris_types::request::RevokeDevice;
 use iris_types::{DeviceId, ErrorCode};

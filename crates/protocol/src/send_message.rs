@@ -66,13 +66,14 @@ fn check(
     })
 }
 
-/// An item of SendBatch: a message, or the reason why it is not valid.
+/// An item of a SendBatch frame: its request id, and either the message or the error code with which the server refuses
+/// it as invalid.
 pub type BatchedSend = (RequestId, Result<SendMessage, ErrorCode>);
 
 const SEND_BYTES_MIN: usize = 25;
 
-/// Appends a SendBatch frame: number of items (2 bytes), then the items. Messages that are not valid are left out,
-/// because their content is not known. The caller checks that the frame is not too long.
+/// Appends a SendBatch frame: the number of items (2 bytes), then the items. Items that hold an error code instead of a
+/// message are left out. The caller has to check that the frame does not exceed the maximum size.
 pub(crate) fn encode_batch(items: &[BatchedSend], out: &mut Vec<u8>) {
     let sends = || items.iter().filter_map(|(request, send)| Some((*request, send.as_ref().ok()?)));
     put_frame(out, opcode::SEND_BATCH, |out| {
@@ -81,8 +82,8 @@ pub(crate) fn encode_batch(items: &[BatchedSend], out: &mut Vec<u8>) {
     });
 }
 
-/// Reads the payload of a SendBatch frame. If the layout is wrong, the whole frame is refused. If a value breaks a
-/// rule, only its message is refused.
+/// Decodes the payload of a SendBatch frame. A malformed payload fails as a whole. A message with an invalid value
+/// becomes an error code in its own item, and does not affect the others.
 pub(crate) fn decode_batch(payload: &[u8]) -> Result<Vec<BatchedSend>, DecodeError> {
     let mut reader = Reader::new(payload);
     let items = reader.batch(SEND_BYTES_MIN, |reader| Ok((reader.request()?, SendMessage::read(reader)?)))?;
@@ -96,7 +97,7 @@ pub(crate) fn send_len(message: &SendMessage) -> usize {
     21 + previous + target_len(&message.to) + body_len(&message.body)
 }
 
-/// Appends an item of SendBatch.
+/// Appends a request id and a message: the payload of a SendMessage frame, or one item of a SendBatch frame.
 pub(crate) fn put_send(out: &mut Vec<u8>, request: RequestId, message: &SendMessage) {
     put_u32(out, request.0);
     message.put(out);
@@ -131,7 +132,7 @@ impl Payload for Sent {
 /// Number of bytes that [`put_sent`] appends.
 pub(crate) const SENT_BYTES: usize = 60;
 
-/// Appends the fields of Sent to a Batch. The caller has written the kind of the item.
+/// Appends the answer Sent as an item of a Batch frame. The caller must already have written the item's kind byte.
 pub(crate) fn put_sent(out: &mut Vec<u8>, request: RequestId, sent: &Sent) {
     put_u32(out, request.0);
     sent.put(out);

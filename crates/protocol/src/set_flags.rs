@@ -1,5 +1,5 @@
 //! The request SetFlags: mutes, pins or archives a conversation. Answered with Done. The inbox entry ConversationState
-//! tells the user's devices.
+//! reports the new flags to the user's devices.
 
 use iris_types::request::SetFlags;
 use iris_types::{ConversationState, ErrorCode, Flags, Offset};
@@ -36,7 +36,8 @@ fn check(target: RawTarget<'_>, mask: u8, values: u8) -> Result<SetFlags, ErrorC
     Ok(SetFlags { target: target.check()?, mask: settable(mask)?, values: settable(values)? })
 }
 
-/// Appends the fields of a ConversationState. This is an inbox entry: the state of a conversation for the user.
+/// Appends the fields of a ConversationState: the inbox entry that tells a user's devices the read marker, unread count
+/// and flags of a conversation.
 ///
 /// ```text
 /// 0   8  offset

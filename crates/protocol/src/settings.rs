@@ -1,5 +1,5 @@
-//! The requests ReadSettings and ChangeSettings: privacy settings of a user. The inbox entry SettingsEntry tells the
-//! user's devices.
+//! The requests ReadSettings and ChangeSettings: privacy settings of a user. The inbox entry SettingsEntry reports
+//! changed settings to the user's devices.
 
 use iris_types::{Audience, ErrorCode, Offset, Settings, SettingsChange, Timestamp};
 

@@ -1,5 +1,5 @@
-//! The frames Typing and TypingNotice: a user has started or stopped writing. They are never stored or answered, and
-//! are dropped under load.
+//! The frames Typing and TypingNotice: a user has started or stopped typing. These frames are never stored or answered,
+//! and are dropped under load.
 
 use iris_types::request::Request;
 use iris_types::{Target, Typing};
@@ -8,7 +8,8 @@ use crate::frame::{opcode, put_frame};
 use crate::payload::Fields;
 use crate::wire::{DecodeError, Reader, put_name, put_target};
 
-/// Appends a Typing frame, with which a client says that its user has started or stopped writing.
+/// Appends a Typing frame, with which a client says that its user has started (`on`) or stopped typing in the
+/// conversation with `target`.
 ///
 /// ```text
 /// 0  t  target: length of the other member's name (1), other member; or a byte 0, group (16)
@@ -29,8 +30,8 @@ pub(crate) fn decode(payload: &[u8]) -> Fields<Request> {
     Ok(target.check().map(|target| Request::Typing { target, on }))
 }
 
-/// Appends a TypingNotice frame, with which the server says that another user has started or stopped writing. It is no
-/// inbox entry.
+/// Appends a TypingNotice frame, with which the server says that another user has started or stopped typing. It is not
+/// an inbox entry, so it has no offset and is not acknowledged.
 ///
 /// ```text
 /// 0     16 conversation

@@ -18,19 +18,20 @@ pub enum DecodeError {
     Value,
     #[error("opcode {0:#04x} is unknown")]
     UnknownOpcode(u8),
-    /// The layout is correct, but a value breaks a rule. Only this request is refused, and the connection stays open.
+    /// The frame is well formed, but a value in it is invalid, such as a user name. Only this request is refused, and
+    /// the connection stays open.
     #[error("request {} is refused: {}", .0.request.0, .0.code)]
     Refused(RefusedRequest),
 }
 
-/// A request that is refused because one of its values breaks a rule.
+/// Id of a well-formed request that contains an invalid value, and the error code with which the server refuses it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RefusedRequest {
     pub request: RequestId,
     pub code: ErrorCode,
 }
 
-/// Target of a request as the client wrote it. The name is not checked yet.
+/// The user or group that a request addresses, as read from the frame. A user's name is not validated yet.
 #[derive(Clone, Copy)]
 pub(crate) enum RawTarget<'a> {
     User(&'a [u8]),
@@ -108,7 +109,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads a request id. Refuses 0 and `u32::MAX`, which the server uses itself.
+    /// Reads a request id. Fails for 0 and `u32::MAX`, which are reserved for the server's internal use.
     pub(crate) fn request(&mut self) -> Result<RequestId, DecodeError> {
         match self.u32()? {
             0 | u32::MAX => Err(DecodeError::Value),
@@ -132,13 +133,13 @@ impl<'a> Reader<'a> {
         self.array().map(ConversationId)
     }
 
-    /// Reads a length (1 byte) and that number of bytes.
+    /// Reads a byte string with a 1-byte length prefix, such as a name, and returns it without the prefix.
     pub fn name(&mut self) -> Result<&'a [u8], DecodeError> {
         let length = self.u8()?;
         self.bytes(usize::from(length))
     }
 
-    /// Reads a length (2 bytes) and that number of bytes.
+    /// Reads a byte string with a 2-byte length prefix, and returns it without the prefix.
     pub fn long(&mut self) -> Result<&'a [u8], DecodeError> {
         let length = self.u16()?;
         self.bytes(usize::from(length))
@@ -192,8 +193,8 @@ impl<'a> Reader<'a> {
         Body::new(kind, Bytes::copy_from_slice(bytes)).map_err(|_| DecodeError::Value)
     }
 
-    /// Reads a number of items (2 bytes), and then the items. The number may be wrong, so memory is reserved only for
-    /// as many items of `item_bytes_min` bytes as fit the rest of the payload.
+    /// Reads a list: a 2-byte count, then that many items, each with `item`. `item_bytes_min` is the size of the
+    /// smallest possible item. It bounds the memory that is reserved in advance, because the count may be forged.
     pub fn list<T>(
         &mut self,
         item_bytes_min: usize,
@@ -207,7 +208,7 @@ impl<'a> Reader<'a> {
         Ok(items)
     }
 
-    /// Reads a number of items (2 bytes), and then the items. Refuses an empty list.
+    /// Reads a list as `list` does: a 2-byte count, then that many items. Fails if the list is empty.
     pub(crate) fn batch<T>(
         &mut self,
         item_bytes_min: usize,
@@ -222,8 +223,8 @@ impl<'a> Reader<'a> {
         self.finish_with(|_, _| Ok(()))
     }
 
-    /// Passes each tagged field to `field`. They must fill the rest of the payload. Each has a number (1 byte), a
-    /// length (2 bytes) and its content.
+    /// Reads the rest of the payload as tagged fields, and calls `field` with the tag and content of each. A field is a
+    /// tag (1 byte), a length (2 bytes) and the content. Fails if the last field is incomplete.
     pub fn finish_with(
         mut self,
         mut field: impl FnMut(u8, &[u8]) -> Result<(), DecodeError>,
@@ -253,13 +254,13 @@ pub fn put_u64(out: &mut Vec<u8>, value: u64) {
     out.extend_from_slice(&value.to_be_bytes());
 }
 
-/// Appends a length (1 byte) and the bytes, at most 255.
+/// Appends `name` with a 1-byte length prefix. It must not be longer than 255 bytes.
 pub fn put_name(out: &mut Vec<u8>, name: &[u8]) {
     out.push(name.len() as u8);
     out.extend_from_slice(name);
 }
 
-/// Appends a length (2 bytes) and the bytes, at most 65,535.
+/// Appends `bytes` with a 2-byte length prefix. There must not be more than 65,535 bytes.
 pub(crate) fn put_long(out: &mut Vec<u8>, bytes: &[u8]) {
     put_u16(out, bytes.len() as u16);
     out.extend_from_slice(bytes);

@@ -27,7 +27,7 @@ impl DevFiles {
     pub fn ready(&self) -> PathBuf {
         self.directory.join("ready.json")
     }
-    /// Returns the path of the certificate authority that clients have to trust.
+    /// Returns the path of the certificate of the development certificate authority, which clients have to trust.
     #[must_use]
     pub fn authority(&self) -> PathBuf {
         self.directory.join("ca.pem")
@@ -62,13 +62,13 @@ impl DevFiles {
     pub fn socket(&self) -> PathBuf {
         self.directory.join("admin.sock")
     }
-    /// Returns the directory in which `iris chat` stores the messages of this device.
+    /// Returns the directory in which `iris chat` keeps its local data for `device` of `user`.
     #[must_use]
     pub fn client(&self, user: &str, device: &str) -> PathBuf {
         self.directory.join("clients").join(format!("{user}-{device}"))
     }
-    /// Returns the path of a file with the server's last address. The file remains when the server stops, so that `iris
-    /// chat` can start before the server does.
+    /// Returns the path of the file with the address at which the server listened most recently. Unlike `ready.json`,
+    /// it remains when the server stops, so that `iris chat` can start before the server does.
     #[must_use]
     pub fn last_address(&self) -> PathBuf {
         self.directory.join("address")
@@ -77,8 +77,8 @@ impl DevFiles {
         self.directory.join("ca.key")
     }
 
-    /// Creates the certificate authority, the token secret and the master key if they do not exist, and a new server
-    /// certificate in any case.
+    /// Creates the directory, the certificate authority, the token secret and the master key if they do not exist.
+    /// Always issues a new server certificate.
     ///
     /// # Errors
     /// A file cannot be read or written, or the master key is missing although there is data.
@@ -102,8 +102,8 @@ impl DevFiles {
         self.issue_certificate()
     }
 
-    /// Creates a server certificate at each start, so that it never expires. The certificate authority remains the
-    /// same, so that clients need no change.
+    /// Writes a new server certificate and its key. Called at each start, so that the certificate never expires. The
+    /// certificate authority that signs it is created only once, so that clients keep trusting the server.
     fn issue_certificate(&self) -> Result<()> {
         let mut authority = CertificateParams::new(Vec::new())?;
         authority.distinguished_name.push(DnType::CommonName, "Iris development authority");

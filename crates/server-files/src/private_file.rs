@@ -12,8 +12,9 @@ use zeroize::Zeroizing;
 const HOW_TO_MAKE_A_SECRET: &str =
     "make one with: head -c 32 /dev/urandom | base64 -w 0 > FILE && chmod 600 FILE";
 
-/// Reads a private file, and removes line breaks at its end. Only the owner may have access to the file. If the owner
-/// is root, a group may read it, too, because Kubernetes and Debian provide keys to servers in this way.
+/// Reads a file that holds a secret, and removes trailing line breaks. The file's permissions must give access only to
+/// its owner. If the owner is root, the file's group may read it too, because Kubernetes and Debian provide keys to
+/// servers in this way.
 ///
 /// # Errors
 /// The file is missing, or other users can read it. `what` names the file in the error message, and `advice` is the
@@ -39,21 +40,22 @@ pub fn read_private(path: &Path, what: &str, advice: &str) -> Result<Zeroizing<V
 /// Reads the secret that signs tokens.
 ///
 /// # Errors
-/// The file is missing, other users can read it, or the secret is too short. The message says how to create a good one.
+/// The file is missing, other users can read it, or the secret is too short or not random. The message says how to
+/// create a good one.
 pub fn read_token_secret(file: &Path) -> Result<TokenSecret> {
     let bytes = read_private(file, "token secret", HOW_TO_MAKE_A_SECRET)?;
     TokenSecret::new(&bytes)
         .with_context(|| format!("the token secret {} is too weak\n  {HOW_TO_MAKE_A_SECRET}", file.display()))
 }
 
-/// Returns `true` if only the owner has access to a file. If the owner is root, a group may read it. `mode` contains
-/// the file's permissions.
+/// Returns `true` if the Unix permission bits `mode` give access only to the file's owner. If the user id `owner` is 0
+/// (root), read access for the group is allowed too.
 const fn is_private(mode: u32, owner: u32) -> bool {
     let allowed = if owner == 0 { 0o740 } else { 0o700 };
     mode & !allowed == 0
 }
 
-/// Writes a file that only its owner can read. Replaces an existing file in one step.
+/// Writes a file that only its owner can read. Replaces an existing file atomically.
 ///
 /// # Errors
 /// The file cannot be written.
@@ -61,7 +63,7 @@ pub fn write_private(path: &Path, bytes: &[u8]) -> Result<()> {
     write_new(path, bytes, 0o600)
 }
 
-/// Writes a file with the permissions `mode`. Replaces an existing file in one step, so that nobody reads an incomplete
+/// Writes a file with the permissions `mode`. Replaces an existing file atomically, so that nobody reads an incomplete
 /// one.
 ///
 /// # Errors

@@ -20,7 +20,7 @@ pub struct Ready {
     pub web_https_address: SocketAddr,
     /// For each demo user, a link that opens the web client and logs the user in.
     pub web_links: BTreeMap<String, String>,
-    /// Description of the server's rate limits, for people.
+    /// Human-readable description of the server's rate limits.
     #[serde(default)]
     pub limits: String,
     pub ca_file: PathBuf,
@@ -30,7 +30,7 @@ pub struct Ready {
 }
 
 impl Ready {
-    /// Writes `ready.json` in one step, so that nobody reads an incomplete file.
+    /// Writes `ready.json` atomically, so that nobody reads an incomplete file.
     pub fn write(&self, path: &Path) -> Result<()> {
         let text = serde_json::to_string_pretty(self)?;
         write_private(path, text.as_bytes())

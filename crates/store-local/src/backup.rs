@@ -4,8 +4,8 @@
 //! the same way. Logs, registers and the durable mark are copied for each backup. Run files never change, so backups in
 //! the same place share one copy of each, and a new backup copies only new run files.
 //!
-//! The name of such a copy consists of the run file's number and an identity made of checksums. The number alone is not
-//! unique: after a restore the server gives the same numbers to different files.
+//! The name of a run file's copy consists of the run file's number and a value derived from its checksums. The number
+//! alone is not unique: after a restore the server gives the same numbers to different files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::MutexGuard;
@@ -63,14 +63,15 @@ pub struct BackupTarget<'a> {
     pub shared: &'a dyn Disk,
     /// Empty directory for the other files of this backup.
     pub own: &'a dyn Disk,
-    /// Copies of run files in the shared directory, as listed by earlier backups. Their checksums are not computed
-    /// again.
+    /// Copies of run files that earlier backups have written to `shared`. The new backup takes their checksums from
+    /// here instead of reading the copies again.
     pub known: &'a BTreeSet<BackupFile>,
-    /// Returns `true` when the backup has to stop, even if it is not finished.
+    /// Function that the backup calls before it copies each segment or run file. If the function returns `true`, the
+    /// backup ends unfinished, with `BackupError::Stopped`.
     pub should_stop: &'a dyn Fn() -> bool,
 }
 
-/// Result of a backup.
+/// Result of a finished backup: the files that belong to it, the amount of copied data, and the damage that it found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BackupReport {
     pub files: Vec<BackupFile>,
@@ -99,7 +100,8 @@ pub enum BackupError {
 
 /// State of the store at the start of a backup. The listed segments and run files are copied afterwards.
 struct Snapshot {
-    /// Number of the backup's hold (`hold.rs`), which prevents that the listed files are removed or used again.
+    /// Number that identifies the backup's hold (`hold.rs`). The hold keeps the engine from removing or reusing the
+    /// files in `segments` and `run_files` while they are copied.
     hold: u64,
     store: [u8; 16],
     position: u64,
@@ -113,14 +115,15 @@ struct Snapshot {
 /// A log segment that is copied to the backup, up to the end of its last frame.
 struct SegmentPart {
     name: String,
-    /// Number of the segment's blocks up to the end of the last frame. `None` if the backup has to find the end by
-    /// reading the segment.
+    /// Number of blocks to copy: those from the start of the segment to the end of its last frame. It is known only for
+    /// a segment that accepts appends. For others it is `None`, and the backup finds the end by reading the frames.
     blocks: Option<u32>,
     /// Position of the last chunk in the segment.
     last: u64,
 }
 
-/// Ends the hold of a backup (`hold.rs`) when this value is dropped, also after an error.
+/// Guard that ends a backup's hold (`hold.rs`) when it is dropped, so that the engine removes unneeded files again even
+/// if the backup fails. The second field is the number of the hold.
 struct Held<'a>(&'a Shared, u64);
 
 impl Drop for Held<'_> {
@@ -142,15 +145,16 @@ impl LocalEngine {
         self.shared.copy_to(snapshot, target)
     }
 
-    /// Returns the number that identifies the backup that is under way, or `None` if there is none. Until it ends, the
-    /// engine keeps files on the disk that it no longer needs itself.
+    /// Returns the number that identifies the running backup, or `None` if no backup is running. While a backup runs,
+    /// the engine does not remove any segments or run files, because the backup may still need them.
     #[must_use]
     pub fn backup_under_way(&self) -> Option<u64> {
         self.shared.active_hold()
     }
 
-    /// Gives up the backup with this number, because the disk to which it writes does not answer: removes the files
-    /// that the engine has kept only for it. The backup fails when it continues. Does nothing if it has ended.
+    /// Aborts the backup `number` (see `backup_under_way`), and removes the files that the engine has kept only for
+    /// that backup. Meant for a backup whose target disk hangs. If the backup ever continues, it fails. Does nothing if
+    /// the backup has already ended.
     ///
     /// # Errors
     /// Any [`StoreError`].
@@ -160,7 +164,8 @@ impl LocalEngine {
 }
 
 impl Shared {
-    /// Returns the state of the store at this moment. Starts a hold (`hold.rs`), so that no file of this state is
+    /// Returns everything that a backup has to copy, as of this moment: the register journal's state, the durable
+    /// positions, and the lists of segments and run files. Starts a hold (`hold.rs`), so that none of these files is
     /// removed during the backup.
     fn snapshot(&self) -> Result<Snapshot, BackupError> {
         self.health.check()?;
@@ -219,8 +224,8 @@ impl Shared {
         Ok(report)
     }
 
-    /// Copies a segment up to the end of its last frame, and adjusts the length in its header. A damaged segment is
-    /// copied as far as possible, and the damage is reported.
+    /// Copies a log segment to the backup directory `to`, without the unused blocks after its last frame. A damaged
+    /// segment is copied as far as possible. Adds the copy and any damage to `report`.
     fn copy_segment(
         &self,
         part: &SegmentPart,
@@ -252,7 +257,9 @@ impl Shared {
         Ok(())
     }
 
-    /// Copies a run file, unless the shared directory already has a copy. Damaged pages are restored from parity.
+    /// Copies run file `number` to `to`, the directory that all backups share, unless a copy is there already. Damaged
+    /// pages are restored from parity. Adds the copy and any lost data to `report`. `known` has the copies that earlier
+    /// backups list, by name.
     fn copy_run_file(
         &self,
         number: u64,
@@ -296,7 +303,8 @@ impl Shared {
     }
 }
 
-/// Writes a copy of a run file durably. Returns its SHA-256, and the number of the first page that is lost, if any.
+/// Durably writes a copy of the run file `pages` to the file `name` on `to`, and restores damaged pages from parity.
+/// Returns the SHA-256 of the copy, and the number of the first page that could not be restored, if any.
 pub(crate) fn write_run_file(
     pages: &Pages,
     to: &dyn Disk,
@@ -307,8 +315,9 @@ pub(crate) fn write_run_file(
     Ok((hash.finalize().into(), copied.lost))
 }
 
-/// Removes the bytes after the last frame of a segment, and changes the length in its header accordingly. Returns the
-/// first damage that it finds. Damaged frames remain as they are.
+/// Shortens `bytes`, the contents of a segment, to the end of the last frame, so that a backup stores no unused blocks.
+/// Updates the length in the segment's header. If a frame is damaged, returns the first damage as the error and leaves
+/// the frames as they are.
 fn cut(part: &SegmentPart, bytes: &mut Vec<u8>) -> Result<(), Finding> {
     let mut header = SegmentHeader::decode(&part.name, bytes, bytes.len() as u64)?;
     header.blocks = part.blocks.unwrap_or(header.blocks);
@@ -341,7 +350,7 @@ fn beginning(sha256: &[u8; 32]) -> u64 {
     sha256.first_chunk().map_or(0, |bytes| u64::from_be_bytes(*bytes))
 }
 
-/// Returns the segments of a log that have not been trimmed, as parts of a backup.
+/// Returns the segments of a log that a backup has to copy: all that have not been trimmed.
 fn parts(log: &Log, state: &LogState) -> Vec<SegmentPart> {
     let active = state.active_blocks();
     let part = |segment: &crate::log::Segment| SegmentPart {

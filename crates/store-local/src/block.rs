@@ -1,4 +1,4 @@
-//! Blocks: all files except run files consist of them.
+//! Log blocks: the checksummed units of 512 bytes of which segments, the register journal and the durable mark consist.
 //!
 //! Every disk writes a block completely or not at all. Each block contains its own number and a checksum. So after an
 //! interrupted write each block either has its new contents, or is still a valid block from before: a blank one, or one
@@ -22,25 +22,28 @@ pub(crate) const PAYLOAD_BYTES: usize = BLOCK_BYTES - PAYLOAD_AT;
 
 const PAYLOAD_AT: usize = 36;
 
-/// Owner of a block: a segment of a log. The register journal counts as a log with the id of the store.
+/// Owner that a block's header names: the id of a log and the number of one of its segments. Segment files are reused,
+/// so the owner tells current blocks from leftover ones. The register journal uses the store's id as its log id.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Owner {
     pub(crate) log: [u8; 16],
     pub(crate) segment: u32,
 }
 
-/// The contents of a valid block.
+/// A decoded log block whose checksum and number are correct. `position` is the log position of the frame to which the
+/// block belongs.
 pub(crate) struct Block<'a> {
     pub(crate) owner: Owner,
     pub(crate) position: u64,
     pub(crate) payload: &'a [u8],
 }
 
-/// Result of checking a block: it can belong to the expected owner, be older, or be damaged.
+/// Result of `classify`: a log block belongs to the segment that is being read, is unused by it, or is damaged.
 pub(crate) enum BlockKind<'a> {
-    /// The block belongs to the expected owner.
+    /// The block is valid and was written for the segment that is being read.
     Own(Block<'a>),
-    /// The block is blank or belongs to an earlier owner of the file. An interrupted write leaves such blocks.
+    /// The block is valid, but blank or left over from an earlier use of the file. The current segment has not reached
+    /// this block yet, or a crash has interrupted the write.
     Old,
     /// The block is damaged, or was written to the wrong place.
     Damaged,
@@ -69,7 +72,8 @@ pub(crate) fn write_blank(into: &mut [u8], number: u32) {
     }
 }
 
-/// Decodes a block. Returns `None` if its checksum is wrong, or if it does not have the number `number`.
+/// Decodes a log block. `number` is the index at which the block was found in its file. Returns `None` if `bytes` is
+/// not one block long, the checksum is wrong, or the block's header contains another number.
 pub(crate) fn read(bytes: &[u8], number: u32) -> Option<Block<'_>> {
     let bytes: &[u8; BLOCK_BYTES] = bytes.try_into().ok()?;
     let (head, payload) = bytes.split_at(PAYLOAD_AT);
@@ -84,7 +88,8 @@ pub(crate) fn read(bytes: &[u8], number: u32) -> Option<Block<'_>> {
     Some(Block { owner, position: u64::from_be_bytes(head[28..].try_into().ok()?), payload })
 }
 
-/// Decodes and classifies a block of a file that belongs to `owner`.
+/// Decodes block `number` of the segment `owner`, and tells if the block was written for this segment, is blank or left
+/// over from an earlier use of the file, or is damaged.
 pub(crate) fn classify(bytes: &[u8], number: u32, owner: Owner) -> BlockKind<'_> {
     match read(bytes, number) {
         Some(block) if block.owner == owner => BlockKind::Own(block),

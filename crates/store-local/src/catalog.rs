@@ -16,14 +16,14 @@ pub(crate) struct Catalog {
     pub(crate) dropped: BTreeSet<RunName>,
 }
 
-/// The register journal's data about one log: its end if it is sealed, and how far it is trimmed. The log's segments do
-/// not show this.
+/// The register journal's data about one log: its end (`sealed`, which is `None` until the log is sealed), and how far
+/// it is trimmed. Neither can be read from the log's segments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LogEntry {
     pub(crate) sealed: Option<LogEnd>,
     /// Number of the oldest segment that is not trimmed.
     pub(crate) first_segment: u32,
-    /// Oldest position that is not trimmed.
+    /// Position of the log's oldest chunk that is not trimmed.
     pub(crate) first: Position,
 }
 
@@ -47,7 +47,8 @@ impl Catalog {
         }
     }
 
-    /// Encodes this state as records of the register journal. A start applies them to an empty catalog to restore it.
+    /// Appends the whole catalog to `out` as records of the register journal, for the snapshot with which a new journal
+    /// begins. Applying these records to an empty catalog restores it.
     pub(crate) fn encode(&self, out: &mut Vec<u8>) {
         for (key, value) in &self.registers {
             Record::Set { key: key.clone(), value: value.clone() }.encode(out);
@@ -69,7 +70,7 @@ impl Catalog {
 }
 
 impl Default for LogEntry {
-    /// Returns the properties of a newly created log.
+    /// Returns the entry of a newly created log, which is neither sealed nor trimmed.
     fn default() -> Self {
         Self { sealed: None, first_segment: 1, first: Position(1) }
     }

@@ -7,9 +7,10 @@ use iris_types::limits;
 pub struct Config {
     /// Random id for a new store. It is ignored if the store exists.
     pub store_id: [u8; 16],
-    /// Size of a log segment in bytes. A chunk that does not fit gets a larger segment.
+    /// Size of a log segment in bytes. For a chunk that is too large for such a segment, a larger segment is created.
     pub segment_bytes: u64,
-    /// Size of the register journal in bytes. The journal becomes larger if the state that it stores needs more.
+    /// Size in bytes of each of the register journal's two files. A full file is replaced by a new one, which is larger
+    /// than this if the registers and the other stored state need more room.
     pub journal_bytes: u64,
     /// Amount of free disk space, in bytes, that is kept in reserve. Below it no new segment is created, and
     /// [`FreeSpace::low`](crate::FreeSpace) is set. The reserve is never more than 5 % of the disk.
@@ -19,7 +20,7 @@ pub struct Config {
 }
 
 impl Config {
-    /// Returns the configuration that a server uses.
+    /// Returns the configuration with the file sizes for production. `store_id` is used only if a new store is created.
     #[must_use]
     pub fn new(store_id: [u8; 16]) -> Self {
         Self {

@@ -1,4 +1,5 @@
-//! The disk trait: the file operations that the engine uses.
+//! The `Disk` and `DiskFile` traits: the file operations that the engine uses. Tests implement them with a simulated
+//! disk.
 
 use std::fmt;
 use std::sync::Arc;
@@ -51,7 +52,7 @@ pub trait Disk: Send + Sync {
     /// Any [`DiskError`].
     fn list(&self, directory: &str) -> Result<Vec<String>, DiskError>;
 
-    /// Makes the names in a directory durable. "" is the top directory.
+    /// Makes all earlier creations, renames and removals of files in `directory` durable. "" is the top directory.
     ///
     /// # Errors
     /// Any [`DiskError`].
@@ -110,8 +111,8 @@ pub enum DiskError {
     Exists,
     Short,
     NoSpace,
-    /// The process or the machine has no free file descriptor. Only opening and creating a file return this error, and
-    /// they have changed nothing.
+    /// The process or the machine has no free file descriptor. Only calls that open or create a file return this error.
+    /// Such a call has changed nothing, so it can be repeated.
     TooManyFiles,
     Locked,
     /// The user that runs this process has no permission for the file. The file need not be damaged.

@@ -1,4 +1,5 @@
-//! Functions that make data durable, and the state of the engine after they fail.
+//! Helpers that sync and remove files, and the flag that stops all writes of the engine after a write or sync has
+//! failed.
 
 use std::sync::{OnceLock, PoisonError};
 
@@ -17,13 +18,14 @@ impl Health {
         self.0.get().map_or(Ok(()), |why| Err(StoreError::Poisoned(why.clone())))
     }
 
-    /// Poisons the engine. Returns the error that poisoned it, which may be an earlier one than `error`.
+    /// Records `error` as a failed write or sync, so that the engine refuses all further writes. Returns the text of
+    /// the first error that was recorded, which may be an earlier one than `error`.
     pub(crate) fn poison(&self, error: &DiskError) -> String {
         self.0.get_or_init(|| error.to_string()).clone()
     }
 
-    /// Converts the error of a write. After a lack of space or of file descriptors the caller may try again. Any other
-    /// error poisons the engine.
+    /// Converts the disk error of a write to a `StoreError`. A lack of space or of file descriptors is temporary, and
+    /// the caller may try again. Any other error poisons the engine.
     pub(crate) fn store_error(&self, error: DiskError) -> StoreError {
         match error {
             DiskError::NoSpace | DiskError::TooManyFiles => error.into(),
@@ -32,8 +34,8 @@ impl Health {
     }
 }
 
-/// Makes the contents of a file durable. An error is never reported as a lack of space, because trying again is not
-/// allowed after a failed sync.
+/// Makes the contents of a file durable. Reports a full disk as `DiskError::Io` instead of `NoSpace`, so that the
+/// caller does not try again: after a failed sync, a second one may succeed without writing the data.
 pub(crate) fn sync_data(file: &dyn DiskFile) -> Result<(), DiskError> {
     match file.sync_data() {
         Err(_) if is_planted(Bug::FsyncErrorIgnored) => Ok(()),
@@ -68,8 +70,8 @@ pub(crate) fn remove(disk: &dyn Disk, name: &str) -> Result<(), DiskError> {
     }
 }
 
-/// Locks a mutex, even if another thread has panicked while it held the lock. If that thread left a change unfinished,
-/// it is noticed later as damage or as an append in doubt.
+/// Locks a mutex, even if another thread has panicked while it held the lock. If that thread left a change of the files
+/// unfinished, the change shows up later as damage or as an append in doubt.
 pub(crate) fn lock<T>(mutex: &std::sync::Mutex<T>) -> std::sync::MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -40,8 +40,8 @@ pub struct FreeSpace {
     pub low: bool,
 }
 
-/// State of the engine. To avoid deadlocks, locks are always taken in this order: `runs_writer`, `creating`, the logs
-/// in the order of their ids, `journal`, `runs`, `hold`.
+/// Internal state of the engine on files, shared by all clones of a `LocalEngine`. To avoid deadlocks, locks are always
+/// taken in this order: `runs_writer`, `creating`, the logs in the order of their ids, `journal`, `runs`, `hold`.
 pub(crate) struct Shared {
     pub(crate) disk: Arc<dyn Disk>,
     pub(crate) config: Config,
@@ -51,7 +51,8 @@ pub(crate) struct Shared {
     pub(crate) creating: Mutex<()>,
     pub(crate) logs: RwLock<BTreeMap<LogId, Arc<Log>>>,
     pub(crate) spares: Spares,
-    /// Number of the next run file. Locked while run files are written or removed.
+    /// Number that the next new run file gets. The mutex is also held while run files are written or removed, so that
+    /// only one thread does so at a time.
     pub(crate) runs_writer: Mutex<u64>,
     pub(crate) journal: Mutex<Journal>,
     pub(crate) runs: RwLock<RunTable>,
@@ -66,7 +67,7 @@ pub(crate) struct Shared {
 }
 
 impl LocalEngine {
-    /// Returns the engine as the three traits of `iris-store`.
+    /// Returns an `Engine` whose logs, runs and registers are stored in the files of this engine.
     #[must_use]
     pub fn engine(&self) -> Engine {
         Engine {
@@ -76,8 +77,8 @@ impl LocalEngine {
         }
     }
 
-    /// Returns the run files that cannot be read at all. The engine leaves them where they are. Requests that need
-    /// their data get an error.
+    /// Returns a finding for each run file whose header or index cannot be read, so that its runs are unknown. The
+    /// engine leaves these files in place. Requests that need their data get an error.
     #[must_use]
     pub fn unreadable_files(&self) -> Vec<Finding> {
         self.shared.unreadable_files()
@@ -97,8 +98,9 @@ impl LocalEngine {
         self.shared.free_space()
     }
 
-    /// Writes an empty segment if none is left, so that an append need not wait for it. A thread that does not append
-    /// has to call this function about once a second. Returns `true` if it has written a segment.
+    /// Creates a spare segment if there is none, so that an append that fills a segment need not wait for a new file.
+    /// Returns `true` if it has created one. Call this function about once a second, from a thread that does not
+    /// append.
     ///
     /// # Errors
     /// [`StoreError::NoSpace`] if the free space is below the reserve, or any other [`StoreError`].
@@ -107,8 +109,8 @@ impl LocalEngine {
         self.shared.spares.prepare(&self.shared).map_err(|error| self.shared.health.store_error(error))
     }
 
-    /// Seals all logs of this process, as the last step of a clean stop. The next start then need not read chunks whose
-    /// events are in runs.
+    /// Seals all logs that this process has created, and writes the durable mark. Call it as the last step of a clean
+    /// stop: the next start is then faster, because it need not read sealed logs to find their ends.
     ///
     /// # Errors
     /// Any [`StoreError`]. No data is lost.
@@ -120,7 +122,8 @@ impl LocalEngine {
         self.write_mark()
     }
 
-    /// Writes the durable mark if positions have changed. Has to be called at least every 100 ms.
+    /// Writes to the durable mark how far the register journal and the unsealed logs are durable, if that has changed.
+    /// The next start uses the mark to detect lost commits. Has to be called at least every 100 ms.
     ///
     /// # Errors
     /// Any [`StoreError`]. After it, the engine refuses all writes until it is opened again.
@@ -172,8 +175,8 @@ impl Shared {
     }
 
     /// Returns the positions up to which the register journal and the unsealed logs are durable now, for the durable
-    /// mark. The list of logs is read before the position of the register journal, so that the journal up to this
-    /// position names every log of the mark.
+    /// mark. The logs are listed before the journal's position is read, so that the creation of every listed log is
+    /// recorded at or before that position.
     pub(crate) fn durable_now(&self) -> DurablePositions {
         let logs = self.logs.read().unwrap_or_else(PoisonError::into_inner);
         let (own, found): (Vec<&Arc<Log>>, Vec<&Arc<Log>>) =

@@ -73,15 +73,17 @@ impl Finding {
         }
     }
 
-    /// Returns `true` for the kinds of findings that a faulty disk can cause in a log: corrupt, missing or unreadable
-    /// parts. The readable rest of the log may then still be used, unlike after files were exchanged.
+    /// Returns `true` if a faulty disk can have caused this finding in a log: a part is corrupt, missing or unreadable.
+    /// The rest of the log may then still be used. Returns `false` for other findings, such as a file of another store
+    /// or of a newer version.
     pub(crate) const fn is_damage(&self) -> bool {
         use Reason::{CorruptBlock, CorruptFrame, Gap, MissingFile, Unreadable};
         matches!(self.reason, CorruptBlock | CorruptFrame | Gap | MissingFile | Unreadable)
     }
 
-    /// Converts the result of reading `file`. If the disk cannot read the file, for example because of a bad sector,
-    /// returns a finding about this file, so that the caller can go on with the others. Returns other errors unchanged.
+    /// Turns an I/O error in `read`, the result of reading `file`, into `Ok(Err(finding))`. So the caller can report a
+    /// file with a bad sector and continue with other files. Other errors are returned as `Err`, and a successful read
+    /// as `Ok(Ok(value))`.
     pub(crate) fn of_read<T>(file: &str, read: Result<T, DiskError>) -> Result<Result<T, Self>, DiskError> {
         match read {
             Err(DiskError::Io(error)) => Ok(Err(Self::new(Reason::Unreadable, file, 0, error))),

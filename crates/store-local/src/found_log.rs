@@ -14,21 +14,22 @@ use crate::scan::{Scan, Step};
 use crate::segment::{self, SegmentHeader};
 use crate::{Disk, DiskError, Finding, Reason};
 
-/// State of an existing log, as its segments show it.
+/// State of a log that was found on the disk when the store was opened: its end, its segments, and any damage.
 pub(crate) struct FoundLog {
     pub(crate) log: LogId,
     pub(crate) sealed: Option<LogEnd>,
     pub(crate) end: LogEnd,
     pub(crate) segments: Vec<Segment>,
-    /// Highest position of the register journal that the log's frames record. Each frame records the position at the
-    /// time of its writing. A journal that ends earlier has lost commits, or was replaced by an older copy.
+    /// Highest position of the register journal that is recorded in the log's frames. Each frame records the journal's
+    /// position at the time when the frame was written. If the journal now ends before this position, it has lost
+    /// commits or was replaced by an older copy.
     pub(crate) registers: u64,
-    /// The last segment of the log, if the log is not sealed.
+    /// The log's last segment, which a start writes again to make it durable. `None` if the log is sealed.
     pub(crate) last: Option<LastSegment>,
-    /// Segment files of the log that are no longer or not yet part of it. They can be removed.
+    /// Names of the log's segment files that a start removes: trimmed segments, and unused ones after the log's end.
     pub(crate) leftovers: Vec<String>,
-    /// The first damage in the log, if any. The store can still be opened, but replaying the damaged part returns an
-    /// error. After a clean stop a start does not need any part of the log.
+    /// The first damage in the log, or `None` if none was found. It does not prevent opening the store, but a replay of
+    /// the damaged part returns an error. After a clean stop, no part of the log has to be replayed.
     pub(crate) damage: Option<Finding>,
 }
 
@@ -37,12 +38,13 @@ pub(crate) struct FoundLog {
 pub(crate) struct LastSegment {
     pub(crate) name: String,
     pub(crate) bytes: Vec<u8>,
-    /// Number of the segment's first block after the last frame.
+    /// Number of the first block after the segment's last complete frame. A torn tail, if there is one, begins here.
     pub(crate) tail: u32,
     pub(crate) torn: bool,
 }
 
-/// Reads the segments of a log in ascending order.
+/// Reader that checks the segments of one log in ascending order when the store is opened, and collects the results in
+/// `found`.
 struct SegmentReader<'a> {
     disk: &'a dyn Disk,
     store: [u8; 16],
@@ -57,15 +59,16 @@ struct SegmentReader<'a> {
 /// Choice of the logs that are read and checked when a store is inspected: those that a start needs, or all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Depth {
-    /// Reads only the data that a start needs. Sealed logs are left out, because their end is known and a replay checks
-    /// them. After a clean stop all logs are sealed.
+    /// Reads only the frames of unsealed logs, as a start does. The frames of sealed logs are skipped, because the
+    /// register journal has their end and a replay checks them. After a clean stop all logs are sealed.
     Start,
     Everything,
 }
 
 impl FoundLog {
-    /// Reads and checks the segments of a log. `numbers` contains the segment numbers of all files of the log. Returns
-    /// the state of the log, or a finding if its damage prevents a start.
+    /// Reads and checks the segments of a log. `entry` is the register journal's data about the log, and `numbers` has
+    /// the numbers of its segment files on the disk. Returns the state of the log, or a finding if its damage prevents
+    /// a start.
     pub(crate) fn inspect(
         disk: &dyn Disk,
         store: [u8; 16],
@@ -122,8 +125,8 @@ impl SegmentReader<'_> {
         Ok(segment::read(self.disk, &name)?.and_then(|bytes| self.read(name, bytes)))
     }
 
-    /// Adds the next segment of a log that was sealed at `end` to `found`, without reading the segment's frames. The
-    /// last position in the segment follows from the first position in the one after it. Returns `Break` if no segment
+    /// Adds the next segment of a sealed log to `self.found` without reading its frames. The segment's last position is
+    /// taken from the header of the following segment, or from `end`, the end of the log. Returns `Break` if no segment
     /// is left to add.
     fn skip(&mut self, end: LogEnd) -> Result<ControlFlow<()>, DiskError> {
         // The file of the directly following segment may be missing although later ones exist.
@@ -258,7 +261,8 @@ impl SegmentReader<'_> {
         Ok(())
     }
 
-    /// Returns an error if a sealed log ends before the position at which it was sealed.
+    /// Returns an error if the log is sealed and has lost chunks at its end: `last`, the last position that was found
+    /// in the segment `name`, is lower than the position at which the log was sealed.
     fn check_end(&self, name: &str, last: u64) -> Result<(), Finding> {
         match self.entry.sealed {
             Some(end) if last < end.last.0 => {
@@ -269,8 +273,9 @@ impl SegmentReader<'_> {
         }
     }
 
-    /// Returns the state of the log. Lists the files before its first and after its last segment in `leftovers`, to be
-    /// removed. Returns a finding instead if there is a file after the last segment that a crash does not explain.
+    /// Returns the state of the log after all its segments were read. Segment files before the log's first and after
+    /// its last segment are listed in `leftovers`, to be removed. Returns a finding instead if an unsealed log has a
+    /// later file that is not just an unused next segment.
     fn finish(mut self) -> Result<Result<FoundLog, Finding>, DiskError> {
         let first = self.entry.first_segment;
         let behind = self.number;

@@ -1,4 +1,5 @@
-//! Frames: all logs consist of them. A frame has a header and a body, usually a chunk, and fills whole blocks.
+//! Frames: the records of which logs and the register journal consist. A frame has a header and a body, usually a
+//! chunk, and fills whole log blocks.
 //!
 //! # Layout, big-endian; the body follows the header immediately
 //!
@@ -23,14 +24,15 @@ use iris_types::ChunkId;
 
 use crate::block::{self, BLOCK_BYTES, Owner, PAYLOAD_BYTES};
 
-/// Length in bytes of the header of a frame, the unit of all logs.
+/// Length in bytes of the header with which each frame of a log or of the register journal begins.
 pub(crate) const HEADER_BYTES: usize = 104;
 /// Format version of new frames. Frames of a newer version are refused.
 pub(crate) const VERSION: u16 = 1;
 
 const MAGIC: &[u8; 4] = b"IRSF";
 
-/// Kind of a frame, by its contents.
+/// Contents of a frame: a chunk of a log (`Chunk`), the end of a full segment (`Close`), one commit of the register
+/// journal (`Changes`), or the complete state with which a register journal begins (`Snapshot`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
     Chunk = 1,
@@ -39,7 +41,8 @@ pub(crate) enum Kind {
     Snapshot = 4,
 }
 
-/// Fields of a frame's header, except the length and the checksums.
+/// Fields of a log frame's header, except the length and the checksums. The table at the top of this file explains
+/// them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Header {
     pub(crate) kind: Kind,
@@ -52,18 +55,18 @@ pub(crate) struct Header {
     pub(crate) registers: u64,
 }
 
-/// Header of an existing frame, with length and checksum of its body.
+/// Header of a frame that was read from a file, with the length in bytes and the checksum of the frame's body.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct DecodedHeader {
     pub(crate) header: Header,
     pub(crate) length: u32,
     pub(crate) body_checksum: u32,
-    /// Both checksums of this frame. The next frame of the log repeats them in its field `chain`, which shows that no
-    /// frame is missing in between.
+    /// The checksums of this frame's header (upper 32 bits) and body (lower 32 bits). The next frame of the log repeats
+    /// them in its field `chain`, which shows that no frame is missing in between.
     pub(crate) link: u64,
 }
 
-/// Reason for which a header cannot be decoded.
+/// Reason for which a frame's header cannot be decoded: it has a newer format version, or it is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum HeaderError {
     TooNew(u16),
@@ -75,8 +78,9 @@ pub(crate) fn blocks(length: usize) -> u32 {
     u32::try_from((HEADER_BYTES + length).div_ceil(PAYLOAD_BYTES)).unwrap_or(u32::MAX)
 }
 
-/// Replaces the contents of `into` by the blocks of a frame. `first` is the number of the first block. Returns the
-/// checksums of the frame, which the next frame has to repeat in its field `chain`.
+/// Encodes a frame as log blocks of the segment `owner`, and replaces the contents of `into` by them. `first` is the
+/// number that the frame's first block has in the segment. Returns the checksums of the frame, which the next frame has
+/// to repeat in its field `chain`.
 pub(crate) fn write(into: &mut Vec<u8>, owner: Owner, first: u32, header: &Header, body: &[u8]) -> u64 {
     let (head, link) = encode(header, body);
     into.clear();

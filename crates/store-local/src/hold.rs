@@ -12,7 +12,8 @@ use crate::record::Record;
 use crate::run_file::{self, RUNS};
 use crate::segment;
 
-/// Files that a backup may still need although the engine does not. They are removed when the backup ends its hold.
+/// State of a backup's hold: the run files and segments that the engine no longer needs, but keeps because the running
+/// backup may still copy them. They are removed when the hold ends.
 #[derive(Default)]
 pub(crate) struct Hold {
     /// Number that identifies the hold of the backup that is under way. `None` while no backup has a hold.
@@ -26,7 +27,8 @@ pub(crate) struct Hold {
 }
 
 impl Hold {
-    /// Starts a hold for a backup and returns its number. Returns `None` if another backup has one.
+    /// Starts a hold, so that the engine keeps all files while a backup copies them. Returns the number that identifies
+    /// the hold, or `None` if another backup is running.
     pub(crate) fn start(&mut self) -> Option<u64> {
         if self.active.is_some() {
             return None;
@@ -38,8 +40,9 @@ impl Hold {
 }
 
 impl Shared {
-    /// Postpones the removal of run files until the backup that is under way has ended. `files` has the number of each
-    /// file and the names of its runs. Returns `false` if no backup has a hold, so that the caller has to remove them.
+    /// Postpones the removal of run files until the running backup has ended, and returns `true`. `files` has the
+    /// number of each file and the names of its runs. Returns `false` if no backup is running; the caller then has to
+    /// remove the files itself.
     pub(crate) fn hold_run_files(&self, files: &[(u64, Vec<RunName>)]) -> Result<bool, StoreError> {
         if lock(&self.hold).active.is_none() {
             return Ok(false);
@@ -67,12 +70,13 @@ impl Shared {
         is_held
     }
 
-    /// Returns the number of the hold that is active, `None` if no backup has one.
+    /// Returns the number that identifies the hold of the running backup, or `None` if no backup is running.
     pub(crate) fn active_hold(&self) -> Option<u64> {
         lock(&self.hold).active
     }
 
-    /// Ends a hold and removes the files that it has kept. Does nothing if the hold has ended before.
+    /// Ends the hold `number` of a backup, and removes the segments and run files that were kept only for that backup.
+    /// Does nothing if this hold has already ended.
     pub(crate) fn end_hold(&self, number: u64) -> Result<(), StoreError> {
         let _writer = lock(&self.runs_writer);
         let (run_files, segments) = {

@@ -15,18 +15,19 @@ use crate::{Disk, DiskError, Finding, Reason};
 /// State of a data directory, and the damage in it.
 #[derive(Default)]
 pub(crate) struct Inspection {
-    /// `true` if the directory contains neither a store nor parts of one.
+    /// `true` if the directory contains neither a store nor remains of one, so that a start creates a new store.
     pub(crate) is_absent: bool,
     pub(crate) journal: FoundJournal,
     pub(crate) mark: mark::FoundMark,
     pub(crate) logs: Vec<FoundLog>,
     pub(crate) runs: BTreeMap<u64, RunIndex>,
-    /// Run files whose index cannot be read. The store can still be opened, but requests that need their data get an
-    /// error.
+    /// A finding for each run file whose header or list of runs cannot be read. The store can still be opened, but
+    /// requests that need the data of these files get an error.
     pub(crate) unreadable_runs: Vec<Finding>,
-    /// Highest number of an existing run file.
+    /// Highest number among the run files in the directory, or 0 if there are none. New run files get higher numbers.
     pub(crate) last_run_file: u64,
-    /// Files that a crash has left behind. They can be removed.
+    /// Names of the files that a start removes: temporary run files, spare segments, and segments that are trimmed or
+    /// were never used.
     pub(crate) leftovers: Vec<String>,
     pub(crate) findings: Vec<Finding>,
     /// Damage that loses no data: of one of the register journal's two files, or of the durable mark. A start writes
@@ -39,7 +40,8 @@ pub(crate) struct Inspection {
 /// Numbers of the existing segments of each log.
 pub(crate) type SegmentNames = BTreeMap<LogId, BTreeSet<u32>>;
 
-/// Reads and checks the register journal, the durable mark, the logs, and the indexes of the run files.
+/// Reads and checks the register journal, the durable mark, the logs, and the list of runs in each run file. `depth`
+/// says if the frames of sealed logs are read, too. Damage is reported in the result, not as an error.
 pub(crate) fn inspect(disk: &dyn Disk, depth: Depth) -> Result<Inspection, DiskError> {
     let mut found = Inspection::default();
     let segments = found.list_segments(disk)?;
@@ -121,8 +123,9 @@ impl Inspection {
         Ok(())
     }
 
-    /// Checks a segment of a log that the register journal does not contain. A crash while a log is created leaves an
-    /// unused segment. A segment with chunks shows that the journal is too old.
+    /// Checks a segment file of a log that the register journal does not list. An empty segment comes from a crash
+    /// while the log was created, and is added to `leftovers`. A segment with chunks shows that the journal is
+    /// outdated, and is added to `findings`.
     fn inspect_unknown(&mut self, disk: &dyn Disk, name: &str) -> Result<(), DiskError> {
         let bytes = match segment::read(disk, name)? {
             Ok(bytes) => bytes,

@@ -27,7 +27,8 @@ use iris_store::StoreError;
 pub(crate) const REGISTERS: &str = "registers";
 /// Name of the second of the register journal's two files, which has the same contents.
 pub(crate) const COPY: &str = "registers.copy";
-/// Temporary and final names of the register journal's two files. They have the temporary names while they are written.
+/// Temporary and final name of each of the register journal's two files. A new journal is written under the temporary
+/// names and then renamed.
 const NEW: [(&str, &str); 2] = [("registers.new", REGISTERS), ("registers.copy.new", COPY)];
 
 /// The register journal, open for writing.
@@ -45,7 +46,7 @@ pub(crate) struct Journal {
     buffer: Vec<u8>,
 }
 
-/// Contents of the register journal when the store is opened.
+/// Contents of the register journal, as read from the disk when the store is opened.
 #[derive(Clone, Default)]
 pub(crate) struct FoundJournal {
     pub(crate) store: [u8; 16],
@@ -53,9 +54,11 @@ pub(crate) struct FoundJournal {
     pub(crate) chain: u64,
     pub(crate) position: u64,
     pub(crate) catalog: Catalog,
-    /// Offset and bytes of a torn tail at the end of the journal, if there is one.
+    /// Torn tail of the register journal: its byte offset in the file, and all bytes from there on. A start copies them
+    /// to the quarantine. `None` if the journal has no torn tail.
     pub(crate) torn: Option<(u64, Vec<u8>)>,
-    /// Damage of one of the journal's two files. The other file is intact.
+    /// Damage of one of the register journal's two files, or `None` if both are intact. It loses no data, because the
+    /// contents were read from the other file.
     pub(crate) damage: Option<Finding>,
 }
 
@@ -76,8 +79,9 @@ impl FoundJournal {
         })
     }
 
-    /// Returns `self`, the contents of the newer of the journal's two files. Records the file `name`, whose contents
-    /// are `older`, as damaged if it lacks more than one commit, because a crash can cost it only the last one.
+    /// Compares the register journal's two files, and returns `self`, the contents of the newer one. `older` is the
+    /// contents of the other file, and `name` is that file's name. If `older` lacks more than one commit, which a crash
+    /// cannot cause, the result reports that file as damaged.
     fn newer_than(self, older: &Self, name: &str) -> Self {
         let detail = "the other copy of the journal is newer";
         let is_old = self.position - older.position > 1;
@@ -124,8 +128,9 @@ impl FoundJournal {
         }
     }
 
-    /// Replaces the journal by a new one, which contains only the current state, not the changes that led to it. This
-    /// also makes the state durable, in case an earlier process failed to sync it.
+    /// Replaces the register journal on the disk by a new one that contains only a snapshot of the current state, and
+    /// returns it open for writing. `bytes` is the minimum size of each new file. This also makes the state durable, in
+    /// case an earlier process failed to sync it.
     pub(crate) fn rewrite(self, disk: &dyn Disk, bytes: u64) -> Result<Journal, DiskError> {
         let generation = self.generation.wrapping_add(1);
         let mut body = Vec::new();
@@ -138,13 +143,15 @@ impl FoundJournal {
 }
 
 impl Journal {
-    /// Creates the first journal of a new store.
+    /// Creates the empty register journal of the new store with the id `store`. `bytes` is the size of each of its
+    /// files.
     pub(crate) fn create(disk: &dyn Disk, store: [u8; 16], bytes: u64) -> Result<Self, DiskError> {
         Self::write_new(disk, store, 1, (0, 0), &[], bytes)
     }
 
-    /// Writes a journal with the state in `catalog` to another disk, for a backup. `before` contains the position of
-    /// the last commit, and the checksums of its frame, which the next frame repeats in its field `chain`.
+    /// Writes a register journal with the state in `catalog` to `disk`, the directory of a backup. `before` is the
+    /// position of the original journal's last commit, and the checksums of that commit's frame. The copy continues
+    /// from these values.
     pub(crate) fn write_copy(
         disk: &dyn Disk,
         store: [u8; 16],
@@ -203,9 +210,9 @@ impl Journal {
         Ok(())
     }
 
-    /// Writes both files of a new journal and replaces the old ones. `before` contains the position of the last commit
-    /// in the old journal, and the checksums of its frame, which the next frame repeats in its field `chain`. After the
-    /// error `NoSpace` the old journal is unchanged.
+    /// Writes both files of a new register journal, with the snapshot `body`, and replaces the old files by them.
+    /// `before` is the position of the old journal's last commit, and the checksums of that commit's frame. `bytes` is
+    /// the minimum size of each file. After the error `NoSpace` the old journal is unchanged.
     fn write_new(
         disk: &dyn Disk,
         store: [u8; 16],

@@ -1,4 +1,4 @@
-//! The storage engine on files, over a small disk trait.
+//! The storage engine on local files. It accesses them through the `Disk` trait, so that tests can simulate the disk.
 //!
 //! It has a commit log, a register journal and run files of its own. Every stored byte is covered by a checksum, and
 //! every repair is reported. The engine starts no threads: its user regularly calls [`LocalEngine::prepare_segment`],

@@ -14,8 +14,8 @@ use crate::segment::{self, SegmentHeader};
 use crate::spares::ReserveUse;
 use crate::{DiskError, DiskFile};
 
-/// A commit log. The lock of `state` is held during a sync. `durable` and `sealed` are outside, so that they can be
-/// read without waiting.
+/// A commit log of the engine on files. An append holds the lock of `state` while it waits for the disk. So the last
+/// durable position and the sealed flag are also kept in atomics, which other threads can read without waiting.
 pub(crate) struct Log {
     pub(crate) id: LogId,
     /// `true` if this process has created the log. Only these logs accept appends, until they are sealed.
@@ -25,7 +25,7 @@ pub(crate) struct Log {
     sealed: AtomicBool,
 }
 
-/// The part of a log's state that is locked during each append.
+/// The mutable state of a log: its end, its segments and its open file. Each append holds the lock on it.
 pub(crate) struct LogState {
     pub(crate) sealed: bool,
     pub(crate) last: Position,
@@ -40,8 +40,8 @@ pub(crate) struct LogState {
     buffer: Vec<u8>,
 }
 
-/// A log segment, which contains the chunks at the positions `first` to `last`. If `last` is `first` - 1, it has no
-/// chunks.
+/// A log segment, which contains the chunks at the positions `first` to `last`. In a segment without chunks, `last` is
+/// `first - 1`. `number` is the segment's place in its log, and `blocks` is the size of its file in log blocks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Segment {
     pub(crate) number: u32,
@@ -65,8 +65,8 @@ impl Log {
         Ok(Self::new(id, true, log))
     }
 
-    /// Returns a log that this process has not written and that accepts no appends: one that an earlier process has
-    /// left on the disk, or an empty one that results from sealing an unknown id.
+    /// Creates the in-memory state of a log that accepts no appends: a log that an earlier process has left on the
+    /// disk, or the empty log that results from sealing an unknown id. `sealed` is `None` if the log is not sealed.
     pub(crate) fn found(id: LogId, sealed: Option<LogEnd>, end: LogEnd, segments: Vec<Segment>) -> Self {
         Self::new(id, false, LogState::new(sealed, end.last, end.chunk, segments))
     }
@@ -76,7 +76,7 @@ impl Log {
         Self { id, is_own, durable, sealed: AtomicBool::new(state.sealed), state: Mutex::new(state) }
     }
 
-    /// Returns the last durable position, without waiting for an append that is under way.
+    /// Returns the position of the log's last durable chunk, without waiting for an append that is under way.
     pub(crate) fn durable(&self) -> Position {
         Position(self.durable.load(Ordering::Acquire))
     }
@@ -144,8 +144,9 @@ impl LogState {
         at == self.last && self.last_chunk == Some(chunk)
     }
 
-    /// Returns the answer to an append for which nothing is written, because the chunk is committed already or the
-    /// append is not allowed. Returns `None` if the chunk has to be written.
+    /// Checks if `chunk` may be written at position `at`, and returns `None` if so. Otherwise returns the outcome that
+    /// the append has to report without writing: the chunk is already committed, the log is sealed, or the caller has
+    /// broken a rule of `Logs::append`.
     pub(crate) fn refuse(&self, at: Position, chunk: ChunkId) -> Option<Appended> {
         let misuse = |what: &str| Some(Appended::InDoubt(Doubt::Misuse(what.to_owned())));
         if self.is_last(at, chunk) {
@@ -190,8 +191,8 @@ impl LogState {
         Ok(())
     }
 
-    /// Continues the log in a new segment. Once this one is durable, ends the full segment with a closing frame, which
-    /// contains the number of the new one.
+    /// Continues the log in a new segment with room for a frame of `count` blocks. When the new segment is durable,
+    /// ends the previous segment with a closing frame, which contains the new segment's number.
     fn start_new_segment(&mut self, shared: &Shared, log: LogId, count: u32) -> Result<(), DiskError> {
         let full = self.active.as_ref().map(|active| (Arc::clone(&active.file), active.number, active.tail));
         let number = full.as_ref().map_or(1, |(_, number, _)| number + 1);

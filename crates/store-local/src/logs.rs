@@ -1,4 +1,4 @@
-//! The trait `Logs` of the engine on files.
+//! Implementation of the `Logs` trait for the engine on files.
 
 use std::sync::{Arc, PoisonError};
 
@@ -144,8 +144,8 @@ impl Logs for LocalEngine {
 }
 
 impl LogState {
-    /// Returns how many of the log's oldest segments contain only chunks before position `before`. The segment that
-    /// accepts appends does not count.
+    /// Returns how many of the log's oldest segments a trim can delete, because all their chunks are before position
+    /// `before`. The last segment of an unsealed log is never counted.
     fn droppable(&self, before: Position) -> usize {
         let kept = if self.sealed { 0 } else { 1 };
         let candidates = self.segments.len().saturating_sub(kept);
@@ -158,8 +158,9 @@ impl Shared {
         self.logs.write().unwrap_or_else(PoisonError::into_inner).insert(log.id, Arc::new(log));
     }
 
-    /// Frees the segment of a new log that could not be recorded in the register journal for lack of space. After any
-    /// other error the segment remains, because the register journal may contain the log.
+    /// Cleans up after recording the new `log` in the register journal has failed with `error`. If the error is a lack
+    /// of space, frees the log's segment. After any other error the segment is kept, because the journal may contain
+    /// the log after all.
     fn forget(&self, log: &Log, error: &StoreError) {
         if *error != StoreError::NoSpace {
             return;
@@ -181,8 +182,8 @@ impl Shared {
         Ok(state.end())
     }
 
-    /// Returns the segments of a log and its end. Returns an error if the log is not sealed, or if chunks from position
-    /// `from` on were trimmed.
+    /// Returns the segments and the end of a log, for a replay that begins at position `from`. Returns an error if the
+    /// log is missing or not sealed, or if `from` was trimmed or is more than one position after the end.
     fn replayable(&self, log: LogId, from: Position) -> Result<(Vec<Segment>, LogEnd), StoreError> {
         let found = self.log(log).ok_or(StoreError::NoSuchLog(log))?;
         let state = lock(&found.state);
@@ -196,8 +197,8 @@ impl Shared {
         Ok((state.segments.clone(), state.end()))
     }
 
-    /// Calls `visit` with each chunk of a segment, beginning at position `next`. Sets `next` to the position after the
-    /// last of them.
+    /// Calls `visit` with each chunk of a segment from position `next` on, and advances `next` past each visited chunk.
+    /// `end` is the end at which the log was sealed; the log's last chunk is checked against it.
     fn replay_segment(
         &self,
         log: LogId,

@@ -1,4 +1,5 @@
-//! Finds the run files that have lost a part, and moves them to the quarantine after an operator has given that part up.
+//! Finds run files with damage that parity cannot repair, and moves them to the quarantine once an operator has
+//! accepted the loss of the damaged data.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +17,7 @@ use crate::run_repair::open_pages;
 #[derive(Clone, Debug, Default)]
 pub struct LossyFiles {
     numbers: Vec<u64>,
-    /// Runs that the engine reads from these files. Many of them may be intact.
+    /// Names of the runs that are stored in these damaged files and are not dropped. Many of the runs may be intact.
     pub runs: BTreeSet<RunName>,
 }
 

@@ -1,14 +1,15 @@
 //! The durable mark: a file with positions up to which logs and registers are known to be durable.
 //!
-//! The mark shows a start that complete chunks are missing at the end of a log, for example because an older copy of
-//! the file was restored, or because a disk confirmed a sync that it did not make. The log itself looks valid then. The
-//! mark is written at intervals, so its positions may be a little too low.
+//! With the mark, a start can detect that whole chunks are missing at the end of a log that otherwise looks valid. That
+//! happens if an older copy of the file was restored, or if a disk confirmed a sync that it did not make. The mark is
+//! written at intervals, so its positions may be a little too low.
 //!
 //! # Layout: 9 blocks
 //!
-//! Blocks 0 and 8 are two slots, which are written in turn. They are 4 KiB apart, so that they are in different sectors
-//! of every disk. The other blocks are blank. The owner of a slot is segment 1 of the store's id. Its position is a
-//! sequence number: the slot with the higher one is valid.
+//! Blocks 0 and 8 each contain a version of the mark (a *slot*), and are overwritten alternately. They are 4 KiB apart,
+//! so that they are in different sectors of every disk. The other blocks are blank. In the block header of a slot, the
+//! owner is the store's id with segment number 1, and the position field counts the writes. The slot with the higher
+//! count is the current one.
 //!
 //! A damaged mark does not prevent a start, because it contains no data. The start reports the damage and writes a new
 //! mark. Payload of a slot, big-endian:
@@ -65,8 +66,8 @@ impl Mark {
         Ok(mark)
     }
 
-    /// Writes the current positions to the durable mark when the store is opened. Replaces the mark's file if it was
-    /// damaged.
+    /// Opens the durable mark's file for writing, and writes the positions `now` to it. `found` is the result of
+    /// reading the file before. If that reports damage, the file is created anew.
     pub(crate) fn renew(
         disk: &dyn Disk,
         store: [u8; 16],
@@ -91,7 +92,8 @@ impl Mark {
         self.write_slot(marked)
     }
 
-    /// Writes the durable mark, unless its positions are already in the file.
+    /// Durably writes the positions `marked` to the mark's file. Does nothing if they have not changed since the last
+    /// write.
     pub(crate) fn write(&mut self, marked: &DurablePositions) -> Result<(), DiskError> {
         if *marked == self.written { Ok(()) } else { self.write_slot(marked) }
     }
@@ -119,7 +121,8 @@ pub(crate) struct FoundMark {
 }
 
 impl FoundMark {
-    /// Reads the file of the durable mark. A crash cannot damage it, because each write changes a single block.
+    /// Reads the file of the durable mark. A missing or damaged file is reported in the result's field `damage`. A
+    /// crash cannot cause such damage, because each write changes a single block.
     pub(crate) fn read(disk: &dyn Disk) -> Result<Self, DiskError> {
         let damage = match segment::read(disk, MARK) {
             Err(DiskError::NotFound) => {
@@ -133,7 +136,8 @@ impl FoundMark {
         Ok(Self { damage: Some(damage), ..Self::default() })
     }
 
-    /// Decodes the file of the durable mark and returns its newest intact contents.
+    /// Decodes the file of the durable mark, which contains the last two versions of the mark. Returns the newest
+    /// intact version, with a finding in `damage` if a part of the file is damaged.
     fn parse(bytes: &[u8]) -> Self {
         let mut found = Self::default();
         if bytes.len() as u64 != segment::offset(BLOCKS) {

@@ -50,7 +50,8 @@ impl LocalEngine {
     }
 }
 
-/// Creates an empty store. The register journal gets its name last, so a store with a journal is complete.
+/// Creates the directories and files of an empty store. The register journal is created last, so that a store with a
+/// journal is complete even after a crash.
 fn create(disk: &dyn Disk, config: &Config) -> Result<(Journal, Mark), DiskError> {
     for directory in [LOGS, RUNS, QUARANTINE] {
         disk.create_directory(directory)?;
@@ -82,16 +83,17 @@ fn repair(disk: &dyn Disk, config: &Config, found: &mut Inspection) -> Result<(J
 }
 
 /// Returns the positions that a start writes to the durable mark: the ends of the register journal and of the unsealed
-/// logs. Leaves out logs without data, and those for which the mark has no room. That does no harm, because these logs
-/// of earlier processes are sealed before the first new chunk is written.
+/// logs. Leaves out logs that contain at most the initial test chunk, and logs beyond the mark's limit of `LOGS_MAX`.
+/// Leaving out a log does no harm, because the logs of earlier processes are sealed before the first new chunk is
+/// written.
 fn marked(logs: &[FoundLog], journal: &Journal) -> DurablePositions {
     let open = logs.iter().filter(|log| log.sealed.is_none() && log.end.last > FIRST);
     let logs = open.map(|log| (log.log, log.end.last.0)).take(LOGS_MAX).collect();
     DurablePositions { registers: journal.position, logs }
 }
 
-/// Writes the last segment of an unsealed log again, so that its contents are certainly durable. Copies a torn tail to
-/// the quarantine and replaces it by blank blocks.
+/// Rewrites and syncs the last segment of an unsealed log, because an earlier process may have left its contents in the
+/// page cache only. Copies a torn tail to the quarantine and replaces it by blank blocks.
 ///
 /// Damaged blocks before the tail are not overwritten: if the disk could not read them now, it may be able to read them
 /// later.
@@ -159,9 +161,9 @@ fn build(
     Ok(LocalEngine { shared: Arc::new(shared) })
 }
 
-/// Builds the engine's list of live runs, which are those that were not dropped. If two files contain the same run, a
-/// crash has interrupted the move of the run to a new file, and the newer file is used. Removes files without live
-/// runs.
+/// Builds the engine's in-memory list of runs from `files`, which has the index of each run file by file number. Leaves
+/// out dropped runs, and removes files that contain no other runs from the disk. If two files contain the same run, as
+/// after a crash during a compaction, the newer file is used.
 fn build_runs(
     disk: &dyn Disk,
     files: BTreeMap<u64, run_file::RunIndex>,

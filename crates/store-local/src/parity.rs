@@ -12,8 +12,8 @@
 //! to 16 others. The XOR of all pages of a group is zero, so one damaged page per group can be restored. This covers
 //! any continuous damage of up to p pages, for example 1 MiB in a file of 16 MiB.
 //!
-//! The layout follows from the length of the file. So the parity also protects the header, which contains the length of
-//! the contents.
+//! The numbers of pages in the three parts can be computed from the length of the file alone. So a damaged header can
+//! be restored from parity like any other page.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -29,10 +29,11 @@ const PROTECTED: u64 = 16;
 /// page itself.
 const CHECKSUM_BYTES: usize = PAGE_BYTES - 4;
 const CHECKSUMS: u64 = CHECKSUM_BYTES as u64 / 4;
-/// Number of bytes that are written at a time.
+/// Number of bytes of a new run file that are collected in memory and then written with one call.
 const WRITE_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
 
-/// Numbers of pages in a run file: first those with its contents, then those with checksums, then those with parity.
+/// Division of a run file into its three parts, as numbers of pages: contents (header, index and runs), checksums of
+/// these pages, and parity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Layout {
     contents: u64,
@@ -42,14 +43,14 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    /// Returns the layout of a run file whose contents have `bytes` bytes.
+    /// Returns the layout of a run file whose header, index and runs together take `bytes` bytes.
     pub(crate) fn of_contents(bytes: u64) -> Self {
         let contents = bytes.div_ceil(PAGE).max(1);
         let protected = contents + contents.div_ceil(CHECKSUMS);
         Self { contents, protected, parity: protected.div_ceil(PROTECTED) }
     }
 
-    /// Returns the layout of a run file from its total length, or `None` if no layout has this length.
+    /// Returns the layout of a run file that is `length` bytes long, or `None` if no valid run file has this length.
     pub(crate) fn of_file(length: u64) -> Option<Self> {
         let pages = length / PAGE;
         let protected = pages - pages.div_ceil(PROTECTED + 1);
@@ -73,7 +74,7 @@ impl Layout {
         self.protected + self.parity
     }
 
-    /// Returns the numbers of the pages from which page `number` can be restored.
+    /// Returns the numbers of the other pages in the parity group of page `number`. Their XOR restores that page.
     fn others(self, number: u64) -> impl Iterator<Item = u64> {
         let group = (number % self.parity..self.pages()).step_by(self.parity as usize);
         group.filter(move |other| *other != number)
@@ -84,17 +85,18 @@ impl Layout {
 pub(crate) struct Writer<'a> {
     file: &'a dyn DiskFile,
     layout: Layout,
-    /// Contents that are not written yet.
+    /// Bytes that were passed to `write` but are not written to the file yet.
     buffer: Vec<u8>,
     written: u64,
     checksums: Vec<u8>,
-    /// The parity pages, one after the other. Each is the XOR of the pages that it protects, as far as these are
-    /// written. [`Writer::finish`] writes the parity pages to the end of the file.
+    /// The file's parity pages, concatenated. Each is the XOR of those pages of its group that were written so far.
+    /// [`Writer::finish`] appends the parity pages to the file.
     parity: Vec<u8>,
 }
 
 impl<'a> Writer<'a> {
-    /// Prepares to write `bytes` bytes of contents to an empty file.
+    /// Creates a writer for the empty `file`. `bytes` is the total length of the header, index and runs that the caller
+    /// is going to write.
     pub(crate) fn new(file: &'a dyn DiskFile, bytes: u64) -> Self {
         let layout = Layout::of_contents(bytes);
         let parity = vec![0; layout.parity as usize * PAGE_BYTES];
@@ -154,7 +156,8 @@ pub(crate) struct Pages {
     has_read_error: AtomicBool,
 }
 
-/// A page of a run file, as it was read.
+/// Result of reading a page of a run file: the page is intact, was restored from parity, or is lost because parity
+/// cannot restore it.
 pub(crate) enum Page {
     Intact(Vec<u8>),
     /// The page is damaged on disk. These are its original bytes, restored from parity.
@@ -173,7 +176,8 @@ impl Pages {
         pages
     }
 
-    /// Reads and checks a page. Restores it from parity if it is damaged.
+    /// Reads page `number` of the run file and verifies its checksum. Restores a damaged page from parity, in memory
+    /// only. Returns `Page::Lost` if that is impossible.
     pub(crate) fn page(&self, number: u64) -> Page {
         let is_intact = |page: &Vec<u8>| self.is_intact(number, page);
         if let Some(page) = self.read_page(number).filter(is_intact) {
@@ -183,7 +187,8 @@ impl Pages {
         computed.filter(is_intact).map_or(Page::Lost, Page::Computed)
     }
 
-    /// Returns a number that identifies the contents of the run file, to distinguish files with the same name.
+    /// Returns a value derived from the run file's checksums. Backups put it into the name of the file's copy, to tell
+    /// apart run files that have the same number but different contents.
     pub(crate) fn identity(&self) -> u64 {
         // The checksum page covers the first pages with the header, the index and rows, so its checksum depends on all
         // of them.
@@ -192,8 +197,8 @@ impl Pages {
         u64::from(self.checksum(0).unwrap_or_default()) << 32 | u64::from(checksums)
     }
 
-    /// Reads `length` bytes of the contents from `offset` on. Returns `None` if a part of them is lost or outside the
-    /// contents.
+    /// Reads `length` bytes of the run file from byte `offset` on, and restores damaged pages from parity. Returns
+    /// `None` if a page cannot be restored, or if the range reaches into the file's checksum pages or beyond.
     pub(crate) fn read(&self, offset: u64, length: usize) -> Option<Vec<u8>> {
         let end = offset.checked_add(length as u64)?;
         if end > self.layout.contents_bytes() {
@@ -208,7 +213,7 @@ impl Pages {
         Some(bytes)
     }
 
-    /// Reads a page without checking it. Returns `None` if the disk cannot read it.
+    /// Reads page `number` of the run file without verifying its checksum. Returns `None` if the disk cannot read it.
     pub(crate) fn read_page(&self, number: u64) -> Option<Vec<u8>> {
         let mut page = vec![0; PAGE_BYTES];
         let read = self.file.read_at(number * PAGE, &mut page);
@@ -216,14 +221,15 @@ impl Pages {
         read.ok().map(|()| page)
     }
 
-    /// Returns `true` if the disk has failed to read a page. It may be able to read the page later.
+    /// Returns `true` if any read of a page through this value has failed with a disk error. Unlike a wrong checksum,
+    /// such an error may be temporary.
     pub(crate) fn has_read_error(&self) -> bool {
         self.has_read_error.load(Ordering::Relaxed)
     }
 
-    /// Restores page `number`. A parity page is the XOR of the pages that it protects, so each of them follows from the
-    /// others. `read` returns these by their numbers. If one of them is damaged, too, the result is wrong, so the
-    /// caller has to check it.
+    /// Computes page `number` as the XOR of the other pages in its parity group. `read` returns one of these pages by
+    /// its number; if it returns `None`, so does this function. The caller has to verify the result, which is wrong if
+    /// another page of the group is damaged, too.
     pub(crate) fn compute(&self, number: u64, read: &dyn Fn(u64) -> Option<Vec<u8>>) -> Option<Vec<u8>> {
         let mut page = vec![0; PAGE_BYTES];
         for other in self.layout.others(number) {
@@ -237,7 +243,8 @@ impl Pages {
         !self.checksums.is_empty() && self.checksums.iter().all(Option::is_some)
     }
 
-    /// Returns `true` if `page` has the checksum that page `number` must have.
+    /// Returns `true` if the bytes `page` match the checksum that the run file has for page `number`. Returns `false`
+    /// if they differ, or if that checksum is lost.
     pub(crate) fn is_intact(&self, number: u64, page: &[u8]) -> bool {
         if (self.layout.contents..self.layout.protected).contains(&number) {
             return page.split_last_chunk().is_some_and(|(checksums, checksum)| {
@@ -247,7 +254,8 @@ impl Pages {
         self.checksum(number) == Some(crc32c::crc32c(page))
     }
 
-    /// Returns the checksum that a page must have, or `None` if it is lost.
+    /// Returns the CRC32C that page `number` has if it is intact. Returns `None` if the checksum page that is needed
+    /// for the answer is damaged and cannot be restored.
     fn checksum(&self, number: u64) -> Option<u32> {
         if number < self.layout.contents {
             let page = self.checksums.get((number / CHECKSUMS) as usize)?.as_ref()?;

@@ -30,7 +30,7 @@ use crate::{Config, Disk, DiskError, Finding, OpenError, Reason, block};
 pub struct QuarantineReport {
     /// Names of the files in the quarantine that contain the damaged bytes.
     pub kept: Vec<String>,
-    /// Descriptions of the data that the server loses, one for each part.
+    /// Texts that tell the operator which data is lost, for example a range of positions of a log.
     pub lost: Vec<String>,
 }
 
@@ -98,9 +98,9 @@ fn replace_mark(disk: &dyn Disk, inspection: &Inspection) -> Result<QuarantineRe
     Ok(report)
 }
 
-/// Finds logs that end before their position in the durable mark, and so have lost chunks. Creates an empty file in the
-/// quarantine for each, and adds the loss to `report`. The file tells later starts that the operator has accepted the
-/// loss.
+/// Finds logs that have lost chunks, because they end before the position that the durable mark has for them. For each,
+/// creates an empty file with the name of its last segment in the quarantine, and adds the loss to `report`. That file
+/// tells later starts that the operator has accepted the loss.
 fn name_short_logs(
     disk: &dyn Disk,
     inspection: &Inspection,
@@ -118,7 +118,7 @@ fn name_short_logs(
     Ok(())
 }
 
-/// The part of a log before the damage.
+/// The part of a damaged log before its first damage. This part remains when an operator cuts the log.
 struct IntactPart {
     last: u64,
     end: LogEnd,
@@ -167,7 +167,8 @@ fn cut_log(
     Ok(report)
 }
 
-/// Replaces a damaged segment by its intact part, or removes it if there is none.
+/// Replaces a damaged segment by `intact`, its contents up to the damage. Removes the segment if `intact` is `None`.
+/// `short` is the segment's file name without directory.
 ///
 /// If the disk cannot read the whole segment, the original file is moved to the quarantine instead of being
 /// overwritten, because the disk may be able to read it later. Returns the new names of files that were moved.
@@ -200,8 +201,8 @@ fn replace_by_intact(disk: &dyn Disk, short: &str, intact: Option<&[u8]>) -> Res
     Ok(Vec::new())
 }
 
-/// Copies a damaged file to the quarantine. If the disk cannot read the file, moves it. Returns the names in the
-/// quarantine.
+/// Copies the damaged file `short` in `directory` to the quarantine. If the disk cannot read the file, moves it there
+/// instead. Returns a list with the name that the file has in the quarantine.
 fn keep_damaged(disk: &dyn Disk, directory: &str, short: &str) -> Result<Vec<String>, DiskError> {
     let name = if directory.is_empty() { short.to_owned() } else { format!("{directory}/{short}") };
     match segment::read(disk, &name)? {
@@ -265,7 +266,8 @@ fn intact_part(disk: &dyn Disk, log: LogId, entry: LogEntry, number: u32) -> Res
     Ok(intact)
 }
 
-/// Seals the log after its last intact chunk, and removes it from the durable mark.
+/// Seals a damaged log after its last intact chunk, and removes the log from the durable mark, so that a start accepts
+/// the shorter log. `number` is the number of the damaged segment.
 fn shorten(
     disk: &dyn Disk,
     config: &Config,

@@ -1,5 +1,5 @@
-//! The quarantine directory. It contains copies of damaged bytes, and damaged files that were moved. Later starts read
-//! the names of its files.
+//! The quarantine directory. It contains copies of damaged bytes, and damaged files that were moved. From the names of
+//! its files, a start learns which logs an operator has cut.
 //!
 //! A file in the quarantine is never replaced. If the name of a new file is in use, the new file gets the ending `.2`,
 //! `.3` and so on.
@@ -42,7 +42,8 @@ pub(crate) fn keep(disk: &dyn Disk, short: &str, bytes: &[u8]) -> Result<String,
     Ok(name)
 }
 
-/// Moves files from a directory to the quarantine directory durably. Returns their new names.
+/// Durably moves files from `directory` to the quarantine directory. `shorts` are their names without directory.
+/// Returns their new names, with directory.
 pub(crate) fn move_files(
     disk: &dyn Disk,
     directory: &str,
@@ -62,8 +63,9 @@ pub(crate) fn move_files(
     Ok(moved)
 }
 
-/// Makes sure that the quarantine contains a file that was called `short` before it was moved there. The name tells a
-/// start that an operator has cut the log. Creates an empty file if there is none. Returns its present name.
+/// Creates an empty file named `short` in the quarantine, unless a file of that name was put there before. `short` is
+/// the file name of a segment, which tells a start that an operator has cut the segment's log. Returns the name of the
+/// new or existing file, with directory.
 pub(crate) fn ensure_name(disk: &dyn Disk, short: &str) -> Result<String, DiskError> {
     match taken(disk)?.iter().find(|name| original(name) == short) {
         Some(name) => Ok(format!("{QUARANTINE}/{name}")),
@@ -71,8 +73,8 @@ pub(crate) fn ensure_name(disk: &dyn Disk, short: &str) -> Result<String, DiskEr
     }
 }
 
-/// Returns the logs with a segment in the quarantine. An operator has cut these logs. Torn tails do not count: their
-/// file names end in an offset.
+/// Returns the ids of the logs that an operator has cut, which are those with a segment file in the quarantine. Copies
+/// of torn tails are ignored: their names end in a byte offset, so they are not names of segments.
 pub(crate) fn cut_logs(disk: &dyn Disk) -> Result<BTreeSet<LogId>, DiskError> {
     Ok(taken(disk)?
         .iter()

@@ -1,4 +1,4 @@
-//! The disk of the operating system.
+//! Implementation of the `Disk` trait on the real file system.
 
 use std::collections::BTreeMap;
 use std::fs::{DirBuilder, File, OpenOptions, TryLockError};
@@ -14,13 +14,13 @@ use crate::{Disk, DiskError, DiskFile, Space};
 /// Name of the file that a process locks while it uses the directory.
 const LOCK: &str = "lock";
 
-/// A directory of the file system. Only its owner can read the files in it, and child processes do not inherit open
-/// files.
+/// A `Disk` that is a directory of the real file system. Only the operating system user who owns the files can read
+/// them, and child processes do not inherit open files.
 pub struct RealDisk {
     root: PathBuf,
     locked: Mutex<Option<File>>,
-    /// Open subdirectories by name. They stay open, because a sync in the middle of a change must not fail for lack of
-    /// a file descriptor.
+    /// Open handles of the root directory ("") and its subdirectories, by name. They are kept open so that syncing a
+    /// directory cannot fail for lack of a file descriptor when a change is half done.
     directories: Mutex<BTreeMap<String, Arc<File>>>,
 }
 

@@ -1,4 +1,4 @@
-//! Records of the register journal. Frames with changes and snapshots consist of them.
+//! Records of the register journal. The body of each of the journal's frames is a sequence of records.
 //!
 //! # Layout, big-endian: a tag byte, followed by the fields
 //!
@@ -14,7 +14,7 @@ use bytes::Bytes;
 use iris_store::{LogEnd, Value, Version};
 use iris_types::{ChunkId, LogId, Position, RunName};
 
-/// A change that is written to the register journal: of a register, of the list of logs, or a dropped run.
+/// One change in the register journal: a register was set, a log was created, sealed or trimmed, or a run was dropped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Record {
     Set { key: String, value: Value },

@@ -1,5 +1,5 @@
-//! The trait `Registers` of the engine on files. All values are in memory, and each change is written to the register
-//! journal.
+//! Implementation of the `Registers` trait for the engine on files. All values are in memory, and each change is
+//! written to the register journal.
 
 use iris_store::{Change, Compared, Registers, StoreError, Value};
 use iris_types::limits;

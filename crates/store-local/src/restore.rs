@@ -11,14 +11,15 @@ use crate::run_repair::open_pages;
 use crate::segment::LOGS;
 use crate::{Disk, DiskError};
 
-/// Number of bytes that are copied at a time.
+/// Number of bytes of a file that a restore reads from the backup and writes with one call.
 const COPY_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
 
-/// A backup: its directories and the list of its files.
+/// An existing backup that can be checked or restored: its directories and the list of its files.
 pub struct Backup<'a> {
     /// Directory that all backups share, with the copies of run files.
     pub shared: &'a dyn Disk,
-    /// Directory with the other files of this backup.
+    /// Directory with the files that belong to this backup alone: log segments, the register journal and the durable
+    /// mark.
     pub own: &'a dyn Disk,
     pub files: &'a [BackupFile],
 }
@@ -43,8 +44,8 @@ impl Backup<'_> {
     /// Writes the backup to an empty directory durably, and verifies every byte. Damage of run files is repaired with
     /// their parity if possible.
     ///
-    /// Returns the names of run files with a lost part. A server on this data refuses only requests that need the lost
-    /// part.
+    /// Returns the names of the run files that could not be repaired completely. A server can start on the restored
+    /// data nevertheless, and refuses only requests that need the lost parts.
     ///
     /// # Errors
     /// Any [`RestoreError`].
@@ -97,7 +98,8 @@ impl Backup<'_> {
     }
 }
 
-/// Copies a file durably. Returns its SHA-256, or `None` if the source cannot be read.
+/// Durably copies the file `source` on `from` to the new file `name` on `to`, without repairing anything. Returns the
+/// SHA-256 of the copied bytes, or `None` if the source cannot be read.
 fn copy_plain(
     from: &dyn Disk,
     source: &str,

@@ -1,4 +1,5 @@
-//! Restores lost parts of run files from backups, and missing runs. Nothing else is changed.
+//! Repairs a store with data from its backups: restores lost pages of run files, and runs that are missing. Logs and
+//! registers are not changed.
 //!
 //! Runs never change, so every backup that contains a run contains the same bytes. The run may be in a different file
 //! there, because a compaction moves runs.
@@ -17,23 +18,24 @@ use crate::run_file::{self, IndexedRun, RUNS, RunIndex};
 use crate::run_repair::{Repair, open_pages};
 use crate::{Disk, DiskError, Finding};
 
-/// Function that returns the names of the runs that are needed at the time of the call: those that manifests list.
+/// Function that returns the names of all runs that the vnodes' manifests list at the time of the call.
 pub type NeededRuns<'a> = &'a dyn Fn() -> Result<BTreeSet<RunName>, StoreError>;
 
 /// Result of restoring lost data from backups.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RestoreReport {
-    /// Names of the run files that are complete again.
+    /// Names of the run files that were damaged or missing, and are now complete.
     pub repaired: Vec<String>,
-    /// Lost pages that no backup has. Only the first one of each file is listed.
+    /// A finding for each run file that still has lost pages, because no backup has them. It describes the file's first
+    /// lost page.
     pub lost: Vec<Finding>,
     /// Runs that a manifest lists, but that were found neither in the store nor in a backup.
     pub missing: Vec<RunName>,
 }
 
 impl LocalEngine {
-    /// Returns those of the runs listed by `needed` that no readable run file of the store contains. The store can be
-    /// in use during the call.
+    /// Returns the names of the runs that a manifest lists (according to `needed`) but that no readable run file of the
+    /// store contains. The store can be in use during the call.
     ///
     /// # Errors
     /// Any [`StoreError`].
@@ -75,11 +77,12 @@ impl LocalEngine {
     }
 }
 
-/// For each run, the run files in the backups that contain it: the name of each file, and the run's place in it.
+/// For each run, the run files in the backups that contain it: the name of each file, and the run's offset and length
+/// in that file.
 type Places<'a> = BTreeMap<RunName, Vec<(&'a str, IndexedRun)>>;
 
-/// The runs that a run file should contain, as the engine remembers them. If the file is so damaged that its pages
-/// cannot be checked, they show which file in the backups is a copy of it.
+/// The runs that a damaged run file should contain, according to the engine's list of runs in memory. They identify the
+/// right copy in the backups when the file's own checksums are lost.
 struct KnownRuns {
     names: Vec<RunName>,
     /// Those of the runs in `names` that the engine reads from this file. The others were dropped, or moved to another
@@ -88,8 +91,8 @@ struct KnownRuns {
 }
 
 impl KnownRuns {
-    /// Returns `true` if the file with this index contains all of these runs at the same positions, so that it can
-    /// replace their file.
+    /// Returns `true` if the backup's file with this `index` can replace the damaged run file: it contains all runs in
+    /// `names`, and has those in `live` at the same offsets.
     fn are_in(&self, index: &RunIndex) -> bool {
         let found: BTreeMap<RunName, &IndexedRun> = index.runs.iter().map(|run| (run.name, run)).collect();
         self.names.iter().all(|name| found.contains_key(name))
@@ -109,8 +112,9 @@ impl<'a> Copies<'a> {
         Ok(Self { disk, names })
     }
 
-    /// Returns the names of all copies of run file `number` in the backups. There may be several different ones,
-    /// because a server that was restored from a backup gives later numbers a second time, to other files.
+    /// Returns the names of all copies of run file `number` in the backups. There may be several with different
+    /// contents, because a server that was restored from a backup reuses the numbers of the files written after that
+    /// backup.
     fn of_file(&self, number: u64) -> impl Iterator<Item = &str> {
         self.names.iter().map(String::as_str).filter(move |name| parse_copy_name(name) == Some(number))
     }
@@ -138,7 +142,7 @@ impl<'a> Copies<'a> {
         names.next().filter(|_| names.next().is_none()).and_then(|name| self.pages(name))
     }
 
-    /// Returns all runs that the backups contain, each with the files in which it is.
+    /// Reads the index of every run file in the backups. Returns, for each run, the files that contain it.
     fn runs(&self) -> Places<'_> {
         let mut places = Places::new();
         for name in &self.names {
@@ -154,8 +158,9 @@ fn lost_pages(pages: &Pages) -> impl Iterator<Item = u64> {
     (0..pages.layout.pages()).filter(|number| matches!(pages.page(*number), Page::Lost))
 }
 
-/// Returns the contents of the lost pages that can be restored, by page number. `find` gets a page from the backups. If
-/// the backups lack a page, it is computed from parity, which may be possible again with the pages that were found.
+/// Recovers the pages of a run file that its parity alone cannot restore, and returns them by page number. `find` looks
+/// a page up in the backups by its number. For a page that the backups lack, parity is tried again, with the help of
+/// the pages that were found. Pages that remain lost are left out.
 fn find_lost(pages: &Pages, find: &dyn Fn(u64) -> Option<Vec<u8>>) -> BTreeMap<u64, Vec<u8>> {
     let lost: Vec<u64> = lost_pages(pages).collect();
     let mut found: BTreeMap<u64, Vec<u8>> =
@@ -170,9 +175,9 @@ fn find_lost(pages: &Pages, find: &dyn Fn(u64) -> Option<Vec<u8>>) -> BTreeMap<u
     found
 }
 
-/// Rebuilds the lost page `number` of a run file from the backups' copies of the runs that it contains. `runs` are all
-/// runs of the file. Bytes that belong to no run are taken from `page`, its damaged contents. Returns `None` if the
-/// backups lack one of the page's runs.
+/// Rebuilds the lost page `number` of a run file from copies of its runs, which may be in other files in the backups.
+/// `runs` are all runs of the damaged file, and `copied` says where the backups have each run. Bytes that belong to no
+/// run are kept from `page`, the damaged contents. Returns `None` if the backups lack a run that overlaps the page.
 fn assemble(
     mut page: Vec<u8>,
     number: u64,
@@ -241,7 +246,8 @@ impl Shared {
         Ok(Some(repair))
     }
 
-    /// Returns the runs that belong to a file, or `None` if the file's index could not be read.
+    /// Returns the runs that run file `number` should contain, from the engine's list in memory. Returns `None` if the
+    /// file is not in that list, because its index could not be read.
     fn known_runs(&self, number: u64) -> Option<KnownRuns> {
         let table = self.runs_ref();
         let names = table.files.get(&number)?.names.clone();
@@ -290,7 +296,8 @@ impl Shared {
         Ok(missing)
     }
 
-    /// Reads a run file that was unreadable before, and adds its runs to the engine's list of runs.
+    /// Tries again to read the index of run file `number`, which was unreadable before. On success, makes the file's
+    /// runs available and takes the file off the list of unreadable ones.
     fn read_again(&self, number: u64) -> Result<(), StoreError> {
         let name = run_file::name(number);
         let _writer = lock(&self.runs_writer);

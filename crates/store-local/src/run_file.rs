@@ -20,7 +20,7 @@
 //!
 //! # Runs: for each block its bytes, then a CRC32C over the run's name, the block's number (4) and these bytes
 //!
-//! Callers name the position of each block that they read, so the file has no list of blocks.
+//! A reader passes the offset and length of each block that it wants, so the file needs no list of blocks.
 
 use std::sync::Arc;
 
@@ -51,27 +51,28 @@ pub(crate) const CHECKSUM_BYTES: u32 = 4; // layout
 /// Length in bytes of an entry in the index of a run file.
 pub(crate) const INDEX_ENTRY_BYTES: usize = 30; // layout
 
-/// Entry of a run in the index of a run file.
+/// A run as the index of its run file lists it: its vnode and name, and where it is in the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct IndexedRun {
     pub(crate) vnode: VnodeId,
     pub(crate) name: RunName,
     /// Number of blocks in the run.
     pub(crate) blocks: u32,
-    /// Offset of the run's first block in the file.
+    /// Byte offset of the run's first block in the run file.
     pub(crate) offset: u64,
     /// Total length in bytes of the run's blocks with their checksums.
     pub(crate) bytes: u64,
 }
 
-/// A run in the form in which it is written to a file.
+/// A run that is ready to be written to a run file, with a checksum after each of its blocks.
 #[derive(Clone, Debug)]
 pub(crate) struct StoredRun {
     pub(crate) vnode: VnodeId,
     pub(crate) name: RunName,
     /// Number of blocks in the run.
     pub(crate) blocks: u32,
-    /// The run's blocks with their checksums. The bytes may be divided into pieces in any way.
+    /// Buffers whose concatenation is the run as it is stored: each block, followed by its checksum. The boundaries
+    /// between the buffers have no meaning.
     pub(crate) pieces: Vec<Bytes>,
 }
 
@@ -93,19 +94,20 @@ pub(crate) fn checksum(place: BlockRef, block: &[u8]) -> u32 {
     crc32c::crc32c_append(sum, block)
 }
 
-/// Header and index of a run file, decoded.
+/// Decoded header and index of a run file. The index lists the runs in the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RunIndex {
     pub(crate) store: [u8; 16],
     pub(crate) registers: u64,
-    /// Length in bytes of the file's contents, without checksums and parity of its pages.
+    /// Total length in bytes of the file's header, index and runs. The checksum and parity pages after them do not
+    /// count.
     pub(crate) bytes: u64,
     pub(crate) runs: Vec<IndexedRun>,
-    /// `true` if the file has damaged pages, although header and index could be read.
+    /// `true` if the file needs a repair: its header or index had to be restored from parity, or its length is wrong.
     pub(crate) is_damaged: bool,
 }
 
-/// Returns the name of run file `number`.
+/// Returns the path of run file `number`, relative to the data directory.
 pub(crate) fn name(number: u64) -> String {
     format!("{RUNS}/{number:016x}.runs")
 }
@@ -121,8 +123,9 @@ pub(crate) fn parse_path(name: &str) -> Option<u64> {
     parse_name(name.strip_prefix(RUNS)?.strip_prefix('/')?)
 }
 
-/// Returns the header and index of a run file with these runs, both as bytes to write and as a struct. `registers` is
-/// the current position of the register journal. Returns `None` if one file cannot contain so many runs.
+/// Encodes the header and index of a new run file that will contain `runs`. Returns the bytes to write, and the same
+/// data as a `RunIndex`. `registers` is the current position of the register journal. Returns `None` if one file cannot
+/// contain so many runs.
 pub(crate) fn encode(store: [u8; 16], registers: u64, runs: &[StoredRun]) -> Option<(Vec<u8>, RunIndex)> {
     let index_length = runs.len() * INDEX_ENTRY_BYTES;
     if index_length > INDEX_BYTES_MAX {
@@ -183,8 +186,8 @@ pub(crate) fn read(disk: &dyn Disk, name: &str) -> Result<Result<RunIndex, Findi
     Ok(found.ok().and_then(Result::ok).map(|index| RunIndex { is_damaged: true, ..index }).ok_or(damage))
 }
 
-/// Decodes header and index. `read` returns bytes of the file by offset and length, and `length` is the length of the
-/// file.
+/// Reads and decodes the header and index of the run file `name`, which is `length` bytes long. `read` returns bytes of
+/// the file by offset and length. Returns a finding if the header or the index is invalid.
 fn read_index(
     name: &str,
     length: u64,

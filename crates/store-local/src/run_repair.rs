@@ -22,7 +22,8 @@ const WRITE_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
 #[derive(Default)]
 pub(crate) struct DamagedFiles {
     known: Mutex<Damaged>,
-    /// Locked while a copy is written, because all copies have the same temporary name.
+    /// Lock that is held while a repaired copy of a run file is written, because all such copies have the same
+    /// temporary name.
     copying: Mutex<()>,
 }
 
@@ -31,7 +32,8 @@ struct Damaged {
     to_repair: BTreeSet<u64>,
     /// Run files with damage that cannot be repaired from parity, so that pages are lost.
     lossy: BTreeSet<u64>,
-    /// Those of the files in `lossy` that the disk could not read completely.
+    /// Numbers of those files in `lossy` for which the disk reported a read error. Such an error may be temporary, so
+    /// their repair is tried again after each pass of the scrub.
     unread: BTreeSet<u64>,
 }
 
@@ -49,8 +51,9 @@ impl DamagedFiles {
         lock(&self.known).to_repair.pop_first()
     }
 
-    /// Records that a run file has lost pages. If `is_unread` is `true`, the disk could not read the file completely,
-    /// so a later repair may succeed. Returns `false` if the loss was already known.
+    /// Records that run file `number` has pages that parity cannot restore. `is_unread` means that the disk reported a
+    /// read error, so that a later repair may succeed. Returns `true` if the file was not recorded as having lost pages
+    /// before.
     fn add_lossy(&self, number: u64, is_unread: bool) -> bool {
         let mut damaged = lock(&self.known);
         if is_unread {
@@ -66,7 +69,7 @@ impl DamagedFiles {
         damaged.to_repair.extend(unread);
     }
 
-    /// Forgets all damage of a run file, because it was deleted or repaired.
+    /// Removes run file `number` from all lists of damaged files. Called after the file was deleted or repaired.
     pub(crate) fn forget(&self, number: u64) {
         let mut damaged = lock(&self.known);
         damaged.to_repair.remove(&number);
@@ -74,7 +77,7 @@ impl DamagedFiles {
         damaged.unread.remove(&number);
     }
 
-    /// Returns the number of run files with lost pages.
+    /// Returns the number of run files that are known to have pages that parity cannot restore.
     pub(crate) fn lossy(&self) -> u64 {
         lock(&self.known).lossy.len() as u64
     }
@@ -87,13 +90,13 @@ pub(crate) struct Copied {
     pub(crate) repaired: u64,
     /// Number of the first page that could not be repaired, or `None` if the copy is complete.
     pub(crate) lost: Option<u64>,
-    /// `true` if the disk could not read one of the lost pages, so that the copy has zeros in its place.
+    /// `true` if a page could be neither restored nor read from the disk, so that the copy has zeros in its place.
     pub(crate) has_gap: bool,
 }
 
-/// Writes a copy of a run file durably and repairs its damaged pages in the copy. If parity cannot restore a page,
-/// `find` is asked for its bytes, by page number. If it returns `None`, the page stays damaged in the copy. Passes all
-/// written bytes to `visit`.
+/// Durably writes a copy of the run file `pages` to the file `name` on `disk`, and restores damaged pages from parity.
+/// If parity cannot restore a page, `find` is asked for its bytes, by page number. If `find` returns `None`, the page
+/// stays damaged in the copy. All written bytes are also passed to `visit`, for example to be hashed.
 pub(crate) fn write_copy(
     pages: &Pages,
     find: &dyn Fn(u64) -> Option<Vec<u8>>,
@@ -144,7 +147,8 @@ pub(crate) enum Repair {
 }
 
 impl Shared {
-    /// Replaces a damaged run file by a repaired copy. After an error the file is unchanged.
+    /// Replaces the damaged run file `number` by a copy in which damaged pages are restored from parity. The result
+    /// tells if any pages remain lost.
     pub(crate) fn repair(&self, number: u64) -> Result<Repair, StoreError> {
         let name = run_file::name(number);
         let pages = match open_pages(&*self.disk, &name) {
@@ -159,8 +163,8 @@ impl Shared {
     /// Replaces run file `number` by a repaired copy of `pages`. If parity cannot restore a page, `find` is asked for
     /// its bytes, which a backup may have.
     ///
-    /// Keeps the file if the copy would repair nothing, or if the disk cannot read one of the lost pages at present.
-    /// The disk may be able to read it later.
+    /// Keeps the original file if pages are lost and the copy repairs none. Also keeps it if the disk cannot read one
+    /// of the lost pages, because a later read may succeed.
     pub(crate) fn replace_by(
         &self,
         pages: &Pages,
@@ -185,8 +189,8 @@ impl Shared {
         Ok(if exists { copied.lost.map_or(Repair::Done, lost) } else { Repair::Gone })
     }
 
-    /// Adds a copy of `pages`, a file of a backup, as a new run file. Of its runs, the engine uses only those in
-    /// `needed`. Returns the number of the new file.
+    /// Copies `pages`, a run file in a backup, into the store as a new run file, and returns the new file's number.
+    /// Only those of its runs that are named in `needed` become available; the others are ignored.
     pub(crate) fn add_file(&self, pages: &Pages, needed: &BTreeSet<RunName>) -> Result<u64, StoreError> {
         let _copying = lock(&self.damaged_files.copying);
         let copied = write_copy(pages, &|_| None, (&*self.disk, COPY), &mut |_| {});
@@ -230,8 +234,8 @@ impl Shared {
 }
 
 impl Repair {
-    /// Records the result of a repair for later repairs and for statistics. Returns `true` if the result is worth
-    /// reporting: a repaired file, or one that was not known to have lost pages.
+    /// Updates `files`, the lists of damaged run files, with this result of repairing file `number`. Returns `true` if
+    /// the operator should be told: the file was repaired, or has lost pages for the first time.
     pub(crate) fn note(&self, number: u64, files: &DamagedFiles) -> bool {
         match self {
             Self::Done | Self::Gone => {
@@ -243,7 +247,7 @@ impl Repair {
     }
 }
 
-/// Returns the description of a lost page.
+/// Returns the finding that page number `page` of the run file `name` is damaged and cannot be restored from parity.
 pub(crate) fn lost_page(name: &str, page: u64) -> Finding {
     let detail = "the page is damaged, and so is another one from which it would be computed";
     Finding::new(Reason::CorruptRuns, name, page * PAGE_BYTES as u64, detail)

@@ -1,4 +1,4 @@
-//! The trait `Runs` of the engine on files.
+//! Implementation of the `Runs` trait for the engine on files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError, RwLockReadGuard, RwLockWriteGuard};
@@ -18,11 +18,12 @@ use crate::{Disk, DiskError, DiskFile};
 
 /// Maximum number of run files that are kept open.
 const OPEN_FILES_MAX: usize = iris_types::limits::RUN_FILES_OPEN_MAX;
-/// Amount of data, in bytes, that one compaction moves. It takes no further run file once the live runs of those that
-/// it has taken reach this size.
+/// Approximate limit, in bytes, on the data that one compaction copies. The compaction selects run files until the runs
+/// to be copied out of them reach this size.
 const COMPACT_BYTES: u64 = iris_types::limits::COMPACT_BYTES;
 
-/// The live runs, which are those that were not dropped, and the files that contain them.
+/// The engine's in-memory list of run files and of *live* runs, which are those that were not dropped. Reads use it to
+/// find the file and offset of a run.
 #[derive(Default)]
 pub(crate) struct RunTable {
     pub(crate) runs: BTreeMap<RunName, Run>,
@@ -36,9 +37,11 @@ pub(crate) struct Run {
     pub(crate) indexed: IndexedRun,
 }
 
-/// A run file. It may also contain runs that were dropped or moved to another file.
+/// The engine's in-memory data about one run file. `live_bytes` is the size of the runs that are still read from the
+/// file. Its other runs were dropped, or moved to another file by a compaction.
 pub(crate) struct RunFile {
-    /// Length in bytes of the file's contents, without checksums and parity of its pages.
+    /// Total length in bytes of the file's header, index and runs. The checksum and parity pages after them do not
+    /// count.
     pub(crate) bytes: u64,
     pub(crate) live_bytes: u64,
     /// Names of all runs in the file, including dropped ones.
@@ -112,7 +115,8 @@ impl Runs for LocalEngine {
 }
 
 impl RunTable {
-    /// Adds a file and its runs. A run that is already in another file counts as moved to this one.
+    /// Adds run file `number` and the runs that its `index` lists. A run that is already listed in another file is read
+    /// from the new file from now on.
     pub(crate) fn insert(&mut self, number: u64, index: RunIndex) {
         let names = index.runs.iter().map(|run| run.name).collect();
         self.files.insert(number, RunFile { bytes: index.bytes, live_bytes: 0, names });
@@ -123,8 +127,8 @@ impl RunTable {
         }
     }
 
-    /// Adds a file whose index was unreadable until now. Leaves out those of its runs that are in another file or were
-    /// dropped.
+    /// Adds run file `number` after it was repaired or restored from a backup. Unlike `insert`, it ignores runs that
+    /// are already listed in another file, and those in `dropped`.
     pub(crate) fn insert_missing(&mut self, number: u64, mut index: RunIndex, dropped: &BTreeSet<RunName>) {
         let names: Vec<RunName> = index.runs.iter().map(|run| run.name).collect();
         index.runs.retain(|run| !self.runs.contains_key(&run.name) && !dropped.contains(&run.name));
@@ -139,7 +143,8 @@ impl RunTable {
         names.iter().for_each(|name| self.remove_run(*name));
     }
 
-    /// Returns the numbers of the run files that contain no live run any more.
+    /// Returns the numbers of the run files that can be removed, because all their runs were dropped or moved to other
+    /// files.
     pub(crate) fn dead_files(&self) -> Vec<u64> {
         let used: BTreeSet<u64> = self.runs.values().map(|run| run.file).collect();
         self.files.keys().copied().filter(|number| !used.contains(number)).collect()
@@ -158,14 +163,14 @@ impl RunTable {
         }
     }
 
-    /// Returns `true` if the run is live and is read from file `number`.
+    /// Returns `true` if the run `name` is not dropped and is read from run file `number`.
     fn lives_in(&self, name: RunName, number: u64) -> bool {
         self.runs.get(&name).is_some_and(|run| run.file == number)
     }
 
-    /// Returns what has to be done to drop the runs `names`. First: those of them whose file stays because it has other
-    /// live runs, so that the register journal must record them as dropped. Second: the numbers of the files that can
-    /// be removed.
+    /// Determines what dropping the runs `names` requires, without changing anything. Returns two lists. The first has
+    /// the runs that the register journal must record as dropped, because their file is still needed for other runs.
+    /// The second has the numbers of the run files that can be removed.
     fn plan_drop(&self, names: &[RunName]) -> (Vec<RunName>, Vec<u64>) {
         let dropped: BTreeSet<RunName> = names.iter().copied().collect();
         let stays = |number: u64| {
@@ -210,14 +215,15 @@ impl Shared {
         self.runs.write().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the open file of a run, and the position of the run in it.
+    /// Returns the open run file that contains `run`, and the run's offset and length in that file.
     fn locate(&self, run: RunName) -> Result<(OpenRunFile, IndexedRun), StoreError> {
         let table = self.runs_ref();
         let found = table.runs.get(&run).ok_or(StoreError::NoSuchRun(run))?;
         Ok((table.open(&*self.disk, found.file)?, found.indexed))
     }
 
-    /// Reads neighbouring blocks of a run, with a single read if none of them is damaged.
+    /// Reads and verifies consecutive blocks of one run, and returns a result for each. Tries a single read of the disk
+    /// first. If that fails or finds damage, reads the blocks one by one and restores damaged ones from parity.
     fn read_blocks(&self, neighbours: &[BlockRef]) -> Vec<Result<Bytes, StoreError>> {
         let located = neighbours.first().map(|first| self.locate(first.run));
         let (file, run) = match located {
@@ -232,7 +238,8 @@ impl Shared {
         stored.iter().map(|at| self.read_block(&file, run, *at)).collect()
     }
 
-    /// Reads and verifies a block. Restores it from parity if it is damaged, and schedules a repair of the file.
+    /// Reads and verifies the block `at` of a run. If the block is damaged, restores it from parity and schedules a
+    /// repair of the run file. The offset and length in `at` have to include the checksums that follow blocks.
     fn read_block(&self, from: &OpenRunFile, run: IndexedRun, at: BlockRef) -> Result<Bytes, StoreError> {
         let place = |what: &str| {
             format!("{}, run {}, block {}: {what}", run_file::name(from.number), at.run, at.number)
@@ -268,7 +275,8 @@ impl Shared {
         }
     }
 
-    /// Writes runs to a new file durably. After the error `NoSpace` the file does not exist.
+    /// Durably writes `runs` to the new run file `number`, and returns the file's index. After the error `NoSpace` the
+    /// file does not exist.
     fn write_runs(&self, number: u64, runs: &[StoredRun]) -> Result<RunIndex, StoreError> {
         let encoded = run_file::encode(self.store, self.registers_position(), runs);
         let (head, index) = encoded.ok_or_else(|| StoreError::Io("too many runs for one put".to_owned()))?;
@@ -306,8 +314,9 @@ impl Shared {
         durable::sync_directory(&*self.disk, RUNS)
     }
 
-    /// Removes run files without live runs, or leaves this to the end of the backup that holds them. The register
-    /// journal lists dropped runs only while a file contains them, so the runs of removed files are taken off its list.
+    /// Removes the run files `numbers`, whose runs were all dropped or moved. Also takes their runs off the register
+    /// journal's list of dropped runs, which is needed only while a file contains them. If a backup is running, both
+    /// steps are postponed until it ends.
     fn remove_files(&self, numbers: &[u64]) -> Result<(), StoreError> {
         if numbers.is_empty() {
             return Ok(());
@@ -340,9 +349,9 @@ impl Shared {
         Ok(())
     }
 
-    /// Chooses the files to compact: those of which less than half is live. Returns their numbers and live runs, as
-    /// many as one compaction moves. Leaves out files with lost pages, so that a read of their lost blocks still
-    /// returns the right error.
+    /// Chooses run files for one compaction: those in which dropped or moved runs take at least half of the bytes, up
+    /// to the limit `COMPACT_BYTES`. Returns the numbers of these files, and the contents of their remaining runs.
+    /// Skips a file if one of these runs cannot be read, so that later reads of the run still report the damage.
     fn live_of_sparse_files(&self) -> (Vec<u64>, Vec<StoredRun>) {
         let table = self.runs_ref();
         let sparse =
@@ -378,8 +387,9 @@ impl Shared {
     }
 }
 
-/// Reads neighbouring blocks with a single read. Returns `None` if there is only one block, or if the read fails or one
-/// of the blocks is damaged.
+/// Reads consecutive blocks of a run with a single read of the disk, and returns them without their checksums. Returns
+/// `None` if there is only one block, if the read fails, or if a block is damaged. The caller then reads the blocks one
+/// by one.
 fn read_together(file: &dyn DiskFile, run: IndexedRun, blocks: &[BlockRef]) -> Option<Vec<Bytes>> {
     let (first, last) = (blocks.first()?, blocks.last().filter(|_| blocks.len() > 1)?);
     let end = last.offset.checked_add(last.length.into()).filter(|end| *end <= run.bytes)?;
@@ -393,14 +403,15 @@ fn read_together(file: &dyn DiskFile, run: IndexedRun, blocks: &[BlockRef]) -> O
     blocks.iter().map(block).collect()
 }
 
-/// Returns a block that was read from a run file, without its checksum. Returns `None` if the checksum does not match.
+/// Verifies `stored`, the bytes of the run block `at` followed by its checksum, and returns the block without the
+/// checksum. Returns `None` if the checksum does not match.
 fn contents(at: BlockRef, stored: Bytes) -> Option<Bytes> {
     let (block, checksum) = stored.split_last_chunk()?;
     let is_intact = run_file::checksum(at, block) == u32::from_be_bytes(*checksum);
     is_intact.then(|| stored.slice_ref(block))
 }
 
-/// Returns the number of bytes that a run takes in its run file, including its entry in the index.
+/// Returns the number of bytes that a run takes in its run file, including its entry in the file's list of runs.
 const fn stored_bytes(run: &IndexedRun) -> u64 {
     run.bytes + INDEX_ENTRY_BYTES as u64
 }

@@ -1,15 +1,15 @@
 //! Reads the frames of a segment, and distinguishes a torn tail from damage.
 //!
 //! Only one frame of a log is written at a time. So after the last complete frame there can be only two kinds of
-//! blocks: blocks of an earlier owner, and blocks of the one frame whose write a crash has interrupted. The latter are
-//! a **torn tail**, which a start removes. A frame is acknowledged only after all of its blocks are durable. So if one
-//! of its blocks still has its earlier contents, the frame was not acknowledged, and damage of its other blocks does no
-//! harm.
+//! blocks: unused ones (blank, or left from an earlier use of the file), and blocks of the one frame whose write a
+//! crash has interrupted. The latter are a **torn tail**, which a start removes. A frame is acknowledged only after all
+//! of its blocks are durable. So if one of its blocks still has its earlier contents, the frame was not acknowledged,
+//! and damage of its other blocks does no harm.
 //!
-//! Every other invalid block is **damage**, because it may have belonged to an acknowledged frame. A block whose
-//! position is later than the next one is damage, too: it shows that the frame before it was acknowledged. If a
-//! complete frame follows the damage, only the chunks between are lost. A reader that does not need them can continue:
-//! [`Scan::skip_damage`].
+//! Every other invalid block is **damage**, because it may have belonged to an acknowledged frame. An incomplete frame
+//! is also damage if a block of a later frame follows it, because the later frame was written only after the incomplete
+//! one had been acknowledged. If a complete frame follows the damage, only the chunks in between are lost. A reader
+//! that does not need them can continue with [`Scan::skip_damage`].
 
 use iris_types::ChunkId;
 use iris_types::planted::{Bug, is_planted};
@@ -32,10 +32,12 @@ pub(crate) struct Scan<'a> {
     /// position.
     pub(crate) last: u64,
     pub(crate) last_chunk: Option<ChunkId>,
-    /// Checksums of the last frame, which the next frame must repeat in its field `chain`.
+    /// Checksums of the header and body of the frame that was read last. The next frame must repeat them in its field
+    /// `chain`, which shows that no frame is missing in between.
     pub(crate) chain: u64,
-    /// Highest position of the register journal that the segment's header and the frames read so far record. Each
-    /// records the position at the time of its writing, so a journal that ends earlier is an old copy.
+    /// Highest position of the register journal that is recorded in the segment's header or in the frames read so far.
+    /// Each of them records the journal's position at the time when it was written. If the journal now ends before this
+    /// position, it is outdated.
     pub(crate) registers: u64,
     /// Body of the frame that was read last.
     pub(crate) body: Vec<u8>,
@@ -52,7 +54,8 @@ pub(crate) enum Step {
 }
 
 impl<'a> Scan<'a> {
-    /// Creates a scan that begins after the segment's header.
+    /// Creates a reader for the frames of a segment, positioned at the first frame. `name` is the segment's file name,
+    /// for findings, and `bytes` is the contents of the whole file.
     pub(crate) fn new(name: &'a str, bytes: &'a [u8], header: &SegmentHeader) -> Self {
         Self {
             name,
@@ -69,7 +72,8 @@ impl<'a> Scan<'a> {
         }
     }
 
-    /// Reads the next frame of the segment. After damage, further calls return the same error.
+    /// Reads and verifies the next frame of the segment. Returns a finding if the frame is damaged. Further calls then
+    /// return the same finding, until `skip_damage` moves past the damage.
     pub(crate) fn step(&mut self) -> Result<Step, Finding> {
         if self.tail >= self.blocks {
             return Ok(Step::Tail { torn: false });
@@ -161,8 +165,9 @@ impl<'a> Scan<'a> {
         Ok(())
     }
 
-    /// Collects the body of a frame from its blocks in `self.body`. Returns `false` if some blocks of the frame were
-    /// not written.
+    /// Copies the body of the current frame from its blocks to `self.body`. The frame fills `count` blocks, has a body
+    /// of `length` bytes, and is at log position `position`. Returns `false` if some of its blocks were never written,
+    /// so that the frame is a torn tail.
     fn collect_body(&mut self, count: u32, length: usize, position: u64) -> Result<bool, Finding> {
         let bytes = self.bytes;
         let (mut whole, mut damaged) = (true, None);
@@ -190,7 +195,8 @@ impl<'a> Scan<'a> {
         }
     }
 
-    /// Checks the blocks after the last complete frame, and finds out if they contain a torn tail.
+    /// Checks the blocks after the last complete frame, and returns `Step::Tail`, which tells if they contain a torn
+    /// tail. Returns a finding if one of them belongs to a frame at any position but the next.
     fn rest(&self) -> Result<Step, Finding> {
         let mut torn = false;
         for number in self.tail..self.blocks {

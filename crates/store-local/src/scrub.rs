@@ -1,7 +1,7 @@
 //! Scrubbing: all run files are read slowly in the background, to find damage while it can still be repaired.
 //!
-//! The time is an argument. The caller calls [`Scrub::turn`] again at the time that the last call has returned. Logs
-//! are not scrubbed, because their contents are written to runs within minutes.
+//! A scrub has no thread and reads no clock. The caller passes the current time to [`Scrub::turn`], which returns the
+//! time for the next call. Logs are not scrubbed, because their contents are written to runs within minutes.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -17,7 +17,7 @@ use crate::run_repair::{Repair, open_pages};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ScrubStatistics {
     pub pages_read: u64,
-    /// Number of times that all run files were read completely.
+    /// Number of completed passes of the scrub over all run files.
     pub rounds: u64,
     pub files_repaired: u64,
     /// Number of run files with damage that could not be repaired.
@@ -32,7 +32,7 @@ pub(crate) struct ScrubCounters {
     files_repaired: AtomicU64,
 }
 
-/// Damage of a run file. A scrub or a read of the engine has found it.
+/// Report of a damaged run file, with the outcome of its repair. The damage was found by a scrub or by a normal read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Damage {
     /// The file was damaged and is completely repaired.
@@ -46,19 +46,19 @@ pub enum Damage {
 pub struct Turn {
     /// Time at which the caller has to call [`Scrub::turn`] again.
     pub next: Monotonic,
-    /// Damage that was not known before this turn.
+    /// Run files that this call has repaired, or has newly found to be beyond repair.
     pub found: Vec<Damage>,
 }
 
 /// Reads all run files again and again, and repairs damaged ones. One pass over all files is called a round.
 pub struct Scrub {
     engine: LocalEngine,
-    /// Number of the file with which each round begins. It is random in each process. Otherwise processes that live for
-    /// less than a round would always read the same files.
+    /// Number of the run file with which each pass over all files begins. It is chosen at random in each process.
+    /// Otherwise a server that is restarted before a pass ends would always read the same files.
     start: u64,
-    /// Time at which the next part of a file is read.
+    /// Time at which the scrub reads and verifies the next pages of the run files.
     next: Monotonic,
-    /// Time at which the next repair is tried.
+    /// Time at which the scrub next looks for a run file that is known to be damaged, and tries to repair it.
     next_repair: Monotonic,
     round: Option<Round>,
 }
@@ -66,7 +66,8 @@ pub struct Scrub {
 /// State of a pass over all run files.
 struct Round {
     began: Monotonic,
-    /// Number of the run file that is read next. If it does not exist, the next higher number is taken.
+    /// Number of the run file that is being read, or is to be read next. If no file has this number, the file with the
+    /// next higher number is read.
     file: u64,
     open: Option<(Pages, u64)>,
     /// `true` if this pass has read the run file with the highest number and continued with the lowest.
@@ -74,7 +75,8 @@ struct Round {
 }
 
 impl Scrub {
-    /// Creates a scrub. `random` decides with which file its rounds begin.
+    /// Creates a scrub of the run files of `engine`. `random` is any random number; it selects the file with which each
+    /// pass over all files begins.
     #[must_use]
     pub fn new(engine: LocalEngine, random: u64) -> Self {
         let last = engine.shared.runs_ref().files.keys().next_back().copied().unwrap_or_default();
@@ -82,8 +84,9 @@ impl Scrub {
         Self { engine, start, next: Monotonic::ZERO, next_repair: Monotonic::ZERO, round: None }
     }
 
-    /// Repairs one damaged file, if any is known, and reads the next part of a file, if it is time for it. The part is
-    /// small, so that a stop of the server need not wait long.
+    /// Does the scrubbing work that is due at `now`: repairs at most one damaged run file, and verifies the next few
+    /// pages. Each call does little work, so that a stopping server need not wait long. Returns the time for the next
+    /// call, and the outcome of the repair.
     pub fn turn(&mut self, now: Monotonic) -> Turn {
         let mut found = Vec::new();
         if now >= self.next_repair {
@@ -97,7 +100,8 @@ impl Scrub {
         Turn { next: self.next.min(self.next_repair), found }
     }
 
-    /// Repairs one run file that is known to be damaged. Returns `false` if the repair has to be tried again later.
+    /// Repairs one run file that is known to be damaged, if there is one, and adds any new outcome to `found`. Returns
+    /// `false` if the repair ended with an error and has to be tried again later.
     fn repair(&self, found: &mut Vec<Damage>) -> bool {
         let shared = &self.engine.shared;
         let Some(number) = shared.damaged_files.take() else { return true };
@@ -117,7 +121,8 @@ impl Scrub {
         true
     }
 
-    /// Reads the next part of the run files. Returns the time at which reading continues.
+    /// Reads and verifies the next `SCRUB_TURN_BYTES` of the run files, and schedules the repair of damaged files.
+    /// Returns the time for the next call, which limits the rate of reading.
     fn read(&mut self, now: Monotonic) -> Monotonic {
         let mut round = self.round.take().unwrap_or_else(|| Round {
             began: now,
@@ -157,7 +162,8 @@ impl Scrub {
         now.plus_millis(bytes * 1_000 / limits::SCRUB_BYTES_PER_S + 1)
     }
 
-    /// Opens the next run file of this pass. Returns `false` if all files were read.
+    /// Opens the next run file of the pass `round`, and stores it in `round.open`. A file that is missing or too
+    /// damaged to be opened is skipped. Returns `false` if the pass has no file left.
     fn open_next(&self, round: &mut Round) -> Result<bool, DiskError> {
         let shared = &self.engine.shared;
         let next = |from: u64| shared.runs_ref().files.range(from..).next().map(|(number, _)| *number);

@@ -1,8 +1,8 @@
 //! Segments: files that consist of a header block, frames, and unused blocks.
 //!
-//! A new segment is filled with blank blocks, and later reuse leaves the blocks of earlier owners in place. So an
-//! append only overwrites existing bytes, and its sync does not have to write metadata of the file system. The register
-//! journal is a segment, too.
+//! A new segment file is filled with blank blocks in advance, and a reused file keeps its old blocks until they are
+//! overwritten. So an append only overwrites existing bytes, and its sync does not have to write metadata of the file
+//! system. Each file of the register journal is a segment, too.
 //!
 //! # Payload of block 0, big-endian, owner and position 0 as in every block
 //!
@@ -30,7 +30,8 @@ pub(crate) const LOGS: &str = "logs";
 
 const MAGIC: &[u8; 4] = b"IRSS";
 const HEADER_BYTES: usize = 52;
-/// Size of the largest physical sector of a disk, in bytes. A disk cannot read any part of a bad sector.
+/// Size in bytes of the largest physical sector that disks have. After a read error, a file is read again in pieces of
+/// this size, so that only its bad sectors are lost.
 const SECTOR_BYTES: usize = 4_096; // layout
 /// Number of bytes that are written at a time when a segment is created.
 const STRIDE_BYTES: usize = iris_types::limits::SEGMENT_STRIDE_BYTES;
@@ -62,7 +63,8 @@ impl SegmentHeader {
         bytes
     }
 
-    /// Decodes the header from the first block in `bytes`. `name` and `length` are those of the file.
+    /// Decodes a segment's header from the first block in `bytes`. `name` is the name of the file, for findings, and
+    /// `length` is its length in bytes. Returns a finding if the header is invalid or states another length.
     pub(crate) fn decode(name: &str, bytes: &[u8], length: u64) -> Result<Self, Finding> {
         let bad = |reason, detail: &str| Finding::new(reason, name, 0, detail);
         let block = block::read(block::at(bytes, 0), 0);
@@ -159,8 +161,8 @@ pub(crate) fn offset(number: u32) -> u64 {
     u64::from(number) * BLOCK_BYTES as u64
 }
 
-/// Reads a whole file. Parts that the disk cannot read are filled with zeros, which never form a valid block. Returns a
-/// finding if the disk cannot read any part.
+/// Reads a whole file that consists of log blocks. Sectors that the disk cannot read are filled with zeros, so that
+/// their blocks count as damaged. Returns a finding if no sector at all can be read.
 pub(crate) fn read(disk: &dyn Disk, name: &str) -> Result<Result<Vec<u8>, Finding>, DiskError> {
     match read_all(disk, name) {
         Err(DiskError::Io(error)) => {

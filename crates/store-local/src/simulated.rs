@@ -18,7 +18,7 @@ use names::{Names, Pending};
 /// Size in bytes of a sector, which the simulated disk writes completely or not at all.
 pub const SECTOR_BYTES: usize = 512;
 
-/// Kind of a call of the simulated disk for which a test can plan an error.
+/// Kind of operation of the simulated disk, by which `SimDisk::fail_next` selects the call that fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Call {
     Read,
@@ -40,7 +40,7 @@ pub struct SimDisk {
 /// let each of them fail once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counters {
-    /// Number of all calls except reads.
+    /// Number of calls that change the disk: writes, syncs, creations, renames and removals. Failed calls count, too.
     pub changes: u64,
     pub reads: u64,
     pub data_syncs: u64,
@@ -71,7 +71,7 @@ struct SimFile {
 }
 
 impl SimDisk {
-    /// Creates an empty disk without a size limit.
+    /// Creates an empty disk without a size limit. `seed` determines which unsynced data survives a crash or an error.
     #[must_use]
     pub fn new(seed: u64) -> Self {
         let state = State {
@@ -90,8 +90,8 @@ impl SimDisk {
         Self { state: Arc::new(Mutex::new(state)) }
     }
 
-    /// Simulates a power cut and a restart of the machine. Data that is not durable may be lost. Planned errors and the
-    /// lock of the disk are removed.
+    /// Simulates a power cut and a restart of the machine. Data that is not durable may be lost. Injected errors that
+    /// have not occurred yet are discarded, and the disk is unlocked.
     pub fn crash(&self) {
         let mut state = self.state();
         let State { inodes, names, random, .. } = &mut *state;
@@ -111,12 +111,14 @@ impl SimDisk {
         self.state().faults.push_back((call, error));
     }
 
-    /// Makes a single call fail: the one with which [`Counters::changes`] reaches `number`.
+    /// Makes one future call fail with `error`: the call that raises [`Counters::changes`], the count of all calls
+    /// except reads, to `number`.
     pub fn fail_change(&self, number: u64, error: DiskError) {
         self.state().failing_change = Some((number, error));
     }
 
-    /// Lets all calls fail once [`Counters::changes`] has reached `number`, until [`Self::crash`] is called.
+    /// Simulates a power cut after the disk has received `number` calls other than reads, as counted by
+    /// [`Counters::changes`]. All later calls fail until [`Self::crash`] is called.
     pub fn cut_power_after(&self, number: u64) {
         self.state().power_cut_after = Some(number);
     }
@@ -131,7 +133,7 @@ impl SimDisk {
         self.state().counters
     }
 
-    /// Returns a separate disk with the same contents and the same planned errors.
+    /// Returns an independent copy of this disk, with the same contents and the same injected errors.
     #[must_use]
     pub fn copy(&self) -> Self {
         Self { state: Arc::new(Mutex::new(self.state().clone())) }
@@ -155,7 +157,8 @@ impl SimDisk {
         self.with_inode(name, |inode| inode.truncate(length));
     }
 
-    /// Lets every read of a file fail from now on, like a bad sector. This continues if the file is renamed.
+    /// Makes every read of a file fail from now on, as if all its sectors were bad. Renaming the file does not end
+    /// this.
     pub fn spoil(&self, name: &str) {
         self.spoil_part(name, 0..u64::MAX);
     }
@@ -192,7 +195,8 @@ impl State {
         self.power_cut_after = None;
     }
 
-    /// Counts a call. Returns an error if a test has planned one for it.
+    /// Counts a call of the simulated disk in `counters`. Returns an error if a test has injected one for this call, or
+    /// has cut the power.
     fn begin(&mut self, call: Call) -> Result<(), DiskError> {
         let dead = self.power_cut_after.is_some_and(|last| self.counters.changes >= last);
         if call == Call::Read {

@@ -1,4 +1,4 @@
-//! Spare segments: empty segment files that wait for their use.
+//! Spare segments: files that are prepared in advance or reused, so that a log can begin a new segment without delay.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -8,7 +8,8 @@ use crate::engine::Shared;
 use crate::segment;
 use crate::{DiskError, DiskFile};
 
-/// The spare segments: unused files that become segments of logs later. All have the size in the configuration.
+/// The pool of spare segments: unused files that later become segments of logs. Each has the size
+/// `Config::segment_bytes`.
 #[derive(Default)]
 pub(crate) struct Spares {
     names: Mutex<Vec<String>>,
@@ -18,14 +19,15 @@ pub(crate) struct Spares {
 /// Permission for a new log segment to use the reserve: the free space that a running server leaves on the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ReserveUse {
-    /// An append of a running server must not use the reserve.
+    /// The segment must not use the disk's reserve. This applies when an append fills a segment, and to spare segments.
     Forbidden,
-    /// A start may use the reserve. It needs a new log before it can delete older ones. Without this permission a full
-    /// disk would stay full.
+    /// The segment may use the disk's reserve. This applies to the first segment of a new log: a starting server needs
+    /// a new log before it can delete older ones, so a full disk would otherwise stay full.
     Allowed,
 }
 
-/// A spare segment that was taken for use.
+/// An unused segment file that `Spares::take` has opened, and that the caller adds to a log. `blocks` is its size in
+/// log blocks.
 pub(crate) struct Spare {
     pub(crate) name: String,
     pub(crate) file: Arc<dyn DiskFile>,
@@ -62,8 +64,8 @@ impl Spares {
         Ok(true)
     }
 
-    /// Turns a segment file that is no longer needed into a spare one. Removes it if there are enough spare ones, or if
-    /// it has another size.
+    /// Renames the trimmed or unused segment file `name`, which has `blocks` blocks, to a spare segment. Removes the
+    /// file instead if there are enough spare segments, or if it does not have the configured segment size.
     pub(crate) fn recycle(&self, shared: &Shared, name: &str, blocks: u32) -> Result<(), DiskError> {
         let mut names = lock(&self.names);
         let standard = segment::blocks_of(shared.config.segment_bytes);

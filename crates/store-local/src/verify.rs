@@ -8,12 +8,12 @@ use crate::run_repair::{lost_page, open_pages};
 use crate::segment::{self, LOGS};
 use crate::{Disk, DiskError, Finding, OpenError, Reason, block};
 
-/// Result of a verification.
+/// Result of `verify`: the number and total size of the store's files, and the damage that was found in them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
     pub files: u64,
     pub bytes: u64,
-    /// All damage and missing data. Empty if the store is intact.
+    /// Damage and missing data that the server cannot repair by itself. Empty if there is none.
     pub findings: Vec<Finding>,
     /// Damage that the server repairs while it runs, because the data exists twice or can be restored from parity.
     pub harmless: Vec<Finding>,
@@ -40,8 +40,8 @@ pub fn verify(disk: &dyn Disk) -> Result<Report, OpenError> {
 }
 
 impl Report {
-    /// Adds a file to the report's numbers of files and bytes, and checks those of its parts that [`inspect`] does not
-    /// read.
+    /// Counts the file `name` and its bytes in this report. For a run file or a segment, also verifies every page or
+    /// block, because [`inspect`] reads only parts of these files.
     fn read(&mut self, disk: &dyn Disk, name: &str) -> Result<(), DiskError> {
         self.files += 1;
         self.bytes += disk.open(name)?.length()?;

@@ -1,4 +1,4 @@
-//! Appends to commit logs, and finds out the outcome of those in doubt.
+//! Appends chunks to commit logs in PostgreSQL, and finds out the outcome of appends in doubt.
 
 use std::sync::atomic::Ordering;
 
@@ -68,7 +68,8 @@ impl PostgresEngine {
         }
     }
 
-    /// Finds out the outcome of an append. Repairs the log if it lacks chunks that the database had acknowledged.
+    /// Finds out if the append of `chunk` at position `at` has taken effect, by reading the end of the log. If the
+    /// database has lost chunks of the log that it had acknowledged, first calls `restore_logs`, which seals the log.
     pub(crate) fn outcome(&self, log: LogId, at: Position, chunk: ChunkId) -> Result<Resolved, StoreError> {
         let found = self.0.writers.with(|session| head(session, HEAD, log))?;
         let found = found.ok_or(StoreError::NoSuchLog(log))?;
@@ -91,8 +92,9 @@ impl PostgresEngine {
         Err(StoreError::NoSuchPosition { log, position: at })
     }
 
-    /// After a fail-over, finds out if the new primary has everything that was acknowledged, and repairs the logs if
-    /// not. Has to be called at intervals of about a second.
+    /// Checks after a fail-over that the new primary has all chunks that the database had acknowledged to this process.
+    /// If some are missing, appends them again from copies in memory and seals this process's logs. Does nothing if
+    /// there was no fail-over since the last check. Has to be called about once a second.
     ///
     /// # Errors
     /// The database does not answer. The next call tries again.
@@ -118,8 +120,8 @@ impl PostgresEngine {
     /// Appends again, from their copies in memory, the chunks that the database has lost although it had acknowledged
     /// them. Then seals all logs to which this process appends.
     ///
-    /// Such a database has lost its last commits, which may include runs and registers. The seals make the workers
-    /// start again, from the vnode directory as it is now and from the repaired logs.
+    /// A database that has lost chunks may also have lost its last changes of runs and registers. Sealing the logs
+    /// forces the workers to restart, so that they read the vnode directory again and replay the repaired logs.
     fn restore_logs(&self) -> Result<(), StoreError> {
         // The workers' next appends wait until this is done.
         let mut kept = self.kept();

@@ -1,4 +1,4 @@
-//! Checks that a server keeps what it acknowledges.
+//! Checks that a PostgreSQL server is safe to use: that its settings make commits durable, and that its clock is right.
 
 use iris_types::Timestamp;
 
@@ -61,15 +61,15 @@ pub(crate) struct History {
 }
 
 impl History {
-    /// Returns `true` if `newer` is a later timeline of the same database, so that a standby has taken over since this
-    /// one.
+    /// Returns `true` if `newer` has the same database and a higher timeline than `self`. Then a standby has been
+    /// promoted since, and a server that still reports `self` is no longer the primary.
     pub(crate) fn is_before(&self, newer: &Self) -> bool {
         self.database == newer.database && self.timeline < newer.timeline
     }
 }
 
-/// Query for the fields of `ServerState`. The timeline is the start of the name of the WAL file that the server writes.
-/// A standby writes none, so its timeline is returned as 0.
+/// SQL query for the fields of `ServerState`. The timeline is taken from the first 8 characters of the name of the
+/// current WAL file. A standby has no current WAL file, so its timeline is returned as 0.
 const STATE: &str = "
 SELECT NOT (pg_is_in_recovery() OR current_setting('transaction_read_only')::bool),
   (SELECT system_identifier::text FROM pg_control_system()),
@@ -97,8 +97,8 @@ impl ServerState {
         })
     }
 
-    /// Returns a setting with which the server could lose what it has acknowledged, or `None` if it has none.
-    /// `is_single` permits a database without standbys.
+    /// Returns the first setting with which this PostgreSQL server could lose acknowledged commits, or `None` if its
+    /// settings are safe. If `is_single` is `true`, the lack of a synchronous standby is accepted.
     pub(crate) fn problem(&self, is_single: bool) -> Option<Problem> {
         match self {
             Self { has_fsync: false, .. } => Some(Problem::NoFsync),

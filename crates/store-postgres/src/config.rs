@@ -15,14 +15,15 @@ const DEFAULT_PORT: u16 = 5_432;
 /// Configuration of the engine on PostgreSQL.
 #[derive(Clone)]
 pub struct Config {
-    /// The primary and its standbys, in any order. The engine finds the primary by itself.
+    /// Addresses of the primary PostgreSQL server and its standbys, in any order. The engine finds out which is the
+    /// primary.
     pub servers: Vec<ServerAddress>,
     pub database: String,
     pub user: String,
     /// Password with which `user` logs in to the database. `None` if the servers need none, for example over a Unix
     /// socket.
     pub password: Option<Password>,
-    /// Name of this process. The database shows it to its operators.
+    /// Name of this Iris process. It is sent as `application_name`, so that operators see it in `pg_stat_activity`.
     pub name: String,
     /// TLS settings for connections to the database, with the certificates to trust. With `None`, connections are not
     /// encrypted, and all servers have to be on this machine.
@@ -33,11 +34,11 @@ pub struct Config {
     /// Function that returns this machine's wall-clock time. The engine refuses a database whose clock differs too much
     /// from it.
     pub clock: Arc<dyn Fn() -> Timestamp + Send + Sync>,
-    /// Random number that determines the order in which the servers are tried.
+    /// Seed for the random order in which the engine tries `servers` when it looks for the primary.
     pub seed: u64,
 }
 
-/// Password of the database's role.
+/// Password with which Iris logs in to PostgreSQL. It is erased from memory when dropped, and hidden in debug output.
 #[derive(Clone)]
 pub struct Password(Zeroizing<String>);
 
@@ -56,7 +57,7 @@ pub enum ServerAddress {
     },
 }
 
-/// Text that is no address of a server.
+/// Error for a text that cannot be parsed as a `ServerAddress`. Contains the text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("`{0}` is no address like db1.example.org, 10.0.0.5:5433 or /run/postgresql")]
 pub struct InvalidAddress(String);
@@ -79,7 +80,8 @@ impl fmt::Debug for Password {
 }
 
 impl ServerAddress {
-    /// Returns `true` if the server is on this machine, so that nobody else can read the connection.
+    /// Returns `true` if the server is reached by a Unix socket or a loopback address. Such a connection needs no TLS,
+    /// because it does not leave this machine.
     #[must_use]
     pub fn is_local(&self) -> bool {
         match self {

@@ -1,4 +1,4 @@
-//! The engine: opens a database.
+//! The `PostgresEngine` type: its shared state, and how it connects to a database.
 
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -20,9 +20,10 @@ pub struct PostgresEngine(pub(crate) Arc<Shared>);
 
 pub(crate) struct Shared {
     pub(crate) servers: Arc<Servers>,
-    /// Connections for everything that writes, and for reads of logs and registers.
+    /// Pool of connections for all statements except reads of run blocks.
     pub(crate) writers: Pool,
-    /// Connections for reads of runs, which are many.
+    /// Pool of connections for reads of run blocks. It is separate so that these frequent reads cannot use up the
+    /// connections that appends need.
     pub(crate) readers: Pool,
     pub(crate) kept: Mutex<KeptChunks>,
     /// Connection that holds the advisory lock which keeps other Iris servers from using the database (`lease.rs`).
@@ -31,13 +32,15 @@ pub(crate) struct Shared {
     /// Identity and timeline that the primary had when `compare_logs` last checked it for lost chunks. Another value
     /// shows a fail-over, after which the check is repeated.
     pub(crate) compared: Mutex<Option<History>>,
-    /// `true` while the database has no synchronous standby, although the configuration requires one.
+    /// `true` from when an append is refused for lack of a synchronous standby until an append succeeds again. It
+    /// ensures that the error is logged only once in that time.
     pub(crate) lacks_standby: AtomicBool,
 }
 
 impl PostgresEngine {
     /// Connects to a database, and creates the tables if there are none.
     ///
+    /// # Errors
     /// Any [`OpenError`]. After [`OpenError::Unreachable`], a later attempt may succeed.
     pub fn open(config: Config) -> Result<Self, OpenError> {
         let servers = Arc::new(Servers::new(config)?);
@@ -73,7 +76,7 @@ impl PostgresEngine {
         Ok(Pool::new(servers, 1).until_answered(|session, _| schema::exists(session))?)
     }
 
-    /// Returns this engine as the three traits of a storage engine. They share its connections.
+    /// Returns an `Engine` whose logs, runs and registers are stored in this database, over this engine's connections.
     #[must_use]
     pub fn engine(&self) -> Engine {
         Engine {

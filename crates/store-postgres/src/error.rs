@@ -1,4 +1,4 @@
-//! Errors of connects and statements.
+//! Errors of connecting to PostgreSQL and of running SQL statements.
 
 use iris_store::StoreError;
 use tokio_postgres::error::{Severity, SqlState};
@@ -8,7 +8,8 @@ use crate::check::Problem;
 /// Reason for which a database cannot be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
-    /// No server accepts the login and takes writes. This may be temporary, for example during a fail-over.
+    /// No configured server is reachable, accepts the login and is the primary. This may be temporary, for example
+    /// during a fail-over. The text gives the reasons.
     #[error("no server of the database can be used: {0}")]
     Unreachable(String),
     /// The server has a setting or state with which Iris cannot use it safely. An operator has to correct `problem`.
@@ -20,16 +21,17 @@ pub enum OpenError {
     NoThread(String),
 }
 
-/// Reason for which a statement has no valid answer.
+/// Reason for which an SQL statement has failed, or has returned no usable result.
 #[derive(Clone, Debug, thiserror::Error)]
 pub(crate) enum Failure {
     /// The server refused the statement, which changed nothing.
     #[error("{what}")]
     Refused { code: SqlState, what: String },
-    /// The statement may have been carried out, or may still be.
+    /// The outcome is unknown, because the answer timed out, the connection broke, or the server sent a warning. The
+    /// statement may have taken effect, or may still do so.
     #[error("{0}")]
     InDoubt(String),
-    /// No server can be used, so nothing was sent.
+    /// The statement was not sent, because no connection to a usable primary could be opened.
     #[error("{0}")]
     Unreachable(String),
     /// The answer has a value that this engine cannot have written, for example an id of the wrong length, or lacks an

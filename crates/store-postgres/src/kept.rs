@@ -1,7 +1,7 @@
-//! The newest chunks of the logs to which this process appends.
+//! Copies in memory of the newest chunks of the logs to which this process appends.
 //!
-//! When the machine of the primary is lost in the same moment in which a standby has lost its connection, the other
-//! standby may take over without the last commits. This is the only copy of them then.
+//! A fail-over can lose acknowledged commits: if the primary and the standby that has them fail at the same time,
+//! another standby may be promoted without them. The engine then appends the lost chunks again from these copies.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -16,7 +16,8 @@ pub(crate) struct KeptChunks {
     logs: BTreeMap<LogId, KeptLog>,
 }
 
-/// The newest chunks of one log, ascending and without gaps. The last one may not be in the log yet.
+/// Copies in memory of the newest chunks of one log, in ascending order and without gaps. The append of the last chunk
+/// may still be under way or in doubt.
 #[derive(Default)]
 pub(crate) struct KeptLog {
     pub(crate) chunks: VecDeque<KeptChunk>,
@@ -76,8 +77,8 @@ impl KeptLog {
         }
     }
 
-    /// Returns the acknowledged chunks after position `last`, which a log that ends there has lost. `None` if the copy
-    /// of one of them was already dropped.
+    /// Returns the copies of the acknowledged chunks after position `last`. These have to be appended again if the log
+    /// in the database ends at `last`. Returns `None` if one of the copies was already dropped to save memory.
     pub(crate) fn after(&self, last: Position) -> Option<impl Iterator<Item = &KeptChunk>> {
         let first = self.chunks.front().map_or(Position::ZERO, |oldest| oldest.at);
         let range = move |kept: &&KeptChunk| kept.at > last && kept.at <= self.acknowledged;

@@ -1,7 +1,8 @@
-//! The lock that keeps a server which owns all vnodes away from other servers. The members of a cluster share it.
+//! The lease: a PostgreSQL advisory lock that lets only one Iris server, or one cluster, use the database at a time. A
+//! single server takes it exclusively, and the members of a cluster take it in shared mode.
 //!
-//! Two such servers at the same time would lose nothing: each seals the logs of the other and stops it. They would do so
-//! for ever, however, and nobody could chat. So a server takes this lock before it starts. PostgreSQL frees it when the
+//! Without the lock, two single servers would lose no data, but each would keep stopping the other by sealing its logs,
+//! and neither could serve clients. So a server takes the lock before it starts. PostgreSQL releases the lock when the
 //! connection ends.
 
 use iris_store::StoreError;
@@ -14,8 +15,8 @@ use crate::session::{Session, get, value};
 /// Key of the PostgreSQL advisory lock that an Iris process holds while it uses the database.
 const LOCK: i64 = i64::from_be_bytes(*b"irislock");
 
-/// Statements that make PostgreSQL close this connection, and so free its lock, 15 seconds after the machine of the
-/// Iris process has stopped answering.
+/// SQL that enables TCP keepalives on the connection that holds the advisory lock. If the machine of the Iris process
+/// stops answering, PostgreSQL closes the connection after 15 seconds, which releases the lock.
 const NOTICE_LOSS: &str =
     "SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 2";
 
@@ -39,24 +40,26 @@ FROM pg_stat_replication ORDER BY application_name";
 /// cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Lease {
-    /// The process owns all vnodes, or changes the data of a stopped server.
+    /// No other process may use the database. For a single server, which owns all vnodes, and for commands that change
+    /// the data while the server is stopped.
     #[default]
     Exclusive,
-    /// The process is one of the members of a cluster.
+    /// Other processes with a shared lock may use the database, too. For the members of a cluster.
     Shared,
 }
 
-/// The primary of the database and its standbys, for operators.
+/// Replication status of the database, to be shown to operators: the address of the primary, and its standbys.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replication {
     pub primary: String,
-    /// Name of each standby, with its role in the quorum and its lag, like `db-2 (quorum, 0 bytes behind)`.
+    /// One line for each standby, with its name, PostgreSQL's `sync_state` for it, and its replication lag, like
+    /// `db-2 (quorum, 0 bytes behind)`.
     pub standbys: Vec<String>,
 }
 
 impl PostgresEngine {
-    /// Returns the primary and its standbys. `None` if this process does not hold the database's lock (`hold_lease`),
-    /// because the query uses the connection that holds it.
+    /// Returns the address of the primary and the state of its standbys. Returns `None` if this process does not hold
+    /// the advisory lock that `hold_lease` takes, because the query uses that lock's connection.
     ///
     /// # Errors
     /// The database does not answer.

@@ -1,8 +1,8 @@
 //! The storage engine on PostgreSQL.
 //!
-//! With a synchronous quorum of three servers, whatever this engine has acknowledged is on the disks of two machines. The
-//! engine fails no server over; Patroni or a managed service does that. It finds the new primary by itself, and believes
-//! no answer that only one machine can have given.
+//! With a primary and two standbys, of which one has to confirm each commit, all data that this engine has acknowledged
+//! is on the disks of two machines. The engine does not perform fail-overs; Patroni or a managed service does that. The
+//! engine finds the new primary by itself, and does not rely on an answer that a former primary could have given.
 //!
 //! It does not encrypt: `iris_store::encryption` does this in a layer above. The engine does not know the meaning of the
 //! data.
@@ -12,7 +12,8 @@
 //! - [`OpenError`], [`Problem`]: the reason for which a database is not used, with what to do about it.
 //! - [`SCHEMA`]: the tables, as SQL.
 //!
-//! To understand the code, read first `session.rs` (which answers count), then `schema.sql` and `logs.rs`.
+//! To understand the code, read first `session.rs` (when an answer of the database can be trusted), then `schema.sql`
+//! and `logs.rs`.
 
 mod append;
 mod check;

@@ -1,4 +1,5 @@
-//! Commit logs as rows: one for each log, and one for each chunk.
+//! Implementation of the `Logs` trait on PostgreSQL. Each log is a row of `iris.log`, and each chunk a row of
+//! `iris.chunk`.
 
 use iris_store::{Appended, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 use iris_types::limits::DATABASE_BATCH_BYTES;
@@ -19,8 +20,8 @@ pub(crate) const CREATE: &str =
 pub(crate) const HEAD: &str =
     "UPDATE iris.log SET reads = reads + 1 WHERE log = $1 RETURNING position, last, sealed";
 
-/// Statement that seals a log and returns its end, like `HEAD`. It waits for an append that is under way, and creates
-/// the log if it does not exist.
+/// Statement that seals the log `$1`, and returns its last position, the id of its last chunk, and its `sealed` flag.
+/// It waits for an append that is under way, and creates the log if it does not exist.
 pub(crate) const SEAL: &str = "
 INSERT INTO iris.log (log, position, sealed) VALUES ($1, 0, true)
 ON CONFLICT (log) DO UPDATE SET sealed = true
@@ -46,7 +47,7 @@ const CHUNKS_PER_READ: i64 = 8;
 /// Maximum number of chunks that a trim deletes with one statement.
 const CHUNKS_PER_TRIM: i64 = 256;
 
-/// End of a log, and whether it is sealed.
+/// A log's row in the table `iris.log`: the position and id of the log's last chunk, and its `sealed` flag.
 pub(crate) struct Head {
     pub(crate) end: LogEnd,
     pub(crate) is_sealed: bool,

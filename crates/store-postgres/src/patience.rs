@@ -1,4 +1,4 @@
-//! Time limits of connects and statements.
+//! Timeouts for connecting to PostgreSQL and for SQL statements.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
@@ -7,11 +7,12 @@ use std::time::Duration;
 const ANSWER_TIME: Duration = Duration::from_secs(1);
 /// Time that is added to the time limit of a statement for each MiB that it sends or receives.
 const TIME_PER_MIB: Duration = Duration::from_secs(1);
-/// Maximum number of times that the time limits are doubled. Each timeout doubles them once, until an answer comes.
+/// Maximum number of times that the time limits for the database's answers are doubled. Each timeout doubles them once,
+/// and the next answer resets them.
 const DOUBLINGS: u32 = 4;
 
-/// Time limits that become longer while answers do not come in time. Otherwise a database that is slow for a while
-/// would never complete anything. They are short again after the next answer.
+/// Adaptive time limits for connecting to the database and for statements. Each timeout doubles the limits, so that a
+/// temporarily slow database can still complete statements. The next answer resets them.
 #[derive(Default)]
 pub(crate) struct Patience {
     doublings: AtomicU32,

@@ -1,4 +1,4 @@
-//! Connections that are used again, and statements that are repeated until they are answered.
+//! A pool of connections to the primary PostgreSQL server. It can retry statements after temporary failures.
 
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
@@ -8,13 +8,13 @@ use crate::servers::{Primary, Servers};
 use crate::session::Session;
 use crate::wait::now;
 
-/// Time for which a statement is tried again after temporary failures. A fail-over takes longer, so the caller has to
-/// expect errors and to try again.
+/// Time for which `Pool::until_answered` retries a statement after temporary failures. A fail-over can take longer, so
+/// callers still have to expect errors.
 const REPEAT_TIME: Duration = Duration::from_secs(10);
-/// Pause before a statement is repeated.
+/// Pause between two attempts of a statement that has failed with a temporary error.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// Connections to the primary. Each is used by one thread at a time.
+/// A pool of connections to the primary PostgreSQL server. Each connection is used by one thread at a time.
 pub(crate) struct Pool {
     servers: Arc<Servers>,
     connections: Mutex<Connections>,
@@ -40,7 +40,8 @@ impl Pool {
         Self { servers, connections: Mutex::default(), returned: Condvar::new(), connections_max }
     }
 
-    /// Runs `work` once with a connection to the primary.
+    /// Runs `work` with a connection to the primary, without retrying. Waits if all connections are in use. If `work`
+    /// fails, the connection is closed instead of being returned to the pool.
     pub(crate) fn with<T>(&self, work: impl FnOnce(&Session) -> Result<T, Failure>) -> Result<T, Failure> {
         let mut lent = self.lend();
         let primary = match lent.primary.take() {

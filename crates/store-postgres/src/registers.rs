@@ -1,4 +1,4 @@
-//! Registers as rows.
+//! Implementation of the `Registers` trait on PostgreSQL. Each register is a row of `iris.register`.
 
 use std::collections::BTreeMap;
 
@@ -58,8 +58,8 @@ fn read(row: &Row) -> Result<(String, Value), Failure> {
 }
 
 /// Sets all registers of `changes`, or none. Returns the key and actual version of each register that does not have the
-/// expected version, so the result is empty after success. If `may_be_set` is `true`, an earlier attempt may have set
-/// them, which also counts as success.
+/// expected version, so the result is empty after success. `may_be_set` means that an earlier attempt ended in doubt.
+/// Then it also counts as success if the registers already have the new values and versions.
 fn compare_and_set(session: &Session, changes: &[Change], may_be_set: bool) -> Result<Conflicts, Failure> {
     let keys: Vec<&str> = changes.iter().map(|change| change.key.as_str()).collect();
     let expected: Vec<Option<i64>> =
@@ -79,7 +79,9 @@ fn compare_and_set(session: &Session, changes: &[Change], may_be_set: bool) -> R
     rows.iter().map(conflict).collect()
 }
 
-/// Returns `true` if the registers have the values of these changes, because an earlier attempt has set them.
+/// Returns `true` if every register already has the value and version that its change would give it. This shows that an
+/// earlier compare-and-set, whose outcome was in doubt, has succeeded. `keys` are the keys of `changes`, and `bytes` is
+/// the total size of their values, for the time limit.
 fn are_set(session: &Session, changes: &[Change], keys: &[&str], bytes: usize) -> Result<bool, Failure> {
     let rows = session.query_proven(READ, &[(&keys, Type::TEXT_ARRAY)], bytes)?;
     let found = rows.iter().map(read).collect::<Result<BTreeMap<String, Value>, Failure>>()?;

@@ -1,4 +1,5 @@
-//! Runs as rows: one for each run, and one for each block.
+//! Implementation of the `Runs` trait on PostgreSQL. Each run is a row of `iris.run`, and each block a row of
+//! `iris.block`.
 
 use std::collections::{BTreeMap, BTreeSet};
 

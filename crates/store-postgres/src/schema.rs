@@ -1,4 +1,4 @@
-//! The tables of the database.
+//! Creates the engine's tables in PostgreSQL, and checks their schema version.
 
 use tokio_postgres::types::Type;
 
@@ -10,14 +10,15 @@ use crate::session::{Session, get};
 /// create tables, an operator has to run it.
 pub const SCHEMA: &str = include_str!("schema.sql");
 
-/// Version of the tables that this version of Iris uses.
+/// Schema version that this build of Iris needs. A database with another number in `iris.version` is refused.
 const VERSION: i32 = 1;
 
-/// Number of the lock under which the tables are created, so that two servers do not do it at the same time.
+/// Key of the PostgreSQL advisory lock that is held while the tables are created, so that two Iris processes do not
+/// create them at the same time.
 const CREATION_LOCK: i64 = i64::from_be_bytes(*b"iristabl");
 
-/// Creates the tables if there are none. Returns the reason if the database cannot be used: it has the tables of
-/// another version, or none and the role may not create them.
+/// Creates the engine's tables if they are missing. Returns `None` if the database is ready for use. Returns a problem
+/// if the tables have another schema version, or if PostgreSQL refuses to create them.
 pub(crate) fn prepare(session: &Session) -> Result<Option<Problem>, Failure> {
     let found = match version(session)? {
         Some(found) => found,
@@ -29,7 +30,7 @@ pub(crate) fn prepare(session: &Session) -> Result<Option<Problem>, Failure> {
     Ok((found != VERSION).then_some(Problem::OtherVersion { found, wanted: VERSION }))
 }
 
-/// Returns the version of the tables, or `None` if there are none.
+/// Returns the schema version that is stored in the database, or `None` if the tables of Iris do not exist.
 fn version(session: &Session) -> Result<Option<i32>, Failure> {
     // `to_regclass` would answer from a cache, which stays as it is while a transaction waits for an advisory lock.
     let exists = "SELECT EXISTS (SELECT FROM pg_tables WHERE schemaname = 'iris' AND tablename = 'version')";
@@ -53,7 +54,7 @@ fn create(session: &Session) -> Result<i32, Failure> {
     Ok(VERSION)
 }
 
-/// Returns `true` if there are tables, of any version.
+/// Returns `true` if the database has the tables of Iris, in any schema version.
 pub(crate) fn exists(session: &Session) -> Result<bool, Failure> {
     Ok(version(session)?.is_some())
 }

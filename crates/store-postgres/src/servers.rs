@@ -1,4 +1,4 @@
-//! Finds the server that takes writes.
+//! Finds the primary among the configured PostgreSQL servers, and connects to it.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -21,7 +21,8 @@ pub(crate) struct Servers {
     known: Mutex<Known>,
 }
 
-/// Facts about the servers that earlier connections have found.
+/// Results of earlier connections: which PostgreSQL servers have failed to answer, and the newest primary's timeline.
+/// They decide which server is tried first, and which open connections may still be used.
 struct Known {
     random: fastrand::Rng,
     /// Index in the configuration of the server that most recently failed to answer. It is tried after the others.
@@ -35,7 +36,7 @@ struct Known {
     newest: Option<History>,
 }
 
-/// A connection to the primary.
+/// An open connection to a PostgreSQL server that was the primary when the connection was made.
 pub(crate) struct Primary {
     pub(crate) session: Session,
     server: usize,
@@ -45,7 +46,8 @@ pub(crate) struct Primary {
     pub(crate) state: ServerState,
 }
 
-/// Reason for which a server is not used.
+/// Reason for which a PostgreSQL server is not used: it is unreachable or not the current primary (`No`), or it is a
+/// primary with settings that could lose data (`Unsafe`).
 enum Unusable {
     No(String),
     Unsafe(Problem),
@@ -76,15 +78,16 @@ impl Servers {
         &self.config
     }
 
-    /// Returns the address of the connection's server.
+    /// Returns the address of the PostgreSQL server to which `primary` is connected, as text for operators.
     pub(crate) fn name(&self, primary: &Primary) -> String {
         self.config.servers.get(primary.server).map(ToString::to_string).unwrap_or_default()
     }
 
-    /// Connects to the server that takes writes.
+    /// Tries the configured PostgreSQL servers one after the other, and returns a connection to the primary.
     ///
     /// # Errors
-    /// [`OpenError::Unsafe`] if it could lose data, and [`OpenError::Unreachable`] if there is none.
+    /// [`OpenError::Unsafe`] if the primary has settings that could lose data, and [`OpenError::Unreachable`] if no
+    /// primary is found.
     pub(crate) fn connect(&self) -> Result<Primary, OpenError> {
         let mut reasons = Vec::new();
         let mut found_unsafe = None;
@@ -122,8 +125,9 @@ impl Servers {
         self.known().newest.clone()
     }
 
-    /// Returns the servers with their indexes in random order, but last the one that most recently failed to answer.
-    /// With a fixed order, the engine could always choose a former primary that still claims to be one.
+    /// Returns the servers in the order in which to try them, each with its index in the configuration. The order is
+    /// random, except that the server that most recently failed to answer comes last. With a fixed order, the engine
+    /// could always choose a former primary that still claims to be one.
     fn in_random_order(&self) -> Vec<(usize, &ServerAddress)> {
         let mut servers: Vec<_> = self.config.servers.iter().enumerate().collect();
         let mut known = self.known();

@@ -1,13 +1,13 @@
-//! One connection to the database, and the answers that count.
+//! One connection to PostgreSQL, and the rules for when its answers can be trusted.
 //!
-//! While no standby answers, a commit waits on the primary. Nobody can see it, and it takes effect once a standby has it.
-//! If the wait is cancelled, however, the server answers that all is done, and everybody can read what only one machine
-//! has. So this engine never cancels a statement. When an answer does not come in time, it closes the connection. An
-//! operator may have cancelled the statement, and then a warning comes with the answer. Both mean doubt.
+//! While no standby answers, a commit waits on the primary. It stays invisible until a standby has it. If the wait is
+//! cancelled, however, PostgreSQL reports success with a warning, although only one machine has the commit. So this
+//! engine never cancels a statement, and closes the connection instead when an answer does not come in time. A
+//! statement is in doubt after such a timeout, and also after a warning, because an operator may have cancelled it.
 //!
-//! What a server shows may also exist on this server alone, after a crash or while it is cut off from the others. But such
-//! a server completes no write. So a read whose result decides something is one statement with a write:
-//! [`Session::query_proven`].
+//! After a crash, or while it is cut off from the standbys, a server may return data that no other server has. Such a
+//! server cannot complete a write, however. So a read on whose result a decision depends is combined with a write in
+//! one statement: see [`Session::query_proven`].
 
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -35,9 +35,10 @@ type Warning = Arc<Mutex<Option<String>>>;
 /// Future that sends and receives for one connection until the connection ends.
 type Driver = Pin<Box<dyn Future<Output = ()> + Send>>;
 
-/// Settings on which this engine depends, whatever the defaults of the server and the role are. Statements find their
-/// rows by keys, so the plans need no statistics, which would be out of date after a burst of writes. Compiling a
-/// statement would take longer than the statement.
+/// SQL that is run on each new connection, to override defaults of the server and the role. It makes commits wait for a
+/// standby, and turns off the timeouts that would cancel that wait. It forces index lookups, because the planner's
+/// statistics are outdated after a burst of writes. It turns off JIT compilation, which takes longer than the
+/// statements.
 const SETTINGS: &str = "
 SET synchronous_commit = on;
 SET default_transaction_isolation = 'read committed';
@@ -57,7 +58,8 @@ const PROOF: &str =
 
 const NO_ANSWER: &str = "no answer in time";
 
-/// A connection that is logged in. It is closed when this value is dropped.
+/// A logged-in connection to one PostgreSQL server, with blocking methods that run SQL statements under a time limit.
+/// The connection is closed when this value is dropped.
 pub(crate) struct Session {
     client: Client,
     connection: JoinHandle<()>,
@@ -66,7 +68,8 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    /// Connects and logs in.
+    /// Connects to a PostgreSQL server, logs in, and applies `SETTINGS`. The connection's I/O runs on `runtime`. If
+    /// `tls` is `None`, the connection is not encrypted. `patience` supplies the time limits.
     pub(crate) fn open(
         runtime: &Handle,
         server: tokio_postgres::Config,
@@ -101,20 +104,21 @@ impl Session {
         self.certain_answer(self.client.batch_execute(sql), 0)
     }
 
-    /// Runs a statement, and returns the number of rows that it changed. `bytes` is the approximate size of the values,
-    /// by which the time limit grows.
+    /// Runs a statement, and returns the number of rows that it changed. `bytes` is the approximate amount of data that
+    /// the statement handles. A larger amount gives it a longer time limit.
     pub(crate) fn execute(&self, sql: &str, values: Values<'_>, bytes: usize) -> Result<u64, Failure> {
         self.certain_answer(self.client.execute_typed(sql, values), bytes)
     }
 
-    /// Runs a statement, and returns its rows. `bytes` is the approximate size of values and rows, by which the time
-    /// limit grows.
+    /// Runs a statement, and returns its rows. `bytes` is the approximate size of the parameters and the result. A
+    /// larger size gives the statement a longer time limit.
     pub(crate) fn query(&self, sql: &str, values: Values<'_>, bytes: usize) -> Result<Vec<Row>, Failure> {
         self.certain_answer(self.client.query_typed(sql, values), bytes)
     }
 
-    /// Runs a `SELECT` together with a write. So the answer also proves that the server is the primary, and that a
-    /// standby has everything in the result.
+    /// Runs `select` like `query`, but in one statement with a dummy write. The write completes only when a synchronous
+    /// standby confirms it. So an answer proves that the server is still the primary, and that a standby has all data
+    /// in the result.
     pub(crate) fn query_proven(
         &self,
         select: &str,
@@ -124,8 +128,9 @@ impl Session {
         self.query(&format!("{PROOF} {select}"), values, bytes)
     }
 
-    /// Waits for the answer of a statement. If a warning comes with it, returns that the statement is in doubt: an
-    /// operator may have cancelled its wait for a standby.
+    /// Waits for the result of a statement, with the time limit for `bytes` bytes of data. Returns `Failure::InDoubt`
+    /// after a timeout, and also if the server sends a warning: an operator may have cancelled the commit's wait for a
+    /// standby.
     fn certain_answer<T>(
         &self,
         statement: impl Future<Output = Result<T, tokio_postgres::Error>>,
@@ -193,8 +198,9 @@ async fn connect(
     })
 }
 
-/// Sends and receives until the connection ends. Stores the server's last warning in `warning`. A warning arrives
-/// before the end of its statement's answer, so the caller of the statement sees it.
+/// Performs the I/O of a connection to PostgreSQL until the connection ends. Stores the server's last warning in
+/// `warning`. The server sends a warning before it completes the answer, so the warning is stored by the time that the
+/// statement returns.
 async fn drive<S, T>(mut connection: Connection<S, T>, warning: Warning)
 where
     S: AsyncRead + AsyncWrite + Unpin,

@@ -35,7 +35,7 @@ pub(crate) fn wait<F: Future>(future: F, limit: Duration) -> Option<F::Output> {
     }
 }
 
-/// Reads the clock for time limits.
+/// Returns the current time of the monotonic clock, with which the engine measures its time limits.
 #[allow(clippy::disallowed_methods, reason = "the engine's only clock, for time limits")]
 pub(crate) fn now() -> Instant {
     Instant::now()

@@ -1,9 +1,9 @@
 //! Encryption at rest, as a layer over any engine.
 //!
 //! All data is encrypted with AES-256-GCM. Each log, run and register has a subkey of its own (HKDF-SHA256 of the data
-//! key). The nonce is derived from the position of the data, and the kind and position of the data are authenticated
-//! with it. So decryption fails for data that was moved, exchanged or shortened. Names, positions, lengths and register
-//! keys are not encrypted, because they contain no user names.
+//! key). In logs and runs, the nonce is derived from the position of the data. The kind and position of the data are
+//! authenticated, so decryption fails for data that was moved, exchanged or shortened. Names, positions, lengths and
+//! register keys are not encrypted, because they contain no user names.
 //!
 //! # Encrypted data, big-endian
 //!
@@ -27,7 +27,8 @@ pub use file::{decrypt_file, encrypt_file};
 use crate::Engine;
 use crate::keys::{DataKey, KeyError};
 
-/// Fills a buffer with random bytes, from the operating system or from a seeded generator of the simulator.
+/// A function that fills a buffer with random bytes, for the nonces of encrypted registers. The bytes come from the
+/// operating system, or from a seeded generator in the simulator.
 pub type Randomness = Arc<dyn Fn(&mut [u8]) + Send + Sync>;
 
 /// Returns an engine that encrypts all data before it passes the data to `engine`.

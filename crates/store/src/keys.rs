@@ -1,4 +1,5 @@
-//! The data key of a store, wrapped by the operator's master key.
+//! The data key, which encrypts all stored data, and the file that stores it. In that file the data key is *wrapped*:
+//! encrypted with the operator's master key.
 //!
 //! # The wrapped-key file, 80 bytes, all fields big-endian
 //!
@@ -34,12 +35,12 @@ pub struct DataKey {
     epoch: KeyEpoch,
 }
 
-/// Number of a data key. It is stored before all encrypted data, so that a later version can tell which data key to
-/// use.
+/// Number of a data key, beginning with 1. Each piece of encrypted data begins with this number, so that a future
+/// version of Iris with several data keys can tell which one decrypts it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct KeyEpoch(pub u32);
 
-/// Reason for which a wrapped data key cannot be used.
+/// Reason for which a data key cannot be encrypted with the master key, decrypted from its file, or used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum KeyError {
     #[error("not a wrapped data key: wrong length, magic or padding")]
@@ -102,7 +103,7 @@ impl DataKey {
         Ok(file)
     }
 
-    /// Decrypts the data key in the contents of a wrapped-key file.
+    /// Decrypts a data key with the master key. `file` is the contents of the key's file, as `wrap` has returned them.
     ///
     /// # Errors
     /// Any [`KeyError`].

@@ -1,4 +1,4 @@
-//! The trait of commit logs, and its types.
+//! The `Logs` trait, through which a storage engine stores commit logs, and the types of its results.
 
 use std::collections::BTreeSet;
 
@@ -17,8 +17,8 @@ pub trait Logs: Send + Sync {
     /// Appends one chunk durably at position `at`. The log has to be open, and `at` has to be the position after its
     /// last chunk. The first position is 1. Only one append per log may be under way at a time.
     ///
-    /// There is no answer "failed": the outcome is either known or in doubt. After a doubt the caller has to call
-    /// [`Self::resolve`], or to append the same chunk again, before any other call for this log.
+    /// An append never reports a plain failure: its outcome is either known or in doubt. After an append in doubt, the
+    /// caller's next call for this log has to be [`Self::resolve`], or another append of the same chunk.
     fn append(&self, log: LogId, at: Position, chunk: ChunkId, bytes: &[u8]) -> Appended;
 
     /// Finds out the outcome of an append in doubt. [`Resolved::Open`] means that the outcome is still unknown: the
@@ -28,8 +28,8 @@ pub trait Logs: Send + Sync {
     /// Any [`StoreError`]. The append is still in doubt.
     fn resolve(&self, log: LogId, at: Position, chunk: ChunkId) -> Result<Resolved, StoreError>;
 
-    /// Seals a log and returns its end. After this call no process can append to it any more. Sealing a sealed log
-    /// returns the same end. If no log has this id, an empty, sealed one is created.
+    /// Seals a log, so that no process can append to it any more. Returns the position and id of its last chunk.
+    /// Sealing a sealed log returns the same result. If no log has this id, an empty, sealed one is created.
     ///
     /// # Errors
     /// Any [`StoreError`]. Then it is unknown if the log is sealed. The caller can repeat the call.
@@ -48,8 +48,9 @@ pub trait Logs: Send + Sync {
         visit: &mut dyn FnMut(LogChunk<'_>) -> Result<(), StoreError>,
     ) -> Result<(), StoreError>;
 
-    /// Allows the engine to delete the chunks at positions before `before`. An engine may delete fewer, because it
-    /// frees whole segments. The end of the log remains known.
+    /// Allows the engine to delete the log's chunks at positions before `before`. An engine may keep some of them, for
+    /// example because it deletes only whole segments. The position and id of the last chunk remain known even if all
+    /// chunks are deleted.
     ///
     /// # Errors
     /// Any [`StoreError`]. Chunks from `before` on are never deleted.
@@ -61,8 +62,8 @@ pub trait Logs: Send + Sync {
     /// Any [`StoreError`].
     fn list(&self) -> Result<Vec<LogInfo>, StoreError>;
 
-    /// Returns the ids of the logs that an operator has cut at a damaged place, which loses the chunks after it. An
-    /// engine without a quarantine returns none.
+    /// Returns the ids of the logs that an operator has cut at a damaged place, which loses the chunks from there on.
+    /// The default implementation, for engines whose logs cannot be cut, returns an empty set.
     ///
     /// # Errors
     /// Any [`StoreError`].
@@ -76,8 +77,8 @@ pub trait Logs: Send + Sync {
 pub enum Appended {
     /// The chunk is durable.
     Committed,
-    /// The log is sealed without the chunk, so the chunk will never be in it. If the log's last chunk is the one to
-    /// append, the outcome is [`Appended::Committed`] instead.
+    /// The chunk was not appended, and never will be, because the log is sealed. Contains the end of the log. If the
+    /// log was sealed after an earlier attempt had appended this chunk, the outcome is [`Appended::Committed`] instead.
     Sealed(LogEnd),
     /// It is unknown if the chunk is or will be in the log. The caller has to find out: see [`Logs::resolve`].
     InDoubt(Doubt),
@@ -102,13 +103,13 @@ pub enum Doubt {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Resolved {
     Committed,
-    /// The log is sealed without the chunk.
+    /// The log was sealed before the chunk was appended, so the chunk will never be in it. Contains the end of the log.
     Sealed(LogEnd),
     /// The append is still in doubt: the chunk is not in the log, but may be appended later.
     Open,
 }
 
-/// The last chunk of a sealed log.
+/// End of a sealed log: the position and id of its last chunk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LogEnd {
     /// Position of the last chunk, or 0 if the log is empty.

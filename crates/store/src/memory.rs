@@ -36,7 +36,7 @@ impl MemoryEngine {
         Self::default()
     }
 
-    /// Returns this engine as the three traits of a storage engine. They share its contents.
+    /// Returns an `Engine` whose logs, runs and registers are stored in this engine in memory.
     #[must_use]
     pub fn engine(&self) -> Engine {
         Engine {
@@ -46,14 +46,14 @@ impl MemoryEngine {
         }
     }
 
-    /// Makes the next append return "in doubt" with the reason `doubt`. `outcome` says if and when the chunk gets into
-    /// the log. Each further call plans the result of one more append.
+    /// Makes the next append return `Appended::InDoubt` with the reason `doubt`. `outcome` says if and when the chunk
+    /// gets into the log nevertheless. Repeated calls are queued, and each affects one append.
     pub fn doubt_next_append(&self, outcome: DoubtOutcome, doubt: Doubt) {
         self.state().faults.appends.push_back(faults::AppendFault::Doubt { outcome, doubt });
     }
 
-    /// Makes the next append find the log sealed, as if another process had sealed it just before. Each further call
-    /// plans the result of one more append.
+    /// Makes the next append find the log sealed, as if another process had sealed it just before. Repeated calls are
+    /// queued, and each affects one append.
     pub fn seal_before_next_append(&self) {
         self.state().faults.appends.push_back(faults::AppendFault::SealedBefore);
     }

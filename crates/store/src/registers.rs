@@ -1,4 +1,4 @@
-//! The trait of registers, which are small values changed by compare-and-set.
+//! The `Registers` trait, through which a storage engine stores small values that are changed by compare-and-set.
 
 use bytes::Bytes;
 
@@ -66,8 +66,9 @@ impl Change {
 /// Outcome of a compare-and-set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Compared {
-    /// All registers were set. The version of each is now one more than expected.
+    /// All registers were set, and the version of each has grown by one.
     Set,
-    /// No register was set, because `key` has the version `found` instead of the expected one.
+    /// No register was set, because the register `key` does not have the expected version. `found` is its actual
+    /// version, or `None` if it was never set.
     Conflict { key: String, found: Option<Version> },
 }

@@ -1,35 +1,37 @@
-//! The trait of runs, and its types.
+//! The `Runs` trait, through which a storage engine stores sorted runs, and its types.
 
 use bytes::Bytes;
 use iris_types::{BlockRef, RunName, VnodeId};
 
 use crate::StoreError;
 
-/// Sorted runs. An engine sees a run as a named list of blocks that is written once, read block by block, and dropped
-/// as a whole. The caller knows the position of each block, so an engine needs no index of them.
+/// Storage of sorted runs. To an engine, a run is a named list of blocks that is written once, read block by block, and
+/// dropped as a whole. A reader passes the offset and length of each block, so an engine needs no index of blocks.
 pub trait Runs: Send + Sync {
     /// Writes several runs durably: after the call either all of them exist, or none. An engine on files writes them to
     /// one file.
     ///
-    /// [`StoreError::RunExists`] if a run has one of the names. An engine may refuse the name of a dropped run, too.
-    /// After any other error it is unknown if the runs exist. The caller can drop them, because no manifest names them
-    /// yet.
+    /// # Errors
+    /// [`StoreError::RunExists`] if a stored run already has the name of one of `runs`. An engine may refuse the name
+    /// of a dropped run, too. After any other error it is unknown if the runs exist. The caller can drop them, because
+    /// no manifest names them yet.
     fn put(&self, runs: &[NewRun]) -> Result<(), StoreError>;
 
-    /// Reads and verifies blocks. Returns one result per block, in the same order. Blocks that are neighbours in a run
-    /// should be neighbours in `blocks`, because they are read together.
+    /// Reads and verifies blocks of runs. Returns one result per block, in the order of `blocks`. Consecutive blocks of
+    /// a run should also be consecutive in `blocks`, so that the engine can fetch them with a single read.
     ///
     /// The error of a block is [`StoreError::NoSuchRun`], or [`StoreError::Corrupt`] if the block is damaged or not at
     /// the given position.
     fn get(&self, blocks: &[BlockRef]) -> Vec<Result<Bytes, StoreError>>;
 
-    /// Returns all runs.
+    /// Returns the name, vnode and size of every run that was not dropped.
     ///
     /// # Errors
     /// Any [`StoreError`].
     fn list(&self) -> Result<Vec<RunInfo>, StoreError>;
 
-    /// Drops runs. Ignores names that no run has. Their space may be freed later.
+    /// Deletes the runs with these names, so that they can no longer be read. Unknown names are ignored. The engine may
+    /// free the space of the runs later.
     ///
     /// # Errors
     /// Any [`StoreError`]. The caller can repeat the call.
@@ -44,14 +46,14 @@ pub trait Runs: Send + Sync {
         Ok(false)
     }
 
-    /// Frees space in files that contain mostly dropped runs: moves their other runs to new files and removes them.
-    /// Engines that store each run on its own have nothing to do.
+    /// Frees the disk space of dropped runs. Copies the remaining runs out of files that contain mostly dropped runs,
+    /// and then removes those files. Engines that store each run on its own have nothing to do.
     fn compact(&self) -> Result<(), StoreError> {
         Ok(())
     }
 }
 
-/// A run that is to be written.
+/// A run to be written with `Runs::put`: its vnode, its name, and the bytes of its blocks in order.
 #[derive(Clone, Debug)]
 pub struct NewRun {
     pub vnode: VnodeId,
@@ -60,7 +62,7 @@ pub struct NewRun {
 }
 
 impl NewRun {
-    /// Returns the position of each block in the run.
+    /// Returns the number, byte offset and length of each block of this run, with which `Runs::get` can read the block.
     pub fn places(&self) -> impl Iterator<Item = BlockRef> {
         let mut offset = 0;
         (0..).zip(&self.blocks).map(move |(number, block)| {

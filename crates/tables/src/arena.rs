@@ -2,7 +2,8 @@
 
 /// Size in bytes of an arena's first memory block. Each further block is twice as large as the one before.
 const FIRST_BLOCK_BYTES: usize = 1_024; // layout
-/// Size in bytes of an arena's largest memory block. Only a block for a single longer piece may be larger.
+/// Size in bytes at which an arena's memory blocks stop growing. A byte string that is longer gets a larger block of
+/// its own.
 const LAST_BLOCK_BYTES: usize = 64 * 1_024; // layout
 
 /// Memory for many short byte strings, called pieces. They are stored in large blocks and freed together.
@@ -19,7 +20,7 @@ pub(crate) struct Place {
 }
 
 impl Arena {
-    /// Stores two byte strings one after the other as one piece. Returns the position of the piece.
+    /// Stores the concatenation of `parts`, such as a key and its value, and returns its position.
     pub(crate) fn push(&mut self, parts: [&[u8]; 2]) -> Place {
         let length = parts.iter().map(|part| part.len()).sum();
         let has_room = |block: &Vec<u8>| block.capacity() - block.len() >= length;
@@ -39,14 +40,14 @@ impl Arena {
         Place { block: fits(number), start: fits(start) }
     }
 
-    /// Returns `length` bytes of the piece at `place`, after its first `skip` bytes.
+    /// Returns `length` bytes of the byte string stored at `place`, starting at its offset `skip`.
     pub(crate) fn get(&self, place: Place, skip: usize, length: usize) -> &[u8] {
         let start = place.start as usize + skip;
         let block = self.blocks.get(place.block as usize);
         block.and_then(|block| block.get(start..start + length)).unwrap_or_default()
     }
 
-    /// Returns `length` bytes of the piece at `place`, after its first `skip` bytes, for writing.
+    /// Returns a mutable slice of `length` bytes of the byte string stored at `place`, starting at its offset `skip`.
     pub(crate) fn get_mut(&mut self, place: Place, skip: usize, length: usize) -> &mut [u8] {
         let start = place.start as usize + skip;
         let block = self.blocks.get_mut(place.block as usize);

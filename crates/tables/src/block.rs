@@ -17,25 +17,26 @@ use bytes::Bytes;
 
 use crate::codec::{Reader, put_varint};
 
-/// Number of rows in a group. Only the first row of a group contains its whole key. Each other row leaves out the
-/// beginning that its key shares with the key before.
+/// Number of consecutive rows of a block that are prefix-compressed together as a group. The first row of a group has
+/// its whole key. Each other row omits the bytes that its key shares with the previous key.
 const GROUP_ROWS: usize = 16;
 const GROUP_BYTES: usize = 2;
 const COUNT_BYTES: usize = 2;
-/// Upper limit of the bytes that a row takes besides its key and value: three lengths, and a part of the two bytes that
-/// each group has at the end of the block.
+/// Upper bound of the bytes that a row takes in a block besides its key and value: three lengths, and the offset of a
+/// new group.
 const ROW_OVERHEAD_BYTES: usize = 12;
 
-/// The contents of a block contradict themselves. The text describes the problem.
+/// Error for a block that cannot be decoded. The text describes the problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Malformed(pub(crate) &'static str);
 
 const BAD_GROUP: Malformed = Malformed("a group of rows that is not where the block says");
-/// Length that few keys exceed. It is only used to allocate memory once.
+/// Length in bytes that few keys exceed. It only sets the initial capacity of the buffer for decoded keys.
 const USUAL_KEY_BYTES: usize = 64; // layout
 const BAD_ROW: Malformed = Malformed("a row that is longer than its block");
 
-/// Builds one block after the other from rows in ascending order of their keys.
+/// Encoder of blocks of rows. Rows have to be added in ascending order of their keys, and it is reused for one block
+/// after the other.
 #[derive(Default)]
 pub(crate) struct BlockWriter {
     bytes: Vec<u8>,
@@ -59,7 +60,7 @@ impl BlockWriter {
         self.bytes.len() + self.groups.len() + COUNT_BYTES
     }
 
-    /// Returns `true` if the block is no longer than `capacity` bytes after this row is added.
+    /// Returns `true` if the block would be at most `capacity` bytes long with this row added.
     pub(crate) const fn has_room(&self, key: &[u8], value: &[u8], capacity: usize) -> bool {
         self.length() + ROW_OVERHEAD_BYTES + key.len() + value.len() <= capacity
     }
@@ -95,7 +96,7 @@ impl BlockWriter {
     }
 }
 
-/// A block of rows that is read.
+/// An encoded block of rows that was opened for reading.
 #[derive(Clone, Debug)]
 struct Block {
     bytes: Bytes,
@@ -116,7 +117,7 @@ impl Block {
         self.bytes.get(at..at + GROUP_BYTES)?.first_chunk().map(|start| u16::from_be_bytes(*start).into())
     }
 
-    /// Returns the rows of a group as bytes, and the offset at which they begin in the block.
+    /// Returns the offset in the block at which the group of rows number `group` begins, and the group's encoded rows.
     fn group(&self, group: usize) -> Result<(usize, &[u8]), Malformed> {
         let start = self.start(group).ok_or(BAD_GROUP)?;
         let end = if group + 1 < self.groups { self.start(group + 1) } else { Some(self.end) };
@@ -133,8 +134,8 @@ impl Block {
         first().ok_or(BAD_ROW)
     }
 
-    /// Returns the number of the last group of rows whose first key is not greater than `key`. Returns 0 if there is
-    /// none.
+    /// Returns the index of the only group of rows that may contain `key`: the last one whose first key is not greater
+    /// than `key`, or 0 if there is none.
     fn group_of(&self, key: &[u8]) -> Result<usize, Malformed> {
         let (mut low, mut high) = (0, self.groups);
         while high - low > 1 {
@@ -145,7 +146,7 @@ impl Block {
     }
 }
 
-/// A position at a row of a block. The block is decoded in groups of 16 rows, and the group with this row is in memory.
+/// A cursor over the rows of one block. It decodes one group of 16 rows at a time.
 #[derive(Clone, Debug)]
 pub(crate) struct Rows {
     block: Block,
@@ -163,25 +164,25 @@ struct Row {
 }
 
 impl Rows {
-    /// Returns a position at the first row of the block.
+    /// Returns a cursor at the first row of the block.
     pub(crate) fn first(block: Bytes) -> Result<Self, Malformed> {
         Self::at_group(Block::open(block)?, 0)
     }
 
-    /// Returns a position at the last row of the block.
+    /// Returns a cursor at the last row of the block.
     pub(crate) fn last(block: Bytes) -> Result<Self, Malformed> {
         let block = Block::open(block)?;
         let last = block.groups - 1;
         Self::at_group(block, last).map(Self::at_end)
     }
 
-    /// Returns a position at the first row whose key is not less than `key`, or `None` if all keys are less.
+    /// Returns a cursor at the first row whose key is not less than `key`, or `None` if all keys are less.
     pub(crate) fn at_or_after(block: Bytes, key: &[u8]) -> Result<Option<Self>, Malformed> {
         let (mut rows, less) = Self::search(block, key)?;
         Ok((less < rows.rows.len() || rows.enter(rows.group.checked_add(1))?).then_some(rows))
     }
 
-    /// Returns a position at the last row whose key is less than `key`, or `None` if no key is less.
+    /// Returns a cursor at the last row whose key is less than `key`, or `None` if no key is less.
     pub(crate) fn before(block: Bytes, key: &[u8]) -> Result<Option<Self>, Malformed> {
         let (mut rows, less) = Self::search(block, key)?;
         if let Some(place) = less.checked_sub(1) {
@@ -191,7 +192,7 @@ impl Rows {
         Ok(rows.enter(rows.group.checked_sub(1))?.then(|| rows.at_end()))
     }
 
-    /// Returns a position at the last row whose key is not greater than `key`, or `None` if all keys are greater.
+    /// Returns a cursor at the last row whose key is not greater than `key`, or `None` if all keys are greater.
     pub(crate) fn at_or_before(block: Bytes, key: &[u8]) -> Result<Option<Self>, Malformed> {
         let (mut rows, less) = Self::search(block, key)?;
         if rows.key() == key && less < rows.rows.len() {
@@ -242,8 +243,8 @@ impl Rows {
         (Bytes::copy_from_slice(self.key()), self.block.bytes.slice_ref(self.value()))
     }
 
-    /// Returns a position in the only group of rows that may contain `key`, and the number of rows in that group with
-    /// smaller keys. The position is right after those rows.
+    /// Returns a cursor in the only group of rows that may contain `key`, and the number of rows in that group with
+    /// smaller keys. The cursor is just after those rows, which may be past the end of the group.
     fn search(block: Bytes, key: &[u8]) -> Result<(Self, usize), Malformed> {
         let block = Block::open(block)?;
         let group = block.group_of(key)?;

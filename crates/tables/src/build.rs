@@ -36,8 +36,8 @@ pub(crate) type RunNames<'a> = dyn FnMut() -> RunName + 'a;
 /// Builds runs from rows in strictly ascending order of their keys. Many rows become several runs of the same age,
 /// called parts, with ascending keys.
 pub(crate) struct RunBuilder {
-    /// Properties of the next run that the builder will begin. The name is a placeholder of zeros: a run gets its name
-    /// when it begins.
+    /// Template for the metadata of the next run. Its name is all zeros, and is replaced when the run gets its first
+    /// row.
     next: RunMeta,
     part: Option<PartBuilder>,
 }
@@ -50,7 +50,8 @@ impl RunBuilder {
         Self { next, part: None }
     }
 
-    /// Adds a row. If the current run is full, begins a new run with this row and returns the full one.
+    /// Adds a row. If the current run is full, returns it and begins a new run with this row, named by `names`.
+    /// Otherwise returns `None`.
     pub(crate) fn push(&mut self, names: &mut RunNames<'_>, key: &[u8], value: &[u8]) -> Option<BuiltRun> {
         let finished = self.part.take_if(|part| part.is_full(key, value)).map(PartBuilder::finish);
         let part = self.part.get_or_insert_with(|| {
@@ -62,7 +63,7 @@ impl RunBuilder {
         finished
     }
 
-    /// Returns the last run, or `None` if no row was added.
+    /// Finishes and returns the run that is being filled, or `None` if no row was ever added.
     pub(crate) fn finish(self) -> Option<BuiltRun> {
         self.part.map(PartBuilder::finish)
     }
@@ -72,8 +73,8 @@ impl RunBuilder {
 pub(crate) struct PartBuilder {
     meta: RunMeta,
     blocks: Vec<Bytes>,
-    /// Block of rows that is being filled. The index will list it under the key `separator`, with a filter over
-    /// `prefixes`.
+    /// Block of rows that is being filled. The run's index will list it under the key `separator`, and add the key
+    /// prefixes in `prefixes` to its Bloom filter.
     rows: BlockWriter,
     separator: Vec<u8>,
     prefixes: Vec<PrefixHash>,

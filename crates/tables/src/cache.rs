@@ -13,10 +13,10 @@ const ENTRY_OVERHEAD_BYTES: usize = 128;
 
 type BlockId = (RunName, u32);
 
-/// A cache of blocks with a limit for their total size. It has no lock of its own.
+/// A cache of run blocks with a limit for their total size. It does no locking.
 ///
-/// If the cache is full, it evicts blocks by the clock algorithm: a hand moves around and removes each block that was
-/// not requested since it last passed. Blocks of an index survive one more pass than blocks of rows.
+/// It evicts blocks by the clock algorithm: a hand moves around the cache and removes each block that was not requested
+/// since it last passed. Blocks of a run's index survive one more pass than blocks of rows.
 ///
 /// Dropping a run leaves its blocks in the cache. Nobody requests them again, because names of runs are not reused, so
 /// they are soon evicted.
@@ -26,7 +26,7 @@ pub struct BlockCache {
     bytes: usize,
     places: HashMap<BlockId, usize, FixedState>,
     entries: Vec<Option<Entry>>,
-    /// Indexes of the unused items in `entries`.
+    /// Indexes of the empty slots in `entries`, which new blocks reuse.
     free: Vec<usize>,
     hand: usize,
 }
@@ -36,7 +36,7 @@ struct Entry {
     id: BlockId,
     block: Bytes,
     kind: BlockKind,
-    /// Number of times that the cache still spares this block when it looks for blocks to evict.
+    /// Number of passes of the clock algorithm's hand that this block still survives. Each lookup resets it.
     rounds: u8,
 }
 
@@ -106,7 +106,7 @@ impl BlockCache {
     }
 }
 
-/// Returns how often a block of this kind is spared from eviction although nobody requests it.
+/// Returns the number of passes of the clock algorithm's hand that a new block of this kind survives without a lookup.
 const fn rounds(kind: BlockKind) -> u8 {
     match kind {
         BlockKind::Index => 1,

@@ -17,7 +17,7 @@ const LZ4: u8 = 1;
 const LZ4_HEADER_BYTES: usize = 5;
 
 /// Converts a block to the form in which it is stored. The block is compressed if that saves at least an eighth of its
-/// size. Encrypted messages cannot be compressed, and the attempt costs little.
+/// size. Otherwise, as with encrypted message bodies, it is stored as it is.
 pub(crate) fn pack(plain: &[u8]) -> Bytes {
     let compressed = (plain.len() <= COMPRESSED_BLOCK_BYTES_MAX).then(|| compress(plain));
     if let Some(compressed) = compressed.filter(|stored| stored.len() < plain.len() - plain.len() / 8) {

@@ -32,8 +32,8 @@ impl KeyRange<'_> {
 pub(crate) struct Range<'a> {
     pub(crate) keys: KeyRange<'a>,
     pub(crate) direction: Direction,
-    /// Hash of the prefix that all keys of the range have in common, with which filters exclude runs. `None` if the
-    /// keys may have different prefixes.
+    /// Hash of the prefix that all keys of the range share. It is tested against Bloom filters to skip runs. `None` if
+    /// the keys may have different prefixes.
     pub(crate) prefix: Option<PrefixHash>,
 }
 
@@ -44,7 +44,7 @@ impl<'a> Range<'a> {
     }
 }
 
-/// A position at a row in one sequence of runs. It visits only rows in `range`.
+/// A cursor over the rows of one sequence of runs. It visits only rows in `range`.
 pub(crate) struct Cursor<'a> {
     sequence: Sequence<'a>,
     /// Index in `sequence` of the run to open after the current one, or `None` after the last run.
@@ -115,8 +115,8 @@ impl<'a> Cursor<'a> {
         self.at.is_none()
     }
 
-    /// Moves to the first row in the next block that has rows of the range. Opens the next run if necessary. Returns
-    /// `false` if there is no such row.
+    /// Moves the cursor into the next block that may have rows of the range, and opens the next run if necessary.
+    /// Returns `false` if no such block is left.
     fn enter_next_block(&mut self) -> Result<bool, TableError> {
         loop {
             if let Some((at, block)) = self.row_blocks.as_mut().map_or(Ok(None), RowBlocks::next)? {
@@ -137,7 +137,8 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Opens the next run of the sequence. Returns `false` if neither this run nor later ones have rows of the range.
+    /// Opens the next run of the sequence in the direction of the range. Returns `false` if there is none, or if it
+    /// lies beyond the range.
     fn enter_next_part(&mut self) -> Result<bool, TableError> {
         let part = self.next_part.and_then(|part| Some((part, self.sequence.parts.get(part)?)));
         let Some((part, run)) = part else { return Ok(false) };
@@ -200,8 +201,8 @@ impl<'a> Merged<'a> {
         Ok(Some(seen))
     }
 
-    /// Returns the index of the cursor whose row comes first. If several cursors have the same key, returns that of the
-    /// newest run.
+    /// Returns the index of the cursor whose row comes first in the direction of the scan. Among equal keys the cursor
+    /// of the newest sequence wins. `None` if no cursor is left.
     fn first_place(&self) -> Option<usize> {
         let keys = self.cursors.iter().map(Cursor::key).enumerate();
         let first = keys.reduce(|first, other| match self.direction.compare(other.1, first.1) {

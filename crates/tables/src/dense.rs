@@ -14,17 +14,17 @@ use crate::{Blocks, Direction, Limit, RunSet, Table, TableError};
 #[derive(Debug, PartialEq, Eq)]
 pub struct DensePage {
     pub rows: Vec<(Bytes, Bytes)>,
-    /// `true` if all runs were read for the page, because a row was missing in the few runs that should contain the
-    /// page.
+    /// `true` if the page had to be read by a slower scan of all runs, because a row was not in the run in which it was
+    /// expected.
     pub has_read_all_runs: bool,
 }
 
-/// The rows of a page that were collected so far, while one run after the other is read.
+/// Collector of a page of consecutively numbered rows, which reads one run after the other.
 struct DenseRows {
     page: Page,
     direction: Direction,
-    /// `next` is the number (a seq or an offset) of the next row to collect, and `end` is the first number beyond the
-    /// range. Each is `None` if there is no such number, for example below 0 when reading backward.
+    /// Number (seq or offset) of the next row to collect. `end` is the first number beyond the range. Each is `None` if
+    /// there is no such number, for example below 0 when reading backward.
     next: Option<u64>,
     end: Option<u64>,
 }
@@ -85,7 +85,7 @@ impl DenseRows {
 
 impl RunSet {
     /// Returns the same rows as [`Self::scan`], but reads no more runs than necessary. Each key has to consist of a
-    /// prefix and a number of 8 bytes, and no number of the range may be missing in the runs.
+    /// prefix and an 8-byte number. It falls back to all runs unless every number of the page is present.
     ///
     /// # Errors
     /// As [`Self::scan`].

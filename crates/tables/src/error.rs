@@ -15,7 +15,7 @@ pub trait Blocks {
 /// Type of a block's contents. A cache keeps blocks of an index longer than blocks of rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BlockKind {
-    /// Part of an index. One such block leads to many keys, so it is worth caching for longer.
+    /// A block of a run's index. Lookups of many keys pass through it, so a cache keeps it longer.
     Index,
     Rows,
 }
@@ -34,7 +34,8 @@ pub enum BlockError {
     Io(String),
 }
 
-/// Reason for which rows cannot be read. Other runs and blocks may be readable.
+/// Reason why a read of rows has failed. It names the block that failed, and other blocks and runs may still be
+/// readable.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TableError {
     /// The block is damaged. A retry does not help, so an operator has to act.

@@ -1,23 +1,22 @@
-//! Filters over the prefixes of the keys in a run (`prefix.rs`). A filter says "certainly not in this run" or
-//! "possibly".
+//! Bloom filters over the prefixes of the keys in a run (`prefix.rs`). They let a lookup skip runs that certainly have
+//! no row with its prefix.
 //!
-//! It is a blocked Bloom filter. Each prefix belongs to one line of 512 bits, the size of a cache line, and sets seven
-//! bits in it. The upper half of the prefix's hash chooses the line, and seven pieces of nine bits of another hash
-//! choose the bits. Hash and layout are stored, so they must not change without a new format.
+//! The filter is a blocked Bloom filter. Each prefix sets seven bits in one line of 512 bits, the size of a cache line.
+//! The upper half of the prefix's hash chooses the line, and seven 9-bit pieces of a second hash choose the bits.
+//! Filters are stored, so hash and layout must not change without a new format.
 
 use iris_types::limits::FILTER_BITS_PER_PREFIX;
 
 const LINE_BYTES: usize = 64;
 const BITS_PER_PREFIX: usize = 7;
 
-/// Hash of a prefix. It is computed once and compared with the filters of many runs.
+/// Hash of a key's prefix. A lookup computes it once, and tests it against the Bloom filters of many runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct PrefixHash(u64);
 
 impl PrefixHash {
-    /// Hashes a prefix, eight bytes at a time, by multiplications with constants of MurmurHash3's 64-bit finalizer and
-    /// of the golden ratio. The hash need not resist attacks: a name that is made to collide only causes the read of
-    /// one more block.
+    /// Hashes the prefix of a key. The hash is not cryptographic, because a deliberate collision only causes the read
+    /// of one more block. Its constants are from MurmurHash3's 64-bit finalizer and the golden ratio.
     pub(crate) fn of(prefix: &[u8]) -> Self {
         let mut state = (prefix.len() as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let (words, rest) = prefix.as_chunks::<8>();
@@ -42,12 +41,12 @@ impl PrefixHash {
     }
 }
 
-/// Returns the length in bytes of a filter for this number of prefixes.
+/// Returns the length in bytes of a Bloom filter for this number of key prefixes.
 pub(crate) const fn length(prefixes: usize) -> usize {
     prefixes.saturating_mul(FILTER_BITS_PER_PREFIX).div_ceil(LINE_BYTES * 8) * LINE_BYTES
 }
 
-/// Builds a filter that contains the prefixes with these hashes.
+/// Builds a Bloom filter that contains the key prefixes with these hashes.
 pub(crate) fn build(hashes: &[PrefixHash]) -> Vec<u8> {
     let mut filter = vec![0; length(hashes.len())];
     let lines = filter.len() / LINE_BYTES;
@@ -62,8 +61,8 @@ pub(crate) fn build(hashes: &[PrefixHash]) -> Vec<u8> {
     filter
 }
 
-/// Returns `false` if the filter certainly does not contain the prefix. An empty filter returns `true` for every
-/// prefix.
+/// Returns `false` if the Bloom filter certainly does not contain the prefix with this hash. A filter of zero bytes
+/// returns `true` for every prefix.
 pub(crate) fn may_contain(filter: &[u8], hash: PrefixHash) -> bool {
     let lines = filter.len() / LINE_BYTES;
     if lines == 0 {

@@ -22,8 +22,8 @@ use crate::filter::{self, PrefixHash};
 #[derive(Clone, Debug)]
 pub(crate) struct Node {
     pub(crate) filter: Bytes,
-    /// Block with one row for each child of the node, which says where the child is. In the root of a run that has only
-    /// one block of rows, it is that block itself.
+    /// Encoded block with one row per child of the node, whose value is the child's position. If the whole run has only
+    /// one block of rows, the top node holds that block here instead.
     pub(crate) rows: Bytes,
 }
 
@@ -34,13 +34,15 @@ impl Node {
         Ok(Self { filter: bytes.slice_ref(filter), rows: bytes.slice(bytes.len() - reader.left()..) })
     }
 
-    /// Returns `false` if no row below the node has this prefix. Without a `prefix` returns `true`.
+    /// Returns `false` if the node's Bloom filter shows that no row below the node has this key prefix. Returns `true`
+    /// if `prefix` is `None`.
     pub(crate) fn may_contain(&self, prefix: Option<PrefixHash>) -> bool {
         prefix.is_none_or(|prefix| filter::may_contain(&self.filter, prefix))
     }
 }
 
-/// Decodes the position of a child block from the value of its row in `parent`.
+/// Decodes the position of a child block of the index node `parent`. `value` is the value of the child's row in that
+/// node.
 pub(crate) fn read_child(parent: BlockRef, value: &[u8]) -> Result<BlockRef, Malformed> {
     let mut reader = Reader::new(value);
     let mut child = || {
@@ -52,13 +54,13 @@ pub(crate) fn read_child(parent: BlockRef, value: &[u8]) -> Result<BlockRef, Mal
     child().filter(|child| child.number < parent.number).ok_or(Malformed("an index that names no block"))
 }
 
-/// Collects the children of a node of the index until the node is full.
+/// Builder of the nodes of a run's index. It collects the children of one node at a time.
 #[derive(Default)]
 pub(crate) struct NodeWriter {
     children: BlockWriter,
     prefixes: Vec<PrefixHash>,
-    /// Key under which the parent node lists this node. It is as short as possible, but greater than all keys before
-    /// the node.
+    /// Key under which the parent node lists this node. It is greater than all keys of earlier nodes, and not greater
+    /// than this node's first key.
     pub(crate) separator: Vec<u8>,
 }
 
@@ -67,8 +69,8 @@ impl NodeWriter {
         self.children.is_empty()
     }
 
-    /// Returns `true` if the node does not become too large when a child is added whose rows have this number of
-    /// different prefixes.
+    /// Returns `true` if the node stays within `INDEX_BLOCK_BYTES` when a child is added under the key `separator`.
+    /// `prefixes` is the number of key prefixes that the child adds to the node's Bloom filter.
     pub(crate) fn has_room(&self, separator: &[u8], prefixes: usize) -> bool {
         let filter = filter::length(self.prefixes.len() + prefixes);
         self.children.has_room(separator, &[0; CHILD_BYTES_MAX], INDEX_BLOCK_BYTES.saturating_sub(filter))
@@ -93,7 +95,7 @@ impl NodeWriter {
     }
 }
 
-/// Upper limit of the bytes that encode the position of a child block. A run has less than 2^32 bytes.
+/// Upper bound of the encoded size of a child block's position in bytes: three varints of at most 5 bytes each.
 const CHILD_BYTES_MAX: usize = 15; // layout
 
 pub(crate) fn put_node(into: &mut Vec<u8>, prefixes: &[PrefixHash], rows: &[u8]) {

@@ -30,11 +30,12 @@ pub struct RunMeta {
     /// Number of merges that the run is the result of: 0 for a run that was built from a memory table. A merge returns
     /// runs one level above the highest of its inputs.
     pub level: u8,
-    /// Number that orders a vnode's runs in time; a greater one is newer. A flush gives its runs the next number, and a
-    /// merge's result has the greatest number of its inputs. If several runs have a key, the row in the newest one
-    /// counts.
+    /// Number that orders a vnode's runs in time: a newer run has a greater age. A flush gives its runs the next
+    /// number, and a merge's result gets the greatest number of its inputs. If several runs have a row with the same
+    /// key, that of the newest run is valid.
     pub age: u64,
-    /// Index of the run among the runs of the same age. Their keys ascend with this index.
+    /// Index of the run in its sequence, the runs that one flush or merge has written for a table and time window. Runs
+    /// with a greater index have greater keys.
     pub part: u16,
     pub rows: u64,
     /// Number of blocks in the run, including those of the index and the root.
@@ -88,9 +89,8 @@ impl Manifest {
         Self { runs }
     }
 
-    /// Returns a copy of the manifest in which the result of a merge replaces the merged runs. Returns `None` if one of
-    /// them has been removed meanwhile, because its time window has expired. Then the result of the merge is not
-    /// needed.
+    /// Returns a copy of the manifest in which the runs `by` replace the inputs of the merge `plan`. Returns `None` if
+    /// an input has expired and was removed meanwhile. The caller then discards the result of the merge.
     #[must_use]
     pub fn replace(&self, plan: &MergePlan, by: impl IntoIterator<Item = RunMeta>) -> Option<Self> {
         let is_whole = plan.inputs.iter().all(|input| self.run(*input).is_some());

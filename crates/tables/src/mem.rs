@@ -39,12 +39,12 @@ type KeepRow<'a> = dyn FnMut(Table, &[u8], &[u8]) -> bool + 'a;
 #[derive(Debug)]
 struct Rows {
     rows: Vec<MemRow>,
-    /// Finds rows by key: for the hash of each key, the index in `rows` of the first row whose key has this hash.
-    /// `None` for a table whose keys are not looked up one by one. Such a table may have several rows with the same
-    /// key, of which the last counts. With an index, there is only one row for each key.
+    /// Hash index for lookups by key: it maps a key's hash to the index in `rows` of the first row with that hash.
+    /// `None` for a table that is usually read in ranges. Without it, `rows` may have several rows with the same key,
+    /// of which the last is valid.
     index: Option<Index>,
-    /// Ends of values that are not copied into the arena, such as large message bodies: see [`MemTable::put_shared`].
-    /// Each comes with the index of its row in `rows`, and they are sorted by it.
+    /// Trailing parts of values that are shared instead of copied into the arena, such as large message bodies. See
+    /// [`MemTable::put_shared`]. Each comes with the index of its row in `rows`, by which the list is sorted.
     shared: Vec<(u32, Bytes)>,
     order: Mutex<Order>,
 }
@@ -62,13 +62,12 @@ struct MemRow {
     next: u32,
 }
 
-/// The order of a table's rows by key, as their indexes. It is updated only when it is needed, so it may lack the rows
-/// that were added last.
+/// The indexes of a table's rows, sorted by key. Sorting is lazy, so the most recently added rows may be missing.
 #[derive(Debug, Default)]
 struct Order {
     sorted: Vec<u32>,
-    /// Number of rows that the table had when `sorted` was last updated. Rows from this index on still have to be
-    /// sorted in.
+    /// Number of rows that the table had when `sorted` was last updated. Rows from this index on are not in `sorted`
+    /// yet.
     seen: usize,
 }
 
@@ -106,15 +105,15 @@ impl MemTable {
         Self::default()
     }
 
-    /// Sets a row, and replaces a former value of its key. Each call for a key has to name the same window. Tables that
-    /// do not expire ignore the window.
+    /// Inserts a row, or replaces the value of an existing key. `window` is the day to which the row belongs, and has
+    /// to be the same in each call for a key. Tables without time windows ignore it.
     pub fn put(&mut self, table: Table, window: Window, key: &[u8], value: &[u8]) {
         let rows = &mut self.tables[table.place()];
         self.bytes += rows.put(&mut self.arena, table.window(window), key, value);
     }
 
-    /// Sets a row like [`Self::put`]. Its value is `value` followed by `shared`. Several rows can share the memory of
-    /// `shared`. Only allowed in tables in which each key is set once.
+    /// Inserts a row like [`Self::put`], with `value` followed by `shared` as its value. `shared` is not copied, so
+    /// several rows can share its memory. Only allowed in tables in which each key is written once.
     pub fn put_shared(&mut self, table: Table, window: Window, key: &[u8], value: &[u8], shared: &Bytes) {
         let rows = &mut self.tables[table.place()];
         if rows.index.is_some() {
@@ -161,7 +160,8 @@ impl MemTable {
         self.rows(table).ordered(&self.arena).sorted.len()
     }
 
-    /// Builds a run for each table and window with rows. `age` has to be greater than that of any older run.
+    /// Builds runs from all rows, separately for each table and time window. `names` returns a name for each new run.
+    /// `age` has to be greater than the ages of the vnode's existing runs.
     pub fn build_runs(&self, names: &mut dyn FnMut() -> RunName, age: u64) -> Vec<BuiltRun> {
         self.build_runs_where(names, age, &mut |_, _, _| true)
     }
@@ -214,7 +214,8 @@ impl Rows {
         Self { rows: Vec::new(), index, shared: Vec::new(), order: Mutex::default() }
     }
 
-    /// Sets a row. Returns the number of bytes by which the memory table has grown.
+    /// Inserts a row, or replaces the value of its key. Returns the number of bytes by which the memory table has
+    /// grown.
     fn put(&mut self, arena: &mut Arena, window: Window, key: &[u8], value: &[u8]) -> usize {
         let length = |bytes: &[u8]| u32::try_from(bytes.len()).unwrap_or(u32::MAX);
         let place = u32::try_from(self.rows.len()).unwrap_or(NONE);

@@ -8,8 +8,7 @@ use crate::build::RunBuilder;
 use crate::cursor::{KeyRange, Merged, Range};
 use crate::{Blocks, BuiltRun, Direction, MergePlan, RunSet, Table, TableError};
 
-/// A merge that is under way. It returns its result as one run after the other, so that a large merge needs little
-/// memory.
+/// A merge that is under way. It yields the new runs one at a time, so that a large merge needs little memory.
 pub struct RunMerger<'a> {
     table: Table,
     drops_removed: bool,
@@ -17,11 +16,11 @@ pub struct RunMerger<'a> {
     builder: Option<RunBuilder>,
 }
 
-/// Function that returns `true` if the row with this key and value is kept in the result.
+/// Function that gets the key and value of a row, and returns `true` if a merge has to keep that row.
 pub type KeepRow<'a> = dyn FnMut(&[u8], &[u8]) -> bool + 'a;
 
 impl<'a> RunMerger<'a> {
-    /// Opens the runs that a plan names.
+    /// Begins the merge that `plan` describes, by opening its input runs in `set`.
     ///
     /// # Errors
     /// [`TableError`] if one of the runs cannot be read.

@@ -19,7 +19,7 @@ use iris_types::limits::{
 use crate::sequence::continues;
 use crate::{Manifest, RunMeta, Table, Window};
 
-/// A merge to do: runs of the same table and window that follow each other in age.
+/// A planned merge. Its inputs are runs of one table and time window with consecutive ages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MergePlan {
     pub inputs: Vec<RunName>,
@@ -29,12 +29,12 @@ pub struct MergePlan {
     pub level: u8,
     /// Total size of the inputs in bytes.
     pub bytes: u64,
-    /// `true` if the inputs include the oldest runs of the table and window. Then the merge drops rows that say that a
-    /// key was removed, because no older run has a value for the key.
+    /// `true` if the inputs include the oldest runs of the table and time window. The merge then drops tombstones (rows
+    /// that mark a key as removed), because no older value can reappear.
     pub has_oldest: bool,
 }
 
-/// Runs of the same age, with their total size.
+/// One sequence of runs, with its total size in bytes. Merges take whole sequences.
 #[derive(Clone, Copy)]
 struct Parts<'a> {
     runs: &'a [RunMeta],
@@ -63,7 +63,8 @@ pub fn plan_merges(manifest: &Manifest) -> Vec<MergePlan> {
     plans
 }
 
-/// Returns the runs of a table whose time windows are earlier than `before`. A table without time windows has none.
+/// Returns the names of the runs of `table` whose time windows are earlier than `before`. The result is empty for a
+/// table without time windows.
 #[must_use]
 pub fn expired(manifest: &Manifest, table: Table, before: Window) -> Vec<RunName> {
     let runs = manifest.runs().iter().filter(|run| run.table == table && table.is_windowed());
@@ -94,8 +95,9 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
     })
 }
 
-/// Chooses the sequences to merge in a table in which new rows replace old ones. These are all sequences if the newer
-/// ones are large enough compared to the oldest, and otherwise newer ones of the same merge level.
+/// Chooses the sequences to merge in a table in which new rows replace old ones. If the newer sequences together are
+/// large enough compared to the oldest, it is merged with them. Otherwise only newer sequences of one level are merged.
+/// `None` if no merge is due.
 fn plan_replaced<'a, 'b>(sequences: &'a [Parts<'b>]) -> Option<&'a [Parts<'b>]> {
     let (oldest, newer) = sequences.split_first()?;
     if weight(newer) >= oldest.bytes / REPLACED_MERGE_RATIO_MAX {
@@ -105,9 +107,9 @@ fn plan_replaced<'a, 'b>(sequences: &'a [Parts<'b>]) -> Option<&'a [Parts<'b>]> 
     }
 }
 
-/// Chooses the sequences to merge in a time window that is over. The result begins with the oldest sequence that is not
-/// too large compared to all newer ones, so that a few late rows do not cause a rewrite of the whole window. The newest
-/// sequences are left out if the merge would become too large.
+/// Chooses the sequences to merge in a time window that has ended. Old sequences that are much larger than all newer
+/// ones together are skipped, so that a few late rows do not cause a rewrite of the whole window. The newest sequences
+/// are left out if the merge would exceed `MERGE_BYTES_MAX`.
 fn plan_over<'a, 'b>(sequences: &'a [Parts<'b>]) -> Option<&'a [Parts<'b>]> {
     let mut tails = (0..sequences.len().saturating_sub(1)).filter_map(|first| sequences.get(first..));
     let is_worth = |tail: &&[Parts<'_>]| {
@@ -119,14 +121,15 @@ fn plan_over<'a, 'b>(sequences: &'a [Parts<'b>]) -> Option<&'a [Parts<'b>]> {
     (0..=tail.len()).rev().find(fits).and_then(|count| tail.get(..count))
 }
 
-/// Chooses the sequences to merge by their merge level: those of the lowest level that has at least `runs_min` of them.
+/// Chooses adjacent sequences of one level to merge: those of the lowest level that has at least `runs_min` of them.
+/// `None` if no level has that many.
 fn plan_level<'a, 'b>(sequences: &'a [Parts<'b>], runs_min: usize) -> Option<&'a [Parts<'b>]> {
     let levels = sequences.chunk_by(|one, other| one.level() == other.level());
     let enough = levels.filter(|level| level.len() >= runs_min);
     enough.min_by_key(|level| level.first().map(Parts::level)).map(bounded)
 }
 
-/// Returns only as many sequences as one merge may read, beginning with the oldest.
+/// Returns the oldest `MERGE_RUNS_MAX` of `sequences`, which is as many as one merge may read.
 fn bounded<'a, 'b>(sequences: &'a [Parts<'b>]) -> &'a [Parts<'b>] {
     sequences.get(..MERGE_RUNS_MAX).unwrap_or(sequences)
 }

@@ -5,12 +5,12 @@ use iris_types::Timestamp;
 
 use crate::{Table, Window};
 
-/// Length of a conversation id and of a message id.
+/// Length in bytes of a conversation id, and also of a message id.
 const ID_BYTES: usize = 16;
 
-/// Returns the part at the start of a key that names the user or conversation of the row. In [`Table::MessageIds`] it
-/// is the message id, and in [`Table::ConversationLists`] user and conversation, because most lookups there are for a
-/// conversation that the user does not have yet. Returns `None` in [`Table::Pending`], which is always read as a whole.
+/// Returns the prefix of a key for Bloom filters, which is usually the row's user or conversation. In
+/// [`Table::MessageIds`] it is the message id, and in [`Table::ConversationLists`] the user and the conversation
+/// together. Returns `None` in [`Table::Pending`], which is always read as a whole.
 pub(crate) fn prefix_of(table: Table, key: &[u8]) -> Option<&[u8]> {
     // A key without a zero byte consists of a name only.
     (table != Table::Pending).then(|| whole_prefix(table, key).unwrap_or(key))
@@ -26,8 +26,8 @@ pub(crate) fn prefix_of_range<'a>(table: Table, from: &'a [u8], to: &[u8]) -> Op
     (is_next_prefix || to.starts_with(prefix)).then_some(prefix)
 }
 
-/// Returns the prefix of a key, or `None` if the key does not show where the prefix ends. An id ends after its 16
-/// bytes, a name at a zero byte.
+/// Returns the prefix of a key, or `None` if the key is too short to contain a complete one or the table has no
+/// prefixes. An id is complete with 16 bytes, and a name with its terminating zero byte.
 fn whole_prefix(table: Table, key: &[u8]) -> Option<&[u8]> {
     let length = match table {
         Table::Pending => return None,
@@ -44,8 +44,8 @@ fn name_bytes(key: &[u8]) -> Option<usize> {
     key.iter().position(|byte| *byte == 0).map(|end| end + 1)
 }
 
-/// Returns the time window of a row by its key. Returns `None` except in [`Table::MessageIds`], whose keys begin with a
-/// time.
+/// Returns the time window of a row if its key shows it, so that a lookup can skip other windows. Only keys of
+/// [`Table::MessageIds`] do, because they begin with a time. `None` for other tables.
 pub(crate) fn window_of(table: Table, key: &[u8]) -> Option<Window> {
     let time = key.first_chunk::<6>().filter(|_| table == Table::MessageIds)?;
     let ms = time.iter().fold(0, |ms, byte| ms << 8 | u64::from(*byte));

@@ -25,7 +25,7 @@ use crate::index::Node;
 const LEVELS_MAX: u8 = 2; // layout
 const TOO_SHORT: Malformed = Malformed("a root that is too short");
 
-/// The part of a root that stays in memory. Its size does not depend on the number of blocks.
+/// The part of a run's root that stays in memory: the run's key range and, for a small run, its Bloom filter.
 #[derive(Debug)]
 pub(crate) struct Root {
     pub(crate) first_key: Box<[u8]>,
@@ -64,12 +64,13 @@ impl Root {
         Ok((Self { first_key: first_key.into(), last_key: last_key.into(), levels, filter, node_at }, node))
     }
 
-    /// Returns the top node of the index from the last block of this root's run.
+    /// Decodes the top node of the run's index from `block`, the last block of the run.
     pub(crate) fn node(&self, block: &Bytes) -> Result<Node, Malformed> {
         Node::open(&block.slice_ref(block.get(self.node_at..).ok_or(TOO_SHORT)?))
     }
 
-    /// Returns `false` if the run certainly has no row with this prefix.
+    /// Returns `false` if the root's Bloom filter shows that the run has no row with this key prefix. Returns `true` if
+    /// `prefix` is `None`.
     pub(crate) fn may_contain(&self, prefix: Option<PrefixHash>) -> bool {
         prefix.is_none_or(|prefix| filter::may_contain(&self.filter, prefix))
     }

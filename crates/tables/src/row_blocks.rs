@@ -92,7 +92,8 @@ impl<'a> RowBlocks<'a> {
         Ok(None)
     }
 
-    /// Descends to this node of the index, and stops at its first child that may have rows of the range.
+    /// Descends into the index node at `node`, whose list of children is `children`. Positions it at its first child
+    /// that may have rows of the range.
     fn enter(&mut self, node: BlockRef, children: Bytes) -> Result<(), TableError> {
         let KeyRange { from, to } = self.range.keys;
         let first = match (self.range.direction, to) {

@@ -18,7 +18,8 @@ pub(crate) struct Run {
     root: OnceLock<Root>,
 }
 
-/// A run that was just written to the store. Usually its root is still in memory, so that it is not read again.
+/// A run that was just written to the store. It usually keeps its decoded root, so that the first lookup need not read
+/// it from the store.
 #[derive(Clone, Debug)]
 pub struct WrittenRun(pub(crate) Arc<Run>);
 
@@ -80,7 +81,8 @@ impl Run {
         Ok((self.root.get_or_init(|| root), node))
     }
 
-    /// Returns a copy of the value of a key, or `None` if the run has no row with the key.
+    /// Returns a copy of the value of a key, or `None` if the run has no row with the key. `prefix` is the hash of the
+    /// key's prefix, which is tested against the run's Bloom filters.
     pub(crate) fn get(
         &self,
         key: &[u8],
@@ -145,7 +147,7 @@ impl Run {
         Ok(children)
     }
 
-    /// Returns the position of the child that a row of an index node names.
+    /// Returns the position of the child block to which `row`, a row of the index node `parent`, points.
     pub(crate) fn child(&self, parent: BlockRef, row: &Rows) -> Result<BlockRef, TableError> {
         read_child(parent, row.value()).map_err(|what| TableError::malformed(parent, what))
     }

@@ -1,4 +1,4 @@
-//! Saves the readable rows of a damaged run.
+//! Copies the readable rows of a damaged run into a new run.
 
 use iris_types::{BlockRef, RunName};
 

@@ -48,7 +48,7 @@ impl Page {
         Self { table, limit, bytes: 0, is_full: limit.rows == 0, rows: Vec::new() }
     }
 
-    /// Adds the current row of the scan, unless the row means that its key was removed, or the page is full.
+    /// Adds the cursor's current row to the page, unless the row marks its key as removed or exceeds the page's limit.
     pub(crate) fn add(&mut self, row: &Cursor<'_>) {
         if self.table.is_removed(row.value()) {
             return;
@@ -67,8 +67,8 @@ impl Page {
     }
 }
 
-/// Merges two lists of rows that have the same direction. If both lists have a key, the row of `newer` is kept. It is
-/// used to combine rows of a memory table with rows of runs.
+/// Merges two lists of rows that are both sorted by key in `direction`. If both have a key, the row of `newer` is kept.
+/// It is used to combine rows of a memory table with rows of runs.
 #[must_use]
 pub fn overlay(
     newer: Vec<(Bytes, Bytes)>,

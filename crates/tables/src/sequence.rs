@@ -36,8 +36,9 @@ impl<'a> Sequence<'a> {
         Ok(first)
     }
 
-    /// Does the same as [`Self::part_of`], but reads each part from `first` on instead of searching. An unreadable part
-    /// causes an error only if `key` can be in it according to the keys of the parts around it.
+    /// Returns the same as [`Self::part_of`], but scans the runs from the index `first` on, as a fallback when the
+    /// binary search meets an unreadable run. Fails only if the keys of the neighbouring runs show that `key` may be in
+    /// an unreadable one.
     fn readable_part_of(&self, first: usize, key: &[u8], blocks: &dyn Blocks) -> Result<usize, TableError> {
         let mut unreadable = None;
         for (part, run) in self.parts.iter().enumerate().skip(first) {

@@ -32,14 +32,14 @@ struct Inner {
 }
 
 impl RunSet {
-    /// Creates a snapshot without reading anything.
+    /// Creates a snapshot of the runs in `manifest`. Nothing is read from the store until the first lookup.
     #[must_use]
     pub fn open(manifest: Manifest) -> Self {
         Self::default().change(manifest, &[])
     }
 
-    /// Returns a snapshot of another manifest. Reuses the runs of this snapshot and those in `written`, so that their
-    /// roots are not read again.
+    /// Returns a new snapshot for `manifest`, a changed version of this snapshot's manifest. Roots that are loaded in
+    /// this snapshot or in `written` are reused instead of being read again.
     #[must_use]
     pub fn change(&self, manifest: Manifest, written: &[WrittenRun]) -> Self {
         let known = self.inner.runs.iter().chain(written.iter().map(|WrittenRun(run)| run));
@@ -107,9 +107,9 @@ impl RunSet {
 
     /// Returns the rows with keys from `from` up to `to`, excluding `to`, in the given direction.
     ///
-    /// If the result has fewer rows than `limit.rows` and fewer bytes than `limit.bytes`, the range has no further
-    /// rows. If the range has a row, at least one is returned, even if it is longer than `limit.bytes`. Values keep
-    /// their whole block in memory, so copy those that are kept for long.
+    /// The result ends after `limit.rows` rows, or before the row that would exceed `limit.bytes`. If the range has a
+    /// row, at least one is returned, even if it is longer than `limit.bytes`. Values keep their whole block in memory,
+    /// so copy those that are kept for long.
     ///
     /// # Errors
     /// [`TableError`] if a block that may have one of these rows, or the next one, cannot be read.

@@ -16,14 +16,14 @@ pub enum Table {
     /// Ids of messages that were accepted, by which a repeated message is recognised. They expire with their time
     /// window.
     MessageIds,
-    /// State of users. It is read before each delivery to a user who is not in memory, so the conversation lists, which
-    /// are much larger, are not among these rows.
+    /// State of users, such as their devices and cursors. It is read before each delivery to a user who is not in
+    /// memory, so the much larger conversation lists have their own table.
     Users,
     /// State of conversations, and their members.
     Conversations,
     /// Pending work that survives a restart: forwards to other vnodes, and receipts to be sent.
     Pending,
-    /// Conversation lists of users: the last message of each conversation, and the user's state of it.
+    /// Conversation lists of users: for each conversation its last message, and the user's read marker and flags.
     ConversationLists,
 }
 
@@ -35,7 +35,7 @@ pub enum Table {
 pub struct Window(pub u32);
 
 impl Table {
-    /// All tables, ascending by number.
+    /// All tables, in the order of their stored numbers.
     pub const ALL: [Self; 7] = [
         Self::Messages,
         Self::Inbox,
@@ -46,7 +46,7 @@ impl Table {
         Self::ConversationLists,
     ];
 
-    /// Returns the table with a number, or `None` for a number that this version does not know.
+    /// Returns the table with this stored number, or `None` for a number that this version does not know.
     #[must_use]
     pub const fn from_number(number: u8) -> Option<Self> {
         match number {
@@ -61,7 +61,7 @@ impl Table {
         }
     }
 
-    /// Returns the number of the table. It is stored, so it never changes its meaning.
+    /// Returns the number that identifies the table in manifests and runs. It is stored, so it must never change.
     #[must_use]
     pub const fn number(self) -> u8 {
         match self {
@@ -88,7 +88,7 @@ impl Table {
         matches!(self, Self::Users | Self::Conversations | Self::Pending | Self::ConversationLists)
     }
 
-    /// Returns `true` if a row with this value says that its key was removed.
+    /// Returns `true` if a row of this table with this value is a tombstone, which marks its key as removed.
     #[must_use]
     pub const fn is_removed(self, value: &[u8]) -> bool {
         value.is_empty() && self.is_replaced()
@@ -132,7 +132,8 @@ impl Table {
         }
     }
 
-    /// Returns `true` if the time window ended before yesterday. Then few further rows can be expected in it.
+    /// Returns `true` if `window` ended before the day before `today`, so that few further rows can be expected in it.
+    /// Always `false` for a table without time windows.
     pub(crate) const fn is_over(self, window: Window, today: Window) -> bool {
         match self.window_days() {
             Some(days) => window.0.saturating_add(days) < today.0,

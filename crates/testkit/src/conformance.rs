@@ -17,7 +17,7 @@ type Rule = (&'static str, fn(&Engine));
 /// Checks that a storage engine follows all rules. `fresh` has to return a new, empty engine at each call.
 ///
 /// # Panics
-/// The engine breaks a rule. The message contains its description.
+/// Panics if the engine breaks a rule. The panic message contains the description of that rule.
 pub fn check(mut fresh: impl FnMut() -> Engine) {
     for (name, rule) in logs::RULES.iter().chain(runs::RULES).chain(registers::RULES) {
         let engine = fresh();

@@ -1,7 +1,7 @@
-//! Real PostgreSQL servers for tests: started from nothing, killed, frozen, and followed by standbys.
+//! Real PostgreSQL servers for tests. A test can create, kill and suspend them, and add standbys.
 //!
-//! The servers have Unix sockets in their own directories, and listen on no port. PostgreSQL refuses to run as root, so a
-//! test that does runs them as the user `postgres`, who comes with Debian's package.
+//! The servers have Unix sockets in their own directories, and listen on no port. PostgreSQL refuses to run as root. If
+//! a test runs as root, it therefore starts them as the user `postgres`, which Debian's package creates.
 
 // A test that cannot start a server ends by a panic.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
@@ -56,7 +56,7 @@ impl PostgresServer {
         server
     }
 
-    /// Starts a standby that follows this server.
+    /// Copies this server's data to a new standby called `name`, which replicates from this server, and starts it.
     #[must_use]
     pub fn standby(&self, name: &str) -> Self {
         let mut standby = Self::new(name);
@@ -85,7 +85,8 @@ impl PostgresServer {
         self.directory.path().join("data")
     }
 
-    /// Makes the server listen on this port of the loopback interface, with TLS, from the next start on.
+    /// Configures the server to listen on `port` of the loopback interface, with TLS. It takes effect at the next
+    /// start. `certificate` and `key` are in PEM format.
     pub fn listen(&mut self, port: u16, certificate: &str, key: &str) {
         self.port = port;
         for (name, text) in [("server.crt", certificate), ("server.key", key)] {
@@ -99,7 +100,7 @@ impl PostgresServer {
         self.configure(&format!("ssl = on\nlisten_addresses = 'localhost'\nport = {port}"));
     }
 
-    /// Adds lines to the configuration. They count from the next start, or from the next [`Self::reload`].
+    /// Appends lines to `postgresql.conf`. They take effect at the next start, or at the next [`Self::reload`].
     pub fn configure(&self, settings: &str) {
         let file = self.data().join("postgresql.conf");
         let mut file = std::fs::OpenOptions::new().append(true).open(file).unwrap();
@@ -141,7 +142,7 @@ impl PostgresServer {
     /// Runs SQL on this server as its superuser. Returns the values, one row per line.
     ///
     /// # Panics
-    /// The server does not answer, or refuses it.
+    /// Panics if the server cannot be reached, or if the SQL fails.
     pub fn query(&self, sql: &str) -> String {
         self.query_in("postgres", sql)
     }
@@ -169,9 +170,9 @@ impl PostgresServer {
         run(psql.args(["-p", &self.port.to_string(), "-h"]).arg(self.socket())).trim_end().to_owned()
     }
 
-    /// Waits until a query gives `expected`.
+    /// Repeats the query `sql` until its result is `expected`.
     ///
-    /// The query still gives another result after about a minute.
+    /// Panics if the result is still different after about a minute.
     pub fn wait_until(&self, sql: &str, expected: &str) {
         wait_for(|| match self.query(sql) {
             found if found == expected => Ok(()),
@@ -196,14 +197,15 @@ impl PostgresServer {
         self.process.iter().for_each(|process| send(&processes(process), Signal::STOP));
     }
 
-    /// Suspends the server's processes that send commits to the standbys with SIGSTOP, until `resume`.
+    /// Stops replication until `resume`, by sending SIGSTOP to the processes that send this server's commits to its
+    /// standbys.
     pub fn freeze_replication(&self) {
         let found = self.query("SELECT pid FROM pg_stat_replication");
         let processes: Vec<Pid> = found.lines().filter_map(|id| Pid::from_raw(id.parse().ok()?)).collect();
         send(&processes, Signal::STOP);
     }
 
-    /// Lets a frozen server continue as if nothing had happened.
+    /// Continues all processes that `freeze` or `freeze_replication` has suspended, by sending SIGCONT.
     pub fn resume(&self) {
         self.process.iter().for_each(|process| send(&processes(process), Signal::CONT));
     }
@@ -244,7 +246,8 @@ fn wait_for(mut look: impl FnMut() -> Result<(), String>) {
     panic!("{}", found.unwrap_err());
 }
 
-/// Returns a command for one of PostgreSQL's programs. It runs without rights of root, and ends with the test's thread.
+/// Returns a command that runs the PostgreSQL program `name`, never as root. The program is killed when the thread that
+/// starts it ends.
 fn program(name: &str) -> Command {
     let mut command = Command::new("setpriv");
     command.args(["--pdeathsig", "KILL"]);
@@ -255,8 +258,8 @@ fn program(name: &str) -> Command {
     command
 }
 
-/// Returns the folder with PostgreSQL's programs. Debian has one for each version, and other systems have them in the
-/// path.
+/// Returns the directory with PostgreSQL's programs. Searches `PATH` and Debian's `/usr/lib/postgresql/<version>/bin`,
+/// and panics if they are in neither.
 fn folder() -> PathBuf {
     let versions = std::fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
     let folders = versions.map(|version| version.path().join("bin"));

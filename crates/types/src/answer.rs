@@ -25,7 +25,8 @@ pub enum Answer {
     Settings(Settings),
     /// Presence of the requested users, in the same order.
     Presence(Vec<Presence>),
-    /// A refusal. `server_time` tells a client whose clock is wrong the time of the server's clock.
+    /// The request or login was refused. `server_time` is the server's current time, with which a client can correct a
+    /// wrong clock.
     Refused {
         refusal: Refusal,
         server_time: Timestamp,
@@ -35,10 +36,12 @@ pub enum Answer {
 /// Kind of answer that a request gets unless it is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AnswerKind {
-    /// The request gets no answer. [`crate::request::Request::Acknowledge`] can still be refused.
+    /// The request gets no answer if it succeeds. The server can still refuse a
+    /// [`crate::request::Request::Acknowledge`].
     None,
     Sent,
-    /// The group message that describes the change (`Sent`), or `Done` if the group was already as requested.
+    /// Answer to a change of a group: `Sent` for the message that records the change, or `Done` if nothing had to
+    /// change.
     SentOrDone,
     InboxPage,
     HistoryPage,
@@ -74,7 +77,7 @@ impl AnswerKind {
     }
 }
 
-/// An accepted login. From now on, entries are pushed to the connection.
+/// Answer to an accepted login. From then on, the server pushes new inbox entries to the connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Attached {
     /// Offset up to which the device has acknowledged the inbox, 0 for a new device.
@@ -82,7 +85,7 @@ pub struct Attached {
     /// Offset of the newest entry in the inbox, 0 if there was none yet.
     pub last: Offset,
     pub server_time: Timestamp,
-    /// Fingerprint of the entry at `cursor`. `None` if `cursor` is 0 or the entry is deleted.
+    /// Fingerprint of the inbox entry at `cursor`. `None` if `cursor` is 0 or the entry is deleted.
     pub fingerprint: Option<Fingerprint>,
 }
 
@@ -93,20 +96,21 @@ pub struct Sent {
     pub conversation: ConversationId,
     pub seq: Seq,
     pub sent_at: Timestamp,
-    /// Offset of the entry for the message in the sender's own inbox. `None` for a retry, or if another worker holds
-    /// that inbox. The device then gets the entry by push or sync, without the body.
+    /// Offset at which the message was appended to the sender's own inbox. `None` if the request was a retry, or if
+    /// another worker holds that inbox. In these cases the sending device learns the offset when it gets the entry by
+    /// push or sync.
     pub offset: Option<Offset>,
 }
 
 /// A page of a user's inbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InboxPage {
-    /// Offset after which the page was requested.
+    /// Offset that the request named. The page contains the entries after it.
     pub after: Offset,
-    /// First and last offset of the deleted entries between `after` and the first of `entries`. `None` if none is
-    /// deleted.
+    /// First and last offset of the entries directly after `after` that the server has deleted, and that the device
+    /// therefore misses. `None` if there is no such gap.
     pub gap: Option<(Offset, Offset)>,
-    /// Entries without holes in their offsets, beginning at `after + 1`, or after the gap.
+    /// Entries with consecutive offsets. They begin at `after + 1`, or directly after `gap` if there is one.
     pub entries: Vec<Arc<InboxEntry>>,
     /// Offset of the newest entry in the inbox when the page was read. A device that has this entry is up to date.
     pub last: Offset,

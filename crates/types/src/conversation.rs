@@ -6,11 +6,11 @@ use sha2::{Digest, Sha256};
 
 use crate::{GroupTitle, MessageId, UserId};
 
-/// Id of a conversation: 16 bytes, the same for all members. Clients compare it and read nothing from it.
+/// Id of a conversation: 16 bytes, the same for all members. It is opaque to clients.
 ///
-/// The id of a direct conversation is a hash of its two members' names, so that nobody has to create it. Two other
-/// users could get the same hash. Therefore the conversation's stored state contains both names, and every decision
-/// compares them.
+/// The id of a direct conversation is a hash of its two members' names, so nobody has to create the conversation first.
+/// To detect hash collisions, the conversation's stored state contains both names, and every decision compares them
+/// with the names in the request.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConversationId(pub [u8; 16]);
 
@@ -28,8 +28,8 @@ impl ConversationId {
         Self::of(hash)
     }
 
-    /// Returns the id of the group that `creator` creates with the request that has the id `request`. It is a hash of
-    /// both, so retries name the same group, and nobody can choose the id of another conversation.
+    /// Returns the id of a new group: a hash of its creator's name and of `request`, the id of the request to create
+    /// it. Retries therefore get the same group, and nobody can choose the id of another conversation.
     #[must_use]
     pub fn group(creator: &UserId, request: MessageId) -> Self {
         let mut hash = Sha256::new();
@@ -60,12 +60,12 @@ impl ConversationId {
     }
 }
 
-/// The text is not the id of a conversation.
+/// Error for a text that cannot be parsed as a conversation id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a conversation is named by 32 hexadecimal digits")]
 pub struct InvalidConversationId;
 
-/// A conversation as a request names it.
+/// The conversation to which a request refers: a direct conversation, named by the other user, or a group.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Target {
     /// The direct conversation with a user.
@@ -112,7 +112,7 @@ impl fmt::Display for Target {
     }
 }
 
-/// Name of a conversation for one of its members.
+/// Name under which a member sees a conversation: the other user's name, or the title of the group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ConversationTitle {
     /// The other member of a direct conversation. Users who write to themselves see their own name.

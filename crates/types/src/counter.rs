@@ -12,7 +12,7 @@ macro_rules! counter {
             /// Zero. The first real value is 1.
             pub const ZERO: Self = Self(0);
 
-            /// Returns the value plus one. `None` at the end of the range.
+            /// Returns the value plus one. `None` if that would overflow.
             #[must_use]
             pub const fn next(self) -> Option<Self> {
                 match self.0.checked_add(1) {
@@ -53,11 +53,12 @@ counter! {
     Epoch(u64)
 }
 counter! {
-    /// Number of a vnode: a part of all users and conversations.
+    /// Id of a vnode, counted from 0. A vnode holds a part of all users and conversations.
     VnodeId(u16)
 }
 
-/// Time in milliseconds since 1970-01-01 UTC. Pure crates get it as an argument.
+/// Time in milliseconds since 1970-01-01 UTC. Crates without input and output never read the clock, but get the time as
+/// an argument.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp(pub u64);
 
@@ -79,13 +80,13 @@ impl Timestamp {
     }
 }
 
-/// Milliseconds on a clock that never goes back, for deadlines. Values of different processes cannot be compared. Pure
-/// crates get the time as an argument.
+/// A reading of the monotonic clock in milliseconds, used for deadlines and timeouts. Unlike a `Timestamp` it never
+/// goes back. Values from different processes cannot be compared.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Monotonic(pub u64);
 
 impl Monotonic {
-    /// Start of the clock.
+    /// The earliest value of the monotonic clock.
     pub const ZERO: Self = Self(0);
 
     #[must_use]

@@ -10,17 +10,18 @@ macro_rules! catalogue {
         pub enum ErrorCode { $($(#[$doc])* $variant = $code,)* }
 
         impl ErrorCode {
-            /// All codes, ascending.
+            /// All error codes, in ascending order of their numbers.
             pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
 
-            /// Returns the stable name, which the protocol's document and JSON use.
+            /// Returns the name of the code, for example `bad_frame`, as used in the protocol specification and in
+            /// JSON.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => $name,)* }
             }
 
-            /// Returns `true` if the client can repeat the request later. For some codes it has to change something
-            /// first, which their descriptions say.
+            /// Returns `true` if the client can repeat the request later. For some codes it has to change the request
+            /// first, as documented for each of these codes.
             #[must_use]
             pub const fn is_retryable(self) -> bool {
                 match self { $(Self::$variant => catalogue!(@$retry),)* }
@@ -38,19 +39,19 @@ macro_rules! catalogue {
 }
 
 catalogue! {
-    /// The layout of a frame or a field is wrong.
+    /// A frame, or a field in it, is malformed.
     100 BadFrame "bad_frame" final,
-    /// This version does not know the opcode. The connection stays open.
+    /// The server does not know the frame's opcode. The connection stays open.
     101 UnknownOpcode "unknown_opcode" final,
     /// The client and the server have no protocol version in common.
     102 UnsupportedVersion "unsupported_version" final,
-    /// The state of the connection does not allow this frame.
+    /// The frame is not allowed in the connection's current state, for example a request before the login.
     103 WrongState "wrong_state" final,
     /// The deadline for the handshake, the login or the rest of a frame has passed, or the connection was silent for
     /// too long.
     104 TimedOut "timed_out" retry,
-    /// The token is malformed, is not signed with HS256, or has a wrong signature. Or a claim is missing or has the
-    /// wrong type. Some servers require the claim `dev`.
+    /// The token is malformed, is not signed with HS256, has a wrong signature, or has a claim that is missing or of
+    /// the wrong type. Some servers also require the claim `dev`, which names the device.
     200 BadToken "bad_token" final,
     /// The token has expired or is not valid yet.
     201 TokenExpired "token_expired" final,
@@ -59,21 +60,23 @@ catalogue! {
     /// The time in the login differs from the server's clock by more than 60 s, or is before the start of the server.
     /// The refusal contains the server's time, with which the client can log in again.
     203 StaleTimestamp "stale_timestamp" retry,
-    /// The user has used the nonce before. The client can log in again with a new one.
+    /// An earlier login of the user had the same nonce, so this one may be a replay. The client can log in again with a
+    /// new nonce.
     204 NonceReplayed "nonce_replayed" retry,
     /// The same device has opened a newer connection. The client must not reconnect.
     205 Replaced "replaced" final,
     /// The name of a user or device, or a label, is not valid.
     206 InvalidName "invalid_name" final,
-    /// The user has as many devices as allowed, all of them connected, or has revoked too many devices within a day.
+    /// A login or a revocation exceeds a limit on devices. Either the user has the maximum number of devices and all
+    /// are connected, or the user has revoked too many devices within a day.
     207 TooManyDevices "too_many_devices" final,
-    /// The user has revoked the device. Its name is never accepted again.
+    /// The user has revoked this device. No device can log in under its name again.
     208 DeviceRevoked "device_revoked" final,
     /// The user has no device with this name.
     209 UnknownDevice "unknown_device" final,
     /// The token is for another device. Log in with the name in its claim `dev`, or get a token for this device.
     210 WrongDevice "wrong_device" final,
-    /// The body is empty, too long, or text that is not UTF-8.
+    /// The message's body is empty, too long, or text that is not UTF-8.
     300 InvalidBody "invalid_body" final,
     /// The sender has used the message id before in this conversation, with another body.
     301 IdConflict "id_conflict" final,
@@ -82,7 +85,8 @@ catalogue! {
     /// The message id is dated more than 5 minutes in the future. Nothing was committed, so the client may send the
     /// message with a new id. The refusal contains the server's time, from which the client makes that id.
     303 IdInFuture "id_in_future" retry,
-    /// The message names an earlier one (`previous`) that is not committed. The client sends both again, in order.
+    /// The message has to follow an earlier one (its field `previous`), which the server has not accepted. The client
+    /// has to send both again, in order.
     304 OutOfOrder "out_of_order" retry,
     /// The message id is not a UUID version 7.
     305 InvalidId "invalid_id" final,
@@ -90,7 +94,7 @@ catalogue! {
     400 CursorAhead "cursor_ahead" final,
     /// The user is not a member of the group, or the group does not exist.
     401 NotMember "not_member" final,
-    /// The group has as many members and invited users as allowed.
+    /// The group has reached the maximum number of members and invited users.
     402 GroupFull "group_full" final,
     /// The user's role or the group's policy does not allow the request.
     403 NotAllowed "not_allowed" final,
@@ -109,11 +113,11 @@ catalogue! {
     500 Busy "busy" retry,
     /// The server's disk is nearly full. Reads still work.
     501 StorageFull "storage_full" retry,
-    /// Stored data is damaged. An operator has to repair it.
+    /// Stored data that the request needs is damaged. An operator has to repair it.
     502 DataCorrupt "data_corrupt" final,
     /// The server is stopping. The client may reconnect after the given time.
     503 Draining "draining" retry,
-    /// The storage cannot be reached or did not answer. It is not known if a change was made.
+    /// The storage cannot be reached or did not answer. It is not known if the request took effect.
     504 Unavailable "unavailable" retry,
     /// The user, or the client's IP address, has exceeded a rate limit.
     505 RateLimited "rate_limited" retry,
@@ -125,12 +129,12 @@ impl fmt::Display for ErrorCode {
     }
 }
 
-/// A refusal with the time after which a retry may succeed.
+/// The server's refusal of a request or login: the reason, and the time to wait before a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{code}")]
 pub struct Refusal {
     pub code: ErrorCode,
-    /// Least time in milliseconds before a retry. 0 if the client may choose it.
+    /// Minimum time in milliseconds that the client has to wait before a retry. 0 if the server sets no minimum.
     pub retry_after_ms: u32,
 }
 

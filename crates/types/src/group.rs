@@ -6,7 +6,7 @@ use crate::{
     Body, BodyKind, ConversationId, GroupDescription, GroupTitle, MessageId, Seq, Timestamp, UserId,
 };
 
-/// Role of a member. A group with members has exactly one owner.
+/// Role of a member in a group. A group with members has exactly one owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
     Member = 1,
@@ -52,17 +52,17 @@ impl Role {
 pub struct Policy(u8);
 
 impl Policy {
-    /// Admins may add users without their consent.
+    /// Admins may make users members directly, without an invitation that the user has to accept.
     pub const ADMINS_ADD: Self = Self(1);
-    /// All members may add users without their consent.
+    /// All members may make users members directly, without an invitation that the user has to accept.
     pub const MEMBERS_ADD: Self = Self(2);
-    /// All members may invite, not only admins.
+    /// All members may invite users, not only admins.
     pub const MEMBERS_INVITE: Self = Self(4);
     /// All members may change title and description, not only admins.
     pub const MEMBERS_DESCRIBE: Self = Self(8);
     /// Only admins write messages.
     pub const ONLY_ADMINS_WRITE: Self = Self(16);
-    /// Newcomers see what was written before they joined.
+    /// New members may read the messages that were written before they joined.
     pub const OPEN_HISTORY: Self = Self(32);
     /// Each setting with its name in JSON and in messages to users.
     pub const NAMES: [(Self, &'static str); 6] = [
@@ -97,7 +97,7 @@ impl Policy {
     }
 }
 
-/// A requested change of a group.
+/// A change of a group that a user requests. Once it is accepted, the server records it as a `Change`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GroupChange {
     Invite(UserId),
@@ -129,10 +129,11 @@ pub enum Change {
     Created(GroupTitle),
     Invited(UserId),
     Added(UserId),
-    /// The author has accepted an invitation.
+    /// The author of this change has accepted an invitation, and is now a member.
     Joined,
     Removed(UserId),
-    /// The author has left the group, or declined an invitation. Names the new owner if the author was the owner.
+    /// The author of this change has left the group, or declined an invitation. Contains the new owner if the owner has
+    /// left and another member remains, otherwise `None`.
     Left(Option<UserId>),
     Renamed(GroupTitle),
     Described(GroupDescription),
@@ -140,13 +141,13 @@ pub enum Change {
     Policy(Policy),
 }
 
-/// The bytes are not a group change that this version knows.
+/// Error for a message body that is not a group change known to this version of Iris.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not a change of a group that this version knows")]
 pub struct InvalidChange;
 
 impl Change {
-    /// Returns the name of the change in JSON.
+    /// Returns the name that this kind of change has in JSON, for example `invited`.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -226,12 +227,12 @@ pub struct CreateGroup {
     pub title: GroupTitle,
     pub description: GroupDescription,
     pub policy: Policy,
-    /// Users to add. They become members immediately if `policy` lets admins add users without their consent. Otherwise
-    /// they are invited.
+    /// Initial members besides the creator. They become members immediately if `policy` lets admins or members add
+    /// users. Otherwise they are invited.
     pub members: Vec<UserId>,
 }
 
-/// Request to change a group. The change becomes a message of the conversation.
+/// Request to change a group. The server records the change as a message in the group's conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChangeGroup {
     pub id: MessageId,

@@ -14,8 +14,8 @@ pub struct InboxEntry {
     pub item: InboxItem,
 }
 
-/// Four bytes that distinguish an inbox entry from another one at the same offset. After a server was restored from a
-/// backup, it uses the offsets of lost entries again for new entries, but devices may still have the lost ones.
+/// Four bytes that distinguish an inbox entry from another one at the same offset. A server that was restored from a
+/// backup reuses the offsets of lost entries. Fingerprints reveal that a device still has such a lost entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Fingerprint(pub [u8; 4]);
 
@@ -36,7 +36,7 @@ impl Fingerprint {
     }
 }
 
-/// Place up to which a device has received its user's inbox, as the device stores it.
+/// A device's place in its user's inbox: the offset and fingerprint of the last entry that it has received.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cursor {
     /// Offset of the last entry that the device has, 0 if it has none.
@@ -51,8 +51,8 @@ impl From<Offset> for Cursor {
     }
 }
 
-/// Content of an inbox entry. `B` is the type of a message's body: [`Body`], but another one in storage, where an entry
-/// can contain a reference to the body instead.
+/// Content of an inbox entry. `B` is the type of a message's body, by default [`Body`]. Stored entries use another
+/// type, which can hold a reference to the body instead of a copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InboxItem<B = Body> {
     Message(InboxMessage<B>),
@@ -60,7 +60,7 @@ pub enum InboxItem<B = Body> {
     GroupReceipt(GroupReceipt),
     /// New state of a conversation, because one of the user's devices has changed its read marker or its flags.
     State(ConversationState),
-    /// New privacy settings of the user, which one of the user's devices has changed, and the time of the change.
+    /// The user's new privacy settings after one of the user's devices has changed them, and the time of the change.
     Settings(Settings, Timestamp),
 }
 
@@ -99,17 +99,17 @@ impl<B> InboxItem<B> {
     }
 }
 
-/// A message in the inbox of one user, received or sent. For `B` see [`InboxItem`].
+/// A received or sent message in a user's inbox. `B` is the type of its body, as in [`InboxItem`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InboxMessage<B = Body> {
     pub conversation: ConversationId,
     pub seq: Seq,
     pub id: MessageId,
     pub from: UserId,
-    /// Name of the conversation for the owner of the inbox.
+    /// Name under which the owner of the inbox sees the conversation: the other user, or the title of the group.
     pub with: ConversationTitle,
-    /// Device that sent the message. It is stored only in the sender's own inbox, otherwise `None`. The server sends
-    /// this device the entry without the body, which the device already has.
+    /// Device that sent the message, if this is the sender's own inbox. `None` in all other inboxes. That device gets
+    /// the entry without the body, because it already has the body.
     pub origin: Option<DeviceId>,
     /// Time at which the server accepted the message.
     pub sent_at: Timestamp,
@@ -140,7 +140,8 @@ pub struct ConversationState {
     pub conversation: ConversationId,
     /// `seq` of the last message that the user has read.
     pub read: Seq,
-    /// Number of messages from others after the last one that the user has read, including their changes of the group.
+    /// Number of unread messages: those that other users wrote after `read`. Their changes of the group count as
+    /// messages.
     pub unread: u64,
     pub flags: Flags,
     pub at: Timestamp,
@@ -151,11 +152,11 @@ pub struct ConversationState {
 pub struct Flags(u8);
 
 impl Flags {
-    /// Messages cause no notification.
+    /// The user is not notified of new messages in the conversation.
     pub const MUTED: Self = Self(1);
-    /// The conversation stays at the top of the list.
+    /// The conversation stays at the top of the user's conversation list.
     pub const PINNED: Self = Self(2);
-    /// The conversation is hidden from the main list.
+    /// The conversation is archived: clients hide it from the main conversation list.
     pub const ARCHIVED: Self = Self(4);
     /// The user has blocked the other member of a direct conversation. Only [`crate::request::BlockUser`] changes it.
     pub const BLOCKED: Self = Self(8);
@@ -195,19 +196,20 @@ pub struct ConversationSummary {
     pub last_seq: Seq,
     /// `seq` of the last message that the user has read.
     pub read: Seq,
-    /// Number of messages from others after the last one that the user has read, including their changes of the group.
+    /// Number of unread messages: those that other users wrote after `read`. Their changes of the group count as
+    /// messages.
     pub unread: u64,
     pub flags: Flags,
-    /// Beginning of the last message.
+    /// Preview of the conversation's last message, to show in the list.
     pub last: Preview,
 }
 
-/// Relation of a user to a conversation.
+/// Membership of a user in a conversation: member, invited, or former member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum MembershipStatus {
     #[default]
     Member = 0,
-    /// Invited to a group.
+    /// The user is invited to the group, and has not accepted yet.
     Invited = 1,
     /// A former member, who can still read the messages from the time of the membership.
     Gone = 2,
@@ -246,8 +248,8 @@ pub struct Preview {
     pub from: UserId,
     pub sent_at: Timestamp,
     pub kind: BodyKind,
-    /// The beginning of a text, cut between characters to at most [`crate::limits::PREVIEW_BYTES_MAX`] bytes; the whole
-    /// body of a [`crate::Change`]; empty for other kinds of bodies.
+    /// Content to show. For a text message, its first [`crate::limits::PREVIEW_BYTES_MAX`] bytes at most, cut at a
+    /// character boundary. For a [`crate::Change`], the whole body if it fits that limit. Otherwise empty.
     pub text: Bytes,
 }
 

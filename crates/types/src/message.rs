@@ -12,7 +12,7 @@ use crate::limits::{BODY_BYTES_MAX, PREVIEW_BYTES_MAX};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId([u8; 16]);
 
-/// The bytes or the text are not a UUID version 7.
+/// Error for bytes or a text that are not a valid message id, which is a UUID version 7.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a message id is a UUID version 7")]
 pub struct InvalidMessageId;
@@ -26,7 +26,8 @@ impl MessageId {
         if bytes[6] >> 4 == 7 && bytes[8] >> 6 == 0b10 { Ok(Self(bytes)) } else { Err(InvalidMessageId) }
     }
 
-    /// Creates an id from the time and 10 random bytes, of which it uses 74 bits.
+    /// Creates a UUID version 7 from the time `at` and 10 random bytes. Six of the random bits are replaced by the
+    /// UUID's version and variant.
     #[must_use]
     pub fn from_parts(at: Timestamp, random: [u8; 10]) -> Self {
         let mut bytes = [0; 16];
@@ -50,7 +51,7 @@ impl MessageId {
         Timestamp(u64::from_be_bytes(millis))
     }
 
-    /// Parses the usual text form with hyphens.
+    /// Parses a message id from the text form of a UUID: hexadecimal digits with hyphens.
     ///
     /// # Errors
     /// [`InvalidMessageId`] if it is not a UUID version 7.
@@ -72,7 +73,8 @@ impl fmt::Debug for MessageId {
     }
 }
 
-/// Kind of a message body. The server reads only text and changes of groups.
+/// Type of a message's content. The server interprets only text and changes of groups, and passes other kinds on
+/// unchanged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BodyKind(pub u8);
 
@@ -81,7 +83,8 @@ impl BodyKind {
     pub const CHANGE: Self = Self(0);
     /// UTF-8 text.
     pub const TEXT: Self = Self(1);
-    /// Placeholder in the conversation list for a last message that the server has lost. No message has this kind.
+    /// Placeholder kind in a preview of the conversation list. It says that the server has lost the conversation's last
+    /// message. No real message has this kind.
     pub const UNREADABLE: Self = Self(255);
 }
 
@@ -123,7 +126,7 @@ impl Body {
         Ok(Self { kind, bytes })
     }
 
-    /// Returns the body for the bytes of a [`crate::Change`], which are always valid.
+    /// Wraps an encoded [`crate::Change`] in a body. It skips the checks of `new`, because such bytes are always valid.
     pub(crate) const fn of_change(bytes: Bytes) -> Self {
         Self { kind: BodyKind::CHANGE, bytes }
     }
@@ -151,7 +154,8 @@ impl Body {
         }
     }
 
-    /// Returns a short body with the same preview. It is a copy, so that the memory of this body can be freed.
+    /// Returns a copy of the body, cut to the bytes that its preview needs. Keeping the copy instead of the whole body
+    /// saves memory.
     #[must_use]
     pub fn shortened(&self) -> Self {
         let bytes = match self.kind {

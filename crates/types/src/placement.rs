@@ -1,6 +1,6 @@
 //! Placement of users and conversations in vnodes.
 //!
-//! The results of these functions must never change, because stored data stays in the vnode that they have chosen.
+//! The results of these functions must never change. Otherwise existing data would be looked for in the wrong vnode.
 
 use crate::{ConversationId, Target, UserId, VnodeId};
 
@@ -21,7 +21,8 @@ pub fn jump_hash(mut key: u64, buckets: u32) -> u32 {
     u32::try_from(bucket).unwrap_or(0)
 }
 
-/// Returns the FNV-1a hash of the bytes with the finaliser of SplitMix64, which spreads short names over all bits.
+/// Hashes a user's name or a group's id, to choose its vnode. The hash is FNV-1a followed by the finaliser of
+/// SplitMix64, which spreads short names over all bits.
 #[must_use]
 pub fn name_hash(bytes: &[u8]) -> u64 {
     let fnv = bytes.iter().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
@@ -73,7 +74,7 @@ impl VnodeCount {
         VnodeId(u16::try_from(bucket).unwrap_or(0))
     }
 
-    /// Returns the vnode of the conversation that `user` means by `target`.
+    /// Returns the vnode of the conversation that `target` names in a request of `user`.
     #[must_use]
     pub fn of_target(self, user: &UserId, target: &Target) -> VnodeId {
         match target {

@@ -11,16 +11,16 @@ pub enum Bug {
     DuplicateAckBeforeCommit,
     /// Planted bug: entries are pushed before they are committed.
     PushBeforeCommit,
-    /// Planted bug: a flush writes rows of a chunk that is still in flight.
+    /// Planted bug: a flush writes rows of a chunk that is not committed yet.
     FlushInFlight,
-    /// Planted bug: the checkpoint moves before the runs with the earlier events are durable.
+    /// Planted bug: a flush advances the vnode's checkpoint before the runs that it writes are durable.
     CheckpointMovedEarly,
     /// Planted bug: after an append in doubt, its position in the log is used for another chunk.
     InDoubtPositionReused,
-    /// Planted bug: a forward is applied although earlier ones of its stream are still waiting.
+    /// Planted bug: a change is applied directly to another vnode, and overtakes forwards that still wait in the stream
+    /// to that vnode.
     StreamQueueSkipped,
-    /// Planted bug: the destination of a stream applies a forward although positions between the watermark and the
-    /// forward are missing.
+    /// Planted bug: the destination of a stream applies a forward although earlier forwards have not arrived.
     WatermarkNotDense,
     /// Planted bug: the destination of a stream applies the last forward a second time.
     WatermarkOffByOne,
@@ -32,7 +32,7 @@ pub enum Bug {
     TornTailKept,
     /// Planted bug: the server does not sync the directory of a new file, so a power loss can lose the file.
     DirectoryNotSynced,
-    /// Planted bug: the ids of recent messages are lost at a restart.
+    /// Planted bug: a restart loses the ids of recent messages, so retries are accepted as new messages.
     DedupLostAtRestart,
     /// Planted bug: a device's cursor moves when an entry is pushed, not when it is acknowledged.
     CursorMovedAtPush,
@@ -40,15 +40,17 @@ pub enum Bug {
     TrimmedTooFar,
     /// Planted bug: a worker claims a vnode without replaying the events after the checkpoint.
     TailNotReplayed,
-    /// Planted bug: a member claims the vnodes of a suspect without sealing its log.
+    /// Planted bug: a member of a cluster claims the vnodes of a suspect without sealing the suspect's log.
     ClaimedWithoutSeal,
     /// Planted bug: a vnode is released although some of its rows are only in memory and in the log.
     ReleasedWithoutFlush,
     /// Planted bug: a sealed log is trimmed although a vnode still needs it.
     NeededLogCollected,
-    /// Planted bug: if a flush leaves out all entries of an inbox, it also leaves out the inbox's last offset.
+    /// Planted bug: a flush that skips a user's acknowledged inbox entries also skips the row with the inbox's last
+    /// offset.
     LastOffsetNotFlushed,
-    /// Planted bug: a page reads runs before memory tables, so it misses rows that are flushed in between.
+    /// Planted bug: a page is read from the runs first and from the memory tables second, so rows that are flushed in
+    /// between are missed.
     PageReadsRunsFirst,
     /// Planted bug: the device is not told that entries of its inbox were deleted.
     GapNotReported,
@@ -56,9 +58,9 @@ pub enum Bug {
     EntryWithoutBody,
     /// Planted bug: an inbox page is sent without entries whose bodies still have to be read from their conversations.
     PageWithHoles,
-    /// Planted bug: the server accepts a message although the one that it names as previous is not committed.
+    /// Planted bug: the server accepts a message although it has not accepted the message's predecessor (`previous`).
     PredecessorIgnored,
-    /// Planted bug: the edge pushes an entry that does not follow the last one it pushed.
+    /// Planted bug: the edge pushes an inbox entry whose offset does not directly follow that of the previous push.
     PushNotContiguous,
     /// Planted bug: the revocation of a device is not stored, so a restart loses it.
     RevocationNotStored,
@@ -76,7 +78,7 @@ pub enum Bug {
     ReceiptMarkerDropped,
     /// Planted bug: a user's own messages count as unread.
     OwnMessagesCountedAsUnread,
-    /// Planted bug: a block is not stored, so a restart loses it.
+    /// Planted bug: the fact that a user has blocked another is not stored, so a restart loses it.
     BlockNotStored,
     /// Planted bug: the server does not renew the watches of users' presence, so they end after a limited time.
     LeaseNotRenewed,
@@ -86,12 +88,14 @@ pub enum Bug {
     ClientRenamesRetry,
     /// Planted bug: the client shows a message a second time.
     ClientShowsTwice,
-    /// Planted bug: a worker goes on, instead of stopping, if a state that must exist is missing after a decision.
+    /// Planted bug: a worker goes on, instead of stopping, if a recipient's inbox that has to be loaded is missing from
+    /// memory.
     DefectIgnored,
-    /// Not a bug, but a test of defects: once in the life of a worker, a state that must exist is reported as missing.
-    /// No client may notice.
+    /// Not a bug, but an injected defect: until its first restart, a worker treats some loaded inboxes as missing. The
+    /// worker has to restart without any effect that clients can see.
     ImpossibleState,
-    /// Not a bug, but a test of panics: once in the life of a worker, a decision panics. No client may notice.
+    /// Not a bug, but an injected panic: until its first restart, a worker panics in some decisions. The worker has to
+    /// restart without any effect that clients can see.
     DecisionPanics,
 }
 
@@ -101,7 +105,7 @@ mod choice {
 
     thread_local!(static PLANTED: Cell<Option<super::Bug>> = const { Cell::new(None) });
 
-    /// Plants a bug in this thread. `None` removes it.
+    /// Switches a planted bug on for the current thread, in place of any earlier one. `None` switches it off.
     pub fn plant(bug: Option<super::Bug>) {
         PLANTED.set(bug);
     }

@@ -6,7 +6,8 @@ use crate::{ConversationId, Timestamp, UserId};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Audience {
     Everybody = 0,
-    /// Members of a common group, and users with whom messages were exchanged in both directions.
+    /// Only the user's contacts: members of a common group, and users with whom messages were exchanged in both
+    /// directions.
     #[default]
     Contacts = 1,
     Nobody = 2,
@@ -44,7 +45,8 @@ impl Audience {
     }
 }
 
-/// Privacy settings of a user. They apply in both directions: users who hide something do not see it of others either.
+/// Privacy settings of a user. They are reciprocal: a user who hides read receipts, presence or typing does not see
+/// those of other users either.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Settings {
     pub read_receipts: bool,
@@ -78,12 +80,13 @@ impl SettingsChange {
     }
 }
 
-/// A user whose presence is requested, and the conversation by which this user is a contact of the one who asks.
+/// A user whose presence is requested, and the conversation that makes this user a contact of the requester. The server
+/// checks that conversation before it shows the presence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PresenceTarget {
     pub user: UserId,
-    /// Group that this user has in common with the one who asks. `None` if they are contacts by their direct
-    /// conversation.
+    /// Group of which both `user` and the requester are members. `None` if their direct conversation makes them
+    /// contacts.
     pub group: Option<ConversationId>,
 }
 
@@ -101,7 +104,8 @@ pub enum PresenceState {
     /// the user was never online.
     Hidden,
     Online,
-    /// The user is offline, and was last online at this time, exact to [`crate::limits::LAST_SEEN_INTERVAL_MS`].
+    /// The user is offline, and was last online at this time, with a precision of
+    /// [`crate::limits::LAST_SEEN_INTERVAL_MS`].
     LastSeen(Timestamp),
 }
 

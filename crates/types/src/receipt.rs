@@ -1,4 +1,4 @@
-//! Receipts: messages that the members of a conversation have received and read.
+//! Receipts: information on how far the members of a conversation have received and read it.
 
 use crate::{ConversationId, Seq, Timestamp, UserId};
 
@@ -6,9 +6,9 @@ use crate::{ConversationId, Seq, Timestamp, UserId};
 /// read. Neither ever decreases.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ReceiptMarkers {
-    /// Last message that at least one of the member's devices has received.
+    /// `seq` of the last message that at least one of the member's devices has received.
     pub delivered: Seq,
-    /// Last message that the member has read. Never greater than [`Self::delivered`].
+    /// `seq` of the last message that the member has read. Never greater than [`Self::delivered`].
     pub read: Seq,
 }
 
@@ -22,7 +22,8 @@ impl ReceiptMarkers {
     }
 }
 
-/// Receipt for the author in a direct conversation: new receipt markers of the other member.
+/// Receipt in a direct conversation. It tells an author how far the other member has received and read the
+/// conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Receipt {
     pub conversation: ConversationId,
@@ -42,7 +43,8 @@ pub struct GroupReceipt {
     pub read: u32,
     /// Number of members to whom the author's last message was sent, without the author.
     pub members: u32,
-    /// Last message that all members have received, and last message that all members have read.
+    /// `seq` up to which all other members have received the group's messages, and `seq` up to which all have read
+    /// them.
     pub all_members: ReceiptMarkers,
     pub at: Timestamp,
 }

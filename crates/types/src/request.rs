@@ -14,19 +14,19 @@ use crate::{
     SettingsChange, Target, Timestamp, UserId, VnodeId,
 };
 
-/// Address of an open connection: its edge, its event loop, and its slot there. A slot is used again for later
-/// connections, which `generation` tells apart.
+/// Address of an open connection: its edge, its event loop, and its slot in that loop. Slots are reused, and
+/// `generation` distinguishes the connections that have had the same slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConnectionId {
-    /// Number of the edge that has the connection. 0 is the edge in the core's own process. Other edges get a new
-    /// number from the core for each link. They write 0 here, and the core's end of the link fills in the number.
+    /// Number by which the core knows the edge that holds the connection. 0 is the edge in the core's own process. A
+    /// remote edge also writes 0, which the core replaces by the number that it has given that edge's link.
     pub edge: u32,
     pub event_loop: u16,
     pub slot: u32,
     pub generation: u32,
 }
 
-/// Number that a client gives a request. The answer contains it.
+/// Id that a client gives a request. The answer repeats it, so that the client can match the two.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestId(pub u32);
 
@@ -41,16 +41,17 @@ pub struct Login {
     pub at: Timestamp,
 }
 
-/// A session that the core has to know again, because the core restarted or lost its link to the edge. The edge has
-/// kept the connection open, so the device does not log in again.
+/// A session that an edge reports to a core which has lost it, because the core restarted or the link was down. The
+/// connection has stayed open meanwhile, so the device does not log in again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Registration {
     pub user: UserId,
     pub device: DeviceId,
     pub token: TokenInfo,
-    /// Time of the login by the core's clock. Of two connections of one device, the later login counts.
+    /// Time of the login by the core's clock. If a device has two connections, the one with the later login is kept.
     pub logged_in_at: Timestamp,
-    /// Offset of the last inbox entry that the device has acknowledged. The core may have lost the acknowledgement.
+    /// Offset of the last inbox entry that the device has acknowledged. The edge repeats it, because the core may have
+    /// lost the acknowledgement.
     pub acknowledged: Offset,
     /// Users whose presence the connection watches.
     pub watched: Vec<PresenceTarget>,
@@ -107,7 +108,7 @@ pub enum Request {
     Watch(Vec<PresenceTarget>),
     /// Requests the current presence of users. Later changes are not reported.
     ReadPresence(Vec<PresenceTarget>),
-    /// Says that the user has started or stopped writing. There is no answer.
+    /// Tells the other members of a conversation that the user has started or stopped writing. There is no answer.
     Typing {
         target: Target,
         on: bool,
@@ -115,7 +116,8 @@ pub enum Request {
 }
 
 impl Request {
-    /// Returns the name of this kind of request. Isolations are stored with it, so it never changes.
+    /// Returns the name of this kind of request, for example `send_message`. The names must never change, because
+    /// stored isolations contain them.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -174,7 +176,8 @@ impl Request {
         }
     }
 
-    /// Returns the kind of answer that this request gets, its cost, and if it changes stored data.
+    /// Returns the properties of this kind of request: the answer that it gets, its cost, and whether it writes stored
+    /// data.
     #[must_use]
     pub const fn properties(&self) -> Properties {
         use Access::{Read, Write};
@@ -204,8 +207,8 @@ impl Request {
         Properties { answer, cost, access }
     }
 
-    /// Returns the bytes that the request has on the heap, 0 for kinds of requests that need few. They count against
-    /// the limits of the queues between edge and core.
+    /// Returns the approximate heap memory of the request in bytes, or 0 for kinds of requests that are always small.
+    /// The queues between edge and core count it against their size limits.
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
         match self {
@@ -277,12 +280,13 @@ impl Request {
     }
 }
 
-/// Unwraps a value for [`Request::samples`]. It was made from a constant that keeps all rules, so there is no error.
+/// Unwraps a value that [`Request::samples`] has built from a valid constant. Panics if the constant is not valid.
 fn valid<T, E: std::fmt::Display>(value: Result<T, E>) -> T {
     value.unwrap_or_else(|error| unreachable!("a constant breaks a rule: {error}"))
 }
 
-/// Answer, cost and access to data of a request. They are the same for all requests of one kind.
+/// Properties that all requests of one kind share: the kind of their answer, their cost, and whether they write stored
+/// data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Properties {
     pub answer: AnswerKind,
@@ -290,7 +294,8 @@ pub struct Properties {
     pub access: Access,
 }
 
-/// The cost of a request for the server.
+/// Amount of work that a request causes for the server. It decides how many such requests a connection may have in
+/// flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cost {
     /// The server does little work, and the answer is short.
@@ -299,21 +304,22 @@ pub enum Cost {
     Page,
 }
 
-/// Access of a request to stored data.
+/// Kind of access to stored data that a request needs: reading only, or also writing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Access {
     Read,
-    /// Changes stored data. Refused while the disk is nearly full.
+    /// The request changes stored data. It is refused while the server's disk is nearly full.
     Write,
 }
 
-/// Way in which the server checks that the device has the same entry at its cursor as the server. After the server was
-/// restored from a backup, a device can have another entry with the same offset.
+/// Evidence that a device and the server have the same inbox entry at the device's cursor. The two can differ after the
+/// server was restored from a backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CursorCheck {
-    /// The server itself has sent the entry at the device's cursor, in the previous page on this connection.
+    /// No check is needed: the server has sent the entry at the cursor in the previous page on this connection.
     PreviousPage,
-    /// The device says that it has the entry at its cursor. If it sends a fingerprint, the server compares it.
+    /// The cursor comes from the device. If the device has sent a fingerprint with it, the server compares that with
+    /// the fingerprint of its own entry at the cursor.
     Claimed(Option<Fingerprint>),
 }
 
@@ -333,13 +339,13 @@ impl CursorCheck {
 pub struct SendMessage {
     pub id: MessageId,
     pub to: Target,
-    /// Previous message of the device in this conversation, if the device has no answer for it yet. The server refuses
-    /// the new message until the previous one is committed, so that a retry does not change the order.
+    /// Id of the device's previous message in this conversation, if that one has no answer yet, otherwise `None`. The
+    /// server refuses the new message until it has accepted the previous one, so that retries cannot reorder them.
     pub previous: Option<MessageId>,
     pub body: Body,
 }
 
-/// Request for a page of a conversation. Messages are ascending by `seq`.
+/// Request for a page of a conversation's history. The messages in the page are ascending by `seq`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadHistory {
     pub with: Target,
@@ -411,7 +417,7 @@ pub struct SetFlags {
     pub values: Flags,
 }
 
-/// Request to block a user (`on`), or to unblock the user.
+/// Request to block `user` if `on` is `true`, or to unblock `user` if it is `false`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BlockUser {
     pub user: UserId,

@@ -27,7 +27,8 @@ name! {
     LogId
 }
 name! {
-    /// Id of a chunk in a log: random. After an append in doubt, the id in the log shows which chunk was written.
+    /// Random id of a chunk in a log. After an append in doubt, the worker compares it with the id in the log to learn
+    /// if its chunk was written.
     ChunkId
 }
 name! {
@@ -50,7 +51,8 @@ pub struct BlockRef {
 }
 
 impl BlockRef {
-    /// Returns the place of the block in a run that stores `overhead` more bytes with each block.
+    /// Returns the offset and length that the block has in storage, if `overhead` bytes are added to every block of the
+    /// run, as encryption does.
     #[must_use]
     pub fn with_overhead(self, overhead: u32) -> Self {
         let offset = self.offset.saturating_add(u64::from(self.number) * u64::from(overhead));

@@ -1,4 +1,4 @@
-//! Short texts for people: labels of devices, titles and descriptions of groups.
+//! Short human-readable texts: labels of devices, titles and descriptions of groups.
 
 use std::fmt;
 use std::sync::Arc;

@@ -112,7 +112,7 @@ pub struct DeviceSummary {
     /// Time of the device's first login.
     pub registered_at: Timestamp,
     pub last_login: Timestamp,
-    /// The device is connected now.
+    /// `true` if the device is connected now.
     pub online: bool,
 }
 

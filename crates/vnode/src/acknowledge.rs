@@ -1,11 +1,12 @@
-//! A device acknowledges the entries of its user's inbox up to an offset: its cursor.
+//! Handles acknowledgements, by which a device reports the offset up to which it has stored its user's inbox.
 
 use iris_types::{DeviceId, ErrorCode, Offset};
 
 use crate::UserState;
 
-/// Records in memory that a device has acknowledged all entries up to `up_to`. [`move_cursors`] moves the device's
-/// cursor later. Returns `false` if the device had already acknowledged this offset or a later one.
+/// Records in memory that a device has acknowledged all inbox entries up to `up_to`. [`move_cursors`] moves the
+/// device's cursor there later. Returns `true` if the acknowledgement is new, and `false` if the device had already
+/// acknowledged this offset or a later one.
 ///
 /// # Errors
 /// [`ErrorCode::CursorAhead`] if the inbox does not have this offset, or if the device may have acknowledged an entry

@@ -13,21 +13,23 @@ use crate::{ChunkNumber, Devices, Times, UserState};
 #[derive(Debug)]
 pub struct Accepted {
     pub events: Vec<Event>,
-    /// `true` if the answer must not leave before the events are committed.
+    /// `true` if the login may be answered only after `events` are committed. This is so for a new device, and for a
+    /// login that is dated in the future, which could otherwise be replayed after a restart.
     pub waits_for_commit: bool,
     pub cursor: Offset,
     /// Device that was removed to make room for the new one, because the user had [`DEVICES_PER_USER_MAX`] devices.
     pub removed: Option<DeviceId>,
 }
 
-/// Decides if a login is accepted, and registers its device if it is new. `is_connected` returns `true` for connected
-/// devices. The caller has to add the nonce of an accepted login to `nonces`. `chunk` is the chunk that will contain
-/// the events, or `None` while the disk is full. The login is then recorded in memory only, which is enough for the
-/// logins that [`refusal_when_full`] accepts.
+/// Decides if a login is accepted, and registers its device if it is new. `is_connected` tells which of the user's
+/// devices are connected. The caller has to add the nonce of an accepted login to `nonces`.
+///
+/// `chunk` is the chunk that will contain the events, or `None` while the disk is full. With `None` the login is
+/// recorded in memory only, so the caller has to check it with [`refusal_when_full`] first.
 ///
 /// # Errors
-/// The reason to refuse the login. `state` is then unchanged, except for dates that were stored while the server's
-/// clock was ahead: these are corrected in any case.
+/// Returns the reason if the login is refused. `state` is then unchanged, except that dates which were stored while the
+/// server's clock was ahead are corrected.
 pub fn decide(
     state: &mut UserState,
     login: &Login,
@@ -89,8 +91,8 @@ pub fn record_last_seen(state: &mut UserState, user: &UserId, now: Timestamp, ch
     cursors_event(state, user, chunk)
 }
 
-/// Returns the reason to refuse a login while the disk is full: its answer would have to wait for a write. `None` if
-/// the login needs no write before its answer, or if its device is revoked, so that [`decide`] refuses it anyway.
+/// Checks a login while the disk is full. Returns the code to refuse it with if its answer would have to wait for a
+/// write. Returns `None` if it needs no such write, or if its device is revoked, which [`decide`] refuses anyway.
 #[must_use]
 pub fn refusal_when_full(state: &UserState, login: &Login, now: Timestamp) -> Option<ErrorCode> {
     state.check_device(&login.device).ok()?;
@@ -137,10 +139,9 @@ pub fn cursors_event(state: &mut UserState, user: &UserId, chunk: ChunkNumber) -
 /// Refuses a login that is dated too far from the server's clock, or before the server's start. The server does not
 /// know all nonces from before its start, so such a login may be a replay.
 ///
-/// [`Times::started_at`] is measured with the monotonic clock and converted to a date of the present clock, so that new
-/// logins are accepted even if the clock is set back shortly after a start. If the clock was ahead before a restart,
-/// logins from that time may have later dates than the start. [`check_nonce`] refuses replays of them, because their
-/// nonces are stored.
+/// The start ([`Times::started_at`]) is measured on the monotonic clock, so new logins are accepted even if the wall
+/// clock is set back after it. If the wall clock was ahead before a restart, old logins can pass this check.
+/// [`check_nonce`] refuses replays of those, because their nonces are stored.
 fn check_time(at: Timestamp, times: Times) -> Result<(), ErrorCode> {
     let skew = at.millis_since(times.now).max(times.now.millis_since(at));
     if skew > LOGIN_SKEW_MS_MAX || at < times.started_at { Err(ErrorCode::StaleTimestamp) } else { Ok(()) }
@@ -157,9 +158,9 @@ fn check_nonce(known: Option<&Devices>, login: &Login, nonces: &Nonces) -> Resul
     }
 }
 
-/// Stores the nonce of a login, by which a restarted server recognises a replay. If there are more than
-/// [`NONCES_STORED_MAX`] nonces, the one of the login with the earliest date is dropped, because a restarted server is
-/// most likely to refuse a replay of that login for its date.
+/// Stores the nonce of a login, so that the server can detect a replay even after a restart. Above
+/// [`NONCES_STORED_MAX`] nonces, that of the earliest login is dropped. A replay of that login is the most likely to be
+/// refused for its date anyway.
 fn store_nonce(devices: &mut Devices, login: &Login) {
     devices.nonces.push((login.nonce, login.at));
     if devices.nonces.len() > NONCES_STORED_MAX
@@ -169,9 +170,9 @@ fn store_nonce(devices: &mut Devices, login: &Login) {
     }
 }
 
-/// Returns the device that has to be removed before another one can be registered: the one that was offline for the
-/// longest time. It may log in again. `None` if the user has fewer than [`DEVICES_PER_USER_MAX`] devices. Connected
-/// devices are never removed, because two devices would otherwise remove each other again and again.
+/// Returns the device to remove so that a new one can be registered, or `None` if the user has fewer than
+/// [`DEVICES_PER_USER_MAX`] devices. It is the device that has been offline the longest, and it may log in again later.
+/// Connected devices are never chosen, because two devices would then keep displacing each other.
 ///
 /// # Errors
 /// [`ErrorCode::TooManyDevices`] if all devices are connected.

@@ -1,4 +1,4 @@
-//! A user blocks another user, or unblocks them.
+//! Decides a request to block or unblock another user.
 
 use iris_types::UserId;
 
@@ -6,8 +6,8 @@ use crate::conversation::Conversation;
 use crate::events::Event;
 use crate::{ChunkNumber, rows};
 
-/// Blocks the other member of a direct conversation for `user`, or ends the block if `on` is `false`. Returns the
-/// event that stores it, or `None` if nothing changes.
+/// Records that `user` blocks the other member of a direct conversation, or unblocks that member if `on` is `false`.
+/// Returns the event that stores the change, or `None` if nothing changes.
 pub fn decide(conversation: &mut Conversation, user: &UserId, on: bool, chunk: ChunkNumber) -> Option<Event> {
     let id = conversation.id;
     let direct = conversation.direct_mut()?;

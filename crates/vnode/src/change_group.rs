@@ -20,12 +20,14 @@ use crate::{ChunkNumber, Map};
 pub enum Decision {
     /// The request changes the group. The answer may be sent only after the events of the change are committed.
     New(DecidedChange),
-    /// The request is a retry. The first answer may be sent again after chunk `after` is committed.
+    /// The request is a retry of an accepted one. `sent` is the original answer, which may be sent again once chunk
+    /// `after` is committed.
     Duplicate { sent: Sent, after: ChunkNumber },
-    /// The group is already as requested. The answer may leave after chunk `after` is committed.
+    /// The request changes nothing, because the group is already in the requested state. The answer may be sent once
+    /// chunk `after` is committed.
     Nothing { after: ChunkNumber },
-    /// The request is refused, and the group stays as it is. The refusal may leave after chunk `after` is committed,
-    /// because events in that chunk may be the reason for it.
+    /// The request is refused, and the group stays as it is. The refusal may be sent only after chunk `after` is
+    /// committed, because events in that chunk may be the reason for it.
     Refused { code: ErrorCode, after: ChunkNumber },
 }
 
@@ -41,7 +43,8 @@ pub struct DecidedChange {
     pub recipients: Vec<Recipient>,
 }
 
-/// An allowed change, with the users whose membership it changes and their new membership.
+/// A change of a group that has passed all checks but is not applied yet. `memberships` lists the affected users, each
+/// with the new membership.
 struct Plan {
     change: Change,
     memberships: Vec<(UserId, Membership)>,
@@ -105,8 +108,8 @@ pub fn decide(
     Decision::New(DecidedChange { event, sent, events, recipients })
 }
 
-/// Returns `true` if `change`, which was decided earlier, is the result of `request` by `user`. This tells a retry from
-/// another request with the same id.
+/// Returns `true` if the stored `change` is what `request` by `user` asks for. This distinguishes a retry from a
+/// different request that reuses the id.
 fn is_made_by(change: &Change, user: &UserId, request: &GroupChange) -> bool {
     match (change, request) {
         // The change also names the new owner, whom the request does not name.
@@ -116,8 +119,8 @@ fn is_made_by(change: &Change, user: &UserId, request: &GroupChange) -> bool {
     }
 }
 
-/// Returns the change for which a request asks. If an owner leaves, it does not name the new owner: [`leave`] adds that
-/// name.
+/// Converts a requested change into the change that the group's message records. For a request to leave, the result
+/// names no new owner. [`leave`] chooses the new owner.
 fn requested(change: &GroupChange) -> Change {
     match change {
         GroupChange::Invite(user) => Change::Invited(user.clone()),
@@ -264,8 +267,8 @@ fn change_info(group: &mut Group, change: &Change) -> bool {
     }
 }
 
-/// Checks a change of title, description or policy. `is_allowed` says if the user may make it. It changes no
-/// membership, so the result is an empty list, or `None` if the group is already as requested (`is_so`).
+/// Plans a change of title, description or policy. Fails unless `is_allowed`. Returns `None` if the group already has
+/// the requested value (`is_so`), and otherwise an empty list, because no membership changes.
 fn set_info(is_allowed: bool, is_so: bool) -> Result<NewMemberships, ErrorCode> {
     check(is_allowed)?;
     Ok((!is_so).then(Vec::new))
@@ -304,7 +307,8 @@ fn check_capacity(group: &Group, user: &UserId, members_max: usize) -> Result<()
     }
 }
 
-/// Changes a user's membership. `seq` is the message about the change. Returns the user as a recipient of that message.
+/// Changes a user's membership in the group's roster. `seq` is that of the message which records the change. Returns
+/// the `Recipient` with which that message is delivered to the user.
 fn set_membership(group: &mut Group, user: &UserId, membership: Membership, seq: Seq) -> Recipient {
     let mut member = group.roster.get(user).cloned().unwrap_or_else(Member::never_joined);
     let (before, is_open) = (member.membership, group.info.policy.allows(Policy::OPEN_HISTORY));

@@ -10,12 +10,14 @@ use iris_types::{
     Offset, Position, Seq, Timestamp, UserId, VnodeId,
 };
 
-/// Stored bytes that do not follow their layout. Contains the name of the layout, never the data.
+/// Error for stored bytes that cannot be decoded. It names the kind of value, for example "group row", and never
+/// contains the data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("malformed {0}")]
 pub struct Malformed(pub &'static str);
 
-/// Reads fields from the front of a buffer. Message bodies are slices of the buffer's memory, not copies.
+/// Decoder that reads the fields of a stored value one after the other. Message bodies that it returns share the memory
+/// of the value, and are not copied.
 #[derive(Clone, Debug)]
 pub struct Reader {
     bytes: Bytes,
@@ -23,7 +25,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// Returns a reader for `bytes`. `layout` names the layout in errors.
+    /// Returns a reader for `bytes`. `layout` names the kind of value, for example "group row", for error messages.
     #[must_use]
     pub const fn new(bytes: Bytes, layout: &'static str) -> Self {
         Self { bytes, layout }
@@ -39,7 +41,7 @@ impl Reader {
         self.bytes.is_empty()
     }
 
-    /// Checks that all bytes were read. A value with a field that only a newer version knows is refused in this way.
+    /// Checks that all bytes were read. This refuses values to which a newer version of Iris has appended fields.
     ///
     /// # Errors
     /// [`Malformed`] if there are more bytes.
@@ -47,8 +49,8 @@ impl Reader {
         if self.is_empty() { Ok(()) } else { Err(self.malformed()) }
     }
 
-    /// Returns the optional fields at the end of the value. Before this call, the fields that every version writes have
-    /// to be read.
+    /// Returns a reader for the optional tagged fields at the end of the value. Call it after all mandatory fields were
+    /// read.
     #[must_use]
     pub const fn tagged(self) -> TaggedFields {
         TaggedFields(self)
@@ -72,7 +74,7 @@ impl Reader {
 
     /// Reads an array of `N` bytes.
     ///
-    /// [`Malformed`] if fewer than `N` bytes are left. The other reading functions fail in the same way.
+    /// Fails with [`Malformed`] if fewer than `N` bytes are left. The other reading functions fail in the same way.
     pub fn array<const N: usize>(&mut self) -> Result<[u8; N], Malformed> {
         let array = self.bytes.first_chunk::<N>().copied().ok_or(Malformed(self.layout))?;
         self.bytes = self.bytes.slice(N..);
@@ -182,7 +184,7 @@ impl Reader {
         UserId::from_bytes(&name).map(ConversationTitle::User).map_err(|_| self.malformed())
     }
 
-    /// Reads a byte that is 0 or 1.
+    /// Reads a boolean, stored as one byte that is 0 or 1.
     pub fn flag(&mut self) -> Result<bool, Malformed> {
         match self.u8()? {
             0 => Ok(false),
@@ -221,7 +223,7 @@ impl Reader {
         id.timestamp().0.checked_add_signed(difference).map(Timestamp).ok_or(self.malformed())
     }
 
-    /// Reads the number of items of a list.
+    /// Reads a count, such as the length of a list: a variable-length integer that has to fit into a `u32`.
     pub fn count(&mut self) -> Result<u32, Malformed> {
         u32::try_from(self.varint()?).map_err(|_| self.malformed())
     }
@@ -239,8 +241,8 @@ impl Reader {
     }
 }
 
-/// Optional fields at the end of a value, which a layout has gained since its first release. Each has a tag, a length
-/// and bytes, in ascending order of the tags. A field that has its default value is not written.
+/// Reader for the optional fields at the end of a stored value, by which later versions extend its layout. Each field
+/// has a tag, a length and bytes, and the tags ascend. A field that has its default value is not written.
 ///
 /// A stored value with an unknown field is refused. A newer version wrote it, and this version would lose the field
 /// when it writes the value again. (In frames, unknown fields are ignored.)
@@ -266,7 +268,7 @@ impl TaggedFields {
     /// Checks that all optional fields were taken. One that is left is unknown to this version.
     ///
     /// # Errors
-    /// [`Malformed`] if there is one.
+    /// [`Malformed`] if a field is left.
     pub fn end(self) -> Result<(), Malformed> {
         self.0.end()
     }
@@ -335,7 +337,7 @@ pub fn put_body(into: &mut impl BufMut, body: &Body) {
     into.put_slice(body.bytes());
 }
 
-/// Writes kind and length of a message body. Its bytes have to follow.
+/// Writes the kind and the length of a message body. The caller has to append the body's bytes.
 pub fn put_body_without_bytes(into: &mut impl BufMut, body: &Body) {
     into.put_u8(body.kind().0);
     put_varint(into, body.bytes().len() as u64);

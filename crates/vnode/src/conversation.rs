@@ -53,7 +53,7 @@ impl Side {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Author {
     Side(Side),
-    /// Member of a group.
+    /// A member of a group, identified by name.
     Member(UserId),
 }
 
@@ -76,7 +76,8 @@ impl From<Side> for Author {
     }
 }
 
-/// A message that the conversation has accepted. Later requests with the same id are compared with it.
+/// A message that the conversation has accepted. A later request with the same id is compared with it, to tell a retry
+/// from a conflicting use of the id.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AcceptedMessage {
     pub seq: Seq,
@@ -90,24 +91,24 @@ pub struct UncommittedSend {
     pub chunk: ChunkNumber,
 }
 
-/// Everything that decisions need to know about a conversation, except its committed messages. These are looked up in
-/// the tables.
+/// In-memory state of a conversation, on which requests are decided. It does not contain the committed messages, which
+/// are looked up in the tables.
 #[derive(Debug)]
 pub struct Conversation {
     pub id: ConversationId,
     pub members: Members,
     /// Seq of the last message, committed or not.
     pub last: Seq,
-    /// Seq of the last committed message. Readers see no later one.
+    /// Seq of the last committed message. Pages of the history end here.
     pub committed: Seq,
     /// Messages that are not committed yet, in order.
     pub uncommitted: VecDeque<UncommittedSend>,
-    /// Chunk of the last event about this conversation. Answers that depend on the present state leave after its
-    /// commit.
+    /// Number of the chunk with the latest event that changed this conversation. Answers that depend on the current
+    /// state are sent only after that chunk is committed.
     pub last_change: ChunkNumber,
 }
 
-/// Members of a conversation, by its kind.
+/// Members of a conversation: the two users of a direct conversation, or a group.
 #[derive(Debug)]
 pub enum Members {
     Direct(Direct),
@@ -116,19 +117,19 @@ pub enum Members {
     NotCreated,
 }
 
-/// The two members of a direct conversation. For each it has the receipt markers, the id of the last message, and a
-/// flag that is set if the member has blocked the other.
+/// The two members of a direct conversation and their state. `lower` is the member whose name sorts first.
 #[derive(Debug)]
 pub struct Direct {
     pub lower: UserId,
     pub higher: UserId,
-    /// Id of each member's last message since the conversation was loaded, lower member first. `None` if there is none.
+    /// Id of the last message that each member has sent since the conversation was loaded, `lower` first. `None` if the
+    /// member has sent none. It saves a lookup when the next message names it as its predecessor.
     pub last_ids: [Option<MessageId>; 2],
     pub members: DirectMembers,
 }
 
-/// Receipt markers and blocks of both members, lower first. They are stored in a row of their own, because they do not
-/// change with every message. Layout: [`crate::rows`].
+/// Receipt markers and block flag of each member of a direct conversation, the one whose name sorts first at index 0.
+/// They are stored in a row of their own, because they do not change with every message. Layout: [`crate::rows`].
 pub type DirectMembers = [DirectMember; 2];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -139,7 +140,8 @@ pub struct DirectMember {
 }
 
 impl Conversation {
-    /// Returns a direct conversation whose last message is `last`, [`Seq::ZERO`] for a new one.
+    /// Creates the state of a direct conversation. `last` is the seq of its last message, or [`Seq::ZERO`] if it has
+    /// none.
     #[must_use]
     pub fn new(id: ConversationId, lower: UserId, higher: UserId, last: Seq) -> Self {
         let direct = Direct { lower, higher, last_ids: [None, None], members: DirectMembers::default() };
@@ -191,7 +193,8 @@ impl Conversation {
         }
     }
 
-    /// Returns the id of the author's last message since the conversation was loaded, committed or not.
+    /// Returns the id of the author's last message, committed or not. `None` if the author has sent none since the
+    /// conversation was loaded.
     #[must_use]
     pub fn last_id(&self, author: &Author) -> Option<MessageId> {
         match (&self.members, author) {
@@ -213,7 +216,7 @@ impl Conversation {
         }
     }
 
-    /// Returns the message with this id if it is not committed yet.
+    /// Returns the accepted message with this id that still waits for its commit. `None` if there is no such message.
     #[must_use]
     pub fn uncommitted_send(&self, id: MessageId) -> Option<&UncommittedSend> {
         self.uncommitted.iter().rev().find(|send| send.accepted.message.id == id)
@@ -246,7 +249,7 @@ impl Direct {
         [&self.lower, &self.higher]
     }
 
-    /// Returns the side of a member. `None` if the user is not a member.
+    /// Returns which of the two members `user` is. `None` if the user is not a member.
     #[must_use]
     pub fn side_of(&self, user: &UserId) -> Option<Side> {
         if *user == self.lower {

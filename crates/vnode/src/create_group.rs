@@ -15,8 +15,8 @@ use crate::group::{Group, GroupInfo, LastSent, Member, Membership, MembershipPer
 use crate::rows::MessageRow;
 use crate::send_message::{DedupLookup, append, check_device, check_id, repeated_answer};
 
-/// Decides a request to create a group. `conversation` is that of the new group: its id is derived from the request's
-/// id. `members_max` limits the number of members and invited users.
+/// Decides a request to create a group. `conversation` is the state loaded for the new group's id, which is derived
+/// from the creator and the request's id. `members_max` limits the number of members and invited users.
 pub fn decide(
     conversation: &mut Conversation,
     creator: &UserId,
@@ -87,14 +87,15 @@ pub fn decide(
     Decision::New(DecidedChange { event, sent, events, recipients })
 }
 
-/// Returns the membership of the users whom the creator names: member if the policy lets somebody add members,
-/// otherwise invited.
+/// Returns the membership that the users listed in a request to create a group get. They become members if `policy`
+/// allows adding users without an invitation. Otherwise they are invited.
 fn initial_membership(policy: Policy) -> Membership {
     let adds = policy.allows(Policy::ADMINS_ADD) || policy.allows(Policy::MEMBERS_ADD);
     if adds { Membership::Joined(Role::Member) } else { Membership::Invited }
 }
 
-/// Returns a hash of the request without its id. It tells a retry from another request with the same id.
+/// Returns a hash of all fields of the request except its id. It distinguishes a retry from a different request that
+/// reuses the id.
 fn request_hash(create: &CreateGroup) -> [u8; 16] {
     let mut bytes = Vec::new();
     bytes.put_u8(create.policy.bits());

@@ -35,9 +35,9 @@ impl NewEntry {
     }
 }
 
-/// Gives an item the next offset of a user's inbox, and returns the event that stores the entry. `from` is the source
-/// vnode and the stream position of the forward that brought the item, or `None` for an item without a forward. Returns
-/// `None` if the inbox has reached the greatest possible offset.
+/// Appends an item to a user's inbox at the next offset, and returns the event that stores the entry. Returns `None` if
+/// the offset would overflow. If the item arrived in a forward, `from` is that forward's source vnode and stream
+/// position.
 pub fn decide(
     state: &mut UserState,
     user: &UserId,

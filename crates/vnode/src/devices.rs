@@ -20,19 +20,20 @@ use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Devices {
     pub list: Vec<Device>,
-    /// Offset up to which delivery receipts were sent for the user's inbox entries. It follows the greatest cursor of
-    /// the user's devices with a delay.
+    /// Offset in the user's inbox up to which the authors of messages were sent delivery receipts. It follows the
+    /// greatest cursor of the user's devices with a delay.
     pub receipts_sent_up_to: Offset,
     /// Last stored time at which the user was online. Logins, acknowledgements and the end of the last connection
     /// update it.
     pub last_seen: Timestamp,
-    /// Tokens that were issued up to this time are refused. 0 if no token is refused for its date.
+    /// Time up to which all tokens of the user are revoked: tokens issued at or before it are refused. 0 if there was
+    /// no such revocation.
     pub revoked_before: Timestamp,
     /// Ids and expiry dates of tokens that were revoked one by one. They are kept for [`REVOKED_TOKENS_KEPT_MS`] after
     /// their expiry.
     pub revoked: Vec<([u8; 16], Timestamp)>,
-    /// Nonces and dates of the last logins. They are kept as long as the logins could be replayed after a restart of
-    /// the server.
+    /// Nonces and dates of the user's recent logins. They are stored, so that a replayed login is detected even after a
+    /// restart of the server.
     pub nonces: Vec<([u8; NONCE_BYTES], Timestamp)>,
 }
 
@@ -41,25 +42,28 @@ pub struct Devices {
 pub struct Device {
     pub name: DeviceId,
     pub label: Option<DeviceLabel>,
-    /// Date of the first login.
+    /// Time of the device's first login.
     pub registered_at: Timestamp,
     pub last_login: Timestamp,
-    /// Time at which the device was last online. Not stored: a worker that loads the user takes the time of the last
-    /// login instead. That is at most a day too early, because a connection ends when its token expires.
+    /// Time at which the device was last online. It is not stored, and starts as `last_login` when the user is loaded.
+    /// That is at most a day too early, because a connection ends when its token expires.
     pub last_seen: Timestamp,
-    /// The device's cursor, as written in the last event about the user's cursors.
+    /// Inbox offset up to which the device's acknowledgements were written to an event. It can lag behind
+    /// `acknowledged`.
     pub cursor: Offset,
-    /// Last offset that the device has acknowledged. `cursor` follows it when the ack timer expires. Not stored.
+    /// Last inbox offset that the device has acknowledged. It is kept in memory only, and is copied to `cursor` and
+    /// stored when the ack timer expires.
     pub acknowledged: Offset,
-    /// Fingerprint of the entry at `acknowledged`, if that entry was the newest one when it was acknowledged. It is
-    /// kept here because the entry itself is dropped as soon as all devices have it.
+    /// Fingerprint of the inbox entry at `acknowledged`, with which the device's cursor is checked after the entry is
+    /// deleted. `None` unless that entry was the newest one when it was acknowledged.
     pub fingerprint: Option<Fingerprint>,
-    /// `true` if the device has synced since the user was loaded. Its cursor was checked then, so the offsets that it
-    /// acknowledges cannot belong to entries that were lost when an operator cut a log. Not stored.
+    /// `true` if the device has synced since the user was loaded. Not stored. A sync checks the device's cursor, so
+    /// later acknowledgements cannot refer to entries that were lost when an operator cut a log.
     pub has_synced: bool,
 }
 
-/// The stored cursors of a user's devices, with the other values of [`Devices`] that acknowledgements change.
+/// Decoded row with the cursors of a user's devices. It also has the other fields of [`Devices`] that change with
+/// acknowledgements: `receipts_sent_up_to` and `last_seen`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cursors {
     receipts_sent_up_to: Offset,
@@ -148,7 +152,8 @@ impl Devices {
         Bytes::from(bytes)
     }
 
-    /// Returns the row of the cursors, which [`Self::encode`] leaves out.
+    /// Encodes the devices' cursors as the value of their own row. [`Self::encode`] encodes the rest of the devices'
+    /// state.
     #[must_use]
     pub fn encode_cursors(&self) -> Bytes {
         let mut bytes = Vec::with_capacity(16 + self.list.len() * 16);

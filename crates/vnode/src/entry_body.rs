@@ -22,12 +22,14 @@ pub enum EntryBody {
     Reference(BodyReference),
 }
 
-/// Kind and length of a body that is stored only in its conversation.
+/// Reference to a message body that is stored only in its conversation, not in the inbox entry. It has the body's kind
+/// and length.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BodyReference {
     pub kind: BodyKind,
     pub length: u32,
-    /// The body itself while it is in memory, so that it can be pushed to connected devices. Not stored.
+    /// The body itself if it is still in memory, so that the entry can be pushed to connected devices. It is not stored
+    /// with the reference. `None` if the body has to be read from its conversation.
     pub at_hand: Option<Body>,
 }
 
@@ -43,7 +45,7 @@ impl EntryBody {
         }
     }
 
-    /// Returns the body if it is in memory.
+    /// Returns the body. `None` for a reference whose body is not in memory and has to be read from its conversation.
     #[must_use]
     pub fn into_body(self) -> Option<Body> {
         match self {

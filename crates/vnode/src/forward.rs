@@ -29,9 +29,9 @@ pub enum Forward {
     Entry { to: UserId, item: StoredItem },
     /// Appends a message to the inbox of each recipient. There is one forward for all recipients in a vnode.
     Group { message: StoredMessage, recipients: Vec<Recipient> },
-    /// Tells a conversation how far a member has received and read it.
+    /// Reports to the vnode of a conversation how far `user` has received and read that conversation.
     ReceiptMarkers { user: UserId, target: Target, marks: ReceiptMarkers },
-    /// Tells a direct conversation that `user` has blocked `other`, or unblocked them.
+    /// Tells the vnode of `user` that `user` has blocked `other`, or has unblocked `other` if `on` is `false`.
     Block { user: UserId, other: UserId, on: bool },
 }
 
@@ -39,8 +39,9 @@ pub enum Forward {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueuedForward {
     pub bytes: Bytes,
-    /// Body of the message if `bytes` only refers to it. With it, the entry can be pushed to connected devices. It is
-    /// sent only with the first attempt and is not stored. If the forward arrives without it, the devices have to sync.
+    /// Body of the forwarded message, if `bytes` has only a reference to it. It lets the destination push the entry to
+    /// connected devices, which otherwise have to sync. It is not stored, and is `None` after the first attempt to send
+    /// the forward.
     pub body: Option<Body>,
 }
 
@@ -50,7 +51,7 @@ pub struct Recipient {
     pub user: UserId,
     /// Device that sent the message. `None` for everybody but the author.
     pub origin: Option<DeviceId>,
-    /// Membership of the recipient after the message.
+    /// The recipient's membership in the group after this message, which may be a change of that membership.
     pub standing: MembershipStatus,
     /// `true` if the recipient joins, is invited, or loses an invitation with this message. Earlier messages then do
     /// not count as unread.
@@ -95,8 +96,8 @@ impl Recipient {
 }
 
 impl QueuedForward {
-    /// Decodes the forward. If it only refers to a message body and `body` has that body, the result keeps it in
-    /// memory.
+    /// Decodes the forward. If the forward has only a reference to its message's body, `self.body` is attached to that
+    /// reference, so that the entry can be pushed.
     ///
     /// # Errors
     /// [`Malformed`].
@@ -217,8 +218,8 @@ impl Forward {
         if let EntryBody::Reference(reference) = &mut message.body { Some(reference) } else { None }
     }
 
-    /// Returns the forward without the message body that it keeps in memory for pushes, to save memory while the
-    /// forward waits. A body that is part of the encoded forward stays.
+    /// Drops the body that is attached to the forward's reference for pushes, to save memory while the forward waits. A
+    /// forward that contains a copy of the body is returned unchanged.
     #[must_use]
     pub fn without_body(mut self) -> Self {
         if let Some(reference) = self.body_reference_mut() {
@@ -227,8 +228,8 @@ impl Forward {
         self
     }
 
-    /// Splits the forward into one for each recipient, and returns each with its recipient. Receipt markers and blocks
-    /// go to a conversation, so they are returned whole, with the user who caused them.
+    /// Splits a group forward into one forward per recipient, and returns each with its recipient. Any other forward is
+    /// returned whole, with the owner of the inbox, or with the user whose receipt markers or block it carries.
     #[must_use]
     pub fn per_user(&self) -> Vec<(UserId, Self)> {
         match self {

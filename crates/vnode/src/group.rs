@@ -13,7 +13,7 @@ use iris_types::{
 
 use crate::codec::{Malformed, Reader, put_date, put_name, put_sized, put_varint};
 
-/// Everything that decisions need to know about a group.
+/// In-memory state of a group, on which requests are decided: its settings and its roster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
     pub info: GroupInfo,
@@ -22,8 +22,8 @@ pub struct Group {
     /// Number of current members.
     pub joined: usize,
     pub invited: usize,
-    /// Number that grows whenever somebody becomes a member or ceases to be one. It shows if a saved list of the
-    /// members is still up to date.
+    /// Counter that is incremented whenever a user becomes a member or stops being one. It shows if a cached list of
+    /// the members is still up to date.
     pub version: u64,
     /// Id of the last message that each member wrote since the group was loaded. The member's next message may name it
     /// as its predecessor, which can then be checked without reading rows.
@@ -37,8 +37,8 @@ pub struct GroupInfo {
     pub description: GroupDescription,
     pub policy: Policy,
     pub created_at: Timestamp,
-    /// Hash of the request that created the group. A repeated request is compared with it, because the message about
-    /// the creation contains only the title.
+    /// Hash of the request that created the group, to recognise retries of that request. The message about the creation
+    /// is not enough for this, because it contains only the title.
     pub request: [u8; 16],
 }
 
@@ -54,8 +54,9 @@ pub struct Member {
     pub last_sent: LastSent,
 }
 
-/// The last message that a member wrote in the group, and the last receipt that the member got for it: the numbers of
-/// other members who had received and read it. Messages about changes of the group do not count.
+/// Seq of a member's last message in a group, and the counts in the last receipt that was sent for it: how many other
+/// members had received and read it. A new receipt is due when the counts change. Changes of the group do not count as
+/// messages here.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LastSent {
     /// Seq of the member's last message. [`Seq::ZERO`] if the member wrote nothing.
@@ -78,7 +79,7 @@ pub enum Membership {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MembershipPeriod {
     pub first: Seq,
-    /// Last message of the period. `None` while the user is a member.
+    /// Seq of the last message of the period. `None` while the user is a member.
     pub last: Option<Seq>,
 }
 
@@ -89,8 +90,7 @@ impl Group {
         Self { info, roster, joined: 0, invited: 0, version: 0, last_ids }
     }
 
-    /// Sets the state of a user in the roster, and updates the numbers of members and of invited users, and the
-    /// version.
+    /// Inserts or replaces a user in the roster, and updates `joined`, `invited` and `version` to match.
     pub fn put(&mut self, user: UserId, member: Member) {
         let count = |membership: Membership| {
             (
@@ -173,7 +173,7 @@ impl GroupInfo {
 
     /// Reads the row of a group.
     ///
-    /// [`Malformed`].
+    /// Fails with [`Malformed`] if the bytes are not such a row.
     pub fn decode(bytes: Bytes) -> Result<Self, Malformed> {
         let layout = "group row";
         let mut reader = Reader::new(bytes, layout);
@@ -200,7 +200,8 @@ impl Member {
         }
     }
 
-    /// Returns the row of a member. [`Self::last_sent`] is in another row, because it changes with every message.
+    /// Encodes the member as the value of its row. [`Self::last_sent`] is left out: it has a row of its own, because it
+    /// changes with every message.
     #[must_use]
     pub fn encode(&self) -> Bytes {
         let mut bytes = Vec::with_capacity(26 + self.periods.len() * 16);

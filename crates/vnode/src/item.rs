@@ -30,7 +30,7 @@ pub fn encode(item: &StoredItem) -> Bytes {
     Bytes::from(bytes)
 }
 
-/// Returns an upper bound for the number of bytes that [`put`] writes.
+/// Returns an upper bound for the encoded size of `item` in bytes, as [`put`] writes it.
 #[must_use]
 pub fn bytes_of(item: &StoredItem) -> usize {
     match item {
@@ -97,7 +97,7 @@ pub(crate) fn put_message(bytes: &mut Vec<u8>, message: &StoredMessage, origin: 
     message.body.put(bytes);
 }
 
-/// Reads an item from the inbox of `owner`.
+/// Decodes an item of the inbox of the user `owner`. The name is needed, because a stored direct message leaves it out.
 ///
 /// # Errors
 /// [`Malformed`].
@@ -135,7 +135,7 @@ pub fn decode(value: Bytes, owner: &UserId) -> Result<StoredItem, Malformed> {
     Ok(item)
 }
 
-/// Reads a group message. It is the same in every inbox, so no owner is needed.
+/// Decodes an inbox item that is a group message. Unlike `decode`, it does not need the name of the inbox's owner.
 ///
 /// # Errors
 /// [`Malformed`], also for any other item.
@@ -144,7 +144,8 @@ pub(crate) fn decode_group(value: Bytes) -> Result<StoredMessage, Malformed> {
     if reader.u8()? == 2 { read_message(reader, None) } else { Err(Malformed(LAYOUT)) }
 }
 
-/// Reads a message. `owner` is the owner of the inbox for a direct message, and `None` for a group message.
+/// Decodes the message in an inbox item. `owner` is the user whose inbox it is for a direct message, and `None` for a
+/// group message.
 fn read_message(mut reader: Reader, owner: Option<&UserId>) -> Result<StoredMessage, Malformed> {
     let (conversation, seq, id) = (reader.conversation()?, reader.seq()?, reader.message()?);
     let sent_at = reader.sent_at(id)?;

@@ -1,4 +1,4 @@
-//! The domain: a command and the loaded state become events and an answer.
+//! The rules of messaging: functions that decide a command against the loaded state, and return events and an answer.
 //!
 //! Pure functions over plain data. Loading, committing and sending are in `iris-worker`, the byte layout of runs is in
 //! `iris-tables`, that of the wire in `iris-protocol`. A decision changes the state in memory at once and returns
@@ -68,5 +68,6 @@ pub use user_state::UserState;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ChunkNumber(pub u64);
 
-/// Hash map with a fixed hasher, so that a run with the same input repeats exactly. Nothing may depend on its order.
+/// Hash map with a fixed hasher, so that the program behaves the same whenever it gets the same input. No code may
+/// depend on the iteration order.
 pub type Map<K, V> = std::collections::HashMap<K, V, foldhash::fast::FixedState>;

@@ -15,11 +15,12 @@ use crate::codec::Malformed;
 use crate::page::{FoundMessages, MessageKey, Row};
 use crate::rows::{self, ConversationListRow, LastMessage, ListRowKind, MessageRow};
 
-/// Greatest number of rows that one conversation has in the list.
+/// Maximum number of rows per conversation in a user's conversation list: one for the last message, and one for the
+/// user's read marker and flags.
 const ROWS_PER_ITEM: usize = 2; // layout
 
-/// A page of the conversation list that is not complete yet. Conversations without a message may have a row with flags,
-/// but are not listed, so one read does not always fill the page.
+/// Builder that collects a page of the conversation list from one or more reads of rows. One read may not fill the
+/// page, because conversations without a message can have a row but are not listed.
 #[derive(Debug)]
 pub struct ConversationPageBuilder {
     limit: usize,
@@ -54,8 +55,8 @@ impl ConversationPageBuilder {
         Self { limit, items: Vec::new() }
     }
 
-    /// Returns the number of rows to read next. One item more than the page holds is read, to find out if there is
-    /// another page.
+    /// Returns the number of rows to read next. They cover one conversation more than the page holds, to find out if
+    /// there is another page.
     #[must_use]
     pub fn rows(&self) -> usize {
         (self.limit + 1).saturating_sub(self.items.len()).max(1) * ROWS_PER_ITEM
@@ -121,10 +122,11 @@ impl ConversationsDraft {
             .map(|item| ((item.conversation, item.row.last), item.row.with.target(item.conversation)))
     }
 
-    /// Completes the page of `user` with the last messages, which were read from their conversations.
+    /// Returns the finished page for `user`. The missing previews are made from the messages in `found`, which the
+    /// caller has read from their conversations.
     ///
     /// # Errors
-    /// The draft itself, if a message is still missing.
+    /// Returns the unchanged draft if `found` still lacks one of the messages.
     pub fn complete(self, user: &UserId, found: &FoundMessages) -> Result<ConversationPage, Self> {
         if self.missing().any(|(message, _)| !found.contains_key(&message)) {
             return Err(self);
@@ -138,8 +140,8 @@ impl ConversationsDraft {
 }
 
 impl Item {
-    /// Returns the summary of the conversation for `user`. `message` is the last message if the row only refers to it.
-    /// If that message is lost, the preview says that it cannot be read.
+    /// Returns the summary of the conversation for `user`. If the row has no preview, one is made from `message`, the
+    /// conversation's last message. If that message is lost, the preview has the kind `BodyKind::UNREADABLE`.
     fn summary(self, user: &UserId, message: Option<&MessageRow>) -> ConversationSummary {
         let Self {
             conversation,

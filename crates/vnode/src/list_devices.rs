@@ -4,7 +4,7 @@ use iris_types::{DeviceId, DeviceSummary};
 
 use crate::UserState;
 
-/// Returns the devices in the order of their first logins.
+/// Returns the user's registered devices in the order of their first logins.
 #[must_use]
 pub fn list(state: &UserState, is_online: impl Fn(&DeviceId) -> bool) -> Vec<DeviceSummary> {
     let devices = state.devices.iter().flat_map(|devices| &devices.list);

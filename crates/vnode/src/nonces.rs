@@ -19,7 +19,7 @@ pub struct Nonces {
     order: VecDeque<(Monotonic, UserId)>,
 }
 
-/// Result of checking a nonce.
+/// Result of checking if the user has recently used a login's nonce.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NonceCheck {
     Fresh,
@@ -29,7 +29,7 @@ pub enum NonceCheck {
 }
 
 impl Nonces {
-    /// Checks a nonce without remembering it.
+    /// Checks if `user` has recently logged in with `nonce`. It does not record the nonce: `remember` does that.
     #[must_use]
     pub fn check(&self, user: &UserId, nonce: &[u8; NONCE_BYTES]) -> NonceCheck {
         match self.users.get(user) {

@@ -5,7 +5,8 @@ use iris_types::{ErrorCode, GroupSummary, UserId};
 use crate::Conversation;
 use crate::group::Membership;
 
-/// Returns the summary of a group. It may be sent after chunk [`Conversation::last_change`] is committed.
+/// Returns the title, settings and size of a group, as the answer for `user`. The answer may be sent only after chunk
+/// [`Conversation::last_change`] is committed.
 ///
 /// # Errors
 /// [`ErrorCode::NotMember`].

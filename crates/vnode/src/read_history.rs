@@ -8,8 +8,8 @@ use crate::conversation::Members;
 use crate::page::{Row, take_dense};
 use crate::{Conversation, rows};
 
-/// Rows to read for a page: messages from `first` to `end`, including both. If the page is read backward, `end` is
-/// before `first`.
+/// Range of messages to read for a page of a history: the seqs from `first` to `end`, inclusive. If the page is read
+/// backward, `first` is the newest message and `end` the oldest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
     pub first: Seq,
@@ -71,8 +71,8 @@ fn visible(conversation: &Conversation, user: &UserId) -> Result<Vec<(Seq, Seq)>
     Ok(visible)
 }
 
-/// Makes a page of the rows that were found, in the order of the plan. `names` are the lower and the higher member of a
-/// direct conversation.
+/// Builds a page of a history from `found`, the rows that were read for `plan`, in the plan's direction. `names` are
+/// the two members of a direct conversation in sorted order, and `None` for a group.
 ///
 /// # Errors
 /// [`ErrorCode::DataCorrupt`] if a row is missing or cannot be read. No message is skipped.

@@ -13,7 +13,7 @@ use crate::page::{FoundMessages, ITEM_OVERHEAD_BYTES, MessageKey, Row, number_of
 use crate::rows::StoredEntry;
 use crate::{UserState, rows};
 
-/// Entries to read for a page.
+/// Range of inbox entries to read for one page, and the check of the device's cursor that remains to be done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
     pub after: Offset,
@@ -29,8 +29,8 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Returns the first entry to read: the one at `after` if its fingerprint has to be checked, otherwise the first
-    /// one of the page.
+    /// Returns the offset at which reading starts: `after` if the fingerprint of that entry has to be checked,
+    /// otherwise `first`.
     #[must_use]
     pub fn reads_from(&self) -> Offset {
         if self.expected.is_some() { self.after } else { self.first }
@@ -94,7 +94,8 @@ fn compare(
     if is_known { Ok(None) } else { Err(ErrorCode::CursorInvalid) }
 }
 
-/// A page whose entries may refer to messages that have to be read from their conversations.
+/// A page of an inbox that may still lack message bodies. Entries that only refer to their body need the message to be
+/// read from its conversation before the page can be sent.
 #[derive(Debug)]
 pub struct InboxDraft {
     after: Offset,
@@ -103,7 +104,8 @@ pub struct InboxDraft {
     last: Offset,
 }
 
-/// Makes a page of the rows that were found, ascending. They begin with [`Plan::reads_from`].
+/// Builds the draft of an inbox page from `found`, the rows that were read for `plan`. They have to ascend from
+/// [`Plan::reads_from`].
 ///
 /// # Errors
 /// [`ErrorCode::CursorInvalid`] if the entry at `after` is not the one that the device has. [`ErrorCode::DataCorrupt`]
@@ -147,7 +149,7 @@ impl InboxDraft {
     /// message that was not read yet. Entries whose message is lost are reported as a gap, like deleted ones.
     ///
     /// # Errors
-    /// The draft itself, if the page would be empty because its first message is still missing.
+    /// Returns the unchanged draft if the page would be empty because its first message has not been read yet.
     pub fn complete(self, found: &FoundMessages) -> Result<InboxPage, Self> {
         let is_missing = |entry: &StoredEntry| matches!(entry.find_body(found), BodyLookup::Missing);
         if self.gap.is_none() && self.entries.first().is_some_and(is_missing) {
@@ -174,9 +176,10 @@ impl InboxDraft {
     }
 }
 
-/// Result of looking for the body of an entry.
+/// Result of looking for an inbox entry's message body, in the entry itself and in the messages that were read for the
+/// page.
 enum BodyLookup {
-    /// The entry is no message, or has a copy of the body.
+    /// No lookup is needed: the entry is not a message, or contains its own copy of the body.
     OwnCopy,
     Found(Body),
     Lost,
@@ -184,7 +187,8 @@ enum BodyLookup {
 }
 
 impl StoredEntry {
-    /// Returns the message and the reference if the entry only refers to the body.
+    /// Returns the entry's message and its reference to the body. `None` if the entry is not a message, or contains a
+    /// copy of the body.
     fn reference(&self) -> Option<(&StoredMessage, &BodyReference)> {
         match &self.item {
             InboxItem::Message(message) => match &message.body {

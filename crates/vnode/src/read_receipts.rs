@@ -9,8 +9,8 @@ use crate::conversation::{Members, Side};
 use crate::group::{Group, Membership};
 
 /// Returns a page of the members who have received a message, without the user who asks. It may be sent after chunk
-/// [`Conversation::last_change`] is committed. `shows_reads` is `false` if that user hides their own read receipts:
-/// then those of others are hidden, too.
+/// [`Conversation::last_change`] is committed. `shows_reads` is `false` if `user` has switched read receipts off. The
+/// page then does not show who has read the message.
 ///
 /// # Errors
 /// [`ErrorCode::NotMember`]. [`ErrorCode::UnknownConversation`] if the message does not exist.
@@ -47,7 +47,7 @@ pub fn page(
 }
 
 /// Returns the members other than `user` to whom the message `seq` was addressed, with their receipt markers, ascending
-/// by name. Returns nobody for a direct conversation with a block.
+/// by name. The list is empty for a direct conversation in which one member has blocked the other.
 fn others<'a>(
     conversation: &'a Conversation,
     user: &UserId,

@@ -17,7 +17,8 @@ use crate::group::{Group, LastSent, Member, Membership};
 use crate::page::Row;
 use crate::{ChunkNumber, rows};
 
-/// For each conversation, the last message of another author that a device of the user has acknowledged.
+/// Delivery receipts that a user's acknowledgements cause. For each conversation, it has the seq of the last
+/// acknowledged message that another user wrote.
 #[derive(Debug, Default)]
 pub struct DeliveredUpTo(BTreeMap<ConversationId, (Target, Seq)>);
 
@@ -56,8 +57,8 @@ impl IntoIterator for DeliveredUpTo {
     }
 }
 
-/// Returns `true` if the author of a message in the inbox of `user` gets a receipt. Users get none for their own
-/// messages.
+/// Returns `true` if `message`, which is in the inbox of `user`, causes a delivery receipt for its author. The user's
+/// own messages cause none.
 #[must_use]
 pub fn needs_receipt(message: &StoredMessage, user: &UserId) -> bool {
     message.from != *user && !matches!(&message.with, ConversationTitle::User(with) if with == user)
@@ -74,13 +75,14 @@ pub struct ReceiptUpdate {
 #[derive(Debug, PartialEq, Eq)]
 pub enum ReceiptAudience {
     Member(UserId, ReceiptMarkers),
-    /// The members who have written in the group. They are told after a delay, together with later changes. See
-    /// [`take_group_receipts`].
+    /// All members who have written in the group. Their receipts are delayed, so that several changes are combined into
+    /// one. See [`take_group_receipts`].
     Authors,
 }
 
-/// Merges the receipt markers of a member into the conversation. Returns `None` if nothing changes, or if the
-/// conversation keeps no markers for the user: after a block, or in a conversation with oneself.
+/// Advances a member's receipt markers in the conversation to `marks`. Returns the event to commit and the users to
+/// notify. Returns `None` if the markers do not advance, if `user` is not a member, or for a direct conversation that
+/// is blocked or has only one user.
 pub fn merge_markers(
     conversation: &mut Conversation,
     user: &UserId,
@@ -126,8 +128,9 @@ pub fn merge_markers(
     Some(update)
 }
 
-/// Returns the group's receipts that have changed since they were last sent, at most one for the last message of each
-/// member. Each comes with the member to send it to, and with the event that records it as sent.
+/// Returns the receipts that are due in a group, and marks them as sent. A receipt is due for a member's last message
+/// if its counts have changed since the previous receipt. Each comes with the member to send it to, and with the event
+/// that records it as sent.
 pub fn take_group_receipts(
     conversation: &mut Conversation,
     now: Timestamp,
@@ -164,8 +167,8 @@ pub fn has_group_receipts(group: &Group) -> bool {
     group.roster.values().any(|member| is_due(member).is_some())
 }
 
-/// Receipt markers of all members of a group, and the seqs at which their memberships begin, each list sorted. A binary
-/// search in them counts the members who have received or read a message.
+/// Index for counting, by binary search, the members of a group who have received or read a message. It has three
+/// sorted lists of seqs: where the memberships begin, and the members' `delivered` and `read` markers.
 struct Counts {
     firsts: Vec<Seq>,
     delivered: Vec<Seq>,

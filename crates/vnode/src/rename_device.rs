@@ -1,4 +1,4 @@
-//! Decides the label of a device.
+//! Decides a request to change the label of a device.
 
 use iris_types::request::RenameDevice;
 use iris_types::{ErrorCode, Timestamp, UserId};

@@ -1,4 +1,5 @@
-//! Revocations as facts that are kept apart from the users' rows, so that they can be repeated after a restore.
+//! Records of revocations. They are kept outside the store, so that they can be applied again after a restore from an
+//! older backup.
 //!
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
 //! 16, expires-at; 3 a device: its name.

@@ -16,8 +16,8 @@ pub fn revoke_user(state: &mut UserState, user: &UserId, times: Times, chunk: Ch
     attach::devices_event(state, user, now, chunk)
 }
 
-/// Revokes the token with the id `token`, and returns the event that stores this. `expires_at` is the token's expiry,
-/// some time after which the revocation is forgotten.
+/// Revokes the token with the id `token`, and returns the event that stores this. `expires_at` is the token's expiry.
+/// The revocation is forgotten `REVOKED_TOKENS_KEPT_MS` after it.
 pub fn revoke_token(
     state: &mut UserState,
     user: &UserId,

@@ -22,9 +22,9 @@ impl RevokedDevices {
         self.list.iter().any(|(name, _)| name == device)
     }
 
-    /// Returns `true` if an unbound token with this date is refused. Tokens from before the last revocation are
-    /// refused, because a revoked device may use them. So are slightly later ones, because the clock of their issuer
-    /// may have been ahead.
+    /// Returns `true` if a token that names no device and was issued at `issued_at` has to be refused. A revoked device
+    /// could use any such token from before the latest revocation. Slightly later tokens are refused too, because the
+    /// clock of their issuer may have been ahead.
     #[must_use]
     pub fn refuses_unbound(&self, issued_at: Timestamp) -> bool {
         let last = self.list.iter().map(|(_, revoked_at)| *revoked_at).max();
@@ -34,7 +34,7 @@ impl RevokedDevices {
     /// Makes room in the list for one more revoked device. If the list is full, forgets the device that was revoked
     /// first, provided that all tokens from before its revocation have expired.
     ///
-    /// [`ErrorCode::TooManyDevices`] if the list is full and such tokens may still be valid.
+    /// Fails with [`ErrorCode::TooManyDevices`] if the list is full and such tokens may still be valid.
     pub(crate) fn make_room(&mut self, now: Timestamp) -> Result<(), ErrorCode> {
         let Some((_, oldest)) = self.list.first().filter(|_| self.list.len() >= REVOKED_DEVICES_MAX) else {
             return Ok(()); // There is room.

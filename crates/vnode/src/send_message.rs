@@ -11,11 +11,11 @@ use crate::conversation::{AcceptedMessage, Author, Conversation, UncommittedSend
 use crate::events::{Authorship, MessageEvent};
 use crate::rows::MessageRow;
 
-/// Results of looking up a message's id, and the id of the message before it, in committed rows. Messages that are not
-/// committed yet are in [`Conversation::uncommitted`].
+/// Facts that the worker looks up before a message is decided, mainly to detect retries. They cover only committed
+/// messages. Those that are not committed yet are in [`Conversation::uncommitted`].
 #[derive(Clone, Debug, Default)]
 pub struct DedupLookup {
-    /// The committed message with the id of the request, if there is one.
+    /// The committed message that has the same id as the request, which may then be a retry. `None` if the id is new.
     pub accepted: Option<Box<AcceptedMessage>>,
     /// `true` if the message that [`SendMessage::previous`] names is committed. Used only if [`must_look_up_previous`]
     /// returns `true`.
@@ -31,16 +31,18 @@ pub struct DedupLookup {
 /// Outcome of a request to send a message.
 #[derive(Debug)]
 pub enum Decision {
-    /// A new message. The answer may leave after the event is committed.
+    /// The message is new and was accepted. The answer `sent` may be sent once `event` is committed.
     New { event: MessageEvent, sent: Sent },
-    /// The request is a retry. The first answer may be sent again after chunk `after` is committed.
+    /// The request is a retry of an accepted one. `sent` is the original answer, which may be sent again once chunk
+    /// `after` is committed.
     Duplicate { sent: Sent, after: ChunkNumber },
-    /// Nothing changes. The refusal may leave after chunk `after` is committed.
+    /// The message is refused. The refusal may be sent only after chunk `after` is committed, because events in that
+    /// chunk may be the reason for it.
     Refused { code: ErrorCode, after: ChunkNumber },
 }
 
-/// Returns `true` if the message `previous`, which a new message of `author` names as its predecessor, is not in memory
-/// and has to be looked up in committed rows.
+/// Returns `true` if the caller has to look up `previous` in the committed rows, because the conversation's state in
+/// memory does not know that message. `previous` is the predecessor that a new message of `author` names.
 #[must_use]
 pub fn must_look_up_previous(conversation: &Conversation, author: &Author, previous: MessageId) -> bool {
     conversation.last_id(author) != Some(previous)
@@ -78,8 +80,9 @@ pub fn decide(
     }
 }
 
-/// Returns the answer to a request whose id was used before, and the chunk after which the answer may leave. `is_same`
-/// compares the earlier message with the request. `None` if the id is new.
+/// Checks if `id` was used before in the conversation, and returns `None` if not. Otherwise returns the original answer
+/// for a retry or a refusal for a different request, and the chunk that has to be committed before it is sent.
+/// `is_same` tells if the earlier message has the same content as the request.
 pub(crate) fn repeated_answer(
     conversation: &Conversation,
     author: &Author,
@@ -114,8 +117,8 @@ pub(crate) fn check_id(id: MessageId, now: Timestamp, lookups: &DedupLookup) -> 
     }
 }
 
-/// Refuses a new message from a revoked device. Call it after [`check_id`], which refuses ids that are so old that the
-/// message may have been accepted before the revocation.
+/// Refuses a new message from a revoked device. Call it after [`check_id`]: a message with an expired id may have been
+/// accepted before the revocation, so it has to be refused as too old instead.
 pub(crate) const fn check_device(lookups: &DedupLookup) -> Result<(), ErrorCode> {
     if lookups.is_device_revoked { Err(ErrorCode::DeviceRevoked) } else { Ok(()) }
 }

@@ -41,7 +41,7 @@ impl StreamEnds {
         self.0.iter().map(|(other, end)| (*other, *end))
     }
 
-    /// Records a committed change. Changes that are older than the known positions have no effect.
+    /// Advances the positions of one stream to those in `progress`. Positions never move back.
     pub fn record(&mut self, progress: StreamProgress) {
         match progress {
             StreamProgress::Outgoing { destination, sent, confirmed } => {
@@ -55,7 +55,8 @@ impl StreamEnds {
         }
     }
 
-    /// Records the positions of `newer`. Streams that `newer` does not contain keep their positions.
+    /// Advances the positions of all streams to those in `newer`. Streams that `newer` does not contain keep their
+    /// positions.
     pub fn extend(&mut self, newer: &Self) {
         for (other, StreamEnd { sent, confirmed, applied }) in newer.iter() {
             self.record(StreamProgress::Outgoing { destination: other, sent, confirmed });

@@ -12,7 +12,8 @@ use iris_types::planted::{Bug, is_planted};
 use crate::ChunkNumber;
 use crate::forward::QueuedForward;
 
-/// State of a stream at its source: the forwards to send, and the positions that were reached.
+/// State of a stream at its source: the unconfirmed forwards, and the positions up to which forwards are committed,
+/// sent and confirmed.
 #[derive(Clone, Debug, Default)]
 pub struct Outgoing {
     /// Position of the last forward, committed or not.
@@ -23,9 +24,9 @@ pub struct Outgoing {
     pub committed: Position,
     /// Position of the last forward that was sent.
     pub sent: Position,
-    /// Unconfirmed forwards, ascending by position. If one could not be read when the worker started, it is missing
-    /// here. Those after it are not sent until a confirm shows that the destination had received it earlier, or until a
-    /// later start can read it.
+    /// Unconfirmed forwards, ascending by position. A forward whose row was unreadable at the worker's start is
+    /// missing. The stream then stalls at that position, until the destination confirms it or a later start can read
+    /// the row.
     pub queue: VecDeque<(Position, QueuedForward)>,
     /// Size in bytes of all forwards in `queue`, without the message bodies to which they only refer.
     pub queued_bytes: usize,
@@ -36,7 +37,8 @@ pub struct Outgoing {
 pub struct Incoming {
     /// Position of the last applied forward.
     pub watermark: Position,
-    /// Chunk of the event that moved the watermark last. The watermark is confirmed to the source after its commit.
+    /// Number of the chunk with the event that last advanced `watermark`. The watermark is confirmed to the source only
+    /// after that chunk is committed.
     pub last_change: ChunkNumber,
     /// Forwards after the watermark that cannot be applied until the state of a recipient is loaded.
     pub queue: VecDeque<(Position, QueuedForward)>,
@@ -46,22 +48,24 @@ pub struct Incoming {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrival {
     Next,
-    /// The forward was received before. The source needs another confirm, after the watermark is committed.
+    /// The forward was received before. The destination confirms its watermark again, once that is committed, so that
+    /// the source stops resending.
     Duplicate,
-    /// At least one earlier forward is missing. The source will send them again.
+    /// At least one earlier forward has not arrived, so this one cannot be applied. The source will send all
+    /// unconfirmed forwards again.
     Gap,
 }
 
 impl Outgoing {
-    /// Returns the state of a stream with the stored positions. The stored forwards have to be added with
-    /// [`Self::add`].
+    /// Restores a stream from its stored positions, with an empty queue. The caller has to add the unconfirmed forwards
+    /// with [`Self::add`].
     #[must_use]
     pub fn new(last: Position, confirmed: Position) -> Self {
         Self { last, confirmed, committed: last, sent: confirmed, ..Self::default() }
     }
 
-    /// Appends a forward and returns its position. `None` if no positions are left. If an earlier forward is missing in
-    /// the queue, this one is not sent for a long time, so a message body to which it refers is not kept in memory.
+    /// Appends a forward to the stream and returns its position. `None` if the position would overflow. If the stream
+    /// is stalled by an unreadable earlier forward, the new forward's `body` is dropped to save memory.
     pub fn push(&mut self, mut forward: QueuedForward) -> Option<Position> {
         if !self.is_complete() {
             forward.body = None;
@@ -105,9 +109,9 @@ impl Outgoing {
         true
     }
 
-    /// Returns up to `count` committed forwards that were not sent, and the position of the first one. The bodies to
-    /// which they refer are removed from the queue, so that a destination that does not answer costs no memory for
-    /// them.
+    /// Returns the position of the next forward to send, and up to `count` committed forwards from there on. Their
+    /// attached message bodies are moved out of the queue, so that the bodies take no memory while the destination does
+    /// not answer.
     #[must_use]
     pub fn unsent(&mut self, count: usize) -> (Position, Vec<QueuedForward>) {
         let (first, committed) = (self.sent.0 + 1, self.committed);

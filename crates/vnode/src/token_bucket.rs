@@ -2,16 +2,17 @@
 
 use iris_types::Monotonic;
 
-/// Capacity of a bucket and the speed at which it fills.
+/// Settings of a token bucket: its capacity, and the speed at which it refills.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rate {
-    /// Tokens per minute, at most 1,000,000,000.
+    /// Number of tokens that are refilled per minute, at most 1,000,000,000.
     pub per_minute: u32,
     /// Tokens in a full bucket, at least 1.
     pub burst: u32,
 }
 
-/// A token bucket. A new one is full.
+/// State of a rate limiter that uses the token bucket algorithm. A new bucket is full. Its `Rate` is passed to each
+/// call.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TokenBucket {
     /// Tokens that were taken and have not been refilled, in units of 1 / [`PARTS`].
@@ -24,10 +25,10 @@ pub struct TokenBucket {
 const PARTS: u64 = 60_000;
 
 impl Rate {
-    /// A rate that one machine does not reach with all its users together, for development and measurements.
+    /// A rate so high that it never limits anybody, for development and benchmarks.
     pub const GENEROUS: Self = Self { per_minute: 60_000_000, burst: 1_000_000 };
 
-    /// Returns the milliseconds in which `parts` are refilled, rounded up.
+    /// Returns the milliseconds, rounded up, that it takes to refill `parts` fractions of a token (see `PARTS`).
     fn wait(self, parts: u64) -> u64 {
         parts.div_ceil(u64::from(self.per_minute.max(1)))
     }

@@ -14,10 +14,11 @@ use iris_types::{Flags, Seq};
 
 use crate::codec::{Malformed, Reader, put_varint};
 
-/// State of a conversation for one member.
+/// State of a conversation for one member: the read marker, the flags, and the member's own messages, which are left
+/// out of the unread count.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UserConversation {
-    /// Read marker: all messages up to here are read. It never moves back.
+    /// Read marker: the seq up to which the member has read all messages. It never moves back.
     pub read: Seq,
     /// Number of all messages that the member wrote in the conversation.
     pub messages_written: u64,
@@ -44,7 +45,8 @@ impl UserConversation {
         conversation
     }
 
-    /// Adds a message that the member wrote. If there is no unread message before it, the read marker moves to it.
+    /// Records that the member wrote the message `seq`, so that it does not count as unread. If no earlier message is
+    /// unread, the read marker moves to `seq`.
     pub fn add_own_message(&mut self, seq: Seq) {
         self.messages_written = self.messages_written.saturating_add(1);
         match self.own_ranges.last_mut() {
@@ -59,10 +61,10 @@ impl UserConversation {
         self.advance();
     }
 
-    /// Moves the read marker to `up_to`. Returns `false` if it was there already.
+    /// Moves the read marker to `up_to`. Returns `false`, and changes nothing, if it was already at or beyond `up_to`.
     ///
-    /// The places of the messages in `older_own` are not known. They are assumed to be the first ones after the marker,
-    /// so the unread count may be too high until the marker has passed them, but never too low.
+    /// The seqs of the messages that `older_own` counts are not known. They are assumed to follow the read marker
+    /// directly. The unread count may therefore be too high until the marker has passed them, but never too low.
     pub fn mark_read(&mut self, up_to: Seq) -> bool {
         if up_to <= self.read {
             return false;
@@ -85,8 +87,8 @@ impl UserConversation {
         last.0.saturating_sub(self.read.0).saturating_sub(own).saturating_sub(self.older_own)
     }
 
-    /// Returns `true` if both the member and somebody else have written messages in the conversation. `last` is the seq
-    /// of its last message.
+    /// Returns `true` if both the member and somebody else have written messages in the conversation, which makes the
+    /// two users of a direct conversation contacts. `last` is the seq of its last message.
     #[must_use]
     pub const fn is_mutual(&self, last: Seq) -> bool {
         self.messages_written > 0 && last.0 > self.messages_written
@@ -106,8 +108,8 @@ impl UserConversation {
         }
     }
 
-    /// Checks that the messages in `older_own` fit between the read marker and the first of [`Self::own_ranges`]. Used
-    /// when a stored row is decoded.
+    /// Returns `true` if the messages that `older_own` counts fit between the read marker and the first of
+    /// [`Self::own_ranges`]. A stored row for which this does not hold is malformed.
     fn is_sound(&self) -> bool {
         let first = self.own_ranges.first().map_or(Seq(u64::MAX), |(first, _)| *first);
         let room = self.older_own_last.0.saturating_sub(self.read.0);
@@ -132,7 +134,7 @@ impl UserConversation {
         Bytes::from(bytes)
     }
 
-    /// Reads the row of a member's conversation.
+    /// Decodes a member's state of a conversation from its row in the table ConversationLists.
     ///
     /// # Errors
     /// [`Malformed`].

@@ -1,33 +1,36 @@
-//! State of a user in memory: the ends of the inbox, and the devices.
+//! State of a user in memory: the range of offsets in the inbox, the devices, and the settings.
 
 use iris_types::request::TokenInfo;
 use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings};
 
 use crate::{ChunkNumber, Devices, RevokedDevices, Times};
 
-/// Everything that decisions need to know about a user.
+/// In-memory state of a user, on which logins and requests are decided: offsets of the inbox, devices, revocations and
+/// settings.
 #[derive(Debug, Default)]
 pub struct UserState {
     /// Offset of the last inbox entry, committed or not.
     pub last: Offset,
-    /// Offset of the last committed entry. Devices see no later one.
+    /// Offset of the last committed inbox entry. Later entries are not sent to devices yet.
     pub committed: Offset,
     /// Offset and fingerprint of the last entry that was appended since the user was loaded. The offset is 0 if none
     /// was, even if the inbox has older entries.
     pub newest: Cursor,
-    /// Offset of the last inbox entry when the user was loaded.
+    /// Offset of the last inbox entry at the time when the user was loaded into memory. Later offsets may have been
+    /// used before, for entries that were lost (see `may_be_of_lost_entry`).
     pub last_when_loaded: Offset,
     /// Offset of the last deleted inbox entry. All entries up to it are deleted.
     pub trimmed: Offset,
     /// The user's registered devices, revoked tokens and recent nonces. `None` if the user never logged in and no token
     /// was revoked.
     pub devices: Option<Box<Devices>>,
-    /// Devices that the user has revoked. `None` for most users.
+    /// Devices that the user has revoked. `None` if the user has never revoked one.
     pub revoked: Option<Box<RevokedDevices>>,
     pub settings: Settings,
-    /// Chunk of the last event about this user. Answers that depend on the present state leave after its commit.
+    /// Number of the chunk with the latest event that changed this user. Answers that depend on the current state are
+    /// sent only after that chunk is committed.
     pub last_change: ChunkNumber,
-    /// Chunk of the last event that changed [`Self::devices`] or [`Self::revoked`].
+    /// Number of the chunk with the latest event that changed [`Self::devices`] or [`Self::revoked`].
     pub devices_last_change: ChunkNumber,
 }
 
@@ -40,9 +43,9 @@ impl UserState {
         Self { last, committed: last, last_when_loaded: last, trimmed, devices, ..Self::default() }
     }
 
-    /// Returns the fingerprint of the entry at `offset`. `None` if it is not in memory and has to be read with the
-    /// entry. In memory are the fingerprints of the newest entry and of each device's last acknowledged entry, which
-    /// are enough for most logins.
+    /// Returns the fingerprint of the inbox entry at `offset` if it is in memory. Otherwise returns `None`, and the
+    /// caller has to read the entry. Only the fingerprints of the newest entry and of each device's last acknowledged
+    /// entry are kept in memory.
     #[must_use]
     pub fn fingerprint(&self, offset: Offset) -> Option<Fingerprint> {
         if self.newest.offset == offset {
@@ -52,12 +55,12 @@ impl UserState {
         devices.filter(|device| device.acknowledged == offset).find_map(|device| device.fingerprint)
     }
 
-    /// Returns `true` if a device that names `offset` may mean an entry that was lost, instead of the present entry at
-    /// this offset. The last entries of an inbox can be lost when an operator cuts a log, and new ones then get the
-    /// same offsets. Devices that send a fingerprint need no such check.
+    /// Returns `true` if the entry that `device` has at `offset` may differ from the entry that the inbox has there
+    /// now. This can happen after an operator has cut a log: the last entries of an inbox are lost, and new ones reuse
+    /// their offsets. Devices that send a fingerprint do not need this check.
     ///
-    /// `false` if the device has acknowledged the offset, if it has synced since the user was loaded, or if the entry
-    /// is older than that load.
+    /// Returns `false` if the device has already acknowledged `offset`, if it has synced since the user was loaded, or
+    /// if the entry existed when the user was loaded.
     #[must_use]
     pub fn may_be_of_lost_entry(&self, offset: Offset, device: &DeviceId) -> bool {
         let device = self.devices.as_ref().and_then(|devices| devices.device(device));
@@ -68,7 +71,8 @@ impl UserState {
     /// Refuses a device that the user has revoked.
     ///
     /// # Errors
-    /// [`ErrorCode::DeviceRevoked`]. The refusal may leave after chunk [`Self::devices_last_change`] is committed.
+    /// [`ErrorCode::DeviceRevoked`]. The refusal may be sent only after chunk [`Self::devices_last_change`] is
+    /// committed.
     pub fn check_device(&self, device: &DeviceId) -> Result<(), ErrorCode> {
         let is_revoked = self.revoked.as_ref().is_some_and(|revoked| revoked.contains(device));
         if is_revoked { Err(ErrorCode::DeviceRevoked) } else { Ok(()) }
@@ -91,9 +95,9 @@ impl UserState {
         self.revoked.as_mut().is_some_and(|revoked| revoked.correct_dates(times))
     }
 
-    /// Returns the offset up to which all devices have acknowledged the inbox and receipts were sent. Entries up to
-    /// there need not be written to a run. `None` if all such entries are deleted already, or if the cursors have
-    /// changed after `committed`, the last committed chunk.
+    /// Returns the offset up to which a flush may drop inbox entries, because all devices have acknowledged them and
+    /// their receipts were sent. `committed` is the last committed chunk. Returns `None` if there is nothing to drop,
+    /// or if a change of the devices or cursors is not committed yet.
     #[must_use]
     pub fn delivered_to_all(&self, committed: ChunkNumber) -> Option<Offset> {
         if self.devices_last_change > committed {

@@ -1,4 +1,4 @@
-//! Answers and refusals of requests. Each leaves after all state on which it is based is committed.
+//! Sends answers and refusals of requests. Each is sent only after all state on which it is based is committed.
 
 use iris_types::request::{Answer, ConnectionId, Request, RequestId};
 use iris_types::{ErrorCode, Refusal, VnodeId};
@@ -98,7 +98,8 @@ impl Context {
         self.after_commit(chunk, Effect::Answer { session, id, answer });
     }
 
-    /// Sends an answer whose state is committed: to its session, or to the worker that has passed the request on.
+    /// Sends an answer without waiting for a commit, so the state on which it is based must be committed already. The
+    /// answer goes to the session or, if another worker has passed the request on, back to that worker.
     pub(crate) fn send_answer(&mut self, session: ConnectionId, id: RequestId, answer: Answer) {
         match ReplyTo::behind(session) {
             Some(reply_to) => self.answer_relayed(reply_to, answer),
@@ -106,7 +107,7 @@ impl Context {
         }
     }
 
-    /// Sends a message to the owner of a vnode. It is lost if the vnode has none.
+    /// Sends an ephemeral message to the worker that owns `vnode`. The message is dropped if no owner is known.
     pub(crate) fn send_ephemeral(&mut self, vnode: VnodeId, ephemeral: Ephemeral) {
         if let Some(owner) = self.owners.of(vnode) {
             self.send_ephemeral_to(owner, ephemeral);
@@ -121,9 +122,9 @@ impl Context {
         }
     }
 
-    /// Refuses a request that contradicts the committed state. The refusal leaves after a commit has proved that this
-    /// worker still owns its log. Otherwise a worker that was replaced without noticing could refuse valid requests
-    /// because of its old state.
+    /// Refuses a request, but sends the refusal only after the next commit, which proves that this worker's log is not
+    /// sealed. Otherwise a worker that has lost its vnodes without noticing could refuse a valid request because of
+    /// outdated state.
     pub(crate) fn refuse_after_ownership_check(&mut self, caller: &Caller, refusal: Refusal) {
         let chunk = self.log.open_chunk(&self.config.limits);
         self.log.force(self.mono);

@@ -47,8 +47,8 @@ pub struct WorkerConfig {
     pub placement: Placement,
     pub index: WorkerIndex,
     pub limits: WorkerLimits,
-    /// Seed for the names of logs, chunks and runs. It has to be random and new for every worker that uses the same
-    /// engine.
+    /// Seed from which the worker generates the names of its logs, chunks and runs. It must be random and never used
+    /// before with the same engine, so that the names are unique.
     pub seed: [u8; 32],
 }
 
@@ -56,11 +56,12 @@ pub struct WorkerConfig {
 /// [`crate::engine::members::member_index`] returns for its name, and [`WorkerConfig::placement`] is not used.
 #[derive(Clone, Debug)]
 pub struct MemberConfig {
-    /// Name that no other member has. It decides which vnodes belong to the member.
+    /// Name of this member, unique in the cluster. Vnodes are assigned to members by the hashes of their names.
     pub name: String,
     /// Host and port at which edges and other cores reach the member.
     pub address: String,
-    /// Share of the vnodes in relation to other members: 1 to [`iris_types::limits::MEMBER_WEIGHT_MAX`].
+    /// Relative weight of this member, from 1 to [`iris_types::limits::MEMBER_WEIGHT_MAX`]. Members get vnodes in
+    /// proportion to their weights.
     pub weight: u8,
     /// Milliseconds between two heartbeats. All members need the same value.
     pub heartbeat_ms: u64,
@@ -71,36 +72,40 @@ pub struct MemberConfig {
 pub struct WorkerLimits {
     /// Size in bytes at which a chunk is full. The events of later decisions go to the next chunk.
     pub chunk_bytes_max: usize,
-    /// Bytes of events that wait until the chunk in flight is committed. Above this limit requests are refused with
-    /// `busy`.
+    /// Limit on the bytes of events that are collected while the chunk in flight is being committed. Above it, requests
+    /// are refused with `busy`.
     pub gathered_bytes_max: usize,
     /// Milliseconds that a chunk waits for more events before it is appended, when no other chunk is being appended.
     pub linger_ms: u64,
     /// Size in bytes at which a vnode's memory table is flushed.
     pub flush_bytes: usize,
-    /// Milliseconds after which the rows of a vnode are flushed, however few they are.
+    /// Longest time in milliseconds for which rows stay in a vnode's memory table. Then the table is flushed even if it
+    /// is small.
     pub flush_interval_ms: u64,
-    /// Bytes of all memory tables. Above this limit messages are refused with `busy` until a flush is finished.
+    /// Limit on the total bytes of the memory tables of all vnodes. Above it, messages are refused with `busy` until a
+    /// flush has freed memory.
     pub dirty_bytes_max: usize,
-    /// Size in bytes that the worker's log should not exceed after the oldest checkpoint of its vnodes, because a start
-    /// has to replay this part. At half of this size, vnodes are flushed.
+    /// Limit on the bytes of the worker's log after the oldest checkpoint of its vnodes, which is the part that a start
+    /// has to replay. When this part reaches half of the limit, vnodes are flushed, so that their checkpoints advance.
     pub log_tail_bytes_max: u64,
-    /// Bytes of users and conversations in memory. Above this limit unchanged ones that are not in use are evicted.
+    /// Limit on the bytes of the users and conversations that are cached in memory. Above it, those that are idle and
+    /// have no uncommitted changes are evicted.
     pub state_cache_bytes: usize,
-    /// Number of requests that wait until users or conversations are loaded. Further ones are refused with `busy`.
+    /// Greatest number of requests that may wait for users or conversations to be loaded. Further requests are refused
+    /// with `busy`.
     pub waiting_max: usize,
-    /// Greatest number of messages that are read from runs at the same time, for pages of inboxes and conversation
-    /// lists that refer to them. Further ones wait until a read ends. They do not count towards [`Self::waiting_max`].
+    /// Greatest number of messages that are read from runs at the same time to resolve references in pages of inboxes
+    /// and conversation lists. Further reads are queued, and do not count towards [`Self::waiting_max`].
     pub message_reads_max: usize,
-    /// Number of unconfirmed forwards of one stream. Above this limit messages that need the stream are refused with
-    /// `busy`.
+    /// Greatest number of unconfirmed forwards in one stream. At this limit, messages that need the stream are refused
+    /// with `busy`.
     pub stream_backlog_max: u64,
-    /// Choice of how a direct message reaches a recipient of this worker who is not in memory. `true`: the message
-    /// waits until the recipient is loaded, so that it needs no forward. `false`: it is decided at once, and sent as a
-    /// forward, unless the recipient is on the conversation's own vnode.
+    /// Handling of a direct message whose recipient belongs to this worker but is not in memory. If `true`, the message
+    /// waits until the recipient is loaded, so that it needs no forward. If `false`, it is decided at once and sent as
+    /// a forward, unless the recipient and the conversation are on the same vnode.
     pub waits_for_recipient: bool,
-    /// Greatest size in bytes of all copies of one message body together, in the inboxes of all recipients. If they
-    /// would be larger, the body is stored only in its conversation. A new value of this limit applies only to new
+    /// Limit on the total bytes of the copies of one message body in the inboxes of its recipients. Above it, the body
+    /// is stored only in its conversation, and the inbox entries refer to it. Changing the limit affects only new
     /// messages.
     pub body_copies_bytes_max: usize,
     /// Greatest number of members and invited users of one group.
@@ -110,8 +115,9 @@ pub struct WorkerLimits {
     /// Milliseconds during which acknowledgements and receipt markers of one user are combined into one event. While
     /// acknowledgements continue, the interval grows up to [`iris_types::limits::ACKNOWLEDGE_INTERVAL_MS_MAX`].
     pub acknowledge_interval_ms: u64,
-    /// Milliseconds for which no data expires after the clock has jumped ahead, because it may be wrong. There is the
-    /// same pause after a start, but of at most [`iris_types::limits::EXPIRY_START_CAUTION_MS`].
+    /// Milliseconds for which no stored data is deleted as expired after the wall clock has jumped ahead, because the
+    /// new time may be wrong. Expiry also pauses after a start, for at most
+    /// [`iris_types::limits::EXPIRY_START_CAUTION_MS`].
     pub expiry_caution_ms: u64,
 }
 

@@ -1,4 +1,4 @@
-//! State that all decisions share besides the vnodes: time, configuration, log, and pending work.
+//! The state of a worker besides its vnodes, which all decisions share: time, configuration, log, timers and outputs.
 
 use std::collections::BTreeSet;
 
@@ -36,7 +36,8 @@ pub(crate) enum Phase {
     Stopped,
 }
 
-/// Purpose of a call to the engine, kept until its result arrives.
+/// Purpose of a call to the engine. The worker keeps it until the call's result arrives, to choose the function that
+/// handles the result.
 #[derive(Debug)]
 pub(crate) enum CallPurpose {
     Append,
@@ -47,7 +48,7 @@ pub(crate) enum CallPurpose {
     Merge,
     Expire,
     Publish,
-    /// The creation of the worker's log, when it joins a cluster.
+    /// The call creates the log of a worker that is joining a cluster.
     Join,
     Heartbeat,
     /// A call that a member of a cluster makes to claim vnodes.
@@ -68,8 +69,8 @@ pub(crate) struct Context {
     /// Time at which this worker started, not counting restarts after defects. Logins that are dated earlier are
     /// refused: the worker does not know their nonces, so they may be replays.
     pub(crate) started: Monotonic,
-    /// Time at which the wall clock was last set back, or the start if it never was. A stored date that is in the
-    /// future was written before this time.
+    /// Time at which the wall clock was last set back, or at which the worker started if that never happened. A stored
+    /// timestamp that lies in the future must have been written before this time.
     pub(crate) set_back: Monotonic,
     pub(crate) phase: Phase,
     /// `true` if the worker is a member of a cluster, so that its vnodes may get other owners at any time.
@@ -78,7 +79,7 @@ pub(crate) struct Context {
     pub(crate) relays: Relays,
     /// `true` once the engine has created the worker's log, so that chunks can be appended.
     pub(crate) has_log: bool,
-    /// A flush is due, for example because a vnode has enough rows.
+    /// `true` if memory tables should be flushed soon, for example because one of them has reached its size limit.
     pub(crate) flush_wanted: bool,
     pub(crate) names: IdGenerator,
     pub(crate) log: CommitLog,
@@ -93,18 +94,19 @@ pub(crate) struct Context {
     pub(crate) forwards: WaitingForwards,
     pub(crate) parked: Parked,
     pub(crate) dirty_bytes: usize,
-    /// Read-only mode, as reported by the driver.
+    /// `true` while the driver reports that the disk is nearly full. New messages are refused meanwhile.
     pub(crate) read_only: bool,
-    /// The last append failed because the disk was full.
+    /// `true` if the last append to the log failed because the disk was full. The next commit resets it.
     pub(crate) is_full: bool,
     /// `true` if the driver has requested a drain that has not begun, because the takeover is not finished or the
     /// worker is about to restart.
     pub(crate) drain_requested: bool,
     pub(crate) calls: Map<CallId, CallPurpose>,
-    /// Calls under way that read runs. Runs are not deleted while such a call may need them.
+    /// Ids of the unfinished calls that read runs. A run is not deleted while one of these calls may still need it.
     pub(crate) readers: BTreeSet<CallId>,
     pub(crate) last_call: u64,
-    /// Last call before the worker restarted. Results of calls up to this one are ignored.
+    /// Id of the last call that was made before the worker's latest restart, or 0 if it never restarted. Results of
+    /// calls up to this id are ignored.
     pub(crate) last_call_before: CallId,
     /// The request or forward that is being decided. If the worker stops because of a defect, it is recorded as the
     /// cause.
@@ -112,7 +114,7 @@ pub(crate) struct Context {
     pub(crate) defects: Defects,
     pub(crate) outputs: Vec<Output>,
     pub(crate) tasks: Tasks,
-    /// Effects that can run because the current input reported the commit of their chunk, in order.
+    /// Effects whose chunk has just been committed. The worker runs them in order before it finishes the current input.
     pub(crate) released: Vec<Effect>,
     pub(crate) statistics: Statistics,
 }
@@ -179,14 +181,15 @@ impl Context {
         }
     }
 
-    /// Returns the times that a decision uses, as dates of the current wall clock: now, the start of the worker, and
-    /// the moment at which the clock was last set back.
+    /// Returns the wall-clock times that a decision needs: the current time, the time at which the worker started, and
+    /// the time at which the clock was last set back.
     pub(crate) fn times(&self) -> Times {
         self.times_since(self.started)
     }
 
-    /// Returns the same as `times`, but with `claimed_at` as the start if that is later. It is the time at which this
-    /// worker claimed the deciding vnode: the nonces of earlier logins are unknown here.
+    /// Returns the same as `times`, but uses `claimed_at` as the start time if it is later than the worker's start.
+    /// `claimed_at` is the time at which this worker claimed the user's vnode. The worker does not know the nonces of
+    /// earlier logins, so it must refuse them as possible replays.
     pub(crate) fn times_since(&self, claimed_at: Monotonic) -> Times {
         let dated = |moment| self.now.minus_millis(self.mono.millis_since(moment));
         Times {
@@ -209,14 +212,14 @@ impl Context {
         matches!(self.phase, Phase::Serving | Phase::Draining | Phase::Drained)
     }
 
-    /// Returns `true` if the worker's log was created.
+    /// Returns `true` if chunks can be appended, which is the case once the engine has created the worker's log.
     pub(crate) fn may_append(&self) -> bool {
         self.has_log
     }
 
-    /// Stops the worker because of a panic or an impossible state. Decisions that are not committed are neither
-    /// committed nor answered any more. Clients repeat their requests, and the restarted worker begins with the
-    /// committed state.
+    /// Stops the worker because of a panic or an impossible state, which `what` describes. Uncommitted decisions are
+    /// discarded and get no answer. Clients repeat those requests, and the restarted worker begins with the committed
+    /// state.
     #[cold]
     pub(crate) fn defect(&mut self, what: &str) {
         if !is_planted(Bug::DefectIgnored) {
@@ -243,7 +246,7 @@ impl Context {
         }
     }
 
-    /// Tells the operator about a failure after which the worker goes on.
+    /// Outputs a warning for the operator's log, about a failure that does not stop the worker.
     pub(crate) fn warn(&mut self, text: String) {
         self.push_output(Output::Warning(text));
     }
@@ -258,8 +261,8 @@ impl Context {
         self.push_output(Output::Call { id, call: Call(work) });
     }
 
-    /// Returns the id that the next call will get. Only calls with smaller ids may still read runs that were replaced
-    /// before now.
+    /// Returns the id that the next call to the engine will get. A run that has been replaced by now can be deleted
+    /// once all calls with smaller ids have finished.
     pub(crate) const fn next_call(&self) -> CallId {
         CallId(self.last_call + 1)
     }

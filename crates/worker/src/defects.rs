@@ -21,8 +21,8 @@ pub(crate) enum Decision {
 /// Defects that stopped the worker since the process started.
 #[derive(Debug, Default)]
 pub(crate) struct Defects {
-    /// Latest stops, oldest first, each with the request or forward that the worker was deciding. `None` means that it
-    /// was doing other work.
+    /// Times of the latest stops caused by defects, oldest first. Each has the request or forward that the worker was
+    /// deciding, or `None` if it was doing other work.
     stops: VecDeque<(Monotonic, Option<Decision>)>,
     /// Isolations in the store, as the driver has last read them. Any worker may have caused them.
     stored: BTreeSet<Isolation>,
@@ -35,8 +35,8 @@ impl RequestIdentity {
         Self { user, conversation: Some(conversation), name, id }
     }
 
-    /// Returns the identity of a user's command. `None` means that the command came from another vnode, not from a
-    /// user.
+    /// Returns the identity by which a user's command is blamed for defects and matched against isolations. Returns
+    /// `None` for commands that the server generates itself, about presence and permits.
     pub(crate) fn of_user(command: &UserCommand) -> Option<Self> {
         let (user, name) = match command {
             UserCommand::Attach { login, .. } => (&login.user, "login"),
@@ -52,7 +52,8 @@ impl RequestIdentity {
 }
 
 impl Defects {
-    /// Returns `true` if a request is refused, because of the stops of this worker or because of a stored isolation.
+    /// Returns `true` if `request` must be refused, because it is covered by a stored isolation or by one that this
+    /// worker's own defects have triggered.
     pub(crate) fn refuses(&self, request: &RequestIdentity) -> bool {
         if self.stops.is_empty() && self.stored.is_empty() {
             return false;
@@ -60,8 +61,9 @@ impl Defects {
         isolations_of(request).any(|isolation| self.stored.contains(&isolation) || self.is_due(&isolation))
     }
 
-    /// Returns `true` if the stops of this worker call for an isolation: a request has stopped the worker too often, a user
-    /// has done so with different requests, or several users have done so in one conversation.
+    /// Returns `true` if this worker's defects have reached the threshold for `isolation`. For a request or a user, the
+    /// threshold is a number of stops that they caused. For a conversation, it is a number of different users whose
+    /// requests in it caused a stop.
     fn is_due(&self, isolation: &Isolation) -> bool {
         let stops = self.stops.iter().filter_map(|(_, decision)| match decision {
             Some(Decision::Request(request)) if isolation.covers(request) => Some(request),
@@ -76,8 +78,8 @@ impl Defects {
         }
     }
 
-    /// Returns the isolations of the request that caused the latest stop, of its user and of its conversation, as far
-    /// as each has stopped the worker often enough to be isolated.
+    /// Returns the isolations that have reached their threshold after the latest stop. The candidates are the request
+    /// that caused the stop, its user and its conversation. The result is empty if no request caused the stop.
     pub(crate) fn isolations_of_last(&self) -> Vec<Isolation> {
         match self.stops.back() {
             Some((_, Some(Decision::Request(request)))) => {
@@ -87,7 +89,8 @@ impl Defects {
         }
     }
 
-    /// Replaces the stored isolations. If one was lifted, the requests that it covered are no longer blamed for their stops.
+    /// Replaces the worker's copy of the stored isolations. If an isolation is missing from `stored`, it was lifted,
+    /// and earlier stops no longer count against the requests that it covered.
     pub(crate) fn set_stored(&mut self, stored: Vec<Isolation>) {
         let before = std::mem::replace(&mut self.stored, stored.into_iter().collect());
         for lifted in before.difference(&self.stored) {
@@ -97,7 +100,8 @@ impl Defects {
         }
     }
 
-    /// Returns `true` if a forward stopped the worker so often that it is not applied any more.
+    /// Returns `true` if `forward` has stopped the worker with a defect so often that it must be dropped instead of
+    /// applied.
     pub(crate) fn gives_up(&self, forward: &Decision) -> bool {
         !self.stops.is_empty()
             && self.stops.iter().filter(|(_, decision)| decision.as_ref() == Some(forward)).count()
@@ -126,8 +130,8 @@ impl Defects {
     }
 }
 
-/// Returns each isolation that would refuse a request: that of the request itself, of its user, and of its
-/// conversation.
+/// Returns the possible isolations that would cover `request`, whether they are in force or not: those of the request
+/// itself, of its user and of its conversation.
 fn isolations_of(request: &RequestIdentity) -> impl Iterator<Item = Isolation> {
     let own = [Isolation::Request(request.clone()), Isolation::User(request.user.clone())];
     let all = own.into_iter().chain(request.conversation.map(Isolation::Conversation));

@@ -45,7 +45,8 @@ use crate::requests::set_flags::set_flags;
 use crate::requests::settings::{change_settings, read_settings};
 use crate::requests::typing::{show_typing, typing, typing_in};
 
-/// Accepts a login, and decides it when the user is loaded.
+/// Handles a login that an edge has verified: loads the user if necessary, then decides the login. Refuses it at once
+/// if the worker is starting, draining or busy.
 pub(crate) fn attach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionId, login: Login) {
     if !matches!(cx.phase, Phase::Serving) {
         let code = if cx.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
@@ -64,8 +65,8 @@ pub(crate) fn attach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionI
     user_command(vnodes, cx, &user, UserCommand::Attach { session, login });
 }
 
-/// Accepts a logged-in connection that stayed open while this worker did not know it, and adds it to its user's
-/// sessions once the user is loaded. Closes it if the worker is starting or draining.
+/// Registers a logged-in connection that this worker does not know, for example after a restart: adds it to its user's
+/// sessions once the user is loaded. Closes the connection if the worker is starting or draining.
 pub(crate) fn register(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -81,7 +82,8 @@ pub(crate) fn register(
     user_command(vnodes, cx, &user, UserCommand::Register { session, registration });
 }
 
-/// Accepts an admin command, and runs it when the user is loaded. Passes it on if the user is on another worker.
+/// Runs an admin command once its user is loaded. If another worker owns the user's vnode, passes the command on to
+/// that worker.
 pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command: AdminCommand) {
     if !matches!(cx.phase, Phase::Serving) {
         let answer = AdminAnswer::Refused(Refusal::new(ErrorCode::Unavailable));
@@ -95,7 +97,7 @@ pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command:
     user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
 }
 
-/// Processes an ephemeral message from another vnode. It is dropped if the worker does not serve.
+/// Processes an ephemeral message from another vnode. Drops the message if the worker is still starting or has stopped.
 pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: Ephemeral) {
     if !cx.is_serving() {
         return;
@@ -136,12 +138,12 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
     }
 }
 
-/// Runs a user's command, immediately or when the user is loaded. If the user is not in memory and too many commands
-/// wait already, the command is refused.
+/// Runs a user's command, immediately or once the user is loaded. If the user is not loaded and the limit on waiting
+/// commands is reached, refuses the command with `busy`.
 ///
-/// A request for permits is never refused for that reason: the commands that fill the room may be messages that wait
-/// for permits, here or on the asking worker, and they would wait forever. Its bound is the room of the asking worker,
-/// because only one request of that worker waits for each user.
+/// Requests for permits are exempt from that limit: the waiting commands may be messages that need those permits, and
+/// would then wait forever. The number of such requests is still bounded, because at most one waits for each user and
+/// asking worker.
 pub(crate) fn user_command(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, command: UserCommand) {
     let is_loaded = vnodes.user_index.get(user).is_some_and(|slot| vnodes.is_user_loaded(*slot));
     let asker = command.permits_for();
@@ -256,7 +258,8 @@ pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPur
     }
 }
 
-/// Continues work whose user, or row of that user, was loaded.
+/// Resumes `waiter` after the state that it waited for was loaded: the user in `slot`, or one of that user's user
+/// conversations.
 pub(crate) fn wake(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, waiter: Waiter) {
     cx.statistics.resumed += 1;
     match waiter {
@@ -274,9 +277,9 @@ pub(crate) fn wake(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, waiter:
     }
 }
 
-/// Handles work that waited for the rows `needed`, whose read has failed. Commands of the user whose rows they are get
-/// refused; for messages to that user see [`member_failed`]. Forwards are parked or applied without the rows if these
-/// are damaged or have failed for some time; until then, their source sends them again.
+/// Tells `waiter` that the read of the rows `needed` has failed. A waiting command of a user is refused with `code`;
+/// for the commands of a conversation see [`member_failed`]. Forwards are parked or applied without the rows if the
+/// rows are damaged or their reads have failed for some time. Until then, the source of the forwards sends them again.
 pub(crate) fn refuse_waiter(
     vnodes: &mut Vnodes,
     cx: &mut Context,

@@ -12,24 +12,27 @@ use crate::config::WorkerIndex;
 /// A message from one vnode to another, possibly on another worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ephemeral {
-    /// Asks a conversation who has received a message. The answer is [`Self::ReceiptsAnswer`].
+    /// Asks the vnode of a conversation which members have received or read a message. The answer is
+    /// [`Self::ReceiptsAnswer`].
     Receipts {
         asker: RemoteCaller,
         read: ReadReceipts,
-        /// The asker sends read receipts, and may therefore see those of others.
+        /// `true` if the asking user sends read receipts, and may therefore see the read receipts of others.
         shows_reads: bool,
     },
-    /// Answer to the [`Self::Receipts`] whose `ReplyTo` had this `number`.
+    /// Answer to a [`Self::Receipts`] request. `number` is copied from the request's `ReplyTo`, and identifies the
+    /// request.
     ReceiptsAnswer { number: u64, answer: Result<ReceiptPage, Refusal> },
     /// Passes an operator's command on to the vnode of its user.
     Admin { reply_to: ReplyTo, command: AdminCommand },
-    /// Answer to the [`Self::Admin`] whose `ReplyTo` had this `number`.
+    /// Answer to a [`Self::Admin`] command. `number` is copied from the command's `ReplyTo`, and identifies the
+    /// command.
     AdminAnswer { number: u64, answer: AdminAnswer },
     /// Asks a user's vnode for the user's presence.
     Watch(WatchPresence),
-    /// Tells the watcher `to` the presence of the user `of`. `group` is a group that both are in, or `None` if they
-    /// know each other by their direct conversation. `lookup` names the one-time query that this answers, and is `None`
-    /// for a watch.
+    /// Reports the presence of the user `of` to the user `to`, who has asked for it. `group` is the common group that
+    /// `to` named in the request, or `None` if the request relies on their direct conversation. `lookup` identifies the
+    /// one-time query that this answers, and is `None` for a watch.
     Presence {
         to: UserId,
         of: UserId,
@@ -37,23 +40,25 @@ pub enum Ephemeral {
         state: PresenceState,
         lookup: Option<PresenceQueryItem>,
     },
-    /// Tells a conversation that a member is typing, or has stopped.
+    /// Tells the vnode of the conversation `target` that `user` is typing (`on` is `true`) or has stopped.
     Typing { user: UserId, target: Target, on: bool },
-    /// Asks a user's vnode how many messages the user may send. The worker `reply_to` asks, because it holds a
-    /// conversation in which the user writes.
+    /// Asks a user's vnode for permits to send messages. `reply_to` is the asking worker, which owns a conversation in
+    /// which the user is writing.
     AskPermits { user: UserId, reply_to: WorkerIndex },
-    /// Answers [`Self::AskPermits`].
+    /// Answer to [`Self::AskPermits`]: the asking worker may accept `granted` more messages from `user`.
     Permits {
         user: UserId,
         granted: u32,
-        /// Milliseconds until the user may send another message. 0 if `granted` is not 0.
+        /// Milliseconds until the user's send quota allows another message, if no permits were granted. Otherwise 0.
         retry_after_ms: u32,
     },
-    /// Tells members of a conversation that somebody is typing. These members are all on one worker.
+    /// Passes a typing notice to the users `to`, who are members of the conversation and all belong to the receiving
+    /// worker.
     ShowTyping { to: Vec<UserId>, typing: Arc<Typing> },
 }
 
-/// The worker that waits for an answer, and the number that it has given its request.
+/// Return address of a request between workers: the worker that waits for the answer, and the number by which it
+/// recognises the answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplyTo {
     pub worker: WorkerIndex,
@@ -73,12 +78,14 @@ pub struct RemoteCaller {
 pub struct WatchPresence {
     pub watcher: UserId,
     pub user: UserId,
-    /// Group that both users are in. `None` means that they know each other by their direct conversation.
+    /// Common group through which the watcher claims to be a contact of the user. `None` if the claim relies on their
+    /// direct conversation.
     pub group: Option<ConversationId>,
     pub lookup: Option<PresenceQueryItem>,
 }
 
-/// One user of a presence query about several users. `number` is that of the query, and `place` the user's index in it.
+/// Identifies the part of a one-time presence query that is about one user. `number` identifies the query, and `place`
+/// is the index of the user in the query's list of users.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PresenceQueryItem {
     pub number: u64,

@@ -27,13 +27,14 @@ impl IdGenerator {
         RunName(self.next_16())
     }
 
-    /// Returns a random id by which a member of a cluster tells its process from another one with the same name.
+    /// Returns a random id for this process. A member of a cluster uses it to detect that another process has joined
+    /// under the same name.
     pub(crate) fn process(&mut self) -> [u8; 16] {
         self.next_16()
     }
 
-    /// Returns a random number at which a member of a cluster begins to number its queries to other workers. So a late
-    /// answer to an earlier process with the same name matches none of them.
+    /// Returns a random starting value for the numbers of the queries that a member of a cluster sends to other
+    /// workers. This keeps a late answer to an earlier process with the same name from matching a new query.
     pub(crate) fn first_number(&mut self) -> u64 {
         let [a, b, c, d, e, f, g, ..] = self.next_16();
         u64::from_be_bytes([1, a, b, c, d, e, f, g])

@@ -12,8 +12,8 @@ use crate::messages::WorkerMessage;
 /// An input for a worker.
 #[derive(Debug)]
 pub enum Input {
-    /// A verified login, sent to the worker that holds the user. The answer is `Attached` or a refusal, under
-    /// [`RequestId`] 0.
+    /// A login whose token the edge has verified, for the worker that owns the user's vnode. The worker answers with
+    /// `Attached` or a refusal, using [`RequestId`] 0.
     Attach {
         session: ConnectionId,
         login: Login,
@@ -24,13 +24,13 @@ pub enum Input {
         session: ConnectionId,
         registration: Registration,
     },
-    /// The connection was closed.
+    /// The connection `session` of `user` was closed, so the worker removes its session.
     Detach {
         session: ConnectionId,
         user: UserId,
     },
-    /// A request. Those about messages and groups go to the worker that holds the conversation, all others to the one
-    /// that holds the user.
+    /// A request of a logged-in device. Requests about messages and groups go to the worker that owns the conversation,
+    /// all others to the worker that owns the user.
     Request {
         session: ConnectionId,
         user: UserId,
@@ -43,7 +43,7 @@ pub enum Input {
         call: CallId,
         result: CallResult,
     },
-    /// A message that another worker has returned as [`crate::output::Output::ToWorker`].
+    /// A message from another worker, which has output it as [`crate::output::Output::ToWorker`].
     FromWorker(WorkerMessage),
     /// The address of another member of the cluster has refused a connection, so its process may have ended.
     Unreachable(WorkerIndex),
@@ -51,13 +51,14 @@ pub enum Input {
         id: AdminId,
         command: AdminCommand,
     },
-    /// The complete list of the isolations in the store. Those that were in the previous list and are not in this one
-    /// were lifted.
+    /// The complete list of stored isolations, which replaces the list that the worker got before. Isolations that are
+    /// no longer listed count as lifted.
     Isolations(Vec<Isolation>),
     /// The disk is nearly full (`true`), or has room again (`false`).
     ReadOnly(bool),
-    /// Accept no new requests, commit and flush everything, then return [`crate::output::Output::Drained`]. A member of
-    /// a cluster first releases its vnodes, and serves each until then.
+    /// An order to drain: the worker accepts no new requests, commits and flushes everything, then outputs
+    /// [`crate::output::Output::Drained`]. A member of a cluster first releases its vnodes, and serves each one until
+    /// it is released.
     Drain,
     /// Nothing has happened, but the time of [`crate::worker::Worker::deadline`] is reached.
     Tick,

@@ -28,8 +28,8 @@ pub enum Output {
         id: RequestId,
         answer: Answer,
     },
-    /// A committed entry for a session, in the order of offsets. If the session itself sent the message, the edge omits
-    /// the body.
+    /// A committed inbox entry to push to a session. Entries are output in the order of their offsets. If the session
+    /// itself sent the message, the edge omits the body.
     Push {
         session: ConnectionId,
         entry: Arc<InboxEntry>,
@@ -64,18 +64,20 @@ pub enum Output {
         id: AdminId,
         answer: AdminAnswer,
     },
-    /// The user had the greatest allowed number of devices, so the one that was unused for the longest time was
-    /// removed. The driver logs this.
+    /// The login of the new device `added` would have exceeded the user's limit of devices, so the least recently used
+    /// device, `removed`, was removed. The driver logs this.
     DeviceRemoved {
         user: UserId,
         removed: DeviceId,
         added: DeviceId,
     },
-    /// A revocation is committed. This comes before the answer to its request.
+    /// A revocation was committed. The driver reports it, so that it can be repeated after a backup is restored. This
+    /// output precedes the answer to the request that revoked.
     Revoked(Revocation),
     /// The takeover is finished, and requests are served.
     Ready,
-    /// All vnodes whose requests the worker takes from now on. Edges in other processes route by it.
+    /// The complete list of the vnodes that the worker serves from now on, with their epochs. Edges in other processes
+    /// use it to route requests.
     Serving(ServedVnodes),
     /// The cluster as this member sees it now.
     Cluster(Arc<ClusterStatus>),
@@ -93,7 +95,7 @@ pub enum Output {
 /// Reason for which a worker stopped.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StopReason {
-    /// A write or sync failed. Nothing was acknowledged that is not durable.
+    /// A write or a sync of the storage engine failed. Everything that was acknowledged before is durable.
     #[error("the log cannot be written: {0}")]
     Poisoned(String),
     /// Another process sealed the worker's log and now owns its vnodes.

@@ -20,9 +20,9 @@ pub struct Restarted {
 }
 
 impl Worker {
-    /// Restarts the worker after [`crate::output::Output::Stop`], with a takeover like that of every start. Returns
-    /// `None` if the process has to end: after too many defects in a short time, and after every stop that is not a defect.
-    /// But a member of a cluster whose vnodes others have taken joins again.
+    /// Restarts the worker after [`crate::output::Output::Stop`], from the stored state and on a new log. A worker can
+    /// restart after a defect, unless there were too many in a short time. A member of a cluster can also restart after
+    /// it has lost its vnodes. In all other cases, returns `None`, and the process has to exit.
     ///
     /// No call of the queues [`crate::engine::call::CallQueue::Log`] and [`crate::engine::call::CallQueue::Write`] may
     /// be under way, because it would compete with the takeover. Results of other calls may still arrive.
@@ -62,9 +62,9 @@ impl Worker {
 }
 
 impl Context {
-    /// Returns `true` if a planted bug makes the inbox of the message's recipient count as not loaded, or panics if
-    /// that bug is planted. This hits one message in sixteen. [`Bug::ImpossibleState`] and [`Bug::DecisionPanics`] only
-    /// act before the first restart.
+    /// Simulates a defect in the delivery of one message in sixteen, if such a bug is planted; otherwise returns
+    /// `false`. Returns `true` if the caller must treat the recipient's inbox as not loaded. [`Bug::DecisionPanics`]
+    /// panics instead; this bug and [`Bug::ImpossibleState`] act only before the first restart.
     pub(crate) fn misses_inbox(&self, message: &StoredMessage) -> bool {
         let is_chosen = || message.origin.is_none() && message.id.to_bytes()[15].is_multiple_of(16);
         let is_first = self.statistics.restarts == 0;

@@ -1,28 +1,29 @@
 //! Counters and gauges of one worker.
 
-/// Counters, which begin at 0 when the worker is created, and gauges, which are current values.
+/// Statistics of one worker. Fields marked "gauge" are current values. The others count from the creation of the
+/// worker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Statistics {
     /// New messages that were accepted, including creations and changes of groups.
     pub sends: u64,
-    /// Repeated messages, which were answered with the earlier result.
+    /// Retries of messages that were already accepted. Each was answered with the original result.
     pub duplicates: u64,
     /// Messages that were refused because their authors exceeded the send quota.
     pub rate_limited: u64,
-    /// Refused requests.
+    /// Requests and logins that were refused, for any reason.
     pub refusals: u64,
-    /// New inbox entries.
+    /// Entries that were appended to inboxes.
     pub inbox_entries: u64,
     /// Changes that were sent to another vnode as forwards.
     pub forwards: u64,
     /// Changes that were applied directly at another vnode of this worker, without a forward.
     pub shortcuts: u64,
-    /// Parked forwards (gauge).
+    /// Forwards that are parked, because the rows that they need cannot be read (gauge).
     pub forwards_parked: u64,
     /// Forwards that were dropped, because too many were parked, or because they stopped the worker too often by
     /// defects.
     pub forwards_dropped: u64,
-    /// Streams that cannot go on, because the stored row of an unconfirmed forward is damaged (gauge).
+    /// Streams that are stalled, because the stored row of an unconfirmed forward is damaged (gauge).
     pub streams_stopped: u64,
     pub chunks: u64,
     pub chunk_bytes: u64,
@@ -34,40 +35,42 @@ pub struct Statistics {
     pub merges: u64,
     /// Calls that read rows from runs. One call contains several reads.
     pub loads: u64,
-    /// Pages of an inbox or a history that took the slow way of reading all runs, because a row was not in the run in
-    /// which its offset or seq was expected.
+    /// Pages of an inbox or a history for which all runs had to be searched, which is slow. This happens if a row is
+    /// not in the run in which its offset or seq is expected.
     pub pages_of_all_runs: u64,
-    /// Number of times that work continued after it had waited for a load.
+    /// Number of times that a command or forward was resumed after waiting for a user or a user conversation to be
+    /// loaded.
     pub resumed: u64,
     pub evictions: u64,
     /// Restarts of the worker after a defect, or after it has lost its vnodes to other members of the cluster.
     pub restarts: u64,
-    /// Vnodes that a member of a cluster has claimed.
+    /// Vnodes that this worker has claimed as a member of a cluster.
     pub claims: u64,
-    /// Vnodes that a member of a cluster has released.
+    /// Vnodes that this worker has released as a member of a cluster.
     pub releases: u64,
-    /// Total number of vnodes that loops over all vnodes have visited. Such loops should run only at starts and once a
-    /// day.
+    /// Vnodes visited by loops over all vnodes, summed over all such loops. These loops are expensive, so the counter
+    /// should grow only at a start and once a day.
     pub vnodes_walked: u64,
-    /// Bytes of memory tables (gauge).
+    /// Total bytes of the memory tables of all vnodes (gauge).
     pub dirty_bytes: u64,
     /// Bytes of users and conversations in memory (gauge).
     pub state_bytes: u64,
-    /// Sessions (gauge).
+    /// Logged-in connections of this worker's users (gauge).
     pub sessions: u64,
     /// Requests that wait until rows are read, or until earlier requests of their conversation are decided (gauge).
     pub waiting: u64,
-    /// Bytes of the runs' roots, the part of their indexes that stays in memory, at the last change of the runs
-    /// (gauge).
+    /// Bytes of memory that the indexes of all runs take (gauge). Each vnode's share is measured only when its set of
+    /// runs changes.
     pub index_bytes: u64,
     /// Bytes of the worker's log after the oldest checkpoint (gauge).
     pub log_tail_bytes: u64,
-    /// Durations from the arrival of a request that changes something until its chunk was durable.
+    /// Histogram of write latencies: the time from the arrival of a request that changes something until its chunk is
+    /// durable.
     pub storage_write: Histogram,
 }
 
-/// Histogram of durations. The buckets are a quarter of a power of two wide: 0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 14, 16,
-/// 20, ... ms.
+/// Histogram of durations in milliseconds. From 8 ms on, each power of two is divided into four buckets, so the buckets
+/// begin at 0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 14, 16, 20, ... ms.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Histogram {
     counts: [u64; Self::BUCKETS],
@@ -101,8 +104,8 @@ impl Histogram {
         self.max_ms
     }
 
-    /// Returns the milliseconds within which the given share (0.0 to 1.0) of all durations lies, rounded up to the end
-    /// of a bucket.
+    /// Returns a percentile of the recorded durations in milliseconds, rounded up to the end of its bucket. `share` is
+    /// from 0.0 to 1.0, for example 0.99 for the 99th percentile. Returns 0 if nothing was recorded.
     #[must_use]
     #[allow(clippy::cast_precision_loss, clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     pub fn percentile_ms(&self, share: f64) -> u64 {
@@ -126,8 +129,8 @@ impl Histogram {
     }
 }
 
-/// Returns the index of a duration's bucket. 0 to 7 have a bucket each, and from 8 on there are four buckets for each
-/// power of two.
+/// Returns the index of the histogram bucket for a duration of `ms` milliseconds. Each duration below 8 ms has its own
+/// bucket. From 8 ms on, there are four buckets for each power of two.
 fn bucket(ms: u64) -> usize {
     if ms < 8 {
         return usize::try_from(ms).unwrap_or(0);

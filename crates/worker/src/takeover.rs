@@ -1,6 +1,7 @@
-//! Takeover, with which each worker starts. It proves that the new log accepts chunks, seals the logs of former owners,
-//! writes the tails of these logs as runs, and claims the vnodes. Then the worker serves. If an operator cut a log, its
-//! vnodes are made consistent before they are claimed. Every step can be repeated after a crash.
+//! The takeover with which a worker starts outside a cluster. The worker checks that its new log accepts chunks, seals
+//! the logs of former owners, writes the tails of these logs as runs, and claims the vnodes. Then it serves. If an
+//! operator cut a log, its vnodes are made consistent before they are claimed. Every step can be repeated after a
+//! crash.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,11 +30,12 @@ const RECOVER_BYTES_MAX: usize = iris_types::limits::RECOVER_BYTES_MAX;
 /// Size in bytes up to which a sealed log counts as trimmed already. A start trims larger ones, if no vnode needs them.
 const TRIMMED_LOG_BYTES: u64 = iris_types::limits::TRIMMED_LOG_BYTES;
 
-/// Progress and findings of a takeover.
+/// State of a takeover: its current step, and what the earlier steps have read from the store.
 #[derive(Debug, Default)]
 pub(crate) struct Takeover {
     step: Step,
-    /// Directory entries of the vnodes of this worker.
+    /// Directory entries of this worker's vnodes as they were before the takeover, each with the version of its
+    /// register.
     entries: BTreeMap<VnodeId, (Version, Entry)>,
     /// Logs that the directory names for vnodes of other workers. This worker does not trim them.
     foreign: BTreeSet<LogId>,
@@ -45,9 +47,11 @@ pub(crate) struct Takeover {
     garbage: Vec<RunName>,
     /// Logs that were cut by an operator.
     cut: BTreeSet<LogId>,
-    /// `true` if members of a cluster have used the store. They may leave open logs that no vnode needs.
+    /// `true` if members of a cluster have used the store before. They may have left unsealed logs that no directory
+    /// entry names, so such logs are no reason to refuse the start.
     had_members: bool,
-    /// Reason for which the start is refused.
+    /// Reason for which the start is refused, kept while the worker cleans up its new log. `None` unless a step has
+    /// failed.
     refused: Option<Refused>,
 }
 
@@ -73,7 +77,7 @@ enum Step {
     Checking,
     Claiming,
     LoadingPending,
-    /// The start is refused. The new log, which is not needed, is sealed and trimmed first.
+    /// The start has failed. Before the worker stops, it seals and trims its new log, which is no longer needed.
     GivingUp,
 }
 
@@ -81,7 +85,8 @@ enum Step {
 type Refused = String;
 
 impl Takeover {
-    /// Returns the epoch of a vnode, and the version of its directory entry, after this worker has claimed it.
+    /// Returns the epoch that a vnode will have once this worker has claimed it, and the version that its directory
+    /// entry will have then.
     fn after_claim(&self, vnode: VnodeId) -> (Epoch, Version) {
         match self.entries.get(&vnode) {
             Some((version, entry)) => (Epoch(entry.epoch.0 + 1), Version(version.0 + 1)),
@@ -100,19 +105,20 @@ impl Takeover {
         self.entries.values().map(|(_, entry)| entry.owner.log)
     }
 
-    /// Returns `true` if an operator cut the vnode's last log, so that some of its events may be lost.
+    /// Returns `true` if an operator cut the log of the vnode's previous owner, so that some of the vnode's events may
+    /// be lost.
     fn is_cut(&self, vnode: VnodeId) -> bool {
         self.entries.get(&vnode).is_some_and(|(_, entry)| self.cut.contains(&entry.owner.log))
     }
 
-    /// Returns the dedup horizon that the directory contains for a vnode.
+    /// Returns the dedup horizon from a vnode's directory entry, or time zero if the vnode has no entry yet.
     fn dedup_horizon(&self, vnode: VnodeId) -> Timestamp {
         self.entries.get(&vnode).map_or(Timestamp::default(), |(_, entry)| entry.dedup_horizon)
     }
 }
 
-/// Runs after each commit. The first commit proves that the log accepts chunks, and continues the takeover. Once the
-/// worker serves, `takeover` is `None`, and the function requests a flush if the log has become too long.
+/// Handles a successful commit. During a takeover, the first commit shows that the new log accepts chunks, so this
+/// starts the next step. After the takeover (`takeover` is `None`), requests a flush if the log has grown too long.
 pub(crate) fn log_is_proven(takeover: Option<&mut Takeover>, vnodes: &Vnodes, cx: &mut Context) {
     match takeover {
         Some(takeover) if takeover.step == Step::Proving => {
@@ -158,9 +164,9 @@ impl Worker {
         }
     }
 
-    /// Ends a refused start: trims this worker's new log once it is sealed, and then stops the worker. Otherwise a
-    /// server that is started again and again would fill the disk. The log contains only the empty first chunk, so
-    /// nothing is lost, even if the start failed after the vnodes were claimed.
+    /// Ends a start that has failed: trims this worker's new log once it is sealed, and then stops the worker.
+    /// Otherwise a server that is started again and again would fill the disk with logs. Nothing is lost, because the
+    /// log contains only its empty first chunk.
     fn give_up(&mut self, takeover: Takeover, outcome: Outcome) {
         let end = match outcome {
             Outcome::Sealed(Ok(ends)) => ends.first().copied(),
@@ -175,7 +181,8 @@ impl Worker {
         self.cx.stop(StopReason::StartRefused(takeover.refused.unwrap_or_default()));
     }
 
-    /// Processes the result of a step and starts the next one. Returns `true` when the takeover is finished.
+    /// Processes the result of the takeover's current step and starts the next step. Returns `true` if the takeover is
+    /// finished, or as an error the reason for which the start is refused.
     fn takeover_step(&mut self, takeover: &mut Takeover, outcome: Outcome) -> Result<bool, Refused> {
         let text = |error: &dyn std::fmt::Display| error.to_string();
         match (takeover.step, outcome) {
@@ -312,9 +319,9 @@ impl Worker {
         Ok(())
     }
 
-    /// Refuses the start if the directory of the vnodes is an old copy. A worker that has not claimed its vnodes has at
-    /// most one chunk in its log, the empty one that proves that the log accepts chunks. So an open log with more
-    /// chunks has to be named in the directory. If it is not, the directory is older than the log.
+    /// Refuses the start if the vnode directory is an outdated copy. This shows as an unsealed log that has more than
+    /// one chunk although no directory entry names it. That cannot happen otherwise, because a worker appends only one
+    /// empty chunk before it claims its vnodes.
     fn check_unnamed_logs(&self, takeover: &Takeover) -> Result<(), Refused> {
         let is_named = |log: LogId| takeover.named_logs().any(|named| named == log);
         for info in takeover.to_seal.iter().filter(|info| !info.sealed && !is_named(info.log)) {
@@ -326,8 +333,8 @@ impl Worker {
         Ok(())
     }
 
-    /// Trims the logs of earlier starts that failed. Each contains at most one empty chunk. They are trimmed before
-    /// this start has succeeded, because it may fail as well.
+    /// Trims the logs that failed starts have left behind, each of which contains at most one empty chunk. This is done
+    /// early in the takeover, so that such logs do not pile up if this start fails as well.
     fn trim_unused_logs(&mut self, takeover: &mut Takeover) {
         let named: BTreeSet<LogId> = takeover.named_logs().collect();
         let is_proof = |log: &LogId, end: &LogEnd| {
@@ -441,8 +448,8 @@ impl Worker {
     }
 }
 
-/// Makes the positions at both ends of each stream consistent after an operator cut a log. A vnode that lost its latest
-/// positions with the log continues after those at the other end.
+/// Makes the positions at both ends of each stream consistent after an operator cut a log. If a vnode has lost its
+/// latest stream positions in the cut, it adopts those that the vnode at the other end has recorded.
 fn join_streams(takeover: &mut Takeover) {
     let ends = |takeover: &Takeover, vnode: VnodeId, other: VnodeId| {
         takeover.contents.get(&vnode).map(|contents| contents.stream_ends.get(other)).unwrap_or_default()

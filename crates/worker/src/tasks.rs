@@ -23,7 +23,8 @@ pub(crate) enum Effect {
         id: RequestId,
         answer: Answer,
     },
-    /// Registers a session and answers its login.
+    /// Adds the session of an accepted login to its user's sessions, and answers the login. `cursor` is the device's
+    /// cursor.
     Attach {
         user: UserId,
         session: ConnectionId,
@@ -31,13 +32,14 @@ pub(crate) enum Effect {
         token: TokenInfo,
         cursor: Offset,
     },
-    /// Pushes an entry to the user's sessions, except to `except`.
+    /// Pushes a new inbox entry to all sessions of the user in `slot`, other than the session `except`.
     Push {
         slot: UserRef,
         entry: NewEntry,
         except: Option<ConnectionId>,
     },
-    /// Checks again who may see the user's presence. `about` limits this to one other user.
+    /// Checks again who may see the presence of the user in `slot`, and whose presence that user may see. If `about` is
+    /// set, only that other user is checked.
     ReevaluatePresence {
         slot: UserRef,
         about: Option<UserId>,
@@ -48,7 +50,7 @@ pub(crate) enum Effect {
         user: UserId,
         except: Option<ConnectionId>,
     },
-    /// Tells the driver of a revocation.
+    /// Reports a committed revocation to the driver, so that it can be repeated after a backup is restored.
     Revoked(Box<Revocation>),
     /// Closes a connection that an edge wanted to register, because its token or device is revoked, or its device is unknown.
     Close {
@@ -76,13 +78,13 @@ pub(crate) enum Effect {
 
 #[derive(Debug)]
 pub(crate) enum Task {
-    /// Decides those queued commands of a conversation whose state is loaded.
+    /// Decides a conversation's queued commands in order, up to the first that still has to wait.
     RunCommands(ConversationRef),
-    /// Applies those forwards of a stream whose state is loaded.
+    /// Applies the forwards that have arrived on a stream in order, up to the first whose state is not loaded.
     ApplyForwards { source: VnodeId, destination: VnodeId },
     /// Delivers the parked forwards that need these rows, which can be read again.
     DeliverParked(NeededRows),
-    /// Continues work that waited for a user, or for a row of that user.
+    /// Resumes the waiter, because the user or the user conversation that it waited for is loaded now.
     Wake(UserRef, Waiter),
     /// Tells work that waited for the rows `needed` that they cannot be read. Requests are refused with `code`, and
     /// forwards may continue without the rows.
@@ -91,12 +93,12 @@ pub(crate) enum Task {
     Run(Box<Effect>),
     /// Processes an ephemeral message that one vnode of this worker has sent to another.
     Take(Box<Ephemeral>),
-    /// Looks up messages to which a page of an inbox or a conversation list refers, if this worker holds both the
-    /// page's user and the messages' conversations.
+    /// Looks up the messages to which a page of an inbox or a conversation list refers. This is used instead of a query
+    /// to another worker if this worker owns both the page's user and the messages' conversations.
     FindMessages(Box<MessageQuery>),
-    /// Adds messages that this worker has found to its page of an inbox or a conversation list that refers to them.
+    /// Adds the result of `FindMessages` to the page that waits for these messages.
     AddMessages(MessageAnswer),
 }
 
-/// Queue of tasks.
+/// Queue of tasks: follow-up work that the worker runs, in order, before it takes the next input.
 pub(crate) type Tasks = VecDeque<Task>;

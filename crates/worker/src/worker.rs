@@ -106,7 +106,8 @@ impl Worker {
         }
     }
 
-    /// Processes one input. This is cheap: pass all available inputs before asking for the outputs.
+    /// Processes one input. `now` and `mono` are the current wall-clock and monotonic times. Pass all available inputs
+    /// before asking for the outputs, so that their events are committed together.
     pub fn handle(&mut self, input: Input, now: Timestamp, mono: Monotonic) {
         self.cx.read_clocks(now, mono);
         self.cx.deciding = None;
@@ -141,7 +142,8 @@ impl Worker {
         self.take_outputs()
     }
 
-    /// Runs work that is due, and appends the next chunk if none is in flight.
+    /// Ends a turn without returning its outputs: runs the work whose deadline has passed, and starts to append the
+    /// next chunk if none is in flight.
     pub fn end_turn(&mut self) {
         if !self.cx.is_stopped() {
             self.turn();
@@ -157,8 +159,8 @@ impl Worker {
         self.cx.outputs.drain(..)
     }
 
-    /// Returns the latest time for the next [`Self::handle`], with [`Input::Tick`] if nothing else happens before.
-    /// `None` means that no work is planned.
+    /// Returns the time by which the driver must call [`Self::handle`] again, with [`Input::Tick`] if there is no other
+    /// input. Returns `None` if the worker has no timer running.
     #[must_use]
     pub fn deadline(&self) -> Option<Monotonic> {
         let deadlines = [
@@ -233,8 +235,8 @@ impl Worker {
         self.finish_drain();
     }
 
-    /// Announces any change of the served vnodes. In a cluster, also begins a heartbeat if one is due, and claims or
-    /// releases vnodes.
+    /// Tells the edges and other members if the set of vnodes that this worker serves has changed. In a cluster, also
+    /// starts a heartbeat if one is due, and claims or releases vnodes.
     fn follow_owners(&mut self) {
         if self.vnodes.has_changed() {
             self.announce_vnodes();
@@ -276,14 +278,16 @@ impl Worker {
         self.cx.defect(what);
     }
 
-    /// Returns the isolations that are due after the latest defect, because its request, user or conversation has
-    /// stopped the worker too often. This worker applies them already. The driver stores them for all other workers.
+    /// Returns the isolations that the latest defect has triggered, because its request, user or conversation has now
+    /// stopped the worker too often. This worker already refuses the affected requests. The driver should store the
+    /// isolations, so that all other workers do so too.
     #[must_use]
     pub fn new_isolations(&self) -> Vec<Isolation> {
         self.cx.defects.isolations_of_last()
     }
 
-    /// Returns `true` if messages are refused as `busy` at the moment.
+    /// Returns `true` if the worker currently refuses messages with `busy`, because too many changes wait for a commit
+    /// or a flush.
     #[must_use]
     pub fn is_overloaded(&self) -> bool {
         self.cx.is_overloaded()
@@ -403,8 +407,8 @@ fn take_message(
     }
 }
 
-/// Runs the queued tasks, and the tasks that they add, until none is left or the worker has stopped. After a panic the
-/// state may be half changed, so that no further decision may use it.
+/// Runs the queued tasks, and the tasks that they add, until none is left. Ends early if the worker stops, because its
+/// state may be inconsistent after a defect.
 fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
     while !cx.is_stopped()
         && let Some(task) = cx.tasks.pop_front()

@@ -34,7 +34,7 @@ pub(crate) fn decode_message(conversation: ConversationId, seq: Seq, row: &[u8])
     Some(InboxMessage { conversation, seq, id, from, with, origin, sent_at, body: row.body(kind)? })
 }
 
-/// Returns the id of a received message. `None` if this device has sent the message.
+/// Returns the message id in a row of the table `messages`, if the message was received. `None` if this device sent it.
 pub(crate) fn received_id(row: &[u8]) -> Option<[u8; 16]> {
     let (kind, rest) = row.split_first()?;
     rest.first_chunk().copied().filter(|_| *kind == RECEIVED)

@@ -29,8 +29,7 @@ pub(crate) enum WaitingRow {
 }
 
 impl WaitingRow {
-    /// Returns the row for an inbox entry. The row of a message does not contain the message, but its key in the table
-    /// `messages`.
+    /// Returns the row for an inbox entry. For a message, the row contains only its key in the table `messages`.
     pub(crate) fn of(item: &InboxItem) -> Self {
         match item {
             InboxItem::Message(message) => {

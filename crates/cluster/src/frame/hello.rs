@@ -1,4 +1,4 @@
-//! The first frame of both ends of a link.
+//! The greeting: the first frame that each end of a link sends.
 
 use iris_protocol::DecodeError;
 use iris_protocol::wire::{Reader, put_u16, put_u32, put_u64};
@@ -6,8 +6,8 @@ use iris_types::Timestamp;
 
 use super::{kind, put_frame};
 
-/// Lowest and highest version of the link's protocol that this program speaks. Both ends use the highest version that
-/// they have in common. A version is needed only for changes that an older program must not skip.
+/// Lowest and highest version of the link's protocol that this program supports. Both ends use the highest version that
+/// they have in common. A new version is needed only for a change that older programs cannot safely ignore.
 pub const VERSIONS: (u8, u8) = (1, 1);
 
 /// Greeting of an edge or a core: the first frame that each end of a link sends.
@@ -25,7 +25,8 @@ pub const VERSIONS: (u8, u8) = (1, 1);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hello {
     pub versions: (u8, u8),
-    /// Random id of the process. An edge that connects again has the same one.
+    /// Random id of the sending process. It stays the same across connections, so an edge can tell that two addresses
+    /// lead to the same core.
     pub process: [u8; 16],
     pub clock: Timestamp,
     pub window: u32,
@@ -45,7 +46,7 @@ impl Hello {
         });
     }
 
-    /// Decodes the payload of a frame.
+    /// Decodes a greeting from the payload of its frame.
     ///
     /// # Errors
     /// [`DecodeError`] if the layout is wrong.

@@ -21,9 +21,9 @@ use iris_types::request::ConnectionId;
 /// Bytes before the payload of a frame.
 pub(crate) const HEADER_BYTES: usize = 5;
 
-/// Kinds of frames. A kind never gets another meaning.
+/// Values of the kind byte in a frame's header. A value is never reused with another meaning.
 pub mod kind {
-    /// First frame of both ends, see [`super::hello`].
+    /// The greeting, which each end sends as its first frame. See [`super::hello`].
     pub const HELLO: u8 = 1;
 
     // From an edge, see [`super::to_core`].
@@ -42,11 +42,11 @@ pub mod kind {
     pub const TYPING: u8 = 13;
     pub const SYNC_NEEDED: u8 = 14;
 
-    /// From one core to another, see [`crate::BetweenCores`].
+    /// A part of a message from one core to another. See [`crate::BetweenCores`].
     pub const MESSAGE_PART: u8 = 18;
 
-    /// Credit: the number of bytes of messages that the sender of this frame has processed. The other end may send as
-    /// many more. The payload is this number, in 4 bytes.
+    /// Grant of credit. The payload (4 bytes) is a number of bytes of messages that the frame's sender has processed.
+    /// The receiver may send that many more.
     pub const CREDIT: u8 = 30;
     /// Sign of life without a payload.
     pub const HEARTBEAT: u8 = 31;
@@ -55,7 +55,7 @@ pub mod kind {
     pub const OPTIONAL: std::ops::RangeInclusive<u8> = 128..=255;
 }
 
-/// Reason why received bytes are no frames.
+/// Reason why received bytes cannot be decoded as a frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FrameError {
     #[error("a frame with {0} bytes")]
@@ -66,7 +66,7 @@ pub enum FrameError {
     Payload { kind: u8, error: DecodeError },
 }
 
-/// The first frame of some received bytes.
+/// A frame that was split off the start of a receive buffer, with its payload still encoded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Envelope<'a> {
     pub kind: u8,
@@ -75,7 +75,7 @@ pub struct Envelope<'a> {
     pub rest: &'a [u8],
 }
 
-/// Splits off the first frame. Returns `None` if it is incomplete.
+/// Splits the first frame off the received `bytes`. Returns `None` if that frame has not arrived completely.
 ///
 /// # Errors
 /// [`FrameError::Length`] if the frame is empty or too long, even if it is incomplete.
@@ -89,7 +89,8 @@ pub fn split(bytes: &[u8]) -> Result<Option<Envelope<'_>>, FrameError> {
     Ok(frame.split_first().map(|(kind, payload)| Envelope { kind: *kind, payload, rest }))
 }
 
-/// Appends a frame. `write` appends the payload.
+/// Appends a frame of this `kind` to `out`. `write` appends the payload, and the length in the header is filled in
+/// afterwards.
 pub fn put_frame(out: &mut Vec<u8>, kind: u8, write: impl FnOnce(&mut Vec<u8>)) {
     let start = out.len();
     out.extend_from_slice(&[0, 0, 0, 0, kind]);
@@ -107,7 +108,8 @@ fn put_session(out: &mut Vec<u8>, session: ConnectionId) {
     put_u32(out, session.generation);
 }
 
-/// Reads the address of a connection. The frame does not contain the number of the edge, so the caller passes it.
+/// Reads a connection's address as `put_session` has written it. The frame does not contain the number of the edge, so
+/// the caller passes it as `edge`.
 fn read_session(reader: &mut Reader<'_>, edge: u32) -> Result<ConnectionId, DecodeError> {
     Ok(ConnectionId { edge, event_loop: reader.u16()?, slot: reader.u32()?, generation: reader.u32()? })
 }

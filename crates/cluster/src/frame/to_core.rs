@@ -1,7 +1,7 @@
-//! Messages from an edge to a core, byte by byte.
+//! Encoding of messages from an edge to a core.
 //!
-//! Each names the vnode that has to process it, and its epoch. The core refuses a message whose vnode it computes
-//! otherwise, because then the two programs do not agree on the placement of users.
+//! Each message names the vnode that has to process it, and that vnode's epoch. If the core computes another vnode for
+//! the message, it closes the link, because the two programs then disagree about the placement of users.
 
 use iris_protocol::wire::{Reader, put_name, put_u16, put_u32, put_u64};
 use iris_protocol::{DecodeError, relay};
@@ -11,14 +11,15 @@ use iris_types::{DeviceId, Epoch, ErrorCode, VnodeId};
 use super::{FrameError, kind, put_frame, put_session, read_session};
 use crate::{Routed, ToCore};
 
-/// A message from an edge as the core's end of the link has read it.
+/// A decoded frame from an edge: a message for a vnode, or a request that has to be refused.
 #[derive(Clone, Debug)]
 pub enum FromEdge {
     Message {
         vnode: VnodeId,
         routed: Routed,
     },
-    /// A request that breaks a rule, or that only a newer version knows. It gets a refusal.
+    /// A request that is invalid, or that only a newer version knows. The core's end of the link refuses it with
+    /// `code`, and no worker sees it.
     Refused {
         session: ConnectionId,
         id: RequestId,
@@ -103,7 +104,8 @@ pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, Routed { epoch, message }:
     });
 }
 
-/// Reads the payload of a frame from the edge with this number.
+/// Decodes the payload of a frame from an edge. `edge` is the number that the core has given that edge, and becomes
+/// part of the message's connection id.
 ///
 /// # Errors
 /// [`FrameError`] if an edge does not send this kind of frame, or if the layout is wrong.

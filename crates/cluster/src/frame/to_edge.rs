@@ -1,7 +1,7 @@
-//! Messages from a core to an edge, byte by byte.
+//! Encoding of messages from a core to an edge.
 //!
-//! A large message to a group is pushed to many connections of an edge. Its body is sent with the first of these pushes
-//! only. So writer and reader remember the body of the last push.
+//! A large message to a group is pushed to many connections of an edge. Its body is sent only with the first of these
+//! pushes. For that, writer and reader both remember the last large body.
 
 use std::sync::Arc;
 
@@ -21,13 +21,13 @@ const OWN: u32 = 0;
 /// Placeholder that is sent instead of a push's body if the edge already has that body from an earlier push.
 const SAME_BODY: &[u8] = b"=";
 
-/// Writes messages to an edge.
+/// Encoder of a core's messages to one edge. It remembers the last large body, so that it need not send it again.
 #[derive(Debug, Default)]
 pub struct Writer {
     last_body: Option<Body>,
 }
 
-/// Reads messages from a core.
+/// Decoder of the messages from one core. It remembers the last large body, because later pushes may refer to it.
 #[derive(Debug, Default)]
 pub struct MessageReader {
     last_body: Option<Body>,
@@ -110,7 +110,7 @@ impl Writer {
 }
 
 impl MessageReader {
-    /// Reads the payload of a frame.
+    /// Decodes the payload of a frame of this `kind` from the core.
     ///
     /// # Errors
     /// [`FrameError`] if a core does not send this kind of frame, or if the layout is wrong.
@@ -171,7 +171,8 @@ fn read_serving(reader: &mut Reader<'_>) -> Result<ToEdge, DecodeError> {
     Ok(ToEdge::Serving(vnodes.into()))
 }
 
-/// Appends the addresses of cores. One that is too long for the layout is left out: no configuration allows it.
+/// Appends the payload of a `Cores` frame. Addresses longer than 255 bytes are left out, but no valid configuration has
+/// any.
 fn put_cores(out: &mut Vec<u8>, addresses: &[String]) {
     let valid = || addresses.iter().filter(|address| u8::try_from(address.len()).is_ok()).take(CORES_MAX);
     put_u16(out, valid().count() as u16);
@@ -189,15 +190,16 @@ fn body_of(entry: &InboxEntry) -> Option<&Body> {
     if let InboxItem::Message(message) = &entry.item { Some(&message.body) } else { None }
 }
 
-/// Returns a copy of the entry whose message has the body that `body` returns for the kind of the old one. `None` if
-/// the entry contains no message, or if `body` returns `None`.
+/// Returns a copy of `entry` in which the message's body is replaced by the result of `body`, which gets the kind of
+/// the old body. `None` if the entry contains no message, or if `body` returns `None`.
 fn with_body(entry: &InboxEntry, body: impl FnOnce(BodyKind) -> Option<Body>) -> Option<InboxEntry> {
     let InboxItem::Message(message) = &entry.item else { return None };
     let item = InboxItem::Message(message.clone());
     Some(InboxEntry { offset: entry.offset, item: item.try_map_body(|before| body(before.kind()))? })
 }
 
-/// Returns `true` if both are the same bytes in memory. Comparing the contents would cost as much as sending them.
+/// Returns `true` if both bodies have the same kind and point to the same bytes in memory. The contents are not
+/// compared, because that would cost as much as sending them.
 fn is_shared(one: &Body, other: &Body) -> bool {
     one.kind() == other.kind()
         && one.bytes().as_ptr() == other.bytes().as_ptr()

@@ -1,8 +1,10 @@
-//! The way from an edge to the cores that own the vnodes. It knows neither bytes nor sockets, and outlives links and cores.
+//! Routing of an edge's messages to the cores that own the vnodes. It does no encoding or I/O, and its state survives
+//! lost links.
 //!
-//! Each core lists the vnodes that it serves ([`ToEdge::Serving`]), and the edge follows the highest epoch. While a vnode
-//! has no owner, the clients stay connected and its requests are held for a while. When it gets one, the event loops
-//! register the sessions of its users there. Then its requests without an answer are sent again, before newer ones.
+//! Each core lists the vnodes that it serves ([`ToEdge::Serving`]), and the edge picks the core with the highest epoch.
+//! While a vnode has no owner, the clients stay connected and its requests are held for a while. When it gets an owner,
+//! the event loops register the sessions of its users there. Then its unanswered requests are sent again, before newer
+//! ones.
 
 mod outgoing;
 mod owners;
@@ -30,20 +32,20 @@ pub struct Routes {
     sessions: BTreeMap<ConnectionId, Session>,
     /// Vnodes with a new owner, for which the event loops were not yet asked to register their sessions.
     unregistered: BTreeSet<VnodeId>,
-    /// Request to register sessions that some event loops have not answered yet. There is only one at a time, because
-    /// each makes them look at all their connections.
+    /// The request to register sessions that some event loops have not answered yet, if any. Only one runs at a time,
+    /// because it makes each event loop scan all its connections.
     round: Option<Round>,
     /// `ToCore::Register` messages that wait for each link, with their vnodes. They are sent before all other messages.
     registrations: BTreeMap<LinkId, VecDeque<(VnodeId, ToCore)>>,
     outgoing: Outgoing,
-    /// Messages for the event loops.
+    /// Messages for the event loops, which wait for `take_messages`.
     to_edge: Vec<ToEdge>,
 }
 
 /// A connection that has logged in or is logging in.
 #[derive(Clone, Copy, Debug)]
 struct Session {
-    /// Vnode of its user.
+    /// Vnode of the session's user.
     home: VnodeId,
     is_accepted: bool,
 }
@@ -52,14 +54,15 @@ struct Session {
 #[derive(Debug)]
 struct Round {
     asked: Arc<RestartedVnodes>,
-    /// Vnodes of `asked` whose owner has not changed again since the event loops were asked.
+    /// Vnodes of `asked` whose owner has not changed again since the event loops were asked. Only their sessions are
+    /// registered in this round.
     current: BTreeSet<VnodeId>,
     /// Event loops that have not yet passed their sessions to `Routes::register`.
     missing: BTreeSet<u16>,
 }
 
 impl Routes {
-    /// Returns the routes of an edge that knows no owner yet.
+    /// Creates the router of an edge with `event_loops` event loops. No vnode has an owner until a core reports it.
     #[must_use]
     pub fn new(vnodes: VnodeCount, event_loops: u16) -> Self {
         Self {
@@ -94,8 +97,8 @@ impl Routes {
             && self.registrations.values().all(VecDeque::is_empty)
     }
 
-    /// Takes messages from the event loops for the cores, in their order. Those for which there is no room stay in
-    /// `batch`.
+    /// Accepts the messages in `batch` from an event loop, and queues them for the cores in order. Messages for which
+    /// the queues have no room stay in `batch`.
     pub fn submit(&mut self, batch: &mut Vec<ToCore>, now: Monotonic) {
         let mut refused = Vec::new();
         for message in batch.drain(..) {
@@ -126,8 +129,9 @@ impl Routes {
         batch.append(&mut refused);
     }
 
-    /// Takes the sessions of an event loop that has got [`ToEdge::RegisterSessions`]. Each event loop has to call this
-    /// once for each such message, after it has submitted everything that its connections have sent before.
+    /// Queues an event loop's `sessions` for registration with their new owners. Each event loop has to call this once
+    /// per [`ToEdge::RegisterSessions`], after it has submitted all earlier messages of its connections. When the last
+    /// one has called it, the waiting requests of these vnodes are queued, too.
     pub fn register(&mut self, event_loop: u16, sessions: Vec<ToCore>) {
         let Some(round) = &mut self.round else { return }; // Nobody has asked.
         self.outgoing.forget_syncs(event_loop, &round.asked.vnodes);
@@ -173,7 +177,8 @@ impl Routes {
         }
     }
 
-    /// Records that a link is lost. The vnodes of its core have no owner any more.
+    /// Records that the link to a core is lost. The vnodes that this core has served lose their owner, and their
+    /// unanswered requests are held for the next one.
     pub fn link_lost(&mut self, link: LinkId, now: Monotonic) {
         self.owners.remove_list(link);
         self.choose_owners(now);
@@ -185,7 +190,8 @@ impl Routes {
         self.outgoing.has_queued(link) || self.registrations.contains_key(&link)
     }
 
-    /// Returns the next message for the core at this link, which the caller has to send.
+    /// Removes and returns the next message to send over `link`, with the epoch of its vnode. Registrations come first.
+    /// `None` if no message is waiting.
     pub fn next(&mut self, link: LinkId) -> Option<Routed> {
         let registration = self.registrations.get_mut(&link).and_then(VecDeque::pop_front);
         if registration.is_none() {
@@ -195,7 +201,8 @@ impl Routes {
         Some(Routed { epoch: self.owners.of(vnode)?.epoch, message })
     }
 
-    /// Moves the messages for the event loops to `messages`. Those without a session are for all of them.
+    /// Moves the messages for the event loops to `messages`. The caller delivers a message without a session to every
+    /// event loop.
     pub fn take_messages(&mut self, messages: &mut Vec<ToEdge>) {
         messages.append(&mut self.to_edge);
     }
@@ -206,8 +213,8 @@ impl Routes {
         self.outgoing.expiry().into_iter().chain(self.owners.deadline()).min()
     }
 
-    /// Refuses requests that have waited too long for their vnode to get an owner. Closes the connections of users
-    /// whose vnode has had no owner for too long, because no revocation could close them.
+    /// Refuses requests that have waited too long for their vnode to get an owner. Also closes the connections of users
+    /// whose vnode has had no owner for too long, because they would not learn of a revoked token or device.
     pub fn handle_deadline(&mut self, now: Monotonic) {
         self.refuse_expired(now);
         let ended = self.owners.end_leases(now);
@@ -228,7 +235,8 @@ impl Routes {
         }
     }
 
-    /// Returns the place of a new message for a vnode.
+    /// Returns the state in which a new message for the vnode starts: held if the vnode has no owner, waiting while its
+    /// sessions are being registered, and otherwise queued for the owner's link.
     fn place(&self, vnode: VnodeId, now: Monotonic) -> Place {
         let is_registering = self.unregistered.contains(&vnode)
             || self.round.as_ref().is_some_and(|round| round.current.contains(&vnode));
@@ -245,8 +253,9 @@ impl Routes {
         session.and_then(|session| self.owners.of(session.home)).is_some_and(|owner| owner.link == link)
     }
 
-    /// Processes an answer from the owner of the user's vnode that matches no stored request. A refused acknowledgement
-    /// is passed on, and a `Sent` with an offset makes the device sync. Other answers are dropped.
+    /// Processes an answer that matches no stored request, but comes from the owner of the user's vnode. The refusal of
+    /// an acknowledgement is passed on. A `Sent` answer with an offset makes the device sync, because it replaces a
+    /// push. Other answers are dropped.
     fn receive_unawaited(&mut self, message: ToEdge) {
         match message {
             // Acknowledgements are answered only if they are refused.

@@ -23,8 +23,8 @@ const HELD_PARTS: usize = 2;
 pub(super) struct Outgoing {
     messages: BTreeMap<u64, Message>,
     last: u64,
-    /// Messages whose answer is awaited: connection, request id, and key in `messages`. A connection may use one
-    /// request id for several at once.
+    /// Index of the messages that wait for an answer, each as its connection, request id, and key in `messages`. The
+    /// key is included because several messages of a connection can have the same request id.
     unanswered: BTreeSet<(ConnectionId, RequestId, u64)>,
     queued: BTreeSet<(LinkId, u64)>,
     held: BTreeSet<(Monotonic, u64)>,
@@ -41,16 +41,17 @@ struct Message {
     place: Place,
     /// Request id of the awaited answer. `None` if this kind of message gets no answer, or if the connection has ended.
     answer: Option<RequestId>,
-    /// Time at which the message was first held. Only an owner that stays resets it, because the message may never have
-    /// reached the others.
+    /// Time at which the message first waited for its vnode to get an owner, or `None` if it never did. Its timeout
+    /// counts from then. A new owner resets it only by staying for `PROBATION_MS`, because the message may never have
+    /// reached a short-lived one.
     held_since: Option<Monotonic>,
 }
 
 /// Progress of a message on its way to a core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Place {
-    /// The message waits, because its vnode has had no owner from the time `since` on. `sent_to` is the link of a
-    /// former owner that has got the message, and may still answer.
+    /// The vnode has no owner, and the message has waited for one since `since`. `sent_to` is the link of a former
+    /// owner to which the message was sent, and which may still answer.
     Held {
         since: Monotonic,
         sent_to: Option<LinkId>,
@@ -99,7 +100,8 @@ impl Outgoing {
         self.queued_bytes.contains_key(&link)
     }
 
-    /// Returns the next message for a link, with its vnode. A copy is kept until its answer arrives.
+    /// Takes the next queued message for `link`, and returns it with its vnode. If it expects an answer, a copy is kept
+    /// until the answer arrives.
     pub(super) fn next(&mut self, link: LinkId) -> Option<(VnodeId, ToCore)> {
         let (_, number) = *self.queued.range((link, 0)..=(link, u64::MAX)).next()?;
         let message = self.remove(number)?;
@@ -111,8 +113,8 @@ impl Outgoing {
         Some(next)
     }
 
-    /// Removes the request that a core has answered. Returns its vnode and its last place, `None` if no such answer
-    /// is awaited from this link.
+    /// Removes the request to which `answer` belongs. Returns the request's vnode and its last state, or `None` if no
+    /// such request was sent over `link`.
     pub(super) fn answered(
         &mut self,
         link: LinkId,
@@ -132,8 +134,8 @@ impl Outgoing {
             .map(|message| (message.vnode, message.place))
     }
 
-    /// Forgets the requests of a closed connection. Those that are about to be sent are still sent, as if the connection
-    /// had ended a moment later.
+    /// Stops waiting for answers to the requests of a closed connection. Requests that are queued for an owner are
+    /// still sent once, and the others are dropped.
     pub(super) fn end_session(&mut self, session: ConnectionId) {
         let all = (session, RequestId(0), 0)..=(session, RequestId(u32::MAX), u64::MAX);
         let ended: Vec<u64> = self.unanswered.range(all).map(|(.., number)| *number).collect();
@@ -146,8 +148,8 @@ impl Outgoing {
         }
     }
 
-    /// Forgets the pages of syncs that connections of an event loop have requested from these vnodes. The event loop has
-    /// told the devices to sync again.
+    /// Drops the unanswered sync requests that the connections of `event_loop` have for these vnodes. They need not be
+    /// sent again, because the event loop has told the devices to start a new sync.
     pub(super) fn forget_syncs(&mut self, event_loop: u16, vnodes: &BTreeSet<VnodeId>) {
         let syncs = self.numbers(|message| {
             message.answer == Some(SYNC_REQUEST)
@@ -157,8 +159,9 @@ impl Outgoing {
         syncs.into_iter().for_each(|number| drop(self.remove(number)));
     }
 
-    /// Takes back the messages of vnodes whose owner has changed. Messages without an answer are dropped: the registration
-    /// of the sessions stands for them.
+    /// Resets the messages of vnodes whose owner has changed, so that they are sent to the next owner. Messages that
+    /// expect no answer, such as acknowledgements, are dropped, because registering the sessions tells the next owner
+    /// what it needs.
     pub(super) fn take_back(&mut self, changed: &BTreeMap<VnodeId, OwnerChange>, now: Monotonic) {
         for number in self.numbers(|message| changed.contains_key(&message.vnode)) {
             if let Some(mut message) = self.remove(number).filter(|message| message.answer.is_some())
@@ -178,8 +181,8 @@ impl Outgoing {
         }
     }
 
-    /// Queues the messages of the vnodes in `opened` for the links of their new owners, after their sessions are
-    /// registered.
+    /// Queues the waiting messages of the vnodes in `opened`, each for the link of its new owner. Called once the
+    /// registrations of their sessions are queued.
     pub(super) fn release(&mut self, opened: &BTreeMap<VnodeId, LinkId>) {
         for number in self.numbers(|message| opened.contains_key(&message.vnode)) {
             if let Some(message) = self.remove(number)
@@ -190,8 +193,8 @@ impl Outgoing {
         }
     }
 
-    /// Returns the time at which the first request has waited too long for its vnode to get an owner. `None` if no
-    /// request waits for an owner.
+    /// Returns the time at which the oldest request that waits for an owner times out. `None` if no request waits for
+    /// an owner.
     pub(super) fn expiry(&self) -> Option<Monotonic> {
         self.held.first().map(|(since, _)| since.plus_millis(HELD_REQUEST_MS_MAX))
     }
@@ -212,8 +215,8 @@ impl Outgoing {
         self.messages.iter().filter(|(_, message)| is_wanted(message)).map(|(number, _)| *number).collect()
     }
 
-    /// Adds a message to `messages`, and to the sets and byte counts that describe them. Only this function and
-    /// [`Self::remove`] change these.
+    /// Adds a message to `messages` under the key `number`, and updates the indexes and byte counts. Only this function
+    /// and [`Self::remove`] change these.
     fn insert(&mut self, number: u64, message: Message) {
         self.unanswered.extend(message.answer.map(|id| (message.content.session(), id, number)));
         self.bytes += message.bytes;
@@ -266,8 +269,9 @@ pub(super) fn answer_id(message: &ToCore) -> Option<RequestId> {
     }
 }
 
-/// Returns `false` if the answer is an inbox page that begins at another offset than `message` asks for. The request id
-/// cannot tell, because all pages of syncs have the same one.
+/// Returns `true` if `answer` can belong to `message`, given that their request ids match. This is `false` only for an
+/// inbox page that begins at another offset than requested. All sync requests share one id, so the id cannot tell them
+/// apart.
 fn fits(message: &ToCore, answer: &Answer) -> bool {
     match (message, answer) {
         (ToCore::Request { request: Request::ReadInbox { after, .. }, .. }, Answer::InboxPage(page)) => {

@@ -6,46 +6,49 @@ use std::sync::Arc;
 use iris_types::limits::{LINK_HEARTBEAT_MS, LINK_LOSS_MS_MAX, LINK_SILENCE_MS_MAX};
 use iris_types::{Epoch, Monotonic, VnodeId};
 
-/// Milliseconds after which a new owner has proved that messages reach it. Otherwise it would have given up the silent
-/// link by then, and the edge would have noticed that.
+/// Milliseconds for which a vnode's new owner has to stay before the edge assumes that its messages arrive there. If
+/// they did not, the owner would have closed the silent link within this time, and the edge would have noticed.
 const PROBATION_MS: u64 = 2 * LINK_SILENCE_MS_MAX + LINK_HEARTBEAT_MS;
 
-/// Number of a link to a core. The caller of [`super::Routes`] chooses it.
+/// Id of an edge's link to a core. The caller of [`super::Routes`] chooses it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LinkId(pub u32);
 
-/// The core that serves a vnode, and the epoch under which it does.
+/// The owner of a vnode: the link to the core that serves it, and the vnode's epoch there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Owner {
     pub(super) link: LinkId,
     pub(super) epoch: Epoch,
 }
 
-/// A change of the owner of a vnode.
+/// Result of a change of a vnode's owner. It decides what happens to the vnode's unanswered requests.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct OwnerChange {
     pub(super) has_owner: bool,
-    /// `true` if there was an owner before, and it has stayed for [`PROBATION_MS`].
+    /// `true` if the vnode had an owner before this change, and that owner had stayed for at least [`PROBATION_MS`].
     pub(super) was_stable: bool,
 }
 
-/// The time for which the users of a vnode stay connected although no revocation may reach them.
+/// Grace period of a vnode that has lost its owner. Its users stay connected although revocations cannot reach them.
+/// They are disconnected at `ends_at`, unless a new owner has got their sessions by then.
 #[derive(Clone, Copy, Debug)]
 struct Lease {
     ends_at: Monotonic,
-    /// End of the probation of the present owner, once the sessions are on their way to it.
+    /// Time from which the new owner is assumed to have the vnode's sessions, so that the lease is removed. `None`
+    /// until the registrations of the sessions are queued.
     renewed_at: Option<Monotonic>,
 }
 
-/// Owners of all vnodes.
+/// The owners of all vnodes as an edge knows them, and the leases of vnodes that have lost their owner.
 #[derive(Debug, Default)]
 pub(super) struct Owners {
     /// Vnodes that each linked core serves, with their epochs, as the core has last reported them.
     lists: BTreeMap<LinkId, Arc<[(VnodeId, Epoch)]>>,
     owners: BTreeMap<VnodeId, Owner>,
-    /// Time at which each of `owners` has stayed for [`PROBATION_MS`].
+    /// For each vnode with an owner, the time at which that owner will have stayed for [`PROBATION_MS`].
     stable_at: BTreeMap<VnodeId, Monotonic>,
-    /// Highest epoch of each vnode. A core that lists a lower one has not noticed yet that it has lost the vnode.
+    /// Highest epoch that any core has reported for each vnode. A core that reports a lower one has lost the vnode
+    /// without noticing, and is ignored.
     highest: BTreeMap<VnodeId, Epoch>,
     /// Vnodes that have lost their owner, and whose sessions may not have reached a new one.
     leases: BTreeMap<VnodeId, Lease>,
@@ -69,7 +72,8 @@ impl Owners {
         self.lists.remove(&link);
     }
 
-    /// Chooses the owners by the present lists. Returns the vnodes whose owner has changed.
+    /// Recomputes the owner of each vnode from the cores' latest lists: the core with the highest epoch wins. Returns
+    /// the vnodes whose owner has changed.
     pub(super) fn choose(&mut self, now: Monotonic) -> BTreeMap<VnodeId, OwnerChange> {
         self.remove_renewed_leases(now);
         let mut chosen = BTreeMap::new();
@@ -91,8 +95,8 @@ impl Owners {
         changed.into_iter().map(|vnode| (vnode, self.note_change(vnode, now))).collect()
     }
 
-    /// Ends the probation of a vnode's last owner, and begins that of the new one. A lease that runs already is not
-    /// extended, so that links which break again and again do not keep it alive.
+    /// Records a change of the vnode's owner. Starts the `PROBATION_MS` of the new owner, or a lease if there is no
+    /// owner. A running lease is not extended, so that a link that keeps breaking cannot keep users connected for ever.
     fn note_change(&mut self, vnode: VnodeId, now: Monotonic) -> OwnerChange {
         let was_stable = self.stable_at.remove(&vnode).is_some_and(|at| at <= now);
         let has_owner = self.owners.contains_key(&vnode);
@@ -107,14 +111,16 @@ impl Owners {
         OwnerChange { has_owner, was_stable }
     }
 
-    /// Records that the sessions of a vnode are on their way to its owner. The lease is renewed if that owner stays.
+    /// Records that the registrations of a vnode's sessions are queued for its new owner. The vnode's lease is removed
+    /// once that owner has stayed for `PROBATION_MS`.
     pub(super) fn note_registration(&mut self, vnode: VnodeId) {
         if let Some(lease) = self.leases.get_mut(&vnode) {
             lease.renewed_at = self.stable_at.get(&vnode).copied();
         }
     }
 
-    /// Records that the owner of a vnode has got the sessions of its users, so that revocations reach them again.
+    /// Removes the vnode's lease, because its owner has proved that it has the sessions of its users. Revocations reach
+    /// them again.
     pub(super) fn renew_lease(&mut self, vnode: VnodeId) {
         self.leases.remove(&vnode);
     }
@@ -123,14 +129,15 @@ impl Owners {
         self.leases.retain(|_, lease| lease.renewed_at.is_none_or(|at| now < at));
     }
 
-    /// Returns the time at which the next lease ends, unless it is renewed before.
+    /// Returns the earliest time at which a lease runs out, so that `end_leases` has to be called. `None` if there are
+    /// no leases.
     pub(super) fn deadline(&self) -> Option<Monotonic> {
         self.leases.values().map(|lease| lease.ends_at).min()
     }
 
-    /// Returns the vnodes that lost their owner so long ago that the connections of their users have to be closed.
-    /// Forgets the highest epoch of those that still have no owner. Otherwise the edge would never accept a core with
-    /// lower epochs, whose data were restored from a backup.
+    /// Removes the leases that have run out, and returns their vnodes. The caller closes the connections of these
+    /// vnodes' users. Also forgets the highest epoch of such a vnode if it has no owner, so that a core restored from a
+    /// backup with lower epochs is accepted.
     pub(super) fn end_leases(&mut self, now: Monotonic) -> BTreeSet<VnodeId> {
         self.remove_renewed_leases(now);
         let ended: BTreeSet<VnodeId> =

@@ -1,4 +1,5 @@
-//! `iris admin status`, `move` and `drain`: the state of a cluster, and the operator's wishes about its vnodes.
+//! `iris admin status`, `move` and `drain`: show the state of a cluster, pin a vnode to a core, and move all vnodes off
+//! a core.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -19,7 +20,8 @@ use crate::cli::{self, ServerSelection};
 
 /// Pause between two requests for a core's report, while a command waits for vnodes to move.
 const PAUSE: Duration = Duration::from_millis(100);
-/// Greatest number of reports that a command requests while it waits for vnodes to move. They take ten minutes.
+/// Maximum number of reports that a command requests while it waits for vnodes to move. With `PAUSE` between them, the
+/// wait ends after about ten minutes.
 const LOOKS: u32 = 6_000;
 
 /// The cluster as one core sees it. `iris admin status --json` prints it.
@@ -30,9 +32,9 @@ pub(crate) struct Report {
     vnodes: Vec<VnodeReport>,
     /// Number of vnodes that have no owner, or are going to move.
     unsettled: usize,
-    /// `true` if the core that reports cannot write its heartbeats, so that the report may be old.
+    /// `true` if the reporting core cannot write its heartbeats to the database, so that the report may be out of date.
     in_doubt: bool,
-    /// The primary server of the database. `None` while the database does not answer.
+    /// The primary PostgreSQL server, as text for the operator. `None` while the database does not answer.
     primary: Option<String>,
     standbys: Vec<String>,
 }
@@ -61,7 +63,7 @@ struct VnodeReport {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum PlanChange {
-    /// Pins a vnode to a core. `None` removes the pin.
+    /// Pins a vnode to the named core, so that it moves there and stays. If `core` is `None`, removes the pin.
     Pin {
         vnode: u16,
         core: Option<String>,
@@ -97,7 +99,7 @@ pub(crate) fn move_vnode(server: &ServerSelection, vnode: u16, to: Option<&str>)
     Ok(())
 }
 
-/// Drains a core and waits until others serve all its vnodes, or ends its drain.
+/// Drains a core, and waits until other cores serve all its vnodes. With `undo`, lets the core take vnodes again.
 pub(crate) fn drain(server: &ServerSelection, core: &str, undo: bool) -> Result<()> {
     let text =
         ask(&server.socket()?, &AdminRequest::Plan(PlanChange::Drain { core: core.to_owned(), on: !undo }))?;
@@ -123,7 +125,7 @@ fn wait(server: &ServerSelection, is_done: impl Fn(&Report) -> bool) -> Result<R
     bail!("the vnodes have not moved within ten minutes; the logs of the cores say why\n{}", report.summary())
 }
 
-/// Returns the cluster as the core of this process sees it.
+/// Returns the state of the cluster as this process's core sees it. Fails if the core is not a member of a cluster.
 pub(crate) fn view(core: &Core) -> Result<Arc<ClusterStatus>> {
     core.cluster().context(
         "this server is not a member of a cluster: it serves all vnodes itself\n  \
@@ -142,7 +144,8 @@ fn state(member: &MemberStatus) -> &'static str {
 }
 
 impl PlanChange {
-    /// Checks the change against the cluster, and stores it. Returns a text for the operator.
+    /// Validates the change against the current state of the cluster, and writes it to the plan in the database.
+    /// Returns a confirmation to print for the operator.
     pub(crate) async fn store(self, cluster: &ClusterStatus, engine: Engine) -> Result<String> {
         if cluster.owners.is_empty() {
             bail!("this core has not joined its cluster yet: wait with `iris admin status --until-settled`");

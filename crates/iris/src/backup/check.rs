@@ -13,8 +13,8 @@ use crate::data_key;
 use crate::server;
 use crate::storage::master_key;
 
-/// Name of the directory into which a backup is copied to be tested. Run files in it are hard links to those of the
-/// backup.
+/// Name of the temporary directory in which `iris backup --check` starts a server on a copy of a backup. Its run files
+/// are hard links to those of the backup, if the file system allows it.
 const COPY: &str = "check";
 
 pub(crate) fn check(directory: &Path, server: &ServerSelection) -> Result<()> {

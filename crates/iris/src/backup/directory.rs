@@ -3,7 +3,7 @@
 //! names all files of the backup and is encrypted with the data key.
 //!
 //! If the server has lost data, the backup lacks it, too. The name of such a backup ends in `-incomplete`. The folder
-//! `since` has what a restore must not undo (`since.rs`).
+//! `since` records revocations and used generations, which a restore must not undo (`since.rs`).
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -80,8 +80,8 @@ impl BackupDirectory {
         }
     }
 
-    /// Returns the names of all finished backups, oldest first. If `finished` is `false`, returns the names of all
-    /// unfinished backups instead.
+    /// Returns the names of the finished backups, or of the unfinished ones if `finished` is `false`, oldest first. A
+    /// backup is finished once its file `list` is written.
     pub(crate) fn names(&self, finished: bool) -> Result<Vec<String>> {
         let mut names = Vec::new();
         for entry in fs::read_dir(&self.directory)? {
@@ -94,13 +94,15 @@ impl BackupDirectory {
         Ok(names)
     }
 
-    /// Returns the name of a new backup. The name is later than that of all others, even if the clock was set back.
+    /// Returns the name for a new backup: the time `now` as text. If the clock was set back, uses a time just after the
+    /// newest backup, so that names stay in order.
     pub(crate) fn new_name(&self, now: Timestamp) -> Result<String> {
         let newest = self.names(true)?.last().and_then(|name| time_of(name));
         name_of(newest.map_or(now, |newest| now.max(newest.plus_millis(1))))
     }
 
-    /// Renames an unfinished backup to say that it lacks data, because the server has lost it. Returns the new name.
+    /// Adds `-incomplete` to the name of the backup being written, to show that it lacks data that the server has lost.
+    /// Returns the new name.
     pub(crate) fn mark_incomplete(&self, name: &str) -> Result<String> {
         let incomplete = format!("{name}{INCOMPLETE}");
         fs::rename(self.folder(name), self.folder(&incomplete))?;
@@ -108,7 +110,8 @@ impl BackupDirectory {
         Ok(incomplete)
     }
 
-    /// Returns the files of all finished backups. Leaves out backups whose list is damaged.
+    /// Returns the files of all finished backups, so that a new backup need not copy them again. Skips backups whose
+    /// file list is damaged.
     ///
     /// # Errors
     /// There are backups, but none of their lists can be read. Then they may belong to another server.
@@ -163,8 +166,8 @@ impl BackupDirectory {
         self.names(false)?.iter().try_for_each(|name| self.remove(name))
     }
 
-    /// Removes old backups, so that `keep` backups remain that lack no data. Backups that do lack data are removed if
-    /// they are older than these. Also removes run files that no remaining backup needs. Returns the number of removed
+    /// Removes all backups that are older than the newest `keep` complete ones. Backups marked `-incomplete` do not
+    /// count towards `keep`. Also removes run files that no remaining backup needs. Returns the number of removed
     /// backups.
     pub(crate) fn prune(&self, keep: u32, key: &DataKey) -> Result<usize> {
         let lists = self.lists(key)?;
@@ -214,8 +217,8 @@ pub(super) fn time_of(name: &str) -> Option<Timestamp> {
     name_of(at).is_ok_and(|name| name == time).then_some(at)
 }
 
-/// Returns a text that is authenticated together with the list of a backup's files. It contains the backup's name, so
-/// that the list of one backup is not accepted for another one.
+/// Returns the associated data for encrypting the file list of the backup `name`. It contains the name, so that the
+/// list of one backup cannot be passed off as that of another.
 fn context(name: &str) -> String {
     format!("{name}/{LIST}")
 }

@@ -39,8 +39,8 @@ pub(crate) fn restore(arguments: &Restore) -> Result<()> {
     }
 }
 
-/// Finishes the restore of a database that was restored with PostgreSQL's tools, by giving the data a new generation.
-/// It is greater than the stored one and than `used`, which an earlier restore may have taken.
+/// Finishes a restore made with PostgreSQL's tools, by giving the data a new generation. The new generation is greater
+/// than the stored one and than `used`, the highest that the operator knows from earlier restores.
 fn finish_database(config: &config::Storage, used: Generation) -> Result<()> {
     let mut config = config.clone();
     let Some(postgres) = &mut config.postgres else {
@@ -102,8 +102,8 @@ fn restore_files(from: &Path, arguments: &Restore, config: &config::Config) -> R
     Ok(())
 }
 
-/// Writes the files of a backup to the data directory. Returns the names of the files that are incomplete in the
-/// backup. `others` returns a text about other backups, for an error message.
+/// Writes the files of a backup and the encrypted data key `wrapped` to the data directory. Returns the names of the
+/// files of which the backup lacks a part. `others` builds the error text that suggests other backups.
 fn write(
     backup: &Backup<'_>,
     wrapped: &[u8],
@@ -133,8 +133,8 @@ fn write(
     Ok(lost)
 }
 
-/// Finishes a restore of files: stores a new generation, and the revocations that the next start has to repeat. Then
-/// allows servers to start with the files, and returns that generation, which is greater than `used`.
+/// Finishes a restore of files. Stores a new generation greater than `used`, and the `revocations` that the next start
+/// has to reapply. Then removes the marker file that keeps servers from starting, and returns the new generation.
 fn finish(
     config: &config::Config,
     backups: &Path,

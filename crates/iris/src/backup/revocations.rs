@@ -1,5 +1,6 @@
-//! Keeps revocations in force across a restore. A running server records each one beside its backups. A restore puts those
-//! after its backup into registers, and the next start repeats them before it accepts clients.
+//! Keeps revocations in force across a restore. A running server records each revocation in its backup directories. A
+//! restore copies those that are newer than the backup into registers. The next start applies them again ("repeats"
+//! them) before it accepts clients.
 
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
@@ -27,26 +28,28 @@ use crate::storage::Storage;
 /// Key of the register that lists the backup directories in which revocations are recorded. The most recently used path
 /// comes first, and zero bytes separate the paths.
 const DIRECTORIES: &str = "backups";
-/// Prefix of the keys of the registers that hold revocations which a restore has undone. The next start repeats them.
+/// Key prefix of the registers in which a restore stores the revocations made after its backup. The next start of the
+/// server applies them again.
 const TO_REPEAT: &str = "revocations/";
 
 /// Records the revocations of a running server in its backup directories, so that a restore cannot undo them.
 #[derive(Clone)]
 pub(crate) struct Recorder {
-    /// Queue of the thread that writes revocations to the backup directories. `None` in an edge, and if the data are in
-    /// a database, whose backups the server does not know.
+    /// Queue to the thread that writes revocations to the backup directories. `None` if there is nothing to record: in
+    /// an edge, or if the data are in a database, whose backups are made by other tools.
     orders: Option<SyncSender<Order>>,
 }
 
 enum Order {
     Record(Revocation),
-    /// Request for a report: the errors that have kept earlier revocations from being written to a backup directory.
+    /// Request to reply once all earlier revocations were written or tried. The reply has an error message for each
+    /// backup directory that could not be written.
     Report(oneshot::Sender<Vec<String>>),
 }
 
 impl Recorder {
-    /// Starts a thread that records all later revocations of the core in the backup directories. If `data` is `None` or
-    /// in a database, the returned recorder does nothing.
+    /// Starts a thread that writes each new revocation of the core to the backup directories. The returned recorder
+    /// does nothing if `data` is `None`, as in an edge, or if the storage is a database.
     pub(crate) fn start(data: Option<(&Arc<Core>, &Storage)>) -> Result<Self> {
         let Some((core, source)) =
             data.and_then(|(core, storage)| Some((core, storage.backup_source(true)?)))
@@ -73,7 +76,8 @@ impl Recorder {
         Ok(Self { orders: Some(orders) })
     }
 
-    /// Waits until all revocations so far are recorded. Returns a warning for the operator if they are not.
+    /// Waits until all revocations so far are written to the backup directories, for at most `REVOCATIONS_WAIT_MS`.
+    /// Returns a warning for the operator if some are not, otherwise `None`.
     pub(crate) async fn wait(&self) -> Option<String> {
         let (sender, receiver) = oneshot::channel();
         // If the queue is full, the sender is dropped, and the receiver gets an error.
@@ -88,7 +92,8 @@ impl Recorder {
     }
 }
 
-/// Writes revocations to all directories of backups, until all senders are gone.
+/// Runs the recorder's thread: writes the revocations from `orders` to all backup directories, and retries failed
+/// writes. Returns when all senders are dropped.
 fn record(source: &Source, orders: &Receiver<Order>) {
     let mut waiting: BTreeMap<PathBuf, Vec<Revocation>> = BTreeMap::new();
     loop {
@@ -169,8 +174,8 @@ pub(super) fn record_in(engine: &Engine, directory: &Path) -> Result<()> {
     }
 }
 
-/// Stores revocations that a restore has undone in registers, so that the next start repeats them. Those that are
-/// stored already remain.
+/// Stores revocations made after the restored backup in new registers, so that the next start applies them again.
+/// Revocations stored earlier are kept.
 pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
     let first = engine.registers.scan(TO_REPEAT)?.len();
     for (number, part) in (first..).zip(revocations.chunks(REVOCATIONS_PER_REGISTER_MAX)) {
@@ -180,15 +185,15 @@ pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
     Ok(())
 }
 
-/// Returns `true` if a restore has undone revocations that no start has repeated yet.
+/// Returns `true` if a restore has stored revocations that the server still has to apply again.
 pub(crate) fn has_revocations_to_repeat(engine: &Engine) -> Result<bool> {
     let none = Revocation::encode_all(&[]);
     Ok(engine.registers.scan(TO_REPEAT)?.iter().any(|(_, value)| value.bytes != none))
 }
 
-/// Repeats the revocations that a restore has undone. The core has to be ready. A start does this before it serves a client.
-/// Revocations that are refused with `data_corrupt` are kept for the next call: after a repair, after the end of an isolation,
-/// or at the next start.
+/// Applies again the revocations that a restore has undone. The server calls this at startup, once the core is ready
+/// and before it serves clients. Revocations refused with `data_corrupt` stay stored for the next call, which follows a
+/// repair, the lifting of an isolation, or a restart.
 pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<()> {
     for (key, value) in engine.registers.scan(TO_REPEAT)? {
         let all =

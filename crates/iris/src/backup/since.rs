@@ -1,8 +1,8 @@
-//! The folder `since` beside the backups. It has what a restore must not undo: revocations, and the generations that restores
-//! have taken.
+//! The folder `since` in a backup directory. It records what has happened since the backups and must survive a restore:
+//! revocations, and the generations that earlier restores have used.
 //!
-//! Its files are written once, so they need no lock, and damage of one harms no other. `revoked-MILLISECONDS-RANDOM` is a
-//! list of revocations, encrypted with the data key. `generation-NUMBER` is empty.
+//! Its files are written only once, so they need no lock, and damage of one harms no other.
+//! `revoked-MILLISECONDS-RANDOM` is a list of revocations, encrypted with the data key. `generation-NUMBER` is empty.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -21,8 +21,8 @@ const SINCE: &str = "since";
 const REVOKED: &str = "revoked-";
 const GENERATION: &str = "generation-";
 
-/// The folder `since` in a directory of backups. It has what a restore must not undo: revocations, and the generations
-/// that earlier restores have taken.
+/// The folder `since` in a backup directory. It records what must survive a restore: revocations, and the generations
+/// that earlier restores have used.
 pub(super) struct Since {
     folder: PathBuf,
 }
@@ -46,7 +46,8 @@ impl Since {
         Ok(())
     }
 
-    /// Records revocations durably. Fails if the folder is missing, because then its disk may not be mounted.
+    /// Writes revocations durably to a new encrypted file in the folder. Does not create a missing folder but fails,
+    /// because the backup disk may not be mounted.
     pub(super) fn add(&self, revocations: &[Revocation], key: &DataKey) -> Result<()> {
         let newest = revocations.iter().map(|revocation| revocation.at).max().unwrap_or_default();
         let name = format!("{REVOKED}{}-{}", newest.0, hexadecimal(&*random::<8>()?).as_str());
@@ -54,7 +55,7 @@ impl Since {
         write_private(&self.folder.join(name), &bytes)
     }
 
-    /// Returns the revocations that a backup of the time `made` may lack.
+    /// Reads the recorded revocations that may be missing from a backup made at the time `made`.
     pub(super) fn after(&self, made: Timestamp, key: &DataKey) -> Found {
         let mut found = Found::default();
         let names = self.names().unwrap_or_else(|error| {
@@ -82,14 +83,16 @@ impl Since {
         Ok(())
     }
 
-    /// Returns the greatest generation that a restore has taken, as far as the folder can be read.
+    /// Returns the greatest generation that a restore from these backups has reserved. Returns 0 if there is none, or
+    /// if the folder cannot be read.
     pub(super) fn last_generation(&self) -> Generation {
         let number = |name: &String| name.strip_prefix(GENERATION)?.parse().ok().map(Generation);
         self.names().unwrap_or_default().iter().filter_map(number).max().unwrap_or_default()
     }
 
-    /// Reserves the first free generation after `used` for a restore of `cell`, so that concurrent restores get
-    /// different ones. Returns the new value of `used`, from which `Cell::generation_after` computes the reserved one.
+    /// Reserves the first free generation after `used` by creating a file for it, so that concurrent restores get
+    /// different ones. Returns not the reserved generation, but the value for which `Cell::generation_after` returns
+    /// it.
     pub(super) fn reserve_generation(&self, cell: &Cell, mut used: Generation) -> Result<Generation> {
         let context = || format!("cannot write {}", self.folder.display());
         loop {
@@ -113,8 +116,8 @@ impl Since {
     }
 }
 
-/// Returns `true` if a backup of the time `made` certainly contains all revocations in the file `name`. Returns `None`
-/// if `name` is not that of a completely written file with revocations.
+/// Returns `Some(true)` if a backup made at the time `made` certainly contains all revocations in the file `name`, and
+/// `Some(false)` if it may not. Returns `None` if `name` is not a completely written file of revocations.
 fn is_contained(name: &str, made: Timestamp) -> Option<bool> {
     let (newest, rest) = name.strip_prefix(REVOKED)?.split_once('-')?;
     let newest = Timestamp(newest.parse().ok()?);

@@ -6,10 +6,10 @@ use tokio::sync::mpsc;
 /// Maximum length in bytes of an input line. A command with the longest message fits, even if all of its characters are
 /// escaped.
 const LINE_BYTES: u64 = 256 * 1_024; // layout
-/// Number of bytes that are kept from the end of an input line that is too long. The command's field `ref` is often
-/// there, and the error message to the script repeats it.
+/// Number of bytes kept from the end of an overlong input line. The command's `ref` is often there, and is needed to
+/// tell the script which command has failed.
 const TAIL_BYTES: usize = 2 * 1_024; // layout
-/// Maximum number of input lines that are read ahead.
+/// Maximum number of input lines that are buffered before the chat processes them.
 const LINES_AHEAD: usize = 64; // layout
 
 /// A line of the input, without the line break.
@@ -19,8 +19,8 @@ pub(super) enum Line {
     /// A line that is longer than [`LINE_BYTES`] or not UTF-8.
     Unreadable {
         why: &'static str,
-        /// The readable parts from the start and the end of the line. They may contain the command's field `ref`, which
-        /// the error message to the script repeats.
+        /// Text of the line, as far as it was kept, with invalid UTF-8 replaced. It is searched for the command's
+        /// `ref`, so that the error event can name the command.
         rest: String,
     },
 }

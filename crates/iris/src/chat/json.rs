@@ -24,7 +24,8 @@ use crate::cli::Chat;
 
 /// Maximum time that `iris chat --json` waits for its script to read the remaining events, before it ends.
 const READ_TIME_LIMIT: Duration = Duration::from_secs(2);
-/// Time that `iris chat --json` waits for further events that the client is still storing, before it ends.
+/// Time that `iris chat --json` waits for another event after the client has closed, before it exits. It lets events
+/// arrive that are still being written to the local database.
 const LAST_EVENTS_TIME: Duration = Duration::from_millis(50);
 
 /// Runs until the script sends `quit`, closes the input or stops reading the output, or until the server refuses the
@@ -44,8 +45,8 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
     Ok(Ended { refusal: refusal?, unsettled: unsettled? })
 }
 
-/// Closes the client, writes the events that still arrive, and gives the script time to read them. Returns the number
-/// of unsent messages.
+/// Closes the client, writes the events that still arrive, and gives the script time to read them. The commands in
+/// `held` fail with `busy`. Returns the number of messages left in the outbox.
 async fn close(
     client: Client,
     mut events: Events,
@@ -84,16 +85,19 @@ async fn close(
     written.map(|()| unsettled)
 }
 
-/// Connects the commands and events of a script with a client.
+/// Session of `iris chat --json`: passes the commands of the script on standard input to the client, and the client's
+/// events to standard output.
 struct Script {
     client: Client,
     writer: Writer,
-    /// Commands about conversations that this device does not know yet. They wait for the list of conversations.
+    /// Commands that name a conversation by an id whose target this device does not know. They are executed once the
+    /// conversation list has been read.
     held: VecDeque<HeldCommand>,
-    /// The query for the list of conversations, while commands in `held` wait for it.
+    /// Number of the running query for the conversation list, for which the commands in `held` wait. `None` if there is
+    /// no such query.
     list_query: Option<QueryNumber>,
-    /// Users whose presence the script watches. Each comes with the common group that permits the watching, or with
-    /// `None` if the direct conversation permits it.
+    /// Users whose presence the script watches. Each is paired with a group shared with this user, or with `None` if
+    /// the two are contacts through their direct conversation.
     watched: BTreeSet<(UserId, Option<ConversationId>)>,
 }
 
@@ -265,7 +269,8 @@ impl Script {
         Ok(())
     }
 
-    /// Reports an error of a single command to the script. Any other error is returned and ends the program.
+    /// Writes an `error` event with the command's `ref`, if the client has rejected a message or query. Returns any
+    /// other error, which ends the program.
     fn refused(&mut self, error: ClientError, reference: Option<Value>) -> Result<()> {
         match error {
             ClientError::Send(error) => self.writer.error(error, reference.as_ref()),

@@ -78,9 +78,11 @@ struct Screen {
     local: LocalTime,
     /// Users with whom this user has a direct conversation.
     known: BTreeSet<UserId>,
-    /// The query for the list of conversations after a login. Its answer only updates `known`.
+    /// Number of the automatic query for the conversation list after a sync. Its answer updates `known` and is not
+    /// printed.
     asked: Option<QueryNumber>,
-    /// The last typed name that was replaced by a similar known one. If the user types it again, it is accepted.
+    /// The last typed user name whose letter case was corrected to that of a known user. If it is typed again, it is
+    /// used unchanged.
     corrected: Option<UserId>,
 }
 
@@ -252,8 +254,8 @@ impl Screen {
         }
     }
 
-    /// Remembers the users of direct conversations. Then corrects the name to which typed lines are sent, if a similar
-    /// one is known now.
+    /// Adds the users of direct conversations to `known`. Then corrects the letter case of the current recipient, if it
+    /// differs only in case from a known user.
     fn learn(&mut self, peers: impl IntoIterator<Item = ConversationTitle>) {
         for peer in peers {
             if let ConversationTitle::User(user) = peer {

@@ -39,7 +39,7 @@ use super::{CLIENT_PANICKED, Ended, final_refusal};
 use crate::cli::Chat;
 use crate::clock::wall;
 
-/// Maximum number of key presses that are read ahead.
+/// Maximum number of terminal events, such as key presses, that are buffered before they are processed.
 const KEYS_AHEAD: usize = 64;
 /// Interval at which the screen is drawn again, so that texts such as "5 minutes ago" stay correct.
 const LOOK: Duration = Duration::from_secs(20);
@@ -85,7 +85,8 @@ struct Screen {
     rendered_at: Option<Instant>,
 }
 
-/// Reason for which the full-screen mode wakes up. `None` means that the client or the terminal is closed.
+/// An event that wakes the main loop of the full-screen mode. `Client(None)` means that the client has closed, and
+/// `Input(None)` that the terminal has.
 enum ScreenEvent {
     Client(Option<Event>),
     Input(Option<Input>),
@@ -94,7 +95,8 @@ enum ScreenEvent {
 }
 
 impl Screen {
-    /// Handles events until the user quits, the terminal is closed, or the server refuses the device for good.
+    /// Handles events until the user quits, the terminal is closed, or the server refuses the device for good. Returns
+    /// the refusal in the last case, otherwise `None`.
     async fn run(&mut self, terminal: &mut DefaultTerminal) -> Result<Option<Refusal>> {
         let mut keys = inputs();
         let [mut terminated, mut hung_up] = [signal(SignalKind::terminate())?, signal(SignalKind::hangup())?];
@@ -196,8 +198,8 @@ impl Screen {
         Ok(false)
     }
 
-    /// Returns the number that the client has given to a message or query. If the client has refused it, shows the
-    /// error on the screen and returns `None`. Any other error is returned and ends the program.
+    /// Unwraps the result of `Client::send` or `Client::ask`. If the client has rejected the message or query, shows
+    /// the error on the screen and returns `None`. Any other error is returned and ends the program.
     fn taken<T>(&mut self, result: Result<T, ClientError>) -> Result<Option<T>> {
         match result {
             Ok(value) => Ok(Some(value)),

@@ -35,7 +35,7 @@ pub(crate) struct Cluster {
     pub(crate) listen: Option<SocketAddr>,
     /// Address (`HOST:PORT`) at which other nodes reach this core. `None` if they can use `listen` itself.
     pub(crate) advertise: Option<String>,
-    /// Addresses of some cores, from which an edge learns the others.
+    /// Addresses (`HOST:PORT`) of the cores that an edge contacts first. It learns the other cores from them.
     #[serde(default)]
     pub(crate) cores: Vec<String>,
     /// Share of the vnodes that this core gets, in relation to the weights of the other cores.
@@ -76,7 +76,8 @@ impl Cluster {
         [&mut self.ca_file, &mut self.certificate_file, &mut self.key_file]
     }
 
-    /// Checks the rules that types cannot express. An error contains the name of the key and an explanation.
+    /// Checks the values of `[cluster]` that parsing alone does not validate. An error is the name of the offending key
+    /// and an explanation.
     pub(super) fn check(&self) -> Result<(), (&'static str, String)> {
         if !NodeNames::is_valid(&self.node) {
             return Err(("node", NODE_NAME_RULE.to_owned()));
@@ -135,8 +136,8 @@ impl Config {
         Ok(Self { role, ..self })
     }
 
-    /// Returns `true` if the core of this process is one of any number that share a database. A core with its data in a
-    /// directory is the only one.
+    /// Returns `true` if this process runs a core that is a member of a cluster, which means that it shares a
+    /// PostgreSQL database with other cores. A core with its data in a directory is never a member.
     pub(crate) fn is_member(&self) -> bool {
         self.role.has_core()
             && self.storage.postgres.as_ref().is_some_and(|postgres| postgres.lease == Lease::Shared)

@@ -15,20 +15,21 @@ pub(crate) const IN_A_DATABASE: &str = "this server has its data in PostgreSQL, 
 pub(crate) const OF_AN_EDGE: &str =
     "this configuration has no [storage], as that of an edge\n  run the command at a core";
 
-/// The section `[storage]`: the place of the data, and the master key. The default value means that the section is
-/// missing.
+/// The section `[storage]`: the location of the data, and the source of the master key. The `Default` value stands for
+/// a configuration without this section.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Storage {
-    /// Directory for the data. `None` if a database has it.
+    /// Directory in which the server stores its data. `None` if the data are in PostgreSQL.
     pub(crate) directory: Option<PathBuf>,
     pub(crate) master_key_file: Option<PathBuf>,
     pub(crate) master_key_environment: Option<String>,
-    /// Number of free bytes below which sends are refused. `None` means 1 GiB or 5 % of the disk, whichever is less.
+    /// Free disk space in bytes below which the server refuses new messages. `None` selects the default: 1 GiB or 5 %
+    /// of the disk, whichever is less.
     pub(crate) reserve_bytes: Option<u64>,
     #[serde(default = "segment_bytes")]
     pub(crate) segment_bytes: u64,
-    /// The database that has the data, if no directory does.
+    /// PostgreSQL database in which the server stores its data. `None` if the data are in `directory`.
     pub(crate) postgres: Option<Postgres>,
 }
 
@@ -36,13 +37,14 @@ pub(crate) struct Storage {
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Postgres {
-    /// The primary and its standbys, in any order.
+    /// Addresses of the primary PostgreSQL server and its standbys, in any order.
     #[serde(deserialize_with = "addresses")]
     pub(crate) servers: Vec<ServerAddress>,
     pub(crate) database: String,
     pub(crate) user: String,
     pub(crate) password_file: Option<PathBuf>,
-    /// Certificates of the authorities that are trusted. Needed for servers on other machines.
+    /// PEM file with the CA certificates that verify the database servers in TLS. Required if one of them is on another
+    /// machine.
     pub(crate) ca_file: Option<PathBuf>,
     /// `true` if the server may use a database without synchronous standbys.
     #[serde(default)]
@@ -65,8 +67,8 @@ fn addresses<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<ServerAdd
 impl Storage {
     /// Returns the directory with the data.
     ///
-    /// # Errors
-    /// A database has the data. The text says what to use instead of the command.
+    /// # Errors The data are in PostgreSQL, or the section is missing. The message tells the operator what to do
+    /// instead.
     pub(crate) fn directory(&self) -> Result<&Path> {
         self.directory.as_deref().context(if self.is_absent() { OF_AN_EDGE } else { IN_A_DATABASE })
     }
@@ -84,7 +86,8 @@ impl Storage {
         own.into_iter().chain(database.into_iter().flatten()).flatten()
     }
 
-    /// Checks the rules that types cannot express. An error contains the name of the key and an explanation.
+    /// Checks the values of `[storage]` that parsing alone does not validate. An error is the name of the offending key
+    /// and an explanation.
     pub(super) fn check(&self) -> Result<(), (&'static str, String)> {
         let keys = [self.master_key_file.is_some(), self.master_key_environment.is_some()];
         if keys == [false, false] || keys == [true, true] {

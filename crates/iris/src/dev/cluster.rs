@@ -27,16 +27,16 @@ use crate::config::{self, Config, Role};
 
 /// Pause between two checks in which the supervisor looks for ended processes and for changes of the cluster.
 const PAUSE: Duration = Duration::from_millis(500);
-/// Number of the supervisor's checks after which an ended process is started again. They take 15 seconds, which is long
-/// enough to watch a fail-over.
+/// Number of the supervisor's checks, `PAUSE` apart, before it restarts a process that has ended. That is 15 seconds,
+/// long enough for a developer to watch the fail-over.
 const LOOKS_UNTIL_RESTART: u32 = 30;
-/// Name of this process in the cluster.
+/// Node name of the `iris dev` process, which is the edge of the development cluster.
 const EDGE: &str = "edge";
 
 /// The cores and databases of a development cluster. They are stopped when this value is dropped.
 pub(super) struct DevCluster {
-    /// Channel to the supervisor. A message makes it print the state of the cluster from then on, and dropping the
-    /// sender makes it stop the cluster.
+    /// Channel to the supervisor thread. A message tells it to begin printing the state of the cluster and restarting
+    /// ended processes. Dropping the sender tells it to stop the cluster.
     show: Option<SyncSender<()>>,
     supervisor: Option<JoinHandle<()>>,
 }
@@ -49,7 +49,7 @@ struct Supervisor {
     databases: Vec<Process>,
     /// Names of the processes that have ended and are not restarted yet, each with the number of checks since its end.
     ended: BTreeMap<String, u32>,
-    /// Name, state and number of vnodes of each core, as they were last printed.
+    /// Name, state and number of vnodes of each core when the state of the cluster was last printed, to detect changes.
     shown: Vec<(String, String, usize)>,
 }
 
@@ -64,8 +64,8 @@ pub(crate) fn socket_of_a_core(files: &DevFiles) -> Option<PathBuf> {
 }
 
 impl DevCluster {
-    /// Starts the databases and cores, and changes `config` into that of their edge. `overrides` is a file whose table
-    /// `[worker]` the cores get.
+    /// Starts the databases and `cores` cores, and modifies `config` so that this process runs as their edge. If
+    /// `overrides` names a TOML file, its table `[worker]` is copied into the configuration of each core.
     pub(super) fn start(
         files: &DevFiles,
         cores: u8,
@@ -129,7 +129,7 @@ impl Drop for DevCluster {
     }
 }
 
-/// Returns the certificate of the authority, and the certificate and key of a node.
+/// Returns the paths of three files: the CA certificate, the certificate of `node`, and its private key.
 fn node_files(files: &DevFiles, node: &str) -> [PathBuf; 3] {
     let names = ["ca.pem".to_owned(), format!("nodes/{node}.pem"), format!("nodes/{node}.key")];
     names.map(|name| directory(files).join("certs").join(name))

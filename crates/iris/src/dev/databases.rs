@@ -1,5 +1,5 @@
-//! The three PostgreSQL servers of a development cluster: a primary, and two standbys of which one must have each commit.
-//! They have Unix sockets in their own directories, and listen on no port. Nothing promotes a standby.
+//! The three PostgreSQL servers of a development cluster: a primary and two standbys. A commit waits for one of the
+//! standbys. They have Unix sockets in their own directories, and listen on no port. Nothing promotes a standby.
 
 use std::fs::{self, DirBuilder};
 use std::io::Write as _;
@@ -11,7 +11,7 @@ use anyhow::{Context, Result, bail};
 
 use super::processes::{Process, bound_to_this_thread, run};
 
-/// Names of the servers. The first is the primary.
+/// Names of the PostgreSQL servers of a development cluster. The first is the primary.
 const NAMES: [&str; 3] = ["db-1", "db-2", "db-3"];
 /// Length of the longest path that a Unix socket can have (`sun_path` in unix(7)).
 const SOCKET_PATH_BYTES: usize = 107;
@@ -28,12 +28,13 @@ struct Programs {
     folder: PathBuf,
 }
 
-/// Returns the directory of each server. It has the server's socket, so it is also its address.
+/// Returns the directory of each PostgreSQL server. It contains the server's Unix socket, so it is also its address.
 pub(super) fn addresses(directory: &Path) -> [PathBuf; 3] {
     NAMES.map(|name| directory.join(name))
 }
 
-/// Starts the servers, and creates their data if there are none. Returns when all accept connections.
+/// Starts the three PostgreSQL servers, and initialises their data directories if necessary. Returns their processes
+/// once all accept connections.
 pub(super) fn start(directory: &Path) -> Result<Vec<Process>> {
     let (programs, homes) = (Programs::find()?, addresses(directory));
     if homes[0].join(".s.PGSQL.5432").as_os_str().len() > SOCKET_PATH_BYTES {

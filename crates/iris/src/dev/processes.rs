@@ -1,4 +1,4 @@
-//! The processes of a development cluster. They end with this one, even if it is killed.
+//! Child processes of a development cluster. They end when `iris dev` ends, even if it is killed.
 
 use std::fs::OpenOptions;
 use std::os::unix::process::CommandExt as _;
@@ -11,7 +11,7 @@ use rustix::process::{Pid, Signal, kill_process};
 
 /// Pause between two checks if a process has become ready or has ended.
 pub(super) const PAUSE: Duration = Duration::from_millis(100);
-/// Greatest number of checks while waiting for a process to become ready or to end. They take a minute.
+/// Maximum number of checks, `PAUSE` apart, while waiting for a process to become ready or to end: about one minute.
 const LOOKS: u32 = 600;
 
 /// A server process that can be started again. It is stopped when this value is dropped.
@@ -22,8 +22,8 @@ pub(super) struct Process {
     child: Option<Child>,
 }
 
-/// Returns a command for `program` that gets `signal` when the thread that starts it ends. `wrapper` is a program that
-/// runs it, with its arguments.
+/// Builds a command that runs `program` so that it receives `signal` when the spawning thread ends. `wrapper` is an
+/// optional command prefix, such as `unshare` and its arguments.
 pub(super) fn bound_to_this_thread(wrapper: &[&str], signal: &str, program: &Path) -> Command {
     let mut words = wrapper.iter().copied().chain(["setpriv", "--pdeathsig", signal, "--"]);
     let mut command = Command::new(words.next().unwrap_or_default());
@@ -32,7 +32,7 @@ pub(super) fn bound_to_this_thread(wrapper: &[&str], signal: &str, program: &Pat
     command
 }
 
-/// Runs a command until it ends.
+/// Runs a command to completion. If it fails, returns an error with its standard error output.
 pub(super) fn run(command: &mut Command) -> Result<()> {
     let output = command.output().with_context(|| cannot_start(command))?;
     if !output.status.success() {
@@ -68,7 +68,8 @@ impl Process {
         self.child.as_ref().map(Child::id)
     }
 
-    /// Waits until `is_ready` holds. If `retries` is set, a process that ends is started again.
+    /// Polls until `is_ready` returns `true`, and fails after about a minute. If the process ends meanwhile, restarts
+    /// it if `retries` is set, and fails otherwise.
     pub(super) fn wait_until(&mut self, retries: bool, mut is_ready: impl FnMut() -> bool) -> Result<()> {
         for _ in 0..LOOKS {
             match self.pid() {

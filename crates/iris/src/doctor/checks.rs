@@ -16,7 +16,7 @@ use crate::storage::check_database;
 
 /// Number of available file descriptors below which `iris doctor` warns.
 const DESCRIPTORS_WANTED: u64 = 10_000; // layout
-/// Number of calls of fdatasync that `iris doctor` measures.
+/// Number of fdatasync calls that `iris doctor` times to estimate the disk's latency.
 const FLUSHES: usize = 100; // layout
 
 pub(super) fn machine(places: &Places) -> Vec<Finding> {
@@ -31,7 +31,7 @@ pub(super) fn machine(places: &Places) -> Vec<Finding> {
     findings
 }
 
-/// Connects to the database as a server would.
+/// Checks that the PostgreSQL database is usable, by connecting to it as a starting server would.
 fn database(postgres: &Postgres) -> Finding {
     match check_database(postgres) {
         Ok(seen) => Finding::good("database", seen),

@@ -112,7 +112,8 @@ fn judge(what: &'static str, subject: &str, validity: Option<Validity>, advice: 
     }
 }
 
-/// Converts an error to a finding of `iris doctor`. The second line of the error's text is the advice.
+/// Converts an error to a `Bad` finding for the check `what`. The first line of the error describes the problem, and
+/// the remaining lines become the advice.
 fn failed(what: &'static str, error: &anyhow::Error) -> Finding {
     let text = error.to_string();
     let (seen, advice) = text.split_once('\n').unwrap_or((&text, "mend the file or its permissions"));

@@ -12,8 +12,8 @@ use crate::owner;
 
 const WHAT: &str = "data";
 
-/// Reads and verifies all files of the data directory. This works without a key. `server` contains the command-line
-/// arguments that select the server, for the commands in the advice.
+/// Reads all files of the data directory and verifies their checksums, which needs no key. `server` is the `--config`
+/// or `--dir` argument to include in commands that the advice suggests.
 pub(super) fn data(directory: &Path, server: &str) -> Finding {
     let folder = directory.display();
     if !directory.exists() {
@@ -63,7 +63,8 @@ pub(super) fn data(directory: &Path, server: &str) -> Finding {
     Finding::bad(WHAT, format!("{seen}; damaged:{}", listed(&report.findings)), advice.join("\n           "))
 }
 
-/// Returns advice for a damaged file. Following the advice never loses more data.
+/// Returns advice on how to recover from damage to `file`, whose path is relative to the data directory. `server` is
+/// the `--config` or `--dir` argument to include in suggested commands.
 fn advice(file: &str, directory: &Path, server: &str) -> String {
     let restore = format!("move {} away and run `iris restore BACKUPS{server}`", directory.display());
     match file.split('/').next() {
@@ -81,7 +82,8 @@ fn advice(file: &str, directory: &Path, server: &str) -> String {
     }
 }
 
-/// Moves a damaged file to the quarantine. Prints which data is lost.
+/// Runs `iris admin quarantine`: moves the damaged data of `file` to the quarantine, so that the server can start, and
+/// prints what is lost. Fails without changes unless `accept_loss` is set.
 pub(crate) fn quarantine(directory: &Path, file: &str, accept_loss: bool) -> Result<()> {
     owner::check(directory)?;
     let disk = RealDisk::open(directory).with_context(|| format!("cannot use {}", directory.display()))?;

@@ -20,23 +20,26 @@ pub(super) struct ClusterNode {
     node: Node,
     /// Socket at which a core listens for other nodes, and the address at which they reach it. `None` for an edge.
     socket: Option<(TcpListener, String)>,
-    /// Addresses of the cores in the configuration.
+    /// Addresses of the cores from `cores` in `[cluster]`, which the edge contacts first.
     cores: Vec<String>,
-    /// The core of this process, once it has started.
+    /// The core of this process, set once it has started. It is notified when another core refuses a connection.
     core: Arc<OnceLock<Weak<Core>>>,
 }
 
 /// The connections to other nodes. A server without `[cluster]` has none.
 #[derive(Default)]
 pub(super) struct Links {
-    /// Listener of this process's core, and the address at which other nodes reach it.
+    /// Listener on which this process's core accepts other nodes, and the address that it advertises to them. `None`
+    /// without a core, or outside a cluster.
     pub(super) listener: Option<(CoreListener, String)>,
-    /// Links of this process's edge to all cores, its own included.
+    /// Links from this process's edge to all cores, including the core of this process. `None` without an edge, or
+    /// outside a cluster.
     pub(super) edge: Option<Arc<EdgeLinks>>,
 }
 
 impl ClusterNode {
-    /// Opens the socket for other nodes. Returns `None` if the configuration has no `[cluster]`.
+    /// Prepares this process as a node of a cluster. If it runs a core, binds the socket for other nodes. Returns
+    /// `None` if the configuration has no `[cluster]`.
     pub(super) fn open(
         config: &Config,
         credentials: &Credentials,
@@ -78,7 +81,8 @@ impl ClusterNode {
         }))
     }
 
-    /// Lets other nodes reach the core, and links the edge to all cores. `inboxes` is empty if there is no edge.
+    /// Starts the core's listener for other nodes, and the edge's links to all cores. `inboxes` are the queues of the
+    /// edge's event loops, and empty if the process has no edge.
     pub(super) fn link(self, core: Option<&Arc<Core>>, inboxes: Vec<Arc<dyn EdgeLink>>) -> Result<Links> {
         let Self { node, socket, mut cores, core: started } = self;
         let mut links = Links::default();

@@ -1,4 +1,4 @@
-//! The edge of a running server: its start, its log, and its end.
+//! Starts and drains the edge of a server, and logs the connections that it has refused.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,7 +20,8 @@ const DRAIN_GRACE: Duration = Duration::from_secs(5);
 /// once.
 const DRAIN_HINT: DrainHint = DrainHint { reconnect_after_ms: 200, jitter_ms: 1_000 };
 
-/// Returns the queue of each event loop. There are none if the process has no edge.
+/// Creates one queue for each event loop of the edge, through which it receives answers and pushes from cores. Returns
+/// an empty list if the process has no edge.
 pub(super) fn inboxes(config: &Config) -> Result<Vec<Arc<EdgeInbox>>> {
     let loops = match config.server.event_loops {
         _ if !config.role.has_edge() => 0,

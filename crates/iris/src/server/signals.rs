@@ -42,9 +42,9 @@ impl Signals {
     }
 }
 
-/// Starts a thread that ends the process at the second signal to stop, or at the first one if `is_starting` holds. It has
-/// its own runtime, because the server's thread may be waiting for the database. Such an end is as safe as a kill: all
-/// that was acknowledged is durable.
+/// Starts a thread that exits the process at the second SIGINT or SIGTERM, or at the first if `is_starting` returns
+/// `true`. The thread has its own runtime, because the main thread may be blocked on the database. Exiting is safe,
+/// because everything acknowledged is already durable.
 pub(super) fn watch(is_starting: impl FnOnce() -> bool + Send + 'static) -> Result<()> {
     let (report, started) = sync_channel(1);
     let listen = || {

@@ -23,13 +23,14 @@ use crate::status::{Phase, Status};
 
 /// Pause between two attempts to use the database at a start, and between two checks of it while the server runs.
 const PAUSE: Duration = Duration::from_secs(1);
-/// Greatest number of attempts at a start to reach a database server that accepts writes, and then to take the lease
-/// from another Iris server. A fail-over takes about 20 seconds, and PostgreSQL notices the loss of a machine after 15.
+/// Maximum number of attempts at startup, `PAUSE` apart, to reach a database server that accepts writes. The same limit
+/// applies to taking the lease from another Iris server. It covers a fail-over (about 20 seconds), and the 15 seconds
+/// in which PostgreSQL notices a lost machine.
 const LOOKS: u32 = 30;
 /// Time in milliseconds without an answer from the database after which the Iris server reports that it is not ready.
 const SILENCE_MS: u64 = 3_000; // layout
 
-/// An open database.
+/// An open store in PostgreSQL, with this server's lease on it and its encrypting engine.
 pub(crate) struct Database {
     engine: PostgresEngine,
     lease: Lease,
@@ -64,8 +65,8 @@ impl Database {
     }
 }
 
-/// Connects to the database as a server would, and changes nothing unless it is new. Returns the name of the database
-/// and the addresses of its servers as text.
+/// Tests the connection to the database for `iris doctor`. Changes nothing, except that it sets up a new database.
+/// Returns the name of the database and the addresses of its servers as text.
 ///
 /// # Errors
 /// The reason for which a server would not start, with advice.
@@ -82,7 +83,8 @@ pub(super) fn has_data_key(postgres: &config::Postgres) -> Result<bool> {
         && connect(&login)?.engine().registers.read(data_key::REGISTER)?.is_some())
 }
 
-/// Waits until the database can be used. After a boot, or during a fail-over, that takes a while.
+/// Opens the PostgreSQL engine. Retries for about 30 seconds if the database is unreachable, as it is after a boot or
+/// during a fail-over.
 fn connect(login: &Config) -> Result<PostgresEngine> {
     for look in 1.. {
         match PostgresEngine::open(login.clone()) {
@@ -144,7 +146,7 @@ fn login(postgres: &config::Postgres) -> Result<Config> {
     })
 }
 
-/// Returns the configuration for connections to servers whose certificates the authorities in this file have signed.
+/// Returns a TLS configuration for database connections that trusts the CA certificates in the PEM file `authorities`.
 fn trusting(authorities: &Path) -> Result<rustls::ClientConfig> {
     let read = || format!("cannot read {} (ca_file)", authorities.display());
     let mut roots = rustls::RootCertStore::empty();
@@ -160,7 +162,8 @@ fn trusting(authorities: &Path) -> Result<rustls::ClientConfig> {
     Ok(builder.with_root_certificates(roots).with_no_client_auth())
 }
 
-/// Watches the database while the server runs.
+/// State of the background thread that keeps the lease on the database and checks that the database answers. It reports
+/// the result in `Status`.
 struct Watch {
     engine: PostgresEngine,
     lease: Lease,
@@ -192,7 +195,8 @@ impl Watch {
         }
     }
 
-    /// Changes the state of the server if the database does not answer, or answers again.
+    /// Records the result of one check of the database. Enters `Phase::Waiting` after `SILENCE_MS` of failures, and
+    /// returns to `Phase::Serving` at the next success.
     fn note(&mut self, answer: Result<(), StoreError>) {
         let (_, now) = (self.clock)();
         match answer {

@@ -23,7 +23,7 @@ use crate::status::{Phase, Status};
 
 /// Interval at which the durable mark is written, and at which an empty log segment is prepared if none is left.
 const MAINTENANCE: Duration = Duration::from_millis(50);
-/// The free space is checked after this number of [`MAINTENANCE`] intervals.
+/// Number of [`MAINTENANCE`] intervals between two checks of the free disk space and of a running backup.
 const ROUNDS_PER_LOOK: u32 = 10;
 
 /// An open data directory, with its engine and keys.
@@ -108,12 +108,12 @@ impl Files {
     }
 }
 
-/// The backup that is under way.
+/// A running backup as the maintenance thread tracks it, to detect that it hangs.
 struct RunningBackup {
     number: u64,
     began: Monotonic,
-    /// Time at which the backup was first seen running although it should have stopped by itself, because the disk is
-    /// nearly full or the backup takes too long. `None` if it may go on.
+    /// Time at which the backup was first seen overdue: still running although the disk is nearly full or its time
+    /// limit has passed. `BACKUP_HANGS_MS` later it is abandoned. `None` if it is not overdue.
     overdue: Option<Monotonic>,
 }
 
@@ -143,9 +143,9 @@ impl Round {
         }
     }
 
-    /// Gives up a backup that hangs, so that the run files that are kept for it do not fill the disk. Normally a backup
-    /// stops by itself when the disk is nearly full or when it has taken too long. It cannot do so while the disk to
-    /// which it copies does not answer.
+    /// Abandons a backup that hangs, so that the run files kept for it do not fill the data disk. A backup normally
+    /// stops by itself when that disk is nearly full or its time limit has passed. It cannot do so while a write to the
+    /// backup disk blocks.
     fn check_backup(&mut self) {
         let ((_, now), number) = ((self.clock)(), self.local.backup_under_way());
         if self.backup.as_ref().map(|backup| backup.number) != number {

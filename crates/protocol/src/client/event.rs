@@ -22,9 +22,9 @@ pub enum ClientEvent {
         refusal: Refusal,
         server_time: Timestamp,
     },
-    /// A message that the device has sent, or a change of a group that it requested, is durable. If `sent` has an
-    /// offset, the event also stands for the entry in the user's own inbox: the entry does not come separately, and has
-    /// to be acknowledged like others. Events of this kind and `Entries` are in the order of the inbox.
+    /// The server has committed a message, or a change of a group, that this device has sent. If `sent` has an offset,
+    /// this event replaces the message's entry in the sender's inbox, and the device has to acknowledge that offset.
+    /// `Sent` and `Entries` events are reported in the order of their offsets.
     Sent {
         request: RequestId,
         sent: Sent,
@@ -36,8 +36,9 @@ pub enum ClientEvent {
         refusal: Refusal,
         server_time: Timestamp,
     },
-    /// New inbox entries, without holes in their offsets. They follow the last received entry directly, or after a
-    /// `gap`: the first and last offset of entries that have expired.
+    /// New inbox entries with consecutive offsets. If `gap` is `None`, they directly follow the previously received
+    /// entry. Otherwise they follow the gap, which is the first and last offset of entries that expired before the
+    /// device got them.
     Entries {
         gap: Option<(Offset, Offset)>,
         entries: Vec<Entry>,
@@ -54,16 +55,16 @@ pub enum ClientEvent {
     /// The server has stopped pushing entries. The client has to acknowledge all that it has received, and then to call
     /// [`super::ClientConnection::sync`] again.
     SyncNeeded,
-    /// The answer to a request other than a sync or a message. [`iris_types::request::Request::properties`] tells which
-    /// kind of answer each request gets.
+    /// The answer to any request except a sync or one that is answered by `Sent`.
+    /// [`iris_types::request::Request::properties`] tells which kind of answer each request gets.
     Answered {
         request: RequestId,
         answer: Answer,
     },
     /// The presence of a watched user has changed.
     Presence(Presence),
-    /// A user has started or stopped writing in a conversation. If no further event follows, the user counts as not
-    /// writing after [`iris_types::limits::TYPING_MS`].
+    /// A user has started or stopped typing in a conversation. If no further event follows, the user counts as having
+    /// stopped after [`iris_types::limits::TYPING_MS`].
     Typing(Typing),
     /// The server is about to stop, and refuses new requests. The client reconnects after the time in the hint.
     Drain(DrainHint),

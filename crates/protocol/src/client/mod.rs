@@ -32,12 +32,13 @@ pub struct ClientConfig {
     pub device: DeviceId,
     /// Random bytes, new for each connection. The server refuses a login with a repeated nonce.
     pub nonce: [u8; NONCE_BYTES],
-    /// Time of the login by the device's clock, corrected by the server's time if that is known.
+    /// Current time, which the client sends with its login: the device's clock, corrected by its difference to the
+    /// server's clock if that is known.
     pub at: Timestamp,
 }
 
-/// State machine of a connection on the client's side. It takes and returns bytes without TLS. Its first output
-/// contains the frames Hello and Authenticate.
+/// State machine of the client's side of a connection. It takes and returns unencrypted bytes; the caller handles the
+/// socket and TLS. Its first output contains the frames Hello and Authenticate.
 #[derive(Debug)]
 pub struct ClientConnection {
     stage: Stage,
@@ -49,26 +50,31 @@ pub struct ClientConnection {
     opened_at: Monotonic,
     last_received_at: Monotonic,
     pinged_at: Monotonic,
-    /// Time by which the server has to answer a ping. `None` if no ping waits for its answer.
+    /// Time at which the connection times out unless the server sends something. Sending a ping sets it, and any
+    /// received bytes reset it to `None`.
     pong_deadline: Option<Monotonic>,
     pings: u64,
     partial: PartialFrame,
     output: Output,
-    /// Offset of the last received inbox entry. When a sync begins, the offset after which it begins.
+    /// Offset of the last received inbox entry, which the next entry has to follow. Starting a sync resets it to the
+    /// offset after which entries are requested.
     last: Offset,
-    /// Highest offset for which an acknowledgement was written to `output`.
+    /// Inbox offset up to which no more Acknowledge frames have to be written. Used in protocol version 1, where each
+    /// entry is acknowledged by its own frame.
     acknowledged: Offset,
-    /// Offset to acknowledge with the next output. `None` if there is nothing new, and always in version 1.
+    /// Highest inbox offset whose acknowledgement is still to be written to `output`, so that one frame covers many
+    /// entries. `None` if there is none, and always in protocol version 1, which writes acknowledgements at once.
     to_acknowledge: Option<Offset>,
     /// Request id of the current sync, `None` if there is none.
     sync_request: Option<RequestId>,
-    /// `true` if the current page of the sync has contained an entry or a gap.
+    /// `true` if the sync page that is being received has contained an entry or a gap so far. If it stays empty and is
+    /// not the last page, the connection acknowledges it by itself.
     page_has_content: bool,
     sends_unanswered: u32,
-    /// Requested pages of history, with the messages received so far.
+    /// Messages received so far for each unanswered ReadHistory request. A page of history arrives in several frames.
     history_pages: BTreeMap<RequestId, Vec<HistoryEntry>>,
-    /// Kind of the answer that each unanswered request will get. Syncs, pages of history and sent messages are not
-    /// included: they are in `sync_request`, `history_pages` and `sends_unanswered`.
+    /// Expected kind of answer for each unanswered request, to detect a wrong answer from the server. Syncs, history
+    /// requests and sent messages are tracked in `sync_request`, `history_pages` and `sends_unanswered` instead.
     expected_answers: BTreeMap<RequestId, AnswerKind>,
 }
 
@@ -113,14 +119,15 @@ impl ClientConnection {
         }
     }
 
-    /// Processes received bytes, and keeps only an incomplete frame at their end.
+    /// Processes bytes from the server, and appends the resulting events to `events`. An incomplete frame at the end is
+    /// buffered until the next call.
     pub fn receive(&mut self, bytes: &[u8], now: Monotonic, events: &mut Vec<ClientEvent>) {
         receive::receive(self, bytes, now, events);
     }
 
-    /// Acknowledges all entries up to an offset. The device must have stored them. In version 1 each entry gets a
-    /// frame, in version 2 the next output contains one frame for all. Offsets from before the sync can be acknowledged
-    /// again, because a server that crashed may have lost the acknowledgement.
+    /// Tells the server that the device has stored all inbox entries up to `up_to`. Protocol version 1 sends one frame
+    /// per entry, version 2 one frame for all. An offset may be acknowledged again, because a server that crashed may
+    /// have lost the earlier acknowledgement.
     pub fn acknowledge(&mut self, up_to: Offset) {
         if self.stage != Stage::Ready {
             return;
@@ -139,7 +146,8 @@ impl ClientConnection {
         }
     }
 
-    /// Requests all entries after a cursor. The server sends them in pages, and then pushes new ones.
+    /// Starts a sync: requests all inbox entries after the cursor `after`. The server sends them in pages, and then
+    /// pushes new ones.
     pub fn sync(&mut self, id: RequestId, after: impl Into<Cursor>) {
         if self.stage != Stage::Ready {
             return;
@@ -158,8 +166,8 @@ impl ClientConnection {
         self.send_ping(now, PONG_MS_MAX);
     }
 
-    /// Sends a ping that has to be answered soon, because the connection may be broken. Further calls do not extend the
-    /// time for the answer.
+    /// Sends a ping with a short timeout, for a caller that suspects a broken connection, for example after a change of
+    /// network. Further calls do not extend the timeout.
     pub fn probe(&mut self, now: Monotonic) {
         self.send_ping(now, PROBE_MS_MAX);
     }
@@ -170,7 +178,8 @@ impl ClientConnection {
         self.output.transmit(out)
     }
 
-    /// Returns the number of bytes that wait for [`Self::transmit`]. That call may add an acknowledgement.
+    /// Returns the number of bytes that wait for [`Self::transmit`], not counting a pending acknowledgement, which is
+    /// encoded only during that call.
     #[must_use]
     pub fn pending_output_bytes(&self) -> usize {
         self.output.len()
@@ -228,8 +237,8 @@ impl ClientConnection {
         Ping { token: self.pings }.encode(self.output.frames());
     }
 
-    /// Returns the time at which the next ping is due: at a regular interval, or earlier if the client waits for an
-    /// answer.
+    /// Returns the time at which the next ping is due. Pings are sent at a regular interval, and sooner if a request is
+    /// unanswered and the server is silent.
     fn ping_at(&self) -> Monotonic {
         let regular = self.pinged_at.plus_millis(PING_INTERVAL_MS);
         let is_waiting = self.sends_unanswered > 0

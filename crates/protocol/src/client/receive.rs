@@ -16,7 +16,7 @@ use crate::read_inbox::{Gap, PageEnd};
 use crate::refusal::Refused;
 use crate::wire::DecodeError;
 
-/// The server has violated the protocol. The connection ends with this error code.
+/// Error for a frame with which the server has violated the protocol. The client closes the connection with this code.
 struct ProtocolViolation(ErrorCode);
 
 const WRONG_STATE: ProtocolViolation = ProtocolViolation(ErrorCode::WrongState);
@@ -57,8 +57,8 @@ pub(super) fn receive(
 struct FrameHandler<'a> {
     connection: &'a mut ClientConnection,
     events: &'a mut Vec<ClientEvent>,
-    /// Length of `events` at the start of [`receive`]. Consecutive inbox entries share one `Entries` event, but are
-    /// never added to an event from before this call.
+    /// Number of events that were already in `events` when [`receive`] was called. Consecutive inbox entries are merged
+    /// into one `Entries` event, but never into one of these older events.
     before: usize,
 }
 
@@ -192,8 +192,8 @@ impl FrameHandler<'_> {
         Ok(())
     }
 
-    /// Checks that the offset of an entry follows that of the previous entry, and stores it. A missing or repeated
-    /// offset violates the protocol.
+    /// Records `offset` as that of the last received inbox entry. Fails with a protocol violation unless it directly
+    /// follows the previous offset.
     fn advance(&mut self, offset: Offset) -> FrameResult {
         let is_rule_planted = is_planted(Bug::PushNotContiguous) || is_planted(Bug::GapNotReported);
         if self.connection.last.next() != Some(offset) && !is_rule_planted {

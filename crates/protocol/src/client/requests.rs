@@ -31,8 +31,8 @@ impl ClientConnection {
         Ok(())
     }
 
-    /// Sends a message. In version 2, messages that leave with the same call of [`Self::transmit`] share frames. Does
-    /// nothing before the login is accepted, or after the connection has closed.
+    /// Queues a message for sending. In protocol version 2, consecutive messages share a frame until the next call of
+    /// [`Self::transmit`]. Does nothing before the login is accepted, or after the connection has closed.
     pub fn send(&mut self, id: RequestId, message: &SendMessage) {
         if self.stage != Stage::Ready {
             return;
@@ -45,14 +45,16 @@ impl ClientConnection {
         }
     }
 
-    /// Tells the server that the user has started or stopped writing. There is no answer.
+    /// Tells the server that the user has started (`on`) or stopped typing in the conversation with `target`. The
+    /// server does not answer.
     pub fn send_typing(&mut self, target: &Target, on: bool) {
         if self.stage == Stage::Ready {
             typing::encode(target, on, self.output.frames());
         }
     }
 
-    /// Sends a request that has exactly one answer.
+    /// Queues a request that has exactly one answer, and records which kind of answer to expect. Fails if the request
+    /// does not fit a frame.
     fn ask(&mut self, id: RequestId, request: &Request) -> Result<(), FrameTooLong> {
         let out = self.output.frames();
         let start = out.len();

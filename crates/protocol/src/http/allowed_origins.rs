@@ -1,12 +1,13 @@
-//! Hosts and origins for which a web listener answers requests. A browser sends the host of the URL, and when it opens
-//! a WebSocket also the origin of the page. The page can change neither.
+//! Hosts and origins for which a web listener answers requests. Browsers send the header `Host` with every request, and
+//! `Origin` when a page opens a WebSocket. A page's scripts cannot forge either header.
 
 /// Hosts under which a web listener can be reached, and origins whose pages may open WebSockets to it.
 #[derive(Clone, Debug)]
 pub struct AllowedOrigins {
     /// Scheme of the URLs of this listener: `http` or `https`.
     scheme: &'static str,
-    /// Allowed hosts. `None` allows any host, because the listener has TLS and its certificate proves the name.
+    /// Allowed values of the header `Host`. `None` allows any host: it is used with TLS, where the browser checks the
+    /// host against the certificate.
     hosts: Option<Vec<String>>,
     /// Origins of other web sites whose pages may open WebSockets.
     origins: Vec<String>,
@@ -40,8 +41,8 @@ impl AllowedOrigins {
             .is_none_or(|hosts| hosts.iter().any(|known| known.eq_ignore_ascii_case(self.short(host))))
     }
 
-    /// Returns `true` if a page of `origin` may open a WebSocket to this host. Browsers always send an origin. Without
-    /// one the client is no browser, and is allowed.
+    /// Returns `true` if a page of `origin` may open a WebSocket to this host. Browsers always send an origin, so
+    /// `None` means another kind of client. Only the host is checked then.
     #[must_use]
     pub fn allows_websocket(&self, host: &str, origin: Option<&str>) -> bool {
         let Some(origin) = origin else { return self.allows_host(host) };
@@ -53,8 +54,8 @@ impl AllowedOrigins {
             && (is_own || self.origins.iter().any(|known| known.eq_ignore_ascii_case(origin)))
     }
 
-    /// Returns the `ws://` or `wss://` URL of this host, for the content security policy. Older browsers need it there,
-    /// because their `'self'` does not include WebSockets.
+    /// Returns the `ws://` or `wss://` URL of this host, for the content security policy. The policy has to list it,
+    /// because in older browsers the source `'self'` does not cover WebSockets.
     pub(super) fn websocket_source(&self, host: &str) -> String {
         let scheme = if self.scheme == "https" { "wss" } else { "ws" };
         format!("{scheme}://{host}")

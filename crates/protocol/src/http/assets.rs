@@ -30,7 +30,8 @@ pub struct Asset {
     /// Path in URLs without the first slash: `assets/app.js`.
     pub path: String,
     pub bytes: Bytes,
-    /// Content compressed by gzip. It is sent if the client accepts it, and if it is smaller.
+    /// The file's content compressed with gzip, `None` if there is no compressed copy. It is sent instead of `bytes` if
+    /// it is smaller and the browser accepts gzip.
     pub gzip: Option<Bytes>,
 }
 
@@ -53,7 +54,7 @@ struct Variant {
     etag: String,
 }
 
-/// Head and body of an HTTP response.
+/// An HTTP response: the status line and headers (`head`), and the body.
 pub(super) struct Response {
     pub(super) head: String,
     pub(super) body: Bytes,
@@ -112,7 +113,7 @@ impl PreparedAsset {
     }
 }
 
-/// Writes the head of a response, beginning with the headers that all responses have.
+/// Builder of an HTTP response. It starts with the headers that all responses have, such as the security headers.
 struct ResponseWriter {
     headers: String,
 }
@@ -157,7 +158,8 @@ impl ResponseWriter {
         self.finish(OK, if is_head { Bytes::new() } else { variant.bytes.clone() })
     }
 
-    /// Returns a response with a line of text for people.
+    /// Returns an error response with `status` and the plain-text explanation `text`. The body is omitted if `is_head`
+    /// is set, for a HEAD request.
     fn note(mut self, status: (u16, &str), text: &'static str, is_head: bool) -> Response {
         self.header("Cache-Control", "no-store");
         self.header("Content-Type", TEXT);
@@ -185,8 +187,8 @@ const SECURITY: &[(&str, &str)] = &[
     ("Permissions-Policy", "camera=(), geolocation=(), microphone=(), payment=(), usb=()"),
 ];
 
-/// Returns the content security policy. It allows only files of the same origin. It names the address for WebSockets,
-/// because in older browsers `'self'` does not include them.
+/// Returns the value of the header `Content-Security-Policy`, which restricts pages to resources of their own origin.
+/// It also lists the server's WebSocket URL, because in older browsers `'self'` does not cover WebSockets.
 fn content_security_policy(allowed_origins: &AllowedOrigins, host: &str) -> String {
     // An IPv6 address cannot be written in a content security policy.
     let socket = if host.starts_with('[') {
@@ -201,7 +203,8 @@ fn content_security_policy(allowed_origins: &AllowedOrigins, host: &str) -> Stri
     )
 }
 
-/// Returns `true` if the client already has the file with this entity tag.
+/// Returns `true` if the request's `If-None-Match` header matches `etag`, which means that the browser has the current
+/// version of the file in its cache.
 fn is_known(head: &RequestHead, etag: &str) -> bool {
     let mut known = head.values("if-none-match").flat_map(|value| value.split(|byte| *byte == b','));
     known.any(|one| {

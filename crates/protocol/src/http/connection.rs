@@ -12,8 +12,8 @@ use super::{HeadReader, RequestHead, Site, WEBSOCKET_PATH};
 use crate::proxy::Forwarded;
 use crate::websocket::{Upgrade, UpgradeError};
 
-/// State machine of an HTTP connection. It holds at most one incomplete head of a request, and the heads of
-/// [`HTTP_RESPONSES_MAX`] responses. The bodies of responses are in memory only once for all connections.
+/// State machine of the server's side of an HTTP connection. Its memory is bounded: it buffers the headers of one
+/// incomplete request and of at most [`HTTP_RESPONSES_MAX`] responses. Response bodies are shared by all connections.
 pub struct HttpConnection {
     head: HeadReader,
     /// Heads and bodies of responses that are not sent yet, in their order.
@@ -24,21 +24,25 @@ pub struct HttpConnection {
     ends_at: Monotonic,
     /// Address of the proxy that forwards requests on this connection. `None` if the client itself is connected.
     proxy: Option<IpAddr>,
-    /// Reason why the last request was refused, until [`Self::receive`] returns it.
+    /// Reason why a request was refused during the current call of [`Self::receive`], which returns and clears it.
+    /// `None` if no request was refused.
     refused: Option<UpgradeError>,
 }
 
 /// Result of [`HttpConnection::receive`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HttpProgress {
-    /// Number of bytes that were processed. If the connection became a WebSocket, the others belong to the WebSocket.
+    /// Number of input bytes that were processed as HTTP. If the connection has become a WebSocket, the caller has to
+    /// pass the remaining bytes to the WebSocket.
     pub consumed: usize,
     /// `true` if the connection has become a WebSocket. The caller still has to send the response that opens it, which
     /// [`HttpConnection::transmit`] returns.
     pub is_upgraded: bool,
-    /// Address of the client that opened the WebSocket. `None` if no proxy forwarded the request.
+    /// IP address of the client, as a trusted proxy has reported it in the request that opened the WebSocket. `None` if
+    /// no WebSocket was opened, or if no proxy forwarded the request.
     pub client: Option<IpAddr>,
-    /// Reason why a request was refused. The connection closes after the response.
+    /// Reason why a request was refused, `None` if none was. After a refusal, the connection closes once the response
+    /// is sent.
     pub refused: Option<UpgradeError>,
 }
 
@@ -56,8 +60,8 @@ impl HttpConnection {
         }
     }
 
-    /// Creates the state machine for a connection from one of [`Site::proxies`]. Its requests may come from different
-    /// clients.
+    /// Creates the state machine for a connection from `proxy`, one of the trusted [`Site::proxies`]. The requests on
+    /// it may come from different clients, and each has to name its client in a header.
     #[must_use]
     pub fn behind(proxy: IpAddr, now: Monotonic) -> Self {
         Self { proxy: Some(proxy), ..Self::new(now) }
@@ -153,7 +157,8 @@ impl HttpConnection {
         }
     }
 
-    /// Returns the number of bytes on the heap that no other connection shares.
+    /// Returns the number of heap bytes that this connection uses, without the response bodies that all connections
+    /// share.
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
         self.head.heap_bytes() + self.waiting.capacity() * size_of::<Bytes>()
@@ -201,7 +206,7 @@ impl HttpConnection {
     }
 }
 
-/// Kind of the response to a request that is not refused.
+/// Outcome of an accepted HTTP request: an ordinary response, or an upgrade to a WebSocket.
 enum Answer {
     File,
     /// The connection becomes a WebSocket. `client` is the address of its client if a proxy forwarded the request.

@@ -1,13 +1,13 @@
-//! The head of an HTTP/1.1 request (RFC 9112). Requests with a body are refused, and so are heads that two servers
-//! could understand differently, because attackers use them to smuggle requests past a proxy.
+//! Parser for the head of an HTTP/1.1 request: its request line and headers (RFC 9112). Requests with a body are
+//! refused. Ambiguous heads are refused too, because attackers use them to smuggle requests past a proxy.
 
 use std::fmt;
 
 use iris_types::Monotonic;
 use iris_types::limits::{HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
 
-/// Collects the bytes of a request's head, at most [`HTTP_HEAD_BYTES_MAX`]. It is empty again once the head is
-/// complete.
+/// Incremental parser for the head of an HTTP request: its request line and headers. It buffers at most
+/// [`HTTP_HEAD_BYTES_MAX`] bytes, and is ready for the next request once a head is complete.
 pub struct HeadReader {
     bytes: Vec<u8>,
     line_begins: usize,
@@ -18,13 +18,15 @@ pub struct HeadReader {
 /// Result of [`HeadReader::receive`].
 #[derive(Debug)]
 pub struct HeadProgress {
-    /// Number of bytes that were processed. The others do not belong to this head.
+    /// Number of input bytes that were processed. The remaining bytes follow the end of the head, and the caller has to
+    /// handle them.
     pub consumed: usize,
     /// The head if it is complete, otherwise `None`.
     pub head: Option<RequestHead>,
 }
 
-/// The complete head of a request without a body. All lines are well formed, and there is exactly one header `Host`.
+/// The request line and headers of an HTTP request that has no body. All lines are well formed, and there is exactly
+/// one header `Host`.
 pub struct RequestHead {
     bytes: Vec<u8>,
     method_ends: usize,
@@ -45,7 +47,8 @@ pub enum HeadError {
     ControlCharacter,
     #[error("the first line is not `METHOD /path HTTP/1.1`, or 1.0")]
     RequestLine,
-    /// A header without a name, with a space before the colon, or continued on a second line.
+    /// A header line is malformed: it has no valid name, has a space before the colon, or is continued on a second
+    /// line.
     #[error("a line is not `Name: value`")]
     Header,
     #[error("there is not exactly one host")]
@@ -63,7 +66,8 @@ impl HeadReader {
         Self { bytes: Vec::new(), line_begins: 0, lines: 0, opened_at: now }
     }
 
-    /// Starts the time limit for the head again at `now`, because the server was not reading until now.
+    /// Restarts the time limit within which the client has to send the head. Called when the server has sent its
+    /// responses and resumes reading, so that the pause does not count against the client.
     pub fn restart(&mut self, now: Monotonic) {
         self.opened_at = now;
     }
@@ -111,7 +115,8 @@ impl HeadReader {
         Ok(())
     }
 
-    /// Returns `true` if the line that has just ended is the empty line at the end of the head.
+    /// Handles the end of a line. Returns `true` if the line is empty, which ends the head. Fails if the request line
+    /// is missing or there are too many headers.
     fn ends_line(&mut self) -> Result<bool, HeadError> {
         let is_empty = self.bytes.len() == self.line_begins + 2;
         match (is_empty, self.lines) {
@@ -127,7 +132,8 @@ impl HeadReader {
 }
 
 impl RequestHead {
-    /// Parses a complete head. It contains no control characters, and ends with an empty line.
+    /// Parses and validates a complete head. The caller has checked that `bytes` contains no forbidden control
+    /// characters and ends with an empty line.
     fn parse(bytes: Vec<u8>) -> Result<Self, HeadError> {
         let (method_ends, target_ends, is_old) = request_line(&bytes).ok_or(HeadError::RequestLine)?;
         let head = Self { bytes, method_ends, target_ends, is_old };
@@ -242,7 +248,7 @@ pub(crate) fn is_host(name: &[u8]) -> bool {
     !name.is_empty() && name.iter().all(is_of_host)
 }
 
-/// Returns bytes as text. They are known to be ASCII.
+/// Converts `bytes` to a string. Callers pass only parts of the head that were validated as ASCII.
 fn text(bytes: &[u8]) -> &str {
     std::str::from_utf8(bytes).unwrap_or_default()
 }

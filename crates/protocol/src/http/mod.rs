@@ -19,10 +19,10 @@ pub use self::head::{HeadError, HeadProgress, HeadReader, RequestHead};
 
 /// Path of the URL at which browsers open WebSockets.
 pub const WEBSOCKET_PATH: &str = "/ws";
-/// Status line of the response to a request for a file that does not exist.
+/// Status code and reason phrase of the response to a request for a file that does not exist.
 pub const NOT_FOUND: (u16, &str) = (404, "Not Found");
 
-/// Files that a web listener serves, and rules for its requests.
+/// Configuration of a web listener: the files that it serves, its allowed hosts and origins, and its trusted proxies.
 #[derive(Clone, Debug)]
 pub struct Site {
     pub assets: std::sync::Arc<Assets>,

@@ -1,9 +1,9 @@
 //! Headers in which a proxy names the client whose request it forwards: `X-Forwarded-For` with `X-Forwarded-Host`, and
 //! `Forwarded` (RFC 7239).
 //!
-//! Each proxy appends the address from which it got the request. The client can send such headers as well, so addresses
-//! before that cannot be trusted. Therefore the list is read from its end: the client is the first address that does
-//! not belong to a trusted proxy.
+//! Each proxy appends the address from which it got the request to a list in the header. A client can send the header
+//! too, and so forge the start of the list. Therefore the list is read backwards: the client is the first address that
+//! does not belong to a trusted proxy.
 
 use core::net::{IpAddr, SocketAddr};
 use std::borrow::Cow;
@@ -15,7 +15,7 @@ use crate::http::{RequestHead, is_host};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forwarded {
     pub client: IpAddr,
-    /// Name of the server in the client's request. `None` if the proxy does not pass it on.
+    /// Host that the client has requested from the proxy. `None` if the proxy does not pass it on.
     pub host: Option<String>,
 }
 
@@ -31,14 +31,16 @@ pub enum ForwardedError {
     Contradiction,
 }
 
-/// An address in a forwarding header. `None` if the proxy that wrote it does not know or hides the address.
+/// One parsed address from the list in an `X-Forwarded-For` or `Forwarded` header. `Ok(None)` if the proxy that wrote
+/// it does not know the address or hides it. `Err` if it is malformed.
 type Hop = Result<Option<IpAddr>, ForwardedError>;
 
 impl Forwarded {
-    /// Reads the client's address, only from headers that the proxy at `peer` is configured to send.
+    /// Reads the client's address and requested host from a request that the proxy at `peer` has forwarded. Uses only
+    /// the headers that `proxies` lists for this proxy, because a client could forge the others.
     ///
     /// # Errors
-    /// [`ForwardedError`] if the header is missing or has a fault.
+    /// [`ForwardedError`] if the header is missing or malformed, or if two headers name different clients.
     pub fn of(head: &RequestHead, proxies: &Proxies, peer: IpAddr) -> Result<Self, ForwardedError> {
         let older = has(&proxies.x_forwarded_for, peer).then(|| x_forwarded_for(head, proxies, peer));
         let newer = has(&proxies.forwarded, peer).then(|| forwarded(head, proxies, peer));

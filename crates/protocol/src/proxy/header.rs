@@ -28,7 +28,7 @@ pub struct ProxyHeader {
     pub client: Option<IpAddr>,
 }
 
-/// Reason why the beginning of a connection is no PROXY protocol header.
+/// Reason why the first bytes of a connection are not a valid PROXY protocol header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum ProxyHeaderError {
     #[error("it begins without the PROXY protocol")]
@@ -38,7 +38,8 @@ pub enum ProxyHeaderError {
 }
 
 impl ProxyHeader {
-    /// Header with which a proxy opens a connection of its own, not for a client.
+    /// PROXY protocol header that names no client. A proxy sends it on connections that it opens for itself, such as
+    /// health checks.
     pub const OF_PROXY: &[u8] = b"PROXY UNKNOWN\r\n";
 
     /// Parses the header at the beginning of `bytes`. Returns `None` if it is incomplete.
@@ -56,7 +57,8 @@ impl ProxyHeader {
     }
 }
 
-/// Returns `true` if `bytes` begins with `beginning`, or could do so with further bytes.
+/// Returns `true` if `bytes` starts with `beginning`, or is a prefix of it and so may still match when more bytes
+/// arrive.
 fn begins(bytes: &[u8], beginning: &[u8]) -> bool {
     bytes.iter().zip(beginning).all(|(byte, expected)| byte == expected)
 }

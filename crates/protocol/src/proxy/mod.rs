@@ -1,7 +1,7 @@
 //! Proxies in front of a server, and the client addresses that they pass on.
 //!
-//! - [`Proxies`]: the trusted proxies, and the way in which each of them names the client. Other addresses are not
-//!   trusted.
+//! - [`Proxies`]: the trusted proxies, and how each of them reports the client's address. Such reports from any other
+//!   peer are not trusted.
 //! - [`ProxyHeader`]: the PROXY protocol, with which a proxy begins each connection if it passes TLS through.
 //! - [`Forwarded`]: the headers of a proxy that terminates TLS and forwards requests.
 
@@ -15,7 +15,8 @@ pub use self::forwarded::{Forwarded, ForwardedError};
 pub use self::header::{ProxyHeader, ProxyHeaderError};
 pub use self::network::{Network, NetworkError};
 
-/// Trusted proxies, by the way in which they name the client. Each is given as an IP address or as a network.
+/// Trusted proxies, grouped by how they report the client's IP address. Each proxy is given as an IP address or a
+/// network.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Proxies {
     /// Proxies that begin each connection with the PROXY protocol.
@@ -33,7 +34,8 @@ impl Proxies {
         has(&self.proxy_protocol, address)
     }
 
-    /// Returns `true` if requests from this address name their client in a header.
+    /// Returns `true` if `address` is a trusted proxy that reports the client's address in an HTTP header of each
+    /// request.
     #[must_use]
     pub fn forwards(&self, address: IpAddr) -> bool {
         has(&self.x_forwarded_for, address) || has(&self.forwarded, address)

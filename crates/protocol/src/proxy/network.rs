@@ -12,11 +12,12 @@ const IPV4_BEGINS: u32 = 96;
 pub struct Network {
     /// First address of the network as IPv6. IPv4 addresses have the form `::ffff:192.0.2.1`.
     address: u128,
-    /// Length in bits of the prefix that all addresses of the network have in common.
+    /// Length in bits of the prefix that all addresses of the network share, counted in their IPv6 form. For an IPv4
+    /// network it is 96 more than the number after the slash.
     prefix: u32,
 }
 
-/// The text is neither an IP address nor a network.
+/// Error for a text that cannot be parsed as an IP address or a network. It contains the text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("`{0}` is no address like 192.0.2.1 and no network like 10.0.0.0/8")]
 pub struct NetworkError(String);

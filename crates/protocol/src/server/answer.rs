@@ -61,8 +61,9 @@ fn settle(connection: &mut ServerConnection, id: RequestId) {
     }
 }
 
-/// Sends the answer to a sent message. If the message is the next entry for this device, the answer takes the place of
-/// the entry. Otherwise the answer has no offset, and the device gets the entry by push or sync.
+/// Queues the answer Sent for a message from this device. If the message's inbox entry could be pushed to the device
+/// now, the answer carries its offset and replaces that push. Otherwise the answer has no offset, and the device gets
+/// the entry by a later push or sync.
 fn put_sent(connection: &mut ServerConnection, id: RequestId, mut sent: Sent) {
     let place = sent.offset.take();
     if let Some(offset) = place
@@ -79,7 +80,8 @@ fn put_sent(connection: &mut ServerConnection, id: RequestId, mut sent: Sent) {
     }
 }
 
-/// Appends an inbox entry: in version 1 as a frame, in version 2 as an item of the open batch frame.
+/// Appends an inbox entry to `output`: as a frame of its own in protocol version 1, as an item of a Batch frame in
+/// version 2.
 pub(super) fn put_entry(output: &mut Output, version: u8, entry: &EntryEncoder<'_>) {
     if version == 1 {
         entry.encode(output.frames());

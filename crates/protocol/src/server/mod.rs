@@ -38,14 +38,14 @@ impl Default for ServerConfig {
     }
 }
 
-/// Work for the edge, reported after a connection has received bytes.
+/// An event that a `ServerConnection` reports after it has received bytes, and on which the edge has to act.
 #[derive(Clone, PartialEq, Eq)]
 pub enum ServerEvent {
     /// The client wants to log in. The edge verifies the token, and then calls [`ServerConnection::accept_login`] or
     /// [`ServerConnection::refuse_login`]. Occurs at most once.
     Authenticate { token: Bytes, device: DeviceId, nonce: [u8; NONCE_BYTES], at: Timestamp },
     /// A request for the core. If the core answers, the edge passes the answer to [`ServerConnection::answer`] with the
-    /// same id. Two ids do not come from the client: [`SYNC_REQUEST`] for pages of a sync, and [`ACKNOWLEDGE_REQUEST`]
+    /// same id. The id is the client's, except for [`SYNC_REQUEST`] for pages of a sync, and [`ACKNOWLEDGE_REQUEST`]
     /// for acknowledgements and typing notices.
     Request { id: RequestId, request: Request },
     /// The client has violated the protocol. The edge sends the remaining bytes of [`ServerConnection::transmit`], and
@@ -53,14 +53,15 @@ pub enum ServerEvent {
     Close,
 }
 
-/// Request id under which the edge asks the core for the pages of a sync, instead of the id that the client has chosen.
+/// Reserved request id with which the edge requests the pages of a sync from the core. The connection remembers the
+/// client's own id for the sync, and uses it in the frames to the client.
 pub const SYNC_REQUEST: RequestId = RequestId(u32::MAX);
 /// Request id of logins, acknowledgements and typing notices, whose frames contain no id. The core answers
 /// acknowledgements only if it refuses them, and typing notices never.
 pub const ACKNOWLEDGE_REQUEST: RequestId = RequestId(0);
 
-/// State machine of a connection on the server's side. It takes and returns bytes without TLS. An idle connection uses
-/// no memory on the heap.
+/// State machine of the server's side of a client connection. It takes and returns unencrypted bytes; the caller
+/// handles the socket and TLS. An idle connection uses no memory on the heap.
 #[derive(Debug)]
 pub struct ServerConnection {
     config: Arc<ServerConfig>,
@@ -69,7 +70,7 @@ pub struct ServerConnection {
     version: u8,
     is_draining: bool,
     closed_with: Option<ErrorCode>,
-    /// Device that has logged in. `None` before the login.
+    /// Device that the client has named in its login. `None` until the Authenticate frame arrives.
     device: Option<DeviceId>,
     opened_at: Monotonic,
     last_received_at: Monotonic,
@@ -78,7 +79,8 @@ pub struct ServerConnection {
     flow: PushFlow,
     /// Number of requests from the client that wait for an answer.
     in_flight: u32,
-    /// Those of the `in_flight` requests for which the server reads a page of rows, for example of history.
+    /// Ids of the unanswered requests that read a page of rows, for example of history. They are expensive, so they
+    /// have a lower limit of their own, besides counting in `in_flight`.
     pages_in_flight: Vec<RequestId>,
     deferred: DeferredPresences,
     typing: TypingRateLimit,
@@ -120,7 +122,8 @@ impl ServerConnection {
         }
     }
 
-    /// Processes received bytes, and keeps only an incomplete frame at their end.
+    /// Processes bytes from the client, and appends the resulting events to `events`. An incomplete frame at the end is
+    /// buffered until the next call.
     pub fn receive(&mut self, bytes: &[u8], now: Monotonic, events: &mut Vec<ServerEvent>) {
         receive::receive(self, bytes, now, events);
     }
@@ -145,16 +148,16 @@ impl ServerConnection {
         self.close(refusal);
     }
 
-    /// Sends the core's answer to the request with this id. Answers may come in any order. `Attached` accepts the
-    /// login, and a refusal before the login refuses it. Answers that are no longer needed are dropped, for example a
-    /// page of a sync that was given up.
+    /// Passes the core's answer to request `id` on to the client. Answers may come in any order. While a login is
+    /// pending, `Attached` accepts it and a refusal refuses it. Answers that are no longer needed are dropped, such as
+    /// a page of an abandoned sync.
     pub fn answer(&mut self, id: RequestId, answer: Answer) {
         answer::answer(self, id, answer);
     }
 
-    /// Pushes a committed entry if the device has all entries before it. If entries are missing, or the push window is
-    /// full, pushes stop and the device is told to sync. An entry that the device already has is dropped. If the device
-    /// itself has sent the message, the entry has no body.
+    /// Pushes a committed inbox entry to the device, without the body if this device sent the message. If an earlier
+    /// entry was not sent or the push window is full, stops pushing and tells the device to sync. Drops the entry if
+    /// the device already has it, or will get it by a sync.
     pub fn push(&mut self, entry: &Arc<InboxEntry>) {
         if self.stage != Stage::Ready {
             return;
@@ -165,16 +168,17 @@ impl ServerConnection {
         }
     }
 
-    /// Tells the device to sync, because this entry cannot be pushed. Does nothing if the device has it or is syncing.
+    /// Stops pushing and tells the device to sync, because the core cannot push the inbox entry at `offset`. Does
+    /// nothing if that entry was already sent, or if the device is not receiving pushes at present.
     pub fn need_sync(&mut self, offset: Offset) {
         if self.stage == Stage::Ready {
             self.decide_push_with(offset, 0, false);
         }
     }
 
-    /// Restarts delivery after the core has lost the session, for example by a restart. The device is told to sync
-    /// again, because the core may have committed entries without pushing them. Its other unanswered requests stay
-    /// valid.
+    /// Makes the device sync again after the core has lost the session, for example because the user's vnode has a new
+    /// owner. The core may have committed inbox entries meanwhile without pushing them. A sync in progress is refused,
+    /// but other unanswered requests stay valid.
     pub fn resume(&mut self) {
         let interrupted =
             if self.stage == Stage::Ready { self.flow.interrupt() } else { Interrupted::Nothing };
@@ -187,21 +191,23 @@ impl ServerConnection {
         }
     }
 
-    /// Returns the highest offset that the device has acknowledged.
+    /// Returns the highest inbox offset that the device has acknowledged. It is reset to 0 when the core refuses an
+    /// acknowledgement.
     #[must_use]
     pub fn acknowledged(&self) -> Offset {
         self.flow.acknowledged()
     }
 
-    /// Pushes the presence of a user. While more than [`iris_types::limits::PRESENCE_OUTPUT_BYTES_MAX`] bytes wait to
-    /// be sent, only the latest presence of each user is kept, and sent after these bytes.
+    /// Pushes the presence of a watched user to the client. While more than
+    /// [`iris_types::limits::PRESENCE_OUTPUT_BYTES_MAX`] bytes wait to be sent, presences are held back, and only the
+    /// latest one of each user is sent after that output.
     pub fn push_presence(&mut self, presence: &Presence) {
         if self.stage == Stage::Ready {
             notices::put_presence(&mut self.output, &mut self.deferred, presence);
         }
     }
 
-    /// Pushes that a user has started or stopped writing. Does nothing while more than
+    /// Pushes a typing notice to the client. Drops the notice while more than
     /// [`iris_types::limits::TYPING_OUTPUT_BYTES_MAX`] bytes wait to be sent.
     pub fn push_typing(&mut self, typing: &Typing) {
         if self.stage == Stage::Ready {
@@ -209,7 +215,8 @@ impl ServerConnection {
         }
     }
 
-    /// Sends the reason and closes the connection. Does nothing if it is already closed.
+    /// Closes the connection, and queues a Closed frame that tells the client the reason. Does nothing if the
+    /// connection is already closed.
     pub fn close(&mut self, why: impl Into<Refusal>) {
         if self.stage == Stage::Closing {
             return;
@@ -319,7 +326,8 @@ impl ServerConnection {
         self.deferred.forget();
     }
 
-    /// Decides if an entry is sent to the device. If pushes stop, also tells the device to sync.
+    /// Decides whether the new inbox entry at `offset`, of `bytes` bytes, is sent to the device now. If the decision is
+    /// to stop pushing, also queues the frame that tells the device to sync.
     fn decide_push(&mut self, offset: Offset, bytes: usize) -> PushDecision {
         self.decide_push_with(offset, bytes, self.output.len() <= OUTPUT_BYTES_MAX)
     }

@@ -10,7 +10,8 @@ use iris_types::{Monotonic, Presence, Typing};
 use crate::output::Output;
 use crate::{presence, typing};
 
-/// Latest presence of each user, held back until all other output is sent. `None` if nothing is held back.
+/// Presence updates that are held back because too much output waits for the client. Only the latest one of each user
+/// is kept, and they are sent after all other output. `None` if nothing is held back.
 #[derive(Debug, Default)]
 pub(super) struct DeferredPresences(Option<Box<Presences>>);
 
@@ -38,8 +39,8 @@ impl DeferredPresences {
         self.0.as_deref().map_or(0, bytes)
     }
 
-    /// Stores a presence, and replaces an earlier one of the same user. There is room for all users that one connection
-    /// can watch.
+    /// Holds back `presence` for later sending, replacing an earlier one of the same user. A presence of a further user
+    /// is dropped if the list already has as many users as one connection can watch.
     fn keep(&mut self, presence: &Presence) {
         let waiting = &mut self.0.get_or_insert_default().presences;
         if let Some(one) = waiting.iter_mut().find(|one| one.user == presence.user) {
@@ -64,8 +65,8 @@ pub(super) fn put_typing(output: &mut Output, typing: &Typing) {
     }
 }
 
-/// Limit on the typing notices from one client. The limit of unanswered requests does not apply to them, because they
-/// have no answers.
+/// Rate limit for the typing notices from one client. They have no answers, so the limit on unanswered requests cannot
+/// bound them.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct TypingRateLimit {
     since: Monotonic,

@@ -9,14 +9,16 @@ use iris_types::request::RequestId;
 
 use crate::ServerLimits;
 
-/// Decision if the device gets a new inbox entry now: by a push, or by the answer to the message that it has sent.
+/// Decision whether a new inbox entry is sent to the device now. It is sent as a push or, for the device's own message,
+/// as part of the answer Sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PushDecision {
     /// The entry is not sent, because the device has it or will get it by a sync.
     Drop,
-    /// The entry is sent. It is the next one for the device.
+    /// The entry is sent, because it directly follows the last sent entry and there is room for it.
     Push,
-    /// The entry is not sent, and pushes stop. The device has to be told to sync.
+    /// The entry is not sent, because an earlier one is missing or there is no room for it. Pushes stop, and the caller
+    /// has to tell the device to sync.
     Stop,
 }
 
@@ -27,23 +29,28 @@ enum Stage {
     Idle,
     /// The core is reading a page for the sync with this request id.
     Reading(RequestId),
-    /// The device has got a page that is not the last one. When it has acknowledged the page, the next one is read.
+    /// The server has sent a page of the sync with this request id, and more pages follow. The next one is read when
+    /// the device has acknowledged this one.
     PageSent(RequestId),
     Live,
 }
 
-/// Place of one device in the user's inbox, and the entries that it has not acknowledged.
+/// State of the delivery of inbox entries to one connected device: the progress of its sync, the last entry sent, and
+/// the push window.
 #[derive(Debug)]
 pub(super) struct PushFlow {
     stage: Stage,
-    /// Offset of the last entry that was sent. When a sync begins, the offset after which it begins.
+    /// Offset of the last inbox entry that was sent to the device. Starting a sync resets it to the offset after which
+    /// the device requests entries.
     last: Offset,
-    /// Highest offset that is known to exist in the inbox. A page that ends before it is not the last one.
+    /// Highest offset that is known to exist in the inbox, from the login, pages and pushes. A sync continues with
+    /// further pages until it has reached this offset.
     last_known: Offset,
-    /// Highest acknowledgement that was passed on to the core.
+    /// Highest acknowledged offset that the core has been given or has reported at the login. Acknowledgements up to it
+    /// are not passed on again.
     acknowledged: Offset,
-    /// Offset above `last_known` that the device has acknowledged, and for which the core's refusal is awaited. 0 if
-    /// there is none.
+    /// Offset of the last invalid acknowledgement (one above `last_known`) that was passed to the core to be refused,
+    /// or 0 if there is none. Further invalid acknowledgements are dropped until that refusal arrives.
     ahead: Offset,
     window: PushWindow,
 }
@@ -58,13 +65,15 @@ struct PushWindow {
 /// Result of [`PushFlow::acknowledge`]: the requests that the caller has to send to the core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Acknowledged {
-    /// The acknowledgement is higher than all earlier ones, so the core has to get it.
+    /// `true` if the acknowledged offset is higher than all earlier ones, so that the caller has to pass it on to the
+    /// core.
     pub is_new: bool,
     /// Offset after which the next page of the sync has to be read. `None` if no page is due.
     pub next_page_after: Option<Offset>,
 }
 
-/// Activity that [`PushFlow::interrupt`] has stopped.
+/// The kind of delivery that was in progress when [`PushFlow::interrupt`] stopped it. It determines what the device has
+/// to be told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Interrupted {
     Nothing,
@@ -86,7 +95,8 @@ impl PushFlow {
         }
     }
 
-    /// Stores the device's cursor and the last offset of the inbox, as the login has returned them.
+    /// Initializes the state after a login, with the device's `cursor` and the offset of the newest inbox entry,
+    /// `log_end`.
     pub(super) fn attach(&mut self, cursor: Offset, log_end: Offset) {
         self.acknowledged = cursor;
         self.last_known = self.last_known.max(log_end);
@@ -100,15 +110,16 @@ impl PushFlow {
         matches!(self.stage, Stage::Reading(_) | Stage::PageSent(_))
     }
 
-    /// Begins a sync of the entries after an offset.
+    /// Records that the device has started a sync of the entries after offset `after`, and empties the push window. The
+    /// caller has to request the first page from the core.
     pub(super) fn sync(&mut self, request: RequestId, after: Offset) {
         self.stage = Stage::Reading(request);
         self.last = after;
         self.window = PushWindow::default();
     }
 
-    /// Returns the request id of the sync that waits for the page after this offset. `None` if the page is no longer
-    /// needed.
+    /// Returns the request id of the current sync if it is waiting for the core's page that begins after offset
+    /// `after`. Otherwise returns `None`, and the caller drops that page as outdated.
     pub(super) fn reading_after(&self, after: Offset) -> Option<RequestId> {
         match self.stage {
             Stage::Reading(request) if self.last == after => Some(request),
@@ -149,8 +160,8 @@ impl PushFlow {
         self.last_known = self.last_known.max(last);
     }
 
-    /// Records that an entry of a page is sent. Returns `false` if the offset does not follow that of the entry sent
-    /// before. Only damaged data causes that.
+    /// Records that an entry of a sync page, of `bytes` bytes, is sent to the device. Returns `false` and records
+    /// nothing if `offset` does not directly follow the last sent entry, which happens only with damaged data.
     pub(super) fn push_of_page(&mut self, offset: Offset, bytes: usize) -> bool {
         if self.last.next() != Some(offset) && !is_planted(Bug::GapNotReported) {
             return false;
@@ -159,8 +170,9 @@ impl PushFlow {
         true
     }
 
-    /// Ends a page. `log_end` is the last offset of the inbox when the page was read. Returns `true` if the device has
-    /// all entries, and new ones are pushed to it from now on.
+    /// Records that a page of the sync has been sent. `log_end` is the newest offset of the inbox when the page was
+    /// read. Returns `true` if the device has caught up and gets pushes from now on, `false` if another page has to
+    /// follow.
     pub(super) fn end_page(&mut self, request: RequestId, log_end: Offset) -> bool {
         self.last_known = self.last_known.max(log_end);
         let is_live = self.last >= self.last_known;
@@ -168,8 +180,9 @@ impl PushFlow {
         is_live
     }
 
-    /// Decides if the device gets a new committed entry now: by a push, or by the answer to the message that it has
-    /// sent. `has_room` is `false` if too many bytes wait to be sent.
+    /// Decides whether the newly committed inbox entry at `offset`, of `bytes` bytes, is sent to the device now. If so,
+    /// records it in the push window. `has_room` is `false` if the connection cannot take more output, which stops
+    /// pushes.
     pub(super) fn push(
         &mut self,
         offset: Offset,
@@ -190,13 +203,15 @@ impl PushFlow {
         PushDecision::Push
     }
 
-    /// Returns `true` if no entry with this offset is known. The core will refuse its acknowledgement.
+    /// Returns `true` if `up_to` is above the highest offset that is known to exist in the inbox. The core is expected
+    /// to refuse an acknowledgement of such an offset.
     pub(super) fn is_ahead(&self, up_to: Offset) -> bool {
         up_to > self.last_known
     }
 
-    /// Records an acknowledgement of an entry that does not exist. Returns `true` if the caller has to pass it on to
-    /// the core, `false` while the core's refusal of an earlier one is awaited.
+    /// Records an invalid acknowledgement, whose offset is beyond the known end of the inbox. Returns `true` if the
+    /// caller has to pass it to the core, which refuses it. Returns `false` if it is to be dropped, because an earlier
+    /// invalid one is still unanswered.
     pub(super) fn acknowledge_ahead(&mut self, up_to: Offset) -> bool {
         let one_waits = self.is_ahead(self.ahead);
         if !one_waits {
@@ -205,7 +220,8 @@ impl PushFlow {
         !one_waits
     }
 
-    /// Records an acknowledgement of entries that exist.
+    /// Records that the device has acknowledged the entries up to `up_to`, which must be known to exist, and removes
+    /// them from the push window. Returns which requests the caller has to send to the core.
     pub(super) fn acknowledge(&mut self, up_to: Offset) -> Acknowledged {
         let is_new = up_to > self.acknowledged;
         self.acknowledged = self.acknowledged.max(up_to);
@@ -220,8 +236,8 @@ impl PushFlow {
         Acknowledged { is_new, next_page_after }
     }
 
-    /// Forgets which acknowledgements were passed on to the core, after the core has refused one. If the device repeats
-    /// an acknowledgement, it is then passed on again.
+    /// Resets the record of acknowledgements that were passed on to the core. Called after the core has refused one, so
+    /// that the device's retry is not dropped as a duplicate.
     pub(super) fn forget_acknowledged(&mut self) {
         self.acknowledged = Offset::ZERO;
         self.ahead = Offset::ZERO;

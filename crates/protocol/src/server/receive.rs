@@ -54,8 +54,8 @@ fn payload_bytes_max(connection: &ServerConnection) -> usize {
 
 /// Handles the frames in the bytes of one call of [`ServerConnection::receive`].
 struct FrameHandler<'a> {
-    /// Highest offset that the received bytes acknowledge, until it is passed on to the core in one request. `None` if
-    /// there is nothing to pass on.
+    /// Highest inbox offset that the frames of this call have acknowledged and that is not yet passed on to the core,
+    /// or `None`. It lets several Acknowledge frames become one request.
     acknowledged: Option<Offset>,
     now: Monotonic,
     events: &'a mut Vec<ServerEvent>,
@@ -156,7 +156,8 @@ impl FrameHandler<'_> {
         }
     }
 
-    /// Passes a typing notice on to the core. Drops it if there are too many, because a refusal would be an answer.
+    /// Passes a typing notice on to the core. Drops it silently if the client exceeds its rate limit or the server is
+    /// draining, because typing notices are never answered.
     fn typing(&mut self, connection: &mut ServerConnection, request: Request) {
         if !connection.is_draining && connection.typing.may_pass(self.now) {
             self.events.push(ServerEvent::Request { id: ACKNOWLEDGE_REQUEST, request });
@@ -217,8 +218,8 @@ fn greet(connection: &mut ServerConnection, hello: ClientHello) {
     ServerHello { version, capabilities }.encode(connection.output.frames());
 }
 
-/// Refuses a frame with an unknown opcode. If the client has not logged in or does not read the refusals, closes the
-/// connection instead, because refusals are longer than such frames, and wait in memory until the client reads them.
+/// Refuses a frame with an unknown opcode. Closes the connection instead if the client has not logged in, or if too
+/// much output is waiting. Otherwise a client that never reads could fill the server's memory with refusals.
 fn unknown_frame(connection: &mut ServerConnection, unknown: u8) {
     if connection.stage != Stage::Ready {
         return connection.close(ErrorCode::WrongState);
@@ -230,7 +231,8 @@ fn unknown_frame(connection: &mut ServerConnection, unknown: u8) {
     Refused { opcode: Some(unknown), ..refused }.encode(connection.output.frames());
 }
 
-/// Returns `true` if the client may have one more unanswered request. Otherwise refuses the request.
+/// Returns `true` if the connection can accept another request. If the server is draining or too many requests are
+/// unanswered, sends a refusal for `id` and returns `false`.
 fn has_room(connection: &mut ServerConnection, id: RequestId) -> bool {
     if connection.is_draining {
         refuse(connection, id, ErrorCode::Draining);

@@ -1,4 +1,4 @@
-//! The end of a WebSocket: codes for the reason, and close frames.
+//! Closing of a WebSocket: status codes and close frames.
 //!
 //! ```text
 //! payload of a close frame: empty, or
@@ -39,7 +39,8 @@ impl CloseCode {
 /// Reason why a WebSocket ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CloseReason {
-    /// The server has called [`super::WebSocket::close`]. An Iris frame before the close frame tells the client why.
+    /// The server has closed the WebSocket with [`super::WebSocket::close`]. The client learns the reason from the Iris
+    /// frame Closed, which precedes the WebSocket close frame.
     Server,
     /// The client has sent a close frame, with a code or without one. The server answers with the same code.
     Client(Option<u16>),

@@ -17,7 +17,8 @@ pub(super) const HEADER_BYTES_MIN: usize = 2;
 /// Greatest number of bytes of a frame's header: two fixed bytes, the longest form of the length, and the mask.
 const HEADER_BYTES_MAX: usize = 14; // layout
 const MASK_BYTES: usize = 4;
-/// Greatest payload whose length fits the second byte of the header. Control frames are not longer.
+/// Greatest payload length in bytes that fits the second byte of a WebSocket frame's header. It is also the limit for
+/// control frames.
 const SHORT_LENGTH_MAX: u8 = 125; // layout
 
 const LAST: u8 = 0x80;
@@ -43,8 +44,8 @@ pub(super) enum Control {
     Close(Vec<u8>),
 }
 
-/// Received bytes that are processed in place. The payloads of data frames are moved to the start of the buffer, one
-/// after the other, and overwrite the frame headers.
+/// Buffer of received WebSocket bytes that is decoded in place. As frames are read, the payloads of data frames are
+/// moved together at the start of the buffer, overwriting the frame headers.
 pub(super) struct ReceivedBytes<'a> {
     bytes: &'a mut [u8],
     at: usize,
@@ -58,7 +59,8 @@ pub(super) struct Reader {
     header: HeaderBytes,
     /// Received part of the payload of an incomplete control frame.
     control: Vec<u8>,
-    /// Length of the incomplete message: of all its frames whose headers have arrived. `None` between two messages.
+    /// Payload bytes of the WebSocket message that is being received, summed over its frames whose headers have
+    /// arrived. Used to limit the size of a message. `None` between two messages.
     message_bytes: Option<u32>,
     boundary: FrameBoundary,
     /// Time at which the first byte of an incomplete frame or message was received. `None` if all are complete.
@@ -103,7 +105,8 @@ struct Header {
     mask: [u8; MASK_BYTES],
 }
 
-/// Finds the ends of Iris frames inside WebSocket messages, because a message may end only where an Iris frame ends.
+/// Position in the stream of Iris frames that the WebSocket carries. It is tracked to check that each WebSocket message
+/// ends at the end of an Iris frame.
 #[derive(Clone, Copy, Default)]
 struct FrameBoundary {
     /// Number of bytes of the current Iris frame's header that were received.
@@ -121,8 +124,8 @@ impl Reader {
         self.control.capacity()
     }
 
-    /// Reads received bytes up to the next control frame, and returns it. Returns `None` when all bytes are read. The
-    /// payloads of messages stay in `received`.
+    /// Decodes `received` up to the next complete control frame (close, ping or pong), and returns that frame. Returns
+    /// `None` when the input is used up. The payloads of data frames are unmasked and collected in `received`.
     ///
     /// # Errors
     /// The code with which the WebSocket has to be closed, because the client violated the protocol.
@@ -231,8 +234,8 @@ impl Reader {
 }
 
 impl HeaderBytes {
-    /// Takes bytes from `received` for the header. Returns the header if it is complete. Refuses it at the first byte
-    /// that is not valid.
+    /// Moves the missing bytes of the frame header out of `received`. Returns the header once it is complete, or `None`
+    /// if more input is needed. Fails as soon as the header is known to be invalid, even if it is incomplete.
     fn complete(&mut self, received: &mut ReceivedBytes<'_>) -> Result<Option<Header>, CloseCode> {
         loop {
             let length = usize::from(self.length);
@@ -294,7 +297,8 @@ fn opcode(first: u8) -> Result<Opcode, CloseCode> {
     }
 }
 
-/// Removes the mask from a part of a payload. Then rotates the mask, so that it fits the next part.
+/// Unmasks `piece`, a part of a frame's payload, in place by XOR with `mask`. Then rotates `mask`, so that it lines up
+/// with the next part of the same payload.
 fn unmask(piece: &mut [u8], mask: &mut [u8; MASK_BYTES]) {
     let [a, b, c, d] = *mask;
     let wide = u64::from_ne_bytes([a, b, c, d, a, b, c, d]);
@@ -339,7 +343,7 @@ impl<'a> ReceivedBytes<'a> {
         self.at == self.bytes.len()
     }
 
-    /// Returns the payloads of all messages that were read, one after the other.
+    /// Returns the unmasked payloads of the data frames that were read from this buffer, concatenated.
     pub(super) fn into_plain(self) -> &'a [u8] {
         self.bytes.get(..self.plain).unwrap_or_default()
     }
@@ -351,8 +355,8 @@ impl<'a> ReceivedBytes<'a> {
         self.bytes.get_mut(start..self.at).unwrap_or_default()
     }
 
-    /// Reads the next bytes, at most `most`, and moves them behind the payloads that are collected at the start of the
-    /// buffer. Returns them.
+    /// Consumes up to `most` bytes of payload, and appends them to the payloads collected at the start of the buffer.
+    /// Returns the bytes at their new position.
     fn keep(&mut self, most: usize) -> &mut [u8] {
         let start = self.at;
         self.at += most.min(self.bytes.len() - start);
@@ -363,7 +367,7 @@ impl<'a> ReceivedBytes<'a> {
     }
 }
 
-/// Appends a WebSocket frame that is a whole message.
+/// Appends an unfragmented, unmasked WebSocket frame with `opcode` and `payload` to `out`.
 pub(super) fn put(opcode: Opcode, payload: &[u8], out: &mut Vec<u8>) {
     out.push(LAST | opcode as u8);
     match (u8::try_from(payload.len()), u16::try_from(payload.len())) {
@@ -380,7 +384,8 @@ pub(super) fn put(opcode: Opcode, payload: &[u8], out: &mut Vec<u8>) {
     out.extend_from_slice(payload);
 }
 
-/// Appends complete Iris frames as binary messages, each with as many frames as fit.
+/// Wraps `frames`, a sequence of complete Iris frames, in binary WebSocket messages and appends them to `out`. Each
+/// message holds as many whole Iris frames as its size limit allows.
 pub(super) fn put_messages(mut frames: &[u8], out: &mut Vec<u8>) {
     while !frames.is_empty() {
         let (message, rest) = frames.split_at(message_length(frames));
@@ -389,7 +394,8 @@ pub(super) fn put_messages(mut frames: &[u8], out: &mut Vec<u8>) {
     }
 }
 
-/// Returns the number of bytes of the first Iris frames that fit one message together.
+/// Returns the length in bytes of the longest prefix of `frames` that consists of whole Iris frames and fits one
+/// WebSocket message.
 fn message_length(frames: &[u8]) -> usize {
     const { assert!(WEBSOCKET_MESSAGE_BYTES_MAX >= HEADER_BYTES + FRAME_PAYLOAD_BYTES_MAX) };
     if frames.len() <= WEBSOCKET_MESSAGE_BYTES_MAX {

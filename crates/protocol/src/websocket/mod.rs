@@ -8,8 +8,8 @@
 //! ```
 //!
 //! - [`Upgrade`], [`UpgradeError`]: a request ([`crate::http`]) that opens a WebSocket, and the responses to it.
-//! - [`WebSocket`]: the connection after that. It has no buffers: the content of messages is unmasked in place. Iris
-//!   frames are put together and checked by [`crate::server::ServerConnection`].
+//! - [`WebSocket`]: the connection after the upgrade. It does not buffer messages, but unmasks them in place. Iris
+//!   frames are reassembled and checked by [`crate::server::ServerConnection`].
 //!
 //! No extension and no subprotocol is ever accepted, so messages are not compressed.
 
@@ -49,8 +49,9 @@ impl WebSocket {
         Self::default()
     }
 
-    /// Processes received bytes in place, and returns the payloads of the messages. These are Iris frames, of which the
-    /// first and the last may be incomplete. The caller has to check [`Self::end`] afterwards.
+    /// Decodes received bytes in place, and returns the concatenated payloads of the WebSocket messages. The payloads
+    /// are Iris frames, of which the first and the last may be incomplete. The caller has to check [`Self::end`]
+    /// afterwards, because the input may have closed the WebSocket.
     pub fn receive<'a>(&mut self, bytes: &'a mut [u8], now: Monotonic) -> &'a [u8] {
         let mut received = ReceivedBytes::new(bytes);
         while self.end.is_none() {
@@ -114,8 +115,8 @@ impl WebSocket {
         self.reader.heap_bytes() + self.pongs.capacity()
     }
 
-    /// Prepares the answer to a ping. If too many wait to be sent, keeps only the latest, as RFC 6455 section 5.5.3
-    /// allows.
+    /// Queues a pong that answers a ping with this `payload`. If too many pongs are queued, drops the older ones, as
+    /// RFC 6455 section 5.5.3 allows.
     fn pong(&mut self, payload: &[u8]) {
         let bytes = frame::HEADER_BYTES_MIN + payload.len();
         if self.pongs.len() + bytes > WEBSOCKET_PONG_BYTES_MAX {

@@ -8,7 +8,7 @@ use crate::http::{HeadError, RequestHead};
 use crate::proxy::ForwardedError;
 
 /// Text that the server appends to the client's key before it computes the hash for the response (RFC 6455 section
-/// 1.3). It proves that the server knows the WebSocket protocol.
+/// 1.3). The hash proves that the server knows the WebSocket protocol.
 const KEY_SUFFIX: &[u8] = b"258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 const KEY_BYTES: usize = 16;
 const VERSION: &[u8] = b"13";
@@ -18,27 +18,29 @@ const VERSION: &[u8] = b"13";
 pub struct Upgrade<'a> {
     pub path: &'a str,
     pub host: &'a str,
-    /// Origin of the page that sent the request, like `https://host:8443`, or `null`. `None` if it was no browser.
+    /// Value of the header `Origin`: the origin of the page that sent the request, such as `https://host:8443` or the
+    /// text `null`. `None` if the header is missing, which means that the client is not a browser.
     pub origin: Option<&'a str>,
     key: &'a [u8],
 }
 
-/// Reason why a request does not open a WebSocket. It determines the status code of the response.
+/// Reason why an HTTP request, in most cases one to open a WebSocket, is refused. It determines the status code of the
+/// response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UpgradeError {
     #[error(transparent)]
     Head(#[from] HeadError),
-    /// A proxy does not name its client in the configured way.
+    /// The header in which a trusted proxy has to report the client's address is missing or invalid.
     #[error("a proxy's request is refused: {0}")]
     Forwarded(#[from] ForwardedError),
     #[error("the origin is not text")]
     Origin,
     #[error("the key is not 16 bytes in base64")]
     Key,
-    /// The host or the origin is not allowed.
+    /// The request's `Host` or `Origin` header is not among those that the listener allows.
     #[error("pages of this origin may not connect")]
     Forbidden,
-    /// Earlier responses on the same connection are not sent yet.
+    /// The client asked for a WebSocket while responses to its earlier requests on this connection were still unsent.
     #[error("answers to earlier requests are still to be sent")]
     Pipelined,
     #[error("the method is not GET")]
@@ -50,7 +52,7 @@ pub enum UpgradeError {
 }
 
 impl<'a> Upgrade<'a> {
-    /// Reads the WebSocket headers of a request.
+    /// Validates `head` as a request to open a WebSocket, and returns its path, host, origin and key.
     ///
     /// # Errors
     /// [`UpgradeError`] if the request does not ask for a WebSocket, or is not valid.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::Random;
 
-/// File names of a simulated disk: the current ones, the durable ones, and the changes that are not durable yet, in
-/// order. Each name leads to the number of a file's contents.
+/// Directory entries of a simulated disk: the current ones (`now`), the durable ones, and the changes that are not
+/// durable yet, in order. Each entry maps a file name to an inode number.
 #[derive(Clone, Default)]
 pub(super) struct Names {
     pub(super) now: BTreeMap<String, u64>,
@@ -37,7 +37,8 @@ impl Names {
         });
     }
 
-    /// Simulates a crash: a random part of the pending changes becomes durable, and the others are lost.
+    /// Simulates a crash: a random subset of the unsynced creations, renames and removals of files takes effect, and
+    /// the others are lost.
     pub(super) fn crash(&mut self, random: &mut Random) {
         for change in std::mem::take(&mut self.pending) {
             if random.chance() {

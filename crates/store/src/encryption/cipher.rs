@@ -1,5 +1,5 @@
-//! Derives subkeys and encrypts with them. The callers (`logs.rs`, `runs.rs`, `registers.rs`, `file.rs`) supply nonces
-//! and authenticated data.
+//! Derives a separate key (a *subkey*) for each log, run, register and file from the data key, and encrypts with it.
+//! The callers (`logs.rs`, `runs.rs`, `registers.rs`, `file.rs`) supply nonces and authenticated data.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -31,22 +31,22 @@ pub(super) struct Keys {
     epoch: KeyEpoch,
 }
 
-/// Cipher with the subkey of one log, run, register or file.
+/// AES-256-GCM cipher for one log, run, register or file. Its key is derived from the data key.
 pub(super) struct Subkey {
     cipher: LessSafeKey,
     epoch: KeyEpoch,
     kind: Kind,
 }
 
-/// A cache of ciphers for the logs or runs that were used last, because deriving a subkey costs as much as decrypting a
-/// few kilobytes.
+/// A cache of the ciphers of recently used logs or runs, by id. It saves deriving their keys from the data key again,
+/// which costs as much as decrypting a few kilobytes.
 pub(super) struct Subkeys {
     keys: Arc<Keys>,
     kind: Kind,
     ready: Mutex<BTreeMap<[u8; 16], Arc<Subkey>>>,
 }
 
-/// Maximum number of ciphers in the cache. Each takes about 600 bytes.
+/// Maximum number of ciphers that a `Subkeys` cache holds. A full cache is emptied. Each cipher takes about 600 bytes.
 const SUBKEYS_MAX: usize = iris_types::limits::CIPHERS_MAX;
 
 struct KeyLength;
@@ -67,7 +67,8 @@ impl Keys {
         self.subkey(Kind::Log, &[]).map(drop).map_err(|_| KeyError::Cipher)
     }
 
-    /// Derives the cipher for one log, run, register or file. `id` is its id or name.
+    /// Derives the cipher for one log, run, register or file from the data key. `id` is the id of the log, the name of
+    /// the run or file, or the key of the register.
     pub(super) fn subkey(&self, kind: Kind, id: &[u8]) -> Result<Subkey, StoreError> {
         let mut bytes = [0; KEY_BYTES];
         let info: [&[u8]; 2] = [&[kind as u8], id];
@@ -84,7 +85,7 @@ impl Subkeys {
         Self { keys, kind, ready: Mutex::default() }
     }
 
-    /// Returns the cipher for the log or run with this id.
+    /// Returns the cipher for the log or run with this id. Derives and caches the cipher if it is not in the cache.
     pub(super) fn of(&self, id: [u8; 16]) -> Result<Arc<Subkey>, StoreError> {
         let mut ready = self.ready.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(subkey) = ready.get(&id) {
@@ -100,8 +101,11 @@ impl Subkeys {
 }
 
 impl Subkey {
-    /// Encrypts `plain`. Appends to `out` the key epoch, the unencrypted bytes `prefix`, the ciphertext and the tag.
-    /// `context` is authenticated but not stored, so the caller has to pass the same bytes to [`Self::decrypt`].
+    /// Encrypts `plain`. Appends to `out` the number of the data key (`KeyEpoch`), the unencrypted bytes `prefix`, the
+    /// ciphertext and the authentication tag.
+    ///
+    /// `context` identifies where the data is stored, for example by log and position. It is authenticated but not
+    /// stored, so the caller has to pass the same bytes to [`Self::decrypt`].
     pub(super) fn encrypt(
         &self,
         nonce: [u8; NONCE_BYTES],
@@ -126,8 +130,9 @@ impl Subkey {
         Ok(())
     }
 
-    /// Decrypts the result of [`Self::encrypt`] in place. Returns `None` if the data was changed, or was encrypted with
-    /// another key or another `context`.
+    /// Decrypts the result of [`Self::encrypt`] in place, and returns the plaintext. `prefix_bytes` is the length of
+    /// the `prefix` that was passed to `encrypt`. Returns `None` if the data was changed, or was encrypted with another
+    /// key or another `context`.
     pub(super) fn decrypt<'a>(
         &self,
         nonce: [u8; NONCE_BYTES],
@@ -145,8 +150,9 @@ impl Subkey {
         decrypted.ok().map(|plain| &*plain)
     }
 
-    /// Returns the bytes that are authenticated with the ciphertext: kind, key epoch and context. All parts of a
-    /// context except the last have a fixed length, so two different contexts never give the same bytes.
+    /// Returns the additional authenticated data for AES-GCM: the kind of data, the number of the data key, and
+    /// `context`, which identifies where the data is stored. Only the last field of a context may vary in length, so
+    /// two different contexts never give the same bytes.
     fn authenticated(&self, context: &[u8]) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(1 + EPOCH_BYTES + context.len());
         bytes.push(self.kind as u8);

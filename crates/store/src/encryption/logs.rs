@@ -1,5 +1,5 @@
-//! Encryption of commit logs. The nonce of a chunk consists of 4 bytes of the chunk's id and its position. Log id,
-//! position and chunk id are authenticated.
+//! Encryption of commit logs. The nonce of a chunk consists of the first 4 bytes of the chunk's id, followed by the
+//! chunk's position in the log. Log id, position and chunk id are authenticated.
 
 use std::sync::Arc;
 

@@ -8,7 +8,7 @@ use iris_types::{BlockRef, RunName};
 use super::cipher::{EPOCH_BYTES, Keys, Kind, NONCE_BYTES, Subkeys, TAG_BYTES};
 use crate::{NewRun, RunInfo, Runs, StoreError};
 
-/// Number of bytes by which a block grows when it is encrypted.
+/// Number of bytes by which a run block grows when it is encrypted: the data key's number and the authentication tag.
 const OVERHEAD_BYTES: u32 = (EPOCH_BYTES + TAG_BYTES) as u32;
 
 pub(super) struct EncryptedRuns {

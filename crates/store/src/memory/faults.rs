@@ -1,22 +1,24 @@
-//! Errors and doubts that a test has planned for the engine in memory.
+//! Fault injection for the engine in memory: errors and appends in doubt that a test has asked for.
 
 use std::collections::VecDeque;
 
 use crate::{Doubt, StoreError};
 
-/// Outcome of an append that is in doubt for the caller: the chunk gets into the log now, later, or not at all.
+/// Real outcome of an append that a test makes the engine report as in doubt: the chunk gets into the log now, later,
+/// or not at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DoubtOutcome {
     /// The chunk is in the log immediately.
     Written,
-    /// The chunk gets into the log later: when the log is sealed, or after the next call of
-    /// [`resolve`](crate::Logs::resolve). That call still returns [`Resolved::Open`](crate::Resolved::Open).
+    /// The chunk gets into the log with a delay. The first call of [`resolve`](crate::Logs::resolve) returns
+    /// [`Resolved::Open`](crate::Resolved::Open), and the second finds the chunk committed. Sealing the log also
+    /// commits the chunk.
     WrittenLater,
     /// The chunk gets into the log only if the caller appends it again.
     NotWritten,
 }
 
-/// A call of the engine for which a test can plan an error.
+/// A method of the engine in memory that a test can make fail, with `MemoryEngine::fail_next`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operation {
     CreateLog,
@@ -45,7 +47,8 @@ pub(super) struct Faults {
 }
 
 impl Faults {
-    /// Returns the error that a test has planned for this call, if there is one. Each planned error is returned once.
+    /// Returns the error that a test has injected for `operation` with `MemoryEngine::fail_next`, or `Ok` if there is
+    /// none. Each injected error is returned once.
     pub(super) fn check(&mut self, operation: Operation) -> Result<(), StoreError> {
         match self.failures.iter().position(|(planned, _)| *planned == operation) {
             Some(index) => Err(self.failures.remove(index).1),

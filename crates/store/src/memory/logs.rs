@@ -10,7 +10,8 @@ use crate::{Appended, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreErr
 
 pub(super) type LogMap = BTreeMap<LogId, MemoryLog>;
 
-/// A log in memory. `chunks` contains all positions up to `last`, except those that were trimmed.
+/// A commit log of the engine in memory. `chunks` has the id and bytes of each chunk by position, up to the position
+/// `last`. Trimmed chunks are removed from it.
 #[derive(Default)]
 pub(super) struct MemoryLog {
     chunks: BTreeMap<u64, (ChunkId, Vec<u8>)>,
@@ -20,7 +21,8 @@ pub(super) struct MemoryLog {
     pending: Option<Pending>,
 }
 
-/// A chunk whose append is in doubt and that is not in the log.
+/// A chunk that is not in the log because a test has made its append end in doubt. `outcome` says if it gets into the
+/// log later. `asked` is `true` once `resolve` has been called for the log.
 struct Pending {
     chunk: ChunkId,
     bytes: Vec<u8>,

@@ -40,7 +40,7 @@ fn body(at: u64) -> Vec<u8> {
     (0..length).map(|byte| (byte as u64 * 31 + at) as u8).collect()
 }
 
-/// Appends chunks at the positions `first` to `last`.
+/// Appends test chunks at the positions `first` to `last`, inclusive, and asserts that each is committed.
 fn fill(logs: &dyn Logs, log: LogId, first: u64, last: u64) {
     for at in first..=last {
         assert_eq!(logs.append(log, Position(at), chunk(at), &body(at)), Appended::Committed, "at {at}");

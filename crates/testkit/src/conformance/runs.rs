@@ -41,7 +41,7 @@ fn expect(runs: &dyn Runs, number: u8, blocks: u32) {
     }
 }
 
-/// Reads a block that must cause an error, and returns this error.
+/// Reads the block `at` and returns the error of that read. Panics if the read succeeds.
 fn get_error(runs: &dyn Runs, at: BlockRef) -> StoreError {
     runs.get(&[at]).pop().expect("a result").expect_err("an error")
 }

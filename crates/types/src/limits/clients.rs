@@ -7,56 +7,61 @@ pub const RETRY_BASE_MS: u64 = 500;
 pub const RETRY_CAP_MS: u64 = 60_000;
 /// Milliseconds that a connection has to last before the client starts again with the shortest wait between retries.
 pub const STABLE_CONNECTION_MS: u64 = 10_000;
-/// Logins that a client repeats without a delay because the server refused their time or their nonce. Further ones wait
-/// like any retry.
+/// Maximum number of logins that a client repeats without a delay because the server refused their time or their nonce.
+/// Further ones wait like any retry.
 pub const LOGIN_REPEATS_MAX: u32 = 3;
 /// Milliseconds that a request may stay unanswered although the connection works. Afterwards the client connects again.
 pub const ANSWER_MS_MAX: u64 = 60_000;
-/// Messages in a device's outbox: those that the server has not acknowledged, or whose result the application has not
-/// processed.
+/// Maximum number of messages in a device's outbox. A message counts until the server has answered it and the
+/// application has processed the result. Further messages are refused.
 pub const OUTBOX_SENDS_MAX: usize = 65_536;
-/// Bytes of message bodies in a device's outbox.
+/// Maximum total size in bytes of the message bodies in a device's outbox. Further messages are refused.
 pub const OUTBOX_BYTES_MAX: usize = 64 * 1_024 * 1_024;
-/// Bytes of the reference that an application can attach to a message, to recognise it in events.
+/// Maximum length in bytes of the `ref` that an application can attach to a message, to recognise the message in the
+/// client's events.
 pub const REFERENCE_BYTES_MAX: usize = 1_024;
-/// Requests of an application (history, conversation lists, groups) that wait for their answers. Requests to mark a
-/// conversation as read are counted apart, with the same limit.
+/// Maximum number of an application's unanswered queries, for example for history or conversation lists. Further ones
+/// are refused. Requests to mark a conversation as read are counted separately, with the same limit.
 pub const QUERIES_MAX: usize = 256;
-/// Conversations whose read marker a device still has to send to the server. It is enough for someone who reads many
-/// conversations offline.
+/// Maximum number of conversations whose read marker a device still has to send to the server. It is enough for someone
+/// who reads many conversations offline.
 pub const READ_MARKERS_MAX: usize = 1_024;
-/// Bytes of messages that a client keeps while it reads a group's history backward to find the first message that a
-/// query asks for. Above this, the newest are dropped, and read again later.
+/// Maximum size in bytes of the messages that a client buffers while it pages backward through a group's history to the
+/// first message of a query. Above this, the newest messages are dropped from the buffer, and read again later.
 pub const HISTORY_HELD_BYTES_MAX: usize = 256 * 1_024;
-/// Pairs of user and conversation that a device shows as typing at the same time.
+/// Maximum number of typing indicators, one per user and conversation, that a device shows at the same time. Further
+/// typing notices are ignored.
 pub const TYPING_SHOWN_MAX: usize = 1_024;
-/// Conversations in which a device sends typing notices at the same time.
+/// Maximum number of conversations in which a device sends typing notices at the same time.
 pub const TYPING_SENT_MAX: usize = 64;
-/// Inbox entries that the application has received but not processed. With more, the device stops acknowledging, so the
-/// server stops pushing.
+/// Maximum number of inbox entries that the application has received but not processed. With more, the device stops
+/// acknowledging, so the server stops pushing.
 pub const UNDELIVERED_ENTRIES_MAX: usize = 4_096;
 /// Milliseconds by which a device delays an acknowledgement, to combine it with others or with a request.
 pub const ACKNOWLEDGE_DELAY_MS: u64 = 100;
 /// Messages that a device sends without waiting for answers, unless configured otherwise. Further ones wait in the
 /// outbox.
 pub const CLIENT_WINDOW: usize = 256;
-/// Milliseconds after which an application may repeat a call that its own client refused because too many were waiting.
+/// Milliseconds that an application should wait before it repeats a call which the client library has refused because
+/// too many calls were waiting.
 pub const CLIENT_BUSY_RETRY_AFTER_MS: u32 = 1_000;
-/// Calls of an application that wait for the client. Further callers are blocked until there is room.
+/// Maximum number of an application's calls that are queued for the client library. Further callers wait until there is
+/// room.
 pub const CLIENT_CALLS_MAX: usize = 256;
-/// Events about connection, presence and typing that wait for the application. With more, the oldest are dropped,
-/// presence and typing first. The number is twice that of the users whose presence a connection can watch.
+/// Maximum number of events about the connection, presence and typing that wait for the application. With more, the
+/// oldest are dropped, presence and typing first. The number is twice that of the users whose presence a connection can
+/// watch.
 pub const DROPPABLE_EVENTS_MAX: usize = 512;
-/// Messages of one conversation that the full-screen terminal client keeps in memory. It requests older ones again when
-/// needed.
+/// Maximum number of messages of one conversation that the full-screen terminal client keeps in memory. It requests
+/// older ones again when needed.
 pub const SCREEN_MESSAGES_MAX: usize = 2_000;
 /// Messages in each page of history that the full-screen terminal client requests.
 pub const SCREEN_PAGE_MAX: u64 = 64;
-/// Typed lines that the full-screen terminal client remembers.
+/// Maximum number of lines in the input history of the full-screen terminal client.
 pub const SCREEN_LINES_MAX: usize = 100;
 /// Milliseconds between two updates of the screen in the full-screen terminal client.
 pub const SCREEN_DRAW_MS: u64 = 30;
-/// Bytes of database pages that a client keeps in memory.
+/// Size in bytes of the page cache of a client's local database.
 pub const CLIENT_CACHE_BYTES: usize = 8 * 1_024 * 1_024;
 /// Bytes that a client reads from its socket with one call.
 pub const CLIENT_READ_BYTES: usize = 64 * 1_024;

@@ -1,8 +1,8 @@
 //! Limits between edges and cores, in one process or over a network.
 
-/// Requests that wait between an event loop and a worker. Further ones are refused with `busy`.
+/// Maximum number of requests in the queue from an event loop to a worker. Further ones are refused with `busy`.
 pub const LINK_ITEMS_MAX: usize = 131_072;
-/// Bytes of requests that wait between an event loop and a worker.
+/// Maximum total size in bytes of the requests in the queue from an event loop to a worker.
 pub const LINK_BYTES_MAX: usize = 64 * 1_024 * 1_024;
 /// Milliseconds for which requests wait for a worker that is overloaded or starting. Afterwards they are refused.
 pub const INTAKE_PAUSE_MS_MAX: u64 = 1_000;
@@ -11,13 +11,15 @@ pub const CORE_RETRY_MS: u64 = 5;
 /// Milliseconds within which all edges are expected to register their sessions at a core that has started. The watches
 /// of a registered session are renewed only after this time, so that watched users do not appear to be offline.
 pub const REGISTRATION_MS_MAX: u64 = 1_000;
-/// Bytes of a frame between two processes. The largest are lists of vnodes, and pages of inboxes.
+/// Maximum size in bytes of a frame on a link between two processes. The largest are lists of vnodes, and pages of
+/// inboxes.
 pub const LINK_FRAME_BYTES_MAX: usize = 2 * 1_024 * 1_024;
 /// Bytes of messages that one end of a link may send before the other end has processed them.
 pub const LINK_WINDOW_BYTES: usize = 8 * 1_024 * 1_024;
-/// Bytes that one end of a link encodes at once, before it writes them.
+/// Maximum number of bytes that one end of a link encodes before it writes them to the socket.
 pub const LINK_OUTPUT_BYTES_MAX: usize = 256 * 1_024;
-/// Size in bytes from which on a link sends a message's body only once for consecutive pushes of that message.
+/// Minimum size in bytes of a message body that a link deduplicates: if consecutive pushes contain the same message,
+/// its body is sent only once.
 pub const LINK_SHARED_BODY_BYTES: usize = 256;
 /// Milliseconds between the heartbeats of a link on which nothing else is sent.
 pub const LINK_HEARTBEAT_MS: u64 = 1_000;
@@ -33,31 +35,33 @@ pub const LINK_GREETING_MS_MAX: u64 = 3_000;
 pub const LINK_RETRY_MS_MAX: u64 = 200;
 /// Milliseconds for which an edge keeps requests for a vnode without an owner. Afterwards they are refused.
 pub const HELD_REQUEST_MS_MAX: u64 = 15_000;
-/// Milliseconds without an owner of a vnode after which an edge closes the connections of the vnode's users. Without an
-/// owner, nobody could close them if their device or token is revoked.
+/// Milliseconds without an owner of a vnode after which an edge closes the connections of the vnode's users. Otherwise
+/// they would stay open even if their device or token were revoked, because only the owner reports revocations.
 pub const LINK_LOSS_MS_MAX: u64 = 20_000;
 /// Milliseconds for which a core keeps the sessions of an edge whose link is lost. If the edge comes back in time, no
 /// user appears to be offline.
 pub const LOST_EDGE_MS_MAX: u64 = 5_000;
-/// Edges that are linked to one core.
+/// Maximum number of edges that can be linked to one core at the same time.
 pub const EDGES_MAX: usize = 64;
 /// Milliseconds by which the clocks of edge and core may differ without a warning in the log.
 pub const LINK_CLOCK_SKEW_MS_MAX: u64 = 1_000;
-/// Cores to which an edge or a core has connections.
+/// Maximum number of cores to which one edge or core can be connected.
 pub const CORES_MAX: usize = 256;
-/// Bytes of a message from one core to another.
+/// Maximum size in bytes of an internal message from one core to another.
 pub const CORE_MESSAGE_BYTES_MAX: usize = 4 * 1_024 * 1_024;
-/// Bytes of messages that wait for the connection to another core. Further ones are dropped: workers repeat them.
+/// Maximum total size in bytes of the messages that are queued for sending to one other core. Further ones are dropped,
+/// and the workers send them again later.
 pub const CORE_QUEUE_BYTES_MAX: usize = 32 * 1_024 * 1_024;
-/// Bytes that one end of a link reads at once.
+/// Maximum number of bytes that one end of a link reads from its socket with one call.
 pub const LINK_READ_BYTES: usize = 64 * 1_024;
-/// TLS handshakes in flight at the listener of a core. A further one ends the oldest, so that strangers who stay silent
-/// keep nobody out.
+/// Maximum number of TLS handshakes in progress at a core's listener for other nodes. A further one aborts the oldest,
+/// so that silent connections cannot lock real nodes out.
 pub const LINK_HANDSHAKES_MAX: usize = 256;
-/// Milliseconds before the next attempt to connect, after the other end has refused the certificate or the greeting. An
-/// operator has to mend that.
+/// Milliseconds that a node waits before it connects again, after the other node has refused its certificate or its
+/// greeting. The pause is long, because only an operator can fix the cause.
 pub const LINK_REFUSED_RETRY_MS: u64 = 1_000;
-/// Milliseconds between two lines in the log of a core about connections that it has refused.
+/// Minimum time in milliseconds between two warnings that a core logs about refused connections at its listener for
+/// other nodes.
 pub const LINK_REFUSAL_LOG_MS: u64 = 10_000;
 /// Days for which the certificate of a node is valid, unless the operator asks for another time.
 pub const NODE_CERTIFICATE_DAYS: u16 = 90;

@@ -1,8 +1,9 @@
-//! Limits of the memory and the output that one user, or all connections together, can cause.
+//! Limits on the memory use and the network output that one user, or all connections together, can cause.
 
 /// Bytes of output that wait for slow clients, for all connections of a process together. Above this limit the connections
 /// with the most waiting output are closed. It is reached by 512 connections with a full push window.
 pub const ALL_OUTPUT_BYTES_MAX: usize = 128 * 1_024 * 1_024;
-/// Bytes that count as one message in a send quota. A message counts as several if the size of its body times the
-/// number of its recipients is larger. With 100 messages a minute, a user causes about 64 MiB of output a minute.
+/// Bytes of output that count as one message in a send quota. A message's output is the size of its body times the
+/// number of its recipients, so a large one counts as several. At 100 messages a minute, a user can cause about 64 MiB
+/// of output a minute.
 pub const SEND_QUOTA_UNIT_BYTES: usize = 640 * 1_024;

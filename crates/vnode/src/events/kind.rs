@@ -1,4 +1,4 @@
-//! Number of each kind of events, as stored. A number never changes its meaning.
+//! Numbers that identify the kind of each event in a stored chunk. A number never changes its meaning.
 
 pub(super) const DIRECT_MESSAGE: u8 = 1;
 pub(super) const ENTRY: u8 = 2;

@@ -70,7 +70,8 @@ pub use writer::ChunkWriter;
 pub enum Event {
     Message(MessageEvent),
     Entry(EntryEvent),
-    /// A forward for another vnode, at the next position of the stream to that vnode.
+    /// An encoded forward was appended at `position` to the stream to `destination`. `confirmed` is the position up to
+    /// which the destination has confirmed that stream.
     Forward {
         destination: VnodeId,
         position: Position,
@@ -93,13 +94,13 @@ pub enum Event {
         user: UserId,
         cursors: Bytes,
     },
-    /// Devices that a user has revoked. Committed in the same chunk as the [`Self::Devices`] from which they were
-    /// removed.
+    /// New list of the devices that a user has revoked. It is committed in the same chunk as the [`Self::Devices`]
+    /// event that removes a revoked device from the registered ones.
     RevokedDevices {
         user: UserId,
         revoked: Bytes,
     },
-    /// Title, description and settings of a group.
+    /// New title, description and settings of a group. `info` is an encoded `GroupInfo`.
     Group {
         group: ConversationId,
         info: Bytes,
@@ -110,13 +111,13 @@ pub enum Event {
         member: Bytes,
     },
     GroupEntries(GroupEntriesEvent),
-    /// State of a conversation for one user.
+    /// New read marker and flags of a user in a conversation. `row` is an encoded `UserConversation`.
     UserConversation {
         user: UserId,
         conversation: ConversationId,
         row: Bytes,
     },
-    /// Receipt markers and blocks of a direct conversation.
+    /// New receipt markers and block flags of the two members of a direct conversation, encoded as their row.
     DirectMembers {
         conversation: ConversationId,
         members: Bytes,
@@ -130,8 +131,8 @@ pub enum Event {
         user: UserId,
         sent: LastSent,
     },
-    /// The forward at `position` of the stream from `source` was applied, and appended no inbox entry. If a forward
-    /// appends entries, their event contains its position instead.
+    /// The forward at `position` of the stream from `source` was applied without appending an inbox entry. The event
+    /// only advances the stream's watermark. For other forwards, the event of the inbox entry does that.
     ForwardApplied {
         source: VnodeId,
         position: Position,
@@ -141,7 +142,7 @@ pub enum Event {
     Skipped(SkippedEvent),
 }
 
-/// A new message of a conversation.
+/// Event that appends a new message to a conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageEvent {
     pub conversation: ConversationId,
@@ -152,14 +153,15 @@ pub struct MessageEvent {
     pub body: Body,
 }
 
-/// Author of a message, and the members of a direct conversation.
+/// Author of a message, as its event stores it. For a direct conversation it names both members, and `side` says which
+/// of them is the author.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Authorship {
     Direct { lower: UserId, higher: UserId, side: Side },
     Group { author: UserId },
 }
 
-/// A new entry of an inbox.
+/// Event that appends an entry to a user's inbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EntryEvent {
     pub user: UserId,
@@ -171,7 +173,7 @@ pub struct EntryEvent {
     pub item: StoredItem,
 }
 
-/// Entries for a group message in the inboxes of one vnode.
+/// Event that appends a group message to the inboxes of its recipients in one vnode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupEntriesEvent {
     pub from: Option<(VnodeId, Position)>,
@@ -186,10 +188,11 @@ pub struct GroupEntry {
     pub recipient: Recipient,
 }
 
-/// Function that receives rows: table, window, key, value.
+/// Callback that is called with the table, time window, key and value of each row that an event writes.
 pub type RowSink<'a> = dyn FnMut(Table, Window, &[u8], &[u8]) + 'a;
 
-/// Receives the rows that an event writes: a memory table, or an adapter for a function.
+/// Destination for the rows that an event writes. It is a memory table, or an adapter that passes the rows to a
+/// callback.
 pub trait RowWriter {
     fn put(&mut self, table: Table, window: Window, key: &[u8], value: &[u8]);
 
@@ -208,7 +211,7 @@ impl RowWriter for MemTable {
     }
 }
 
-/// Adapter that passes each row to a function, with its value in one piece.
+/// `RowWriter` that passes each row to a callback. It first joins the two parts of a value from `put_shared`.
 struct WholeRows<'a, 'b>(&'a mut RowSink<'b>);
 
 impl RowWriter for WholeRows<'_, '_> {
@@ -230,9 +233,9 @@ const MESSAGE_ROWS_BYTES: usize = 600; // layout
 pub const ENTRY_ROWS_BYTES: usize = 400; // layout
 
 impl Event {
-    /// Returns the approximate memory in bytes that the event and its pushes take until the commit, for the kinds that
-    /// can take much more than their encoded size: forwards and inbox entries of group messages. Returns 0 for all
-    /// other kinds, for which the caller counts the encoded size.
+    /// Returns the approximate memory in bytes that the event and its pushes take until the commit. Only forwards and
+    /// inbox entries of group messages are estimated here. For all other events it returns 0, and the caller counts
+    /// their encoded size.
     #[must_use]
     pub fn bytes(&self) -> usize {
         match self {
@@ -258,8 +261,8 @@ impl Event {
         }
     }
 
-    /// Passes to `put` the rows that a takeover writes when it replays the event: those of [`Self::rows`], and one more
-    /// if receipts may still have to be sent.
+    /// Passes to `put` the rows that a takeover writes when it replays the event. These are the rows of [`Self::rows`],
+    /// and a row of pending work if the event may have left receipts unsent.
     pub fn replayed_rows(&self, put: &mut RowSink<'_>) {
         self.rows(&mut WholeRows(put));
         if let Some(receipts) = self.unsent_receipts() {
@@ -267,8 +270,8 @@ impl Event {
         }
     }
 
-    /// Returns the group or user whose receipts may still have to be sent after the event. A takeover stores it as
-    /// pending work, and later finds out if receipts are really missing.
+    /// Returns the group or user for which this event may have left receipts unsent. `None` if the event causes no
+    /// receipts. A takeover stores the result as pending work, and checks later if receipts are really missing.
     fn unsent_receipts(&self) -> Option<UnsentReceipts> {
         match self {
             Self::Member { group, .. } => Some(UnsentReceipts::InGroup(*group)),
@@ -331,8 +334,8 @@ impl Event {
         }
     }
 
-    /// Returns the stream position that the event changes, at the stream's source or its destination. `None` if it
-    /// changes none.
+    /// Returns the new positions of the stream that this event advances, at the stream's source or at its destination.
+    /// `None` if the event advances no stream.
     #[must_use]
     pub fn stream_progress(&self) -> Option<StreamProgress> {
         match self {

@@ -1,5 +1,5 @@
-//! Parked forwards: those to users whose rows cannot be read. They are kept until the rows can be read, and dropped if
-//! there are too many.
+//! Events for parked forwards. A forward is parked if the rows of its recipient cannot be read. It is kept until they
+//! can be read, or dropped if too many forwards are parked.
 
 use bytes::{BufMut, Bytes};
 use iris_tables::{Table, Window};
@@ -11,7 +11,8 @@ use crate::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 use crate::forward::Forward;
 use crate::rows::{self, ConversationListRow, DUE, ListRowKind, PendingWork};
 
-/// Event that parks a forward: it is stored for each of its recipients, because their rows cannot be read now.
+/// Event that parks a forward whose recipients' rows cannot be read now. A copy is stored for each recipient, to be
+/// delivered later.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParkedEvent {
     pub source: VnodeId,
@@ -29,11 +30,12 @@ pub struct UnparkedEvent {
     pub dropped: Option<Dropped>,
 }
 
-/// Remains of a parked forward that was dropped because too many were parked. Of a message, the row in the user's
-/// conversation list is kept. Of any other forward, nothing is kept.
+/// The data that is kept when a parked forward is dropped because too many are parked. For a message, this is the row
+/// in the user's conversation list. For any other forward, nothing is kept.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dropped {
-    /// A message. It stays in the conversation, and the user's conversation list shows it.
+    /// The dropped forward was a message. The user gets no inbox entry for it, but finds it in the conversation list
+    /// and the history.
     Message {
         conversation: ConversationId,
         /// The message's row in the user's conversation list.

@@ -36,7 +36,8 @@ impl ChunkReader {
         }
     }
 
-    /// Returns the next event with its vnode and epoch. `None` at the end of the chunk.
+    /// Returns the next event, with its vnode and that vnode's epoch (without the generation). `None` at the end of the
+    /// chunk.
     ///
     /// # Errors
     /// [`Malformed`].
@@ -108,8 +109,8 @@ impl ChunkReader {
     }
 }
 
-/// Reads an event that can be decoded without the message event before it in the chunk. Most such events contain the
-/// value of one row.
+/// Decodes the `fields` of an event whose kind does not refer to an earlier message in the chunk. Most such events
+/// contain the value of one row.
 fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
     Ok(match kind {
         kind::DEVICES => Event::Devices { user: fields.user()?, devices: fields.rest() },
@@ -161,8 +162,8 @@ fn read_source(fields: &mut Reader) -> Result<Option<(VnodeId, Position)>, Malfo
     Ok(if fields.flag()? { Some((fields.vnode()?, fields.position()?)) } else { None })
 }
 
-/// Reads an event that appends the direct message `event` to the inbox of one of its two members. `fields` contain only
-/// what the message does not.
+/// Decodes the event that appends a direct message to the inbox of one of its two members. `event` is the message,
+/// which precedes it in the chunk. `fields` has only the rest, such as the entry's offset.
 fn read_entry(mut fields: Reader, event: &MessageEvent) -> Result<EntryEvent, Malformed> {
     let Authorship::Direct { lower, higher, side } = &event.authorship else {
         return Err(Malformed("an entry of a direct message"));

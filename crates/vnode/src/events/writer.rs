@@ -14,9 +14,8 @@ use crate::conversation::Side;
 use crate::entry_body::{EntryBody, StoredMessage};
 use crate::{item, rows};
 
-/// Flag that marks an inbox entry which has only a reference to the message's body, not a copy. It is added to the
-/// first byte of the entry's event, which is the [`Side`] of the inbox's owner. Only events for the direct message that
-/// was written last in the chunk have this byte.
+/// Flag in the first byte of an `ENTRY_OF_MESSAGE` event. It says that the inbox entry has a reference to the message's
+/// body instead of a copy. The rest of that byte is the [`Side`] of the inbox's owner.
 pub(super) const REFERS: u8 = 2;
 /// Version of the layout of chunks.
 pub(super) const VERSION: u8 = 2;
@@ -32,7 +31,8 @@ const NUMBERS_STEP: usize = 256; // layout
 #[derive(Debug)]
 pub struct ChunkWriter {
     bytes: Vec<u8>,
-    /// Vnodes with events in this chunk. Events name a vnode by its number in this list, which begins with 1.
+    /// Vnodes with events in this chunk, with their epochs. To save space, an event names its vnode by its place in
+    /// this list, counted from 1.
     vnodes: Vec<(VnodeId, Epoch)>,
     /// For each vnode id, the number of the vnode in `vnodes`, or 0 if the chunk has no event of that vnode.
     numbers: Vec<u16>,
@@ -61,7 +61,7 @@ impl Default for ChunkWriter {
 }
 
 impl ChunkWriter {
-    /// Returns an empty chunk with room for `bytes` bytes.
+    /// Returns a writer for a new chunk, with a buffer of `bytes` bytes.
     #[must_use]
     pub fn with_capacity(bytes: usize) -> Self {
         let mut bytes = Vec::with_capacity(bytes);
@@ -233,8 +233,8 @@ impl ChunkWriter {
         kind::ENTRY
     }
 
-    /// Returns the [`Side`] of the inbox's owner if the entry is for the direct message that was written last. `None`
-    /// for other entries.
+    /// Returns the [`Side`] of the inbox's owner if the entry is for the last message in the chunk, and that is a
+    /// direct message. The entry can then be encoded without repeating the message. Otherwise returns `None`.
     fn side_of(&self, event: &EntryEvent, message: &StoredMessage) -> Option<Side> {
         let last = self.message.as_ref().filter(|last| last.is(message))?;
         let (other, side) = last.other.as_ref()?;
@@ -289,8 +289,8 @@ impl ChunkWriter {
         kind::USER_CONVERSATION
     }
 
-    /// Writes a forward. If it ends with the body of the chunk's last message, the body is left out. Otherwise the body
-    /// of a group message would be in the chunk once for each vnode with members.
+    /// Writes a forward's event and returns its kind. If the forward ends with the body of the chunk's last message, a
+    /// long body is left out. This avoids one copy of a group message for each vnode with members.
     fn put_forward(
         &mut self,
         destination: VnodeId,

@@ -15,8 +15,8 @@ use crate::page::Row;
 /// author's [`Side`], and no name follows.
 const MEMBER: u8 = 2;
 
-/// Kinds of rows that store the state of a conversation. A group has one `Member` row and one `LastSent` row for each
-/// member, and one row of each other kind.
+/// Kinds of rows that store the state of a conversation. The number follows the conversation's id in the row's key.
+/// `Member` and `LastSent` rows exist per user of a group, the others at most once per conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Part {
     Head = 1,
@@ -47,7 +47,7 @@ pub fn put_message_value(
     bytes.put_slice(body.bytes());
 }
 
-/// Writes a message row without the bytes of the message body, which have to follow.
+/// Writes the value of a message's row, except for the bytes of the body. The caller has to append those.
 pub fn put_message_without_body(
     bytes: &mut Vec<u8>,
     author: &Author,
@@ -96,7 +96,8 @@ impl MessageRow {
     }
 }
 
-/// Reads a message. `names` are the lower and the higher member of a direct conversation, `None` for a group.
+/// Decodes a message's row as an entry of the history. `names` are the two members of a direct conversation in sorted
+/// order, and `None` for a group.
 ///
 /// # Errors
 /// [`Malformed`].
@@ -134,7 +135,7 @@ pub fn put_message_id_key(bytes: &mut Vec<u8>, id: MessageId, conversation: Conv
     bytes.put_slice(&conversation.0[..8]);
 }
 
-/// Returns the message id in a key.
+/// Returns the message id in a key of the table MessageIds. `None` if the key is malformed.
 #[must_use]
 pub fn split_message_id_key(key: &[u8]) -> Option<MessageId> {
     MessageId::from_bytes(*key.first_chunk::<16>()?).ok()
@@ -238,9 +239,9 @@ pub fn conversation_range(conversation: ConversationId) -> Range<Bytes> {
     Bytes::copy_from_slice(&conversation.0)..end
 }
 
-/// Reads the members and the last seq of a conversation from all its rows, ascending by key. `names` are the lower and
-/// the higher member of a direct conversation, `None` for a group. They are compared with the stored ones, because the
-/// id of a direct conversation is only a hash of them.
+/// Decodes the members and the last seq of a conversation from its rows in the table Conversations, ascending by key.
+/// `names` are the two members of a direct conversation in sorted order, and `None` for a group. They are compared with
+/// the stored names, to detect a collision of conversation ids.
 ///
 /// # Errors
 /// [`Malformed`].

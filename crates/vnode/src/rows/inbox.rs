@@ -30,7 +30,7 @@ pub fn put_inbox_key(bytes: &mut Vec<u8>, user: &UserId, offset: Offset) {
     bytes.put_u64(offset.0);
 }
 
-/// Returns the user's name and the offset in a key.
+/// Returns the user's name and the offset in a key of the table Inbox. `None` if the key is malformed.
 #[must_use]
 pub fn split_inbox_key(key: &[u8]) -> Option<(&[u8], Offset)> {
     let (front, offset) = key.split_last_chunk::<8>()?;
@@ -45,7 +45,7 @@ pub struct StoredEntry {
     pub item: StoredItem,
 }
 
-/// Reads an entry from the inbox of `owner`. The value is an item: [`crate::item`].
+/// Decodes a row of the table Inbox that belongs to the user `owner`. For the layout of its value see [`crate::item`].
 ///
 /// # Errors
 /// [`Malformed`].
@@ -54,8 +54,9 @@ pub fn read_inbox(key: &[u8], value: Bytes, owner: &UserId) -> Result<StoredEntr
     Ok(StoredEntry { offset, item: item::decode(value, owner)? })
 }
 
-/// Row of the conversation list about the last message of a conversation. Each new message replaces the row without
-/// reading it. So the state that the user changes is in a row of its own ([`UserConversation`]).
+/// Row of a user's conversation list that describes the last message of one conversation. Each new message overwrites
+/// it without reading it first. The user's read marker and flags are therefore in a separate row
+/// ([`UserConversation`]).
 ///
 /// Layout: seq, membership (1 byte, plus 128 if the row has no preview), title, time of the message. If the row
 /// contains a preview, it follows: author (empty: the other user of a direct conversation), kind (1 byte), length,
@@ -68,8 +69,8 @@ pub struct ConversationListRow {
     pub message: LastMessage,
 }
 
-/// The last message in a row of the conversation list: a preview if the inbox entries of the message contain copies of
-/// its body, and otherwise a reference. So the previews of a message take no more space than these copies.
+/// The last message of a conversation, as a row of the conversation list stores it. The row has a preview if the
+/// message's inbox entries have copies of the body. Otherwise it only refers to the message, to save space.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LastMessage {
     Preview(Preview),
@@ -166,7 +167,8 @@ pub fn put_list_key(bytes: &mut Vec<u8>, user: &UserId, conversation: Conversati
     bytes.put_u8(part as u8);
 }
 
-/// Returns the user's name, the conversation and the kind of row in a key.
+/// Returns the user's name, the conversation and the kind of row in a key of the table ConversationLists. `None` if the
+/// key is malformed.
 #[must_use]
 pub fn split_list_key(key: &[u8]) -> Option<(&[u8], ConversationId, ListRowKind)> {
     let (user, row) = split_user_key(key)?;
@@ -210,7 +212,8 @@ pub fn read_list_item(
     Ok((listed, state))
 }
 
-/// Returns the range of keys of a user's conversation list. With `after` it begins behind that conversation.
+/// Returns the range of keys of a user's conversation list. If `after` is given, the range begins after that
+/// conversation.
 #[must_use]
 pub fn list_keys(user: &UserId, after: Option<ConversationId>) -> Range<Bytes> {
     let start = build(user.as_bytes().len() + 18, |bytes| {

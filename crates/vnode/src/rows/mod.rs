@@ -25,7 +25,7 @@
 //! | ConversationLists | user, 0, conversation 16, 0         | [`ConversationListRow`] |
 //! | ConversationLists | user, 0, conversation 16, 1         | [`crate::UserConversation`]; none before the user writes, reads or sets a flag |
 //!
-//! The rows of a user that a login needs are one range.
+//! All rows that a login needs of a user are in one range of keys, so one scan loads them.
 //!
 //! An author is the side (1) of a direct conversation, 0 or 1, or 2 and a name. Keys of message ids
 //! begin with a time, so a new id is outside of the key range of every older run. An empty value in the table Pending
@@ -66,14 +66,14 @@ impl RowBuffer {
         Self { bytes: Vec::with_capacity(ROOM_BYTES + body_bytes), key_bytes: 0 }
     }
 
-    /// Starts a row. `write` appends the key.
+    /// Starts a new row and discards the previous one. `write` has to append the row's key to the buffer.
     pub fn key(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
         self.bytes.clear();
         write(&mut self.bytes);
         self.key_bytes = self.bytes.len();
     }
 
-    /// Appends to the value of the row.
+    /// Appends the bytes that `write` produces to the value of the current row. Call `key` first.
     pub fn value(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
         write(&mut self.bytes);
     }

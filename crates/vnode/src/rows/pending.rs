@@ -13,8 +13,8 @@ const PARKED: u8 = 3;
 const DROPPED: u8 = 4;
 const OWED_BY_USER: u8 = 5;
 
-/// Value of a row of pending work whose key describes the work completely. It is not empty, because an empty value
-/// means that the work is done.
+/// Placeholder value for a row of pending work that needs no data besides its key. It marks the work as not done,
+/// because an empty value means that the work is done.
 pub const DUE: &[u8] = &[1];
 
 /// A piece of a vnode's pending work. Each is the key of a row in the table Pending.
@@ -34,9 +34,10 @@ pub enum PendingWork {
 /// Receipts that still have to be sent to authors: those of a group, or those for entries that a user has acknowledged.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum UnsentReceipts {
-    /// Receipts to the authors of a group.
+    /// Receipts for the members who have written in this group.
     InGroup(ConversationId),
-    /// Receipts from a user to the authors of acknowledged messages.
+    /// Delivery receipts for the inbox entries that this user has acknowledged, to be sent to the authors of the
+    /// messages.
     ByUser(UserId),
 }
 

@@ -11,14 +11,14 @@ use crate::devices::Cursors;
 use crate::page::Row;
 use crate::{Devices, RevokedDevices, UserState, settings};
 
-/// Number of rows that [`read_user`] needs at most.
+/// Maximum number of rows that store the state of one user, which [`read_user`] decodes.
 pub const USER_ROWS_MAX: usize = 6; // layout
 
-/// First number that is reserved for future kinds of a user's rows which a login does not read. Such numbers end the
-/// keys of the rows, and all in `UserPart` are lower.
+/// Lowest number that is reserved for future kinds of a user's rows which a login does not need. The key of a user's
+/// row ends with the number of its kind (`UserPart`), and a login reads only the kinds below this number.
 const OTHER_PARTS: u8 = 64; // layout
 
-/// Parts of a user's state. Each is one row.
+/// Kinds of rows that store the state of a user. The number is the last byte of the row's key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum UserPart {
     Devices = 2,
@@ -136,7 +136,8 @@ pub fn settings_key(user: &UserId) -> Bytes {
     user_key(user.as_bytes(), UserPart::Settings)
 }
 
-/// Returns the user's name if `key` is that of a row with the last offset of an inbox.
+/// Returns the user's name if `key` belongs to the row that stores the last offset of that user's inbox. `None` for any
+/// other key.
 #[must_use]
 pub fn split_last_offset_key(key: &[u8]) -> Option<&[u8]> {
     let (user, part) = split_user_key(key)?;
@@ -171,7 +172,7 @@ pub(super) fn put_user_key(bytes: &mut Vec<u8>, user: &[u8], part: UserPart) {
     bytes.put_u8(part as u8);
 }
 
-/// Writes the start of all keys that begin with this user's name.
+/// Writes the prefix that all keys of a user's rows share: the name and a zero byte.
 pub(super) fn put_name_key(bytes: &mut Vec<u8>, user: &[u8]) {
     bytes.put_slice(user);
     bytes.put_u8(0);

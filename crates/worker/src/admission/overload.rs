@@ -29,8 +29,8 @@ impl Context {
         is_busy.then_some(Refusal::after(ErrorCode::Busy, iris_types::limits::BUSY_RETRY_AFTER_MS))
     }
 
-    /// Returns the reason to refuse a message: the disk is full, too much data is in memory, or too many requests wait.
-    /// `None` if the message is accepted. This is the only place that refuses messages for overload.
+    /// Returns the reason to refuse a message before it is queued: the disk is full, too much data is in memory, or too
+    /// many requests wait. Returns `None` if the worker is not overloaded.
     pub(crate) fn overload_refusal(&self) -> Option<Refusal> {
         if self.read_only || self.is_full {
             return Some(Refusal::after(ErrorCode::StorageFull, STORAGE_FULL_RETRY_MS));
@@ -40,7 +40,8 @@ impl Context {
     }
 
     /// Returns `true` if messages are refused with `busy`, because too many changes wait for a commit or a flush. The
-    /// driver may hold requests back instead, until this returns `false`.
+    /// driver may hold requests back until this returns `false`. Returns `false` while the disk is full, because
+    /// waiting would not help then.
     #[must_use]
     pub(crate) fn is_overloaded(&self) -> bool {
         let limits = &self.config.limits;

@@ -1,6 +1,6 @@
-//! Memory for the rows that decisions create. A message to a large group creates rows for each member, so a few of them
-//! may exceed the memory of a worker. They wait in the queue of their conversation for a flush, while other
-//! conversations continue.
+//! Limits the memory that the rows of new messages take. A message to a large group creates rows for each member, so a
+//! few such messages could exhaust a worker's memory. They therefore wait in their conversation's queue until a flush
+//! has freed enough, while other conversations continue.
 
 use iris_types::limits::{FREE_MEMORY_DIVISOR, WAITING_BYTES_MAX};
 use iris_vnode::EntryBody;
@@ -43,18 +43,18 @@ pub(crate) fn row_bytes_of_next(vnodes: &mut Vnodes, cx: &mut Context, slot: Con
     body.bytes().len() + members * (ENTRY_ROWS_BYTES + entry.stored_bytes())
 }
 
-/// Returns `true` if another command may be queued for a conversation. If the conversation waits for memory, which can
-/// take long, it is allowed only while the waiting commands of all conversations take less than half of their limit in
-/// bytes. The other half is kept for conversations that do not wait for memory.
+/// Returns `true` if another command may be queued for a conversation. Returns `false` only if the conversation waits
+/// for room in the memory tables, and the bodies in all queues take at least half of their limit in bytes. This keeps
+/// the other half for conversations that can make progress.
 pub(crate) fn may_queue(vnodes: &Vnodes, cx: &Context, slot: ConversationRef) -> bool {
     let awaits_room = vnodes.conversations.get(slot).is_some_and(|state| state.awaits_room);
     !awaits_room || cx.loading.waiting_bytes < WAITING_BYTES_MAX / 2
 }
 
 impl Context {
-    /// Returns `true` if there is memory for a decision that creates `bytes` of rows. The more it creates, the more
-    /// memory has to be free, so that large decisions wait first. The required amount has an upper limit, so that every
-    /// decision is made in the end.
+    /// Returns `true` if the memory tables have room for a decision that creates `bytes` of rows. Small decisions
+    /// always pass. Larger ones need a multiple of their size to be free, so that the largest wait first. The required
+    /// amount is capped, so that even the largest decision passes after a flush.
     pub(crate) fn has_room_for(&self, bytes: usize) -> bool {
         let max = self.config.limits.dirty_bytes_max;
         let free = max.saturating_sub(self.held_bytes());

@@ -1,6 +1,6 @@
-//! Send quotas: the number of messages that a user may send, counted in the user's state over all devices and
-//! conversations. A worker that holds a conversation but not its author asks the author's worker for permits in
-//! advance.
+//! Send quotas, which limit the rate of a user's messages over all devices and conversations. The worker that owns the
+//! user keeps the quota. A worker that owns a conversation but not the author of a message asks the author's worker for
+//! permits in advance.
 
 use std::collections::BTreeSet;
 
@@ -13,12 +13,12 @@ use crate::memory::refs::{ConversationKey, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Task;
 
-/// Greatest number of users of other workers for whom this worker keeps permits. A permit allows one message. Above the
-/// limit, users without waiting messages are removed. Their unused permits are lost, so these users may send fewer
-/// messages for a short time.
+/// Greatest number of other workers' users for whom this worker keeps permits. At the limit, it forgets all such users
+/// who have no message waiting for a permit. Their unused permits are lost, so these users may send fewer messages for
+/// a short time.
 const LEASES_MAX: usize = iris_types::limits::SEND_QUOTA_GRANTS_MAX;
 
-/// Result of the check of a user's quota.
+/// Result of checking a user's send quota for one message.
 pub(crate) enum QuotaDecision {
     Granted,
     /// The author belongs to another worker, which was asked how many messages the author may send. The message waits
@@ -27,7 +27,9 @@ pub(crate) enum QuotaDecision {
     Refused(Refusal),
 }
 
-/// Checks if `user` may send a message in a conversation. The quota does not change until [`consume_quota`].
+/// Checks if the send quota of `user` allows one more message. If another worker has to be asked first, returns
+/// `Waiting`, and the conversation `key` is resumed when the answer arrives. The quota is not reduced until
+/// [`consume_quota`] is called.
 pub(crate) fn permit(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -63,8 +65,8 @@ pub(crate) fn consume_quota(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId
     }
 }
 
-/// Tells the worker `reply_to` how many messages the user may send in its conversations, and subtracts them from the
-/// user's quota. Runs on the user's worker.
+/// Takes a batch of permits from the send quota of the user in `slot`, and sends them to the worker `reply_to`. If the
+/// quota is used up, tells that worker how long the user has to wait.
 pub(crate) fn grant_permits(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -81,8 +83,8 @@ pub(crate) fn grant_permits(
     cx.send_ephemeral_to(reply_to, Ephemeral::Permits { user, granted, retry_after_ms });
 }
 
-/// Records how many messages a user of another worker may send here, as that worker has answered, and continues the
-/// conversations that wait for the answer.
+/// Handles the answer to a request for permits: adds `granted` permits for `user`, and resumes the conversations that
+/// waited for them. If none were granted, the user's messages are refused for `retry_after_ms` milliseconds.
 pub(crate) fn permits_granted(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -104,8 +106,7 @@ pub(crate) fn permits_granted(
     }
 }
 
-/// Repeats the unanswered requests for permits of the users of the vnodes `moved`, because these vnodes have new
-/// owners.
+/// Repeats the unanswered requests for permits that were sent to the vnodes in `moved`, which have new owners now.
 pub(crate) fn ask_new_owners(cx: &mut Context, moved: &BTreeSet<VnodeId>) {
     let is_open =
         |(at, user): &&(_, UserId)| cx.send_quotas.leases.get(user).is_some_and(|one| one.asked == Some(*at));
@@ -153,7 +154,7 @@ impl Context {
         }
     }
 
-    /// Asks again how many messages users of other workers may send, if no answer has arrived in time.
+    /// Repeats the requests for permits that got no answer in time, if messages still wait for those permits.
     pub(crate) fn ask_permits_again(&mut self) {
         while self.send_quotas.deadline().is_some_and(|at| at <= self.mono)
             && let Some((at, user)) = self.send_quotas.asked.pop_front()

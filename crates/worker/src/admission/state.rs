@@ -25,8 +25,8 @@ impl Room {
 #[derive(Debug, Default)]
 pub(crate) struct SendQuotas {
     pub(super) leases: Map<UserId, QuotaGrant>,
-    /// Users about whose quota another worker was asked, with the time, oldest first. It is asked again if the answer
-    /// is lost.
+    /// Requests for permits that this worker has sent, oldest first: the time of each, and the user it is about. A
+    /// request without a timely answer is repeated.
     pub(super) asked: VecDeque<(Monotonic, UserId)>,
 }
 
@@ -42,10 +42,10 @@ pub(super) struct QuotaGrant {
     /// Debt in permits: a large message counts as several, and may take more than were left. It is subtracted from the
     /// next permits that are granted.
     pub(super) owed: u32,
-    /// Time at which the user's worker was asked how many more messages the user may send. `None` means that no answer
-    /// is expected.
+    /// Time at which the user's worker was asked for more permits. `None` if no such request is waiting for its answer.
     pub(super) asked: Option<Monotonic>,
-    /// Time until which the user may send no message, as the user's worker has answered.
+    /// Time until which the user's messages are refused, because the user's worker has reported that the send quota is
+    /// used up.
     pub(super) refused_until: Monotonic,
     pub(super) waiting: Vec<ConversationKey>,
 }

@@ -96,9 +96,9 @@ fn enqueue(
     }
 }
 
-/// Loads the users whom a queued command needs. Returns `true` if they are in memory already. If not, the commands of
-/// the conversation continue once they are loaded. A message to a group needs only its author, because the other
-/// members may receive their entries later.
+/// Starts to load the users that the command at index `place` of a conversation's queue needs. Returns `true` if they
+/// are all loaded already; otherwise the queue is resumed when they are. A command for a group needs only its author,
+/// because the other members can get their inbox entries later by forwards.
 pub(crate) fn load_members(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -140,7 +140,8 @@ pub(crate) fn load_members(
     all
 }
 
-/// Looks up the accepted message that has the same id as a queued command. If there is one, the command is a retry.
+/// Checks if the command at index `place` of a conversation's queue is a retry, by looking up its id among the
+/// committed messages. Returns that message if there is one, or `Waiting` if runs have to be read first.
 pub(crate) fn find_accepted(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -172,7 +173,8 @@ pub(crate) fn find_accepted(
     }
 }
 
-/// Finds out if the message that a queued one names as its predecessor is stored. The result is also `false` if no
+/// Looks up the message that the command at index `place` of a conversation's queue names as its predecessor. The
+/// result is `true` if the same author has a committed message with that id. It is `false` if not, and also if no
 /// look-up is needed: there is no predecessor, or the conversation in memory is enough for the decision.
 pub(crate) fn find_previous(
     vnodes: &mut Vnodes,
@@ -205,8 +207,9 @@ pub(crate) fn find_previous(
     }
 }
 
-/// Starts to read a message from runs by its id. This is the id of a queued command or, if `is_previous`, that of the
-/// message that the client sent before it.
+/// Starts to read the message with `id` from runs, for the command at index `place` of a conversation's queue.
+/// `is_previous` is `false` if `id` is the command's own id, and `true` if it is that of the message that the client
+/// sent before.
 fn read_id(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -233,8 +236,9 @@ fn read_id(
     push_read(vnodes, cx, vnode, ReadWhat::MessageWithId { id, conversation }, target);
 }
 
-/// Returns `true` if `author` sent the message that is stored in the rows `id` and `message`. Also returns `true` if
-/// these rows are damaged, so that the author's next message is not refused because the one before it is missing.
+/// Returns `true` if `author` wrote the message whose rows are `id` (from the table MessageIds) and `message` (from the
+/// table Messages). Also returns `true` if these rows are damaged, so that the author's next message is not refused for
+/// a missing predecessor.
 pub(crate) fn is_own_message(author: &Author, id: Option<Bytes>, message: Option<Bytes>) -> bool {
     match decode_accepted(id, message) {
         LookupResult::Known(accepted) => accepted.is_some_and(|accepted| accepted.message.author == *author),

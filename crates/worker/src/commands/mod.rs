@@ -20,15 +20,15 @@ use crate::config::WorkerIndex;
 use crate::ephemeral::{PresenceQueryItem, WatchPresence};
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
 
-/// A user's request for the presence of another user. The vnode of the asking user checks it, and then sends it to the
-/// vnode of the other user.
+/// A user's request for the presence of the user `watched`. The asking user's vnode checks the request, and then passes
+/// it to the vnode of `watched`. `lookup` identifies a one-time query, and is `None` for a watch.
 #[derive(Debug)]
 pub(crate) struct PresenceRequest {
     pub(crate) watched: PresenceTarget,
     pub(crate) lookup: Option<PresenceQueryItem>,
 }
 
-/// Author of a request, with the connection and request id to which the answer is sent.
+/// The user and device that made a request, with the connection and request id to which the answer is sent.
 #[derive(Clone, Debug)]
 pub(crate) struct Caller {
     pub(crate) session: ConnectionId,
@@ -38,18 +38,18 @@ pub(crate) struct Caller {
     pub(crate) arrived: Monotonic,
 }
 
-/// Work that continues when a user, or a row of that user, is loaded.
+/// Work that is suspended until a user or a user conversation is loaded.
 #[derive(Debug)]
 pub(crate) enum Waiter {
-    /// Queued commands of a conversation.
+    /// The queued commands of this conversation wait to be decided.
     Conversation(ConversationKey),
-    /// Forwards of a stream that wait at `destination`.
+    /// The forwards that have arrived at `destination` from `source` wait to be applied.
     Stream {
         source: VnodeId,
         destination: VnodeId,
     },
     Command(Box<UserCommand>),
-    /// Parked forwards that need these rows.
+    /// The forwards that were parked because these rows could not be read wait to be delivered.
     Parked(Box<NeededRows>),
 }
 
@@ -86,11 +86,11 @@ pub(crate) enum UserCommand {
         id: AdminId,
         command: AdminCommand,
     },
-    /// Requests the presence of another user for this user.
+    /// Asks another user's vnode for that user's presence, on behalf of this user.
     AskPresence(PresenceRequest),
-    /// Answers a request for this user's presence.
+    /// Answers another user's request for this user's presence.
     ShowPresence(WatchPresence),
-    /// Tells the worker `reply_to` how many messages the user may send in conversations of that worker.
+    /// Grants permits from this user's send quota to the worker `reply_to`, which has asked for them.
     Permits {
         reply_to: WorkerIndex,
     },
@@ -103,7 +103,8 @@ impl UserCommand {
     }
 }
 
-/// A command that waits until the commands before it are decided and its state is loaded.
+/// A command in the queue of a conversation. It is decided after the commands before it, once the state that it needs
+/// is loaded.
 #[derive(Debug)]
 pub(crate) struct QueuedCommand {
     pub(crate) number: u64,
@@ -112,10 +113,11 @@ pub(crate) struct QueuedCommand {
     pub(crate) command: ConversationCommand,
     /// Look-up of the command's id among committed messages, which finds out if the command is a retry.
     pub(crate) own_id: LookupState<Option<Box<AcceptedMessage>>>,
-    /// Look-up of the id of the message that the client sent before this one, if the command names it. `true` means
-    /// that such a message was accepted.
+    /// Look-up of the message that the command names as its predecessor: the one that the client sent before. The
+    /// result is `true` if the same author has a committed message with that id.
     pub(crate) previous_id: LookupState<bool>,
-    /// Users who stay in memory until the command is decided. `None` until the command has to wait.
+    /// Users who are protected from eviction until the command is decided. `None` until the command is first in the
+    /// queue and has to wait.
     pub(crate) pinned: Option<Vec<UserRef>>,
 }
 
@@ -134,7 +136,8 @@ pub(crate) enum ConversationCommand {
 }
 
 impl ConversationCommand {
-    /// Returns the name of the request that this command is made of, as `Request::name` does.
+    /// Returns the name of the kind of request from which this command was made, such as `send_message`. It equals
+    /// `Request::name`.
     pub(crate) const fn name(&self) -> &'static str {
         match self {
             Self::Send(_) => "send_message",
@@ -157,8 +160,8 @@ impl ConversationCommand {
         }
     }
 
-    /// Returns the id by which a retry of the command is recognised. `None` for commands that change nothing, and for
-    /// blocks.
+    /// Returns the message id by which a retry of the command is recognised. `None` for commands that only read, and
+    /// for a command that blocks or unblocks a user.
     pub(crate) const fn id(&self) -> Option<MessageId> {
         match self {
             Self::Send(send) => Some(send.id),
@@ -178,8 +181,8 @@ impl ConversationCommand {
 }
 
 impl QueuedCommand {
-    /// Returns the size in bytes of the message body that the command sends, plus that of the accepted message with the
-    /// same id, if one was found.
+    /// Returns the bytes of message bodies that this command holds in memory: the body that it sends and, if the
+    /// command is a retry, the body of the stored message with the same id.
     pub(crate) fn bytes(&self) -> usize {
         let sent =
             if let ConversationCommand::Send(send) = &self.command { send.body.bytes().len() } else { 0 };
@@ -190,8 +193,8 @@ impl QueuedCommand {
         sent + accepted
     }
 
-    /// Returns the caller and the users whom the command names. They may get an inbox entry even if they are not
-    /// members of the conversation.
+    /// Returns the caller, and the users whom the command adds to a group, invites, removes or gives a role. These may
+    /// get an inbox entry even if they are not members of the conversation.
     pub(crate) fn affected_users(&self) -> impl Iterator<Item = &UserId> {
         let named: &[UserId] = match &self.command {
             ConversationCommand::Create(create) => &create.members,
@@ -208,13 +211,13 @@ impl QueuedCommand {
     }
 }
 
-/// State of the look-up of a message id.
+/// Progress of a read that searches the runs for a message id, to find out if a message with that id was accepted.
 #[derive(Clone, Debug)]
 pub(crate) enum LookupState<T> {
     Unasked,
     Asked,
-    /// Result of a read. `runs_version` is the version of the vnode's runs that were read. If the runs have changed
-    /// since, the id is looked up again.
+    /// The read has finished with the result `found`. `runs_version` is the version that the vnode's runs had when the
+    /// read began. If they have changed since, the id is looked up again.
     Answered {
         found: T,
         runs_version: u64,
@@ -222,7 +225,7 @@ pub(crate) enum LookupState<T> {
     Failed(ErrorCode),
 }
 
-/// Result of the look-up of a message id.
+/// Result of a search for a committed message by its id: known, still waiting for a read of runs, or failed.
 pub(crate) enum LookupResult<T> {
     Known(T),
     Waiting,

@@ -29,7 +29,7 @@ use crate::requests::read_roster::run_read_roster;
 use crate::requests::send_message::decide_send;
 use crate::tasks::Task;
 
-/// Result of the check if a command can be decided.
+/// Result of checking the first command in a conversation's queue: it can be decided now, has to wait, or is refused.
 enum Readiness {
     Ready(DedupLookup),
     Waiting,
@@ -91,9 +91,9 @@ fn run_conversation_command(
     }
 }
 
-/// Handles a failed read of the rows of one member of a conversation. That member's queued commands are refused. Direct
-/// messages to the member are refused as well while the error may be temporary. Once the rows count as unreadable, such
-/// messages are sent as forwards, which wait until the rows can be read.
+/// Handles a failed read of `needed`, the rows of one member of a conversation. Refuses that member's queued changes
+/// with `code`. Direct messages to the member are refused too, as long as the error may be temporary. Once the rows
+/// count as unreadable, such messages are accepted and sent as forwards, which are parked.
 pub(crate) fn member_failed(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -171,8 +171,9 @@ fn check_quota(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> 
     }
 }
 
-/// Stores the result of the look-up of a message id in the queued command that needs it, and lets the conversation's
-/// commands continue.
+/// Handles the result of a read that searched the runs for a message id. Stores it in the queued command with `number`,
+/// and resumes the conversation's queue. `is_previous` is `true` if the id is that of the command's predecessor, and
+/// not its own.
 pub(crate) fn dedup_read(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -213,7 +214,8 @@ pub(crate) fn dedup_read(
     cx.tasks.push_back(Task::RunCommands(slot));
 }
 
-/// Runs the commands that waited for memory, as far as there is enough now.
+/// Resumes the conversations whose next command waited for room in the memory tables, longest waiting first. Stops at
+/// the first one for which there is still no room.
 pub(crate) fn run_commands_that_waited_for_room(vnodes: &mut Vnodes, cx: &mut Context) {
     while let Some(key) = cx.room.waiting.front().copied() {
         let slot = vnodes.conversation_index.get(&key).copied();

@@ -73,8 +73,8 @@ pub(crate) fn apply_ready_forwards(
     }
 }
 
-/// Applies the forwards that had to wait because too many events waited for their commit. Does nothing while that is
-/// still so.
+/// Resumes the streams that were paused because too many events were waiting to be committed. Does nothing if there are
+/// still too many.
 pub(crate) fn apply_waiting_forwards(vnodes: &mut Vnodes, cx: &mut Context) {
     if cx.forwards.awaiting_log.is_empty() || cx.log.is_full(&cx.config.limits) {
         return;

@@ -17,13 +17,14 @@ use crate::requests::block_user::take_block;
 /// Text of the defect that is reported if a forward is applied before its state is loaded.
 const NOT_LOADED: &str = "a forward whose state is not loaded";
 
-/// State that has to be loaded before a forward can be applied.
+/// The state, if any, that has to be loaded before a forward can be applied.
 pub(crate) enum MissingState {
     Nothing,
     User(UserRef),
     UserConversation(UserRef, ConversationId),
     Conversation(ConversationRef),
-    /// A recipient is on another worker. Correct sources send no such forward.
+    /// A user or conversation that the forward needs belongs to another worker. This happens only if the source has
+    /// sent the forward to the wrong vnode.
     NotHere,
 }
 
@@ -84,8 +85,9 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
     missing
 }
 
-/// Applies a forward whose users and conversation are loaded. `from` is its source and its position in the stream. It
-/// is `None` for a forward that was parked, because that position was recorded as applied then.
+/// Applies a forward whose users and conversation are loaded. `from` is the forward's source vnode and its position in
+/// the stream, which is recorded as applied. `from` is `None` for a parked forward, whose position was recorded when it
+/// was parked.
 pub(crate) fn act_on_forward(
     vnodes: &mut Vnodes,
     cx: &mut Context,

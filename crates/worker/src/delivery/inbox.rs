@@ -21,7 +21,8 @@ use crate::memory::users::CachedUser;
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Effect;
 
-/// An entry that was appended to a user's inbox. `slot` is the place of the user in memory.
+/// An entry that was appended to a user's inbox and still has to be pushed to the user's sessions. `slot` refers to
+/// that user.
 #[derive(Debug)]
 pub(crate) struct DeliveredEntry {
     pub(crate) slot: UserRef,
@@ -49,8 +50,9 @@ pub(crate) fn deliver(
     None
 }
 
-/// Delivers a group's message to its recipients at one vnode. Returns their new inbox entries, for the caller to push,
-/// or none if the message is sent as a forward instead.
+/// Delivers a group's message from the group's vnode `source` to the `recipients` that belong to vnode `destination`.
+/// Returns their new inbox entries, for the caller to push. The result is empty if the message is sent as a forward
+/// instead.
 pub(crate) fn deliver_to_vnode(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -167,7 +169,8 @@ pub(crate) fn append_group_entries(
     delivered
 }
 
-/// Returns the item as the recipient may see it. Users who send no read receipts do not see those of others.
+/// Removes the information about read messages from a receipt if the recipient's `settings` turn read receipts off.
+/// Users who send no read receipts may not see those of others. Other items are returned unchanged.
 fn hide_read_receipts(item: StoredItem, settings: Settings) -> StoredItem {
     if settings.read_receipts {
         return item;
@@ -185,7 +188,8 @@ fn hide_read_receipts(item: StoredItem, settings: Settings) -> StoredItem {
     }
 }
 
-/// Appends the current state of a conversation to the user's inbox, so that the user's devices learn it.
+/// Appends an entry with the user's current read marker, unread count and flags for `conversation` to the user's inbox,
+/// so that all the user's devices learn them.
 pub(crate) fn deliver_conversation_state(
     vnodes: &mut Vnodes,
     cx: &mut Context,

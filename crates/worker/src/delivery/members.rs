@@ -11,7 +11,8 @@ use crate::memory::conversations::{MembersByVnode, Participants};
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 
-/// Returns the members of a loaded group by their vnodes. `None` for a direct conversation.
+/// Returns the members of a group, listed by the vnode to which they belong. The result is cached until the group
+/// changes. Returns `None` for a direct conversation, and for a group that is not loaded.
 pub(crate) fn members_by_vnode(
     vnodes: &mut Vnodes,
     cx: &mut Context,

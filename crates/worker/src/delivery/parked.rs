@@ -1,5 +1,5 @@
-//! Parked forwards, whose recipients' rows cannot be read. They are confirmed, so that the stream behind them
-//! continues, and kept until the rows can be read.
+//! Parking of forwards whose recipients' rows cannot be read. Such a forward is stored at its destination and
+//! confirmed, so that it does not block its stream. It is delivered once the rows can be read.
 
 use iris_types::{ConversationId, Position, UserId, VnodeId};
 use iris_vnode::events::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
@@ -16,8 +16,9 @@ use crate::memory::refs::{ConversationKey, NeededRows};
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Task;
 
-/// Parks a forward for those of its recipients whose rows cannot be read. Returns the forward for the other recipients,
-/// or `None` if there are none. All other state that the forward needs is loaded.
+/// Parks a forward for those of its recipients whose rows cannot be read. Returns the forward for the remaining
+/// recipients, for the caller to apply, or `None` if there are none. The caller must have loaded all readable state
+/// that the forward needs.
 pub(crate) fn park_unreadable(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -140,8 +141,9 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
     }
 }
 
-/// Skips an offset of the user's inbox, so that the devices notice a gap and read the conversation list. Returns
-/// `false` if the user is not loaded.
+/// Makes a gap in a user's inbox by skipping one offset, after forwards for the user were dropped. Devices that notice
+/// the gap read the conversation list again. `needed` names the user. Returns `false`, and does nothing, if the user is
+/// not loaded.
 fn skip_offset(vnodes: &mut Vnodes, cx: &mut Context, needed: &NeededRows) -> bool {
     let NeededRows::User(user) = needed else { return true }; // Only inboxes have offsets.
     let chunk = cx.log.open_chunk(&cx.config.limits);
@@ -179,8 +181,8 @@ fn deliver_front(vnodes: &mut Vnodes, cx: &mut Context, needed: &NeededRows) {
     act_on_forward(vnodes, cx, forward, vnode, None, chunk);
 }
 
-/// Continues the deliveries that [`deliver_parked`] interrupted because too many events waited for their commit. Does
-/// nothing while that is still so.
+/// Delivers parked forwards whose rows can be read again, but whose delivery was postponed, for example by
+/// [`deliver_parked`] because too many events were waiting to be committed. Does nothing while there are too many.
 pub(crate) fn deliver_readable(vnodes: &mut Vnodes, cx: &mut Context) {
     if !cx.parked.readable.is_empty() && !cx.log.is_full(&cx.config.limits) {
         for needed in std::mem::take(&mut cx.parked.readable) {
@@ -196,8 +198,8 @@ impl Vnodes {
         slot.is_some_and(|user| user.state.is_some() && !user.has_parked_forwards)
     }
 
-    /// Returns the unreadable rows that prevent the delivery of a forward for one user. `None` means that nothing
-    /// prevents it.
+    /// Returns the rows that prevent the delivery of a forward with a single recipient, because they are not loaded or
+    /// older forwards are parked for them. Returns `None` if the forward can be delivered.
     fn needed_by(&self, forward: &Forward) -> Option<NeededRows> {
         let user = match forward {
             Forward::ReceiptMarkers { user, target, .. } => {

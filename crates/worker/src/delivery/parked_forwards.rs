@@ -11,7 +11,7 @@ use iris_vnode::Forward;
 
 use crate::memory::refs::NeededRows;
 
-/// Bytes of a parked forward without its body, roughly.
+/// Estimated bytes of memory that a parked forward takes, not counting its message body.
 const OVERHEAD_BYTES: usize = 256; // layout
 
 /// Rows that cannot be read, and the forwards that wait for them.
@@ -29,7 +29,7 @@ pub(crate) struct Parked {
 #[derive(Debug, Default)]
 pub(super) struct Unreadable {
     failure: Option<Failure>,
-    /// Forwards in the order of their arrival.
+    /// Forwards that are parked until these rows can be read, in the order of their arrival.
     pub(super) forwards: VecDeque<ParkedForward>,
     pub(super) bytes: usize,
     /// `true` if forwards for the user's inbox were dropped, and the gap that tells the user's devices was not made
@@ -37,7 +37,8 @@ pub(super) struct Unreadable {
     pub(super) has_dropped: bool,
 }
 
-/// Failed reads of the same rows, without a successful read between them: the times of the first and the last one.
+/// A series of failed reads of the same rows: the times of the first and the last failure, and whether the last one
+/// found damaged data.
 #[derive(Clone, Copy, Debug)]
 struct Failure {
     first: Monotonic,
@@ -56,8 +57,8 @@ pub(crate) struct ParkedForward {
 
 impl Failure {
     /// Returns `true` if the rows count as unreadable, so that forwards are parked instead of waiting for them. Damaged
-    /// rows count at once, other errors after they have gone on for [`UNREADABLE_AFTER_MS`]. That ends
-    /// `UNREADABLE_RETRY_MS` after the last failure, so that the rows are read again.
+    /// rows count as unreadable at once, others after their reads have failed for [`UNREADABLE_AFTER_MS`]. This state
+    /// expires `UNREADABLE_RETRY_MS` after the last failure, so that the read is tried again.
     fn is_lasting(&self, mono: Monotonic) -> bool {
         let is_fresh = mono.millis_since(self.last) < UNREADABLE_RETRY_MS;
         is_fresh && (self.is_damage || self.last.millis_since(self.first) >= UNREADABLE_AFTER_MS)
@@ -69,8 +70,8 @@ impl Unreadable {
         self.forwards.is_empty() && !self.has_dropped
     }
 
-    /// Removes the oldest forward that may be dropped. Forwards that block a user are kept, because no later forward
-    /// repeats them.
+    /// Removes and returns the oldest parked forward that may be dropped, or `None` if there is none. Forwards that
+    /// block or unblock a user are never dropped, because nothing would make up for their loss.
     fn drop_oldest(&mut self) -> Option<ParkedForward> {
         let place = self.forwards.iter().position(|one| !matches!(one.forward, Forward::Block { .. }))?;
         let kept = self.forwards.remove(place)?;
@@ -104,7 +105,8 @@ impl Parked {
         failure.is_lasting(mono)
     }
 
-    /// Records a successful read. Returns `true` if forwards wait for the rows.
+    /// Records that the rows `needed` were read successfully, so that they no longer count as unreadable. Returns
+    /// `true` if parked forwards, or a gap for dropped ones, have to be delivered now.
     pub(super) fn succeed(&mut self, needed: &NeededRows) -> bool {
         let Some(one) = self.unreadable.get_mut(needed) else { return false }; // No earlier read failed.
         one.failure = None;
@@ -138,8 +140,9 @@ impl Parked {
         Some(kept)
     }
 
-    /// Removes the parked forwards of a vnode from memory. They stay stored for the vnode's next owner. `home` returns
-    /// the vnode of some rows, given the first forward that is parked for them.
+    /// Removes the parked forwards of `vnode` from memory. They stay stored for the vnode's next owner. `home` is
+    /// called with each set of unreadable rows and the first forward parked for it, and must return the vnode to which
+    /// those rows belong.
     pub(super) fn forget(
         &mut self,
         vnode: VnodeId,

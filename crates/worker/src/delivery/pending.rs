@@ -13,7 +13,8 @@ use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::schedule::restore_unsent_receipts;
 
-/// Pending work except forwards, with the values of its rows.
+/// Rows of a vnode's pending work other than unconfirmed forwards, such as parked forwards and unsent receipts. Each is
+/// its decoded key and its value.
 type OtherWork = Vec<(PendingWork, Bytes)>;
 
 /// Restores the streams and the pending work of a vnode.

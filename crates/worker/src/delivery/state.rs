@@ -1,4 +1,4 @@
-//! Streams with pending work.
+//! The worker's lists of streams that have forwards to send, to apply or to confirm.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,8 @@ use iris_types::{Monotonic, Position, UserId, VnodeId};
 /// destination.
 #[derive(Debug, Default)]
 pub(crate) struct WaitingForwards {
-    /// For each stream, the recipients of its next forward. They are not evicted until that forward is applied.
+    /// For each stream, the users that its next forward needs. They are protected from eviction until that forward is
+    /// applied.
     pub(super) pinned: BTreeMap<(VnodeId, VnodeId), Vec<UserId>>,
     /// Streams whose next forward waits because too many events wait for their commit.
     pub(super) awaiting_log: BTreeSet<(VnodeId, VnodeId)>,
@@ -21,11 +22,12 @@ pub(crate) struct StreamTransport {
     pub(super) unsent: BTreeSet<(VnodeId, VnodeId)>,
     /// Streams with forwards that were sent and not confirmed, each with the time since which it waits for a confirm.
     pub(super) unconfirmed: BTreeMap<(VnodeId, VnodeId), Monotonic>,
-    /// For each stream, the position that is confirmed to its source at the end of the turn.
+    /// For each stream that ends at this worker, the committed position that the worker will confirm to the source at
+    /// the end of the turn.
     pub(super) confirms: BTreeMap<(VnodeId, VnodeId), Position>,
     /// Bytes of all forwards that are not confirmed, of all streams.
     pub(crate) queued_bytes: usize,
-    /// Streams that had too many unconfirmed forwards to take a receipt marker. The worker sends the markers that it
-    /// held back once enough forwards are confirmed.
+    /// Streams for which receipt markers are held back, because they have too many unconfirmed forwards. The worker
+    /// sends the markers once enough forwards are confirmed.
     pub(crate) holding_receipts: BTreeSet<(VnodeId, VnodeId)>,
 }

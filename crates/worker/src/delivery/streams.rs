@@ -1,4 +1,4 @@
-//! Streams between vnodes: delivery paths, forwards, frames, watermarks and confirms.
+//! Streams between vnodes: queuing forwards, sending them in frames, and confirming and repeating them.
 
 use std::collections::BTreeSet;
 
@@ -25,14 +25,16 @@ const FRAME_FORWARDS_MAX: usize = iris_types::limits::STREAM_FRAME_FORWARDS_MAX;
 /// Milliseconds after which unconfirmed forwards are sent again.
 const RESEND_MS: u64 = iris_types::limits::STREAM_RESEND_MS;
 
-/// Number of forwards of a stream that may wait at the destination. The source sends the others again.
+/// Greatest number of forwards of one stream that may wait at the destination to be applied. Further ones are dropped
+/// on arrival, and the source sends them again later.
 const INCOMING_MAX: usize = iris_types::limits::STREAM_INCOMING_MAX;
 
 /// Text of the defect that is reported if a forward is to be sent from a vnode that is not on this worker.
 const NO_SOURCE: &str = "a stream whose source is not on this worker";
 
-/// Returns `true` if the stream to the conversation's vnode has room for a receipt marker of `user`. If not, notes the
-/// stream, so that the worker sends the receipts once it has room.
+/// Returns `true` if a receipt marker of `user` can be sent from vnode `source` to the vnode of the conversation
+/// `target`, because that stream is not full. If it is full, records the stream, so that held-back markers are retried
+/// once it has room.
 pub(crate) fn has_room_for_mark(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -73,9 +75,9 @@ pub(crate) fn is_stream_full(vnodes: &Vnodes, cx: &Context, source: VnodeId, des
     vnodes.backlog(source, destination) >= cx.config.limits.stream_backlog_max
 }
 
-/// Returns `true` if a change can be applied at `destination` in the same chunk: both vnodes are on this worker, and
-/// all older forwards are applied. Otherwise it has to be sent as a forward. A direct change uses no position of the
-/// stream, because both vnodes commit it together.
+/// Returns `true` if a change from vnode `source` can be applied at vnode `destination` directly, without a forward.
+/// This requires that both vnodes are on this worker, and that all earlier forwards of their stream are applied. Both
+/// vnodes then commit the change in the same chunk, so it needs no position in the stream.
 pub(crate) fn is_direct(vnodes: &Vnodes, cx: &mut Context, source: VnodeId, destination: VnodeId) -> bool {
     // One of the vnodes is on another worker.
     let (Some(from), Some(to)) = (vnodes.get(source), vnodes.get(destination)) else { return false };
@@ -143,7 +145,8 @@ pub(crate) fn forward_committed(
     cx.stream_transport.unsent.insert((source, destination));
 }
 
-/// Plans to send the unconfirmed forwards of a stream after a start.
+/// Schedules the sending of a stream's unconfirmed forwards, after they were restored from their rows because this
+/// worker has taken over the source vnode.
 pub(crate) fn schedule_stream(vnodes: &mut Vnodes, cx: &mut Context, source: VnodeId, destination: VnodeId) {
     cx.stream_transport.unsent.insert((source, destination));
     let outgoing = vnodes.get(source).and_then(|hosted| hosted.outgoing.get(&destination));
@@ -203,14 +206,15 @@ fn resend(vnodes: &mut Vnodes, cx: &mut Context) {
     rewind(vnodes, cx, late);
 }
 
-/// Sends the unconfirmed forwards for these vnodes again, because they have new owners.
+/// Sends the unconfirmed forwards whose destination is in `moved` again, because these vnodes have new owners.
 pub(crate) fn resend_to_new_owners(vnodes: &mut Vnodes, cx: &mut Context, moved: &BTreeSet<VnodeId>) {
     let streams =
         cx.stream_transport.unconfirmed.keys().filter(|(_, to)| moved.contains(to)).copied().collect();
     rewind(vnodes, cx, streams);
 }
 
-/// Makes these streams send all their unconfirmed forwards again.
+/// Schedules all unconfirmed forwards of these streams to be sent again. Each stream is given as (source vnode,
+/// destination vnode).
 fn rewind(vnodes: &mut Vnodes, cx: &mut Context, streams: Vec<(VnodeId, VnodeId)>) {
     for (source, destination) in streams {
         cx.stream_transport.unconfirmed.remove(&(source, destination));
@@ -223,9 +227,9 @@ fn rewind(vnodes: &mut Vnodes, cx: &mut Context, streams: Vec<(VnodeId, VnodeId)
     }
 }
 
-/// Adds the forwards of a frame to the queue at their destination. If as many forwards wait there already as fit one
-/// frame, the message bodies that came along with the new ones are dropped, to save memory. The new entries are then
-/// not pushed, and the connected devices have to sync.
+/// Queues the forwards of a received frame at their destination, to be applied in order. If a frame's worth of forwards
+/// is waiting already, drops the message bodies that came with the new ones, to save memory. Their inbox entries then
+/// cannot be pushed, and connected devices are told to sync.
 pub(crate) fn take_frame(vnodes: &mut Vnodes, cx: &mut Context, frame: StreamFrame) {
     let (source, destination) = (frame.source, frame.destination);
     // The source keeps the forwards and sends them again.
@@ -255,7 +259,7 @@ pub(crate) fn take_frame(vnodes: &mut Vnodes, cx: &mut Context, frame: StreamFra
     cx.tasks.push_back(Task::ApplyForwards { source, destination });
 }
 
-/// Confirms the applied forwards of a stream once they are committed.
+/// Confirms the stream's watermark to its source, once the chunk that applied the last forward is committed.
 pub(crate) fn confirm_watermark(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -283,7 +287,8 @@ pub(crate) fn send_confirms(vnodes: &mut Vnodes, cx: &mut Context) {
     }
 }
 
-/// Removes confirmed forwards at their source.
+/// Handles a confirm at the source of a stream: removes the forwards up to the confirmed position, and commits that
+/// position.
 pub(crate) fn confirmed(vnodes: &mut Vnodes, cx: &mut Context, confirm: Confirm) {
     let Confirm { source, destination, up_to } = confirm;
     // The next owner of the source sends the forwards again.
@@ -323,7 +328,8 @@ impl Vnodes {
 }
 
 impl Context {
-    /// Drops the planned frames, confirms and held-back receipts of a vnode that this worker has released.
+    /// Drops the stream work of a vnode that this worker has released: the frames and confirms that it still had to
+    /// send, and the record of its held-back receipts.
     pub(crate) fn forget_streams(&mut self, vnode: &Vnode) {
         let transport = &mut self.stream_transport;
         transport.unsent.retain(|(source, _)| *source != vnode.id);

@@ -12,15 +12,16 @@ use crate::memory::users::CachedUser;
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Task;
 
-/// Handles a user whose rows were read: the user's parked forwards are delivered before newer ones.
+/// Handles a successful load of a user. If forwards were parked for the user, schedules their delivery, and keeps newer
+/// entries out of the inbox until then.
 pub(crate) fn user_readable(cx: &mut Context, user: &mut CachedUser) {
     let needed = NeededRows::User(user.user.clone());
     user.has_parked_forwards = cx.parked.unreadable.get(&needed).is_some_and(|one| !one.is_idle());
     cx.rows_found(&needed);
 }
 
-/// Handles a user conversation that was found in memory. If forwards were parked because an earlier read of it failed,
-/// they are delivered in the next turn.
+/// Handles a user conversation that was loaded without a read of runs. If forwards were parked because an earlier read
+/// of it failed, schedules their delivery.
 pub(crate) fn user_conversation_readable(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -37,7 +38,8 @@ pub(crate) fn user_conversation_readable(
 }
 
 impl Context {
-    /// Returns `true` if forwards do not wait for these rows, because the rows cannot be read.
+    /// Returns `true` if the rows that `needed` returns count as unreadable, so that a forward must not wait for them
+    /// to be loaded.
     pub(super) fn is_given_up(&self, needed: impl FnOnce() -> NeededRows) -> bool {
         !self.parked.is_empty() && self.is_unreadable(&needed())
     }
@@ -73,7 +75,8 @@ impl Context {
         self.statistics.forwards_parked = self.parked.count as u64;
     }
 
-    /// Restores a parked forward from its row, at a start.
+    /// Restores a parked forward, or the record that a user's parked forwards were dropped, from its stored row when
+    /// this worker takes over a vnode. Ignores other kinds of pending work.
     pub(crate) fn restore_parked(&mut self, pending: PendingWork, value: Bytes) -> Result<(), Malformed> {
         match pending {
             PendingWork::Parked { user, source, position } => {

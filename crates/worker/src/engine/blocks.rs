@@ -63,7 +63,7 @@ impl Blocks for EngineBlocks<'_> {
 }
 
 impl EngineBlocks<'_> {
-    /// Unpacks a block that was read, and adds it to the cache.
+    /// Unpacks the block `stored` that was read from the engine, adds it to the cache, and returns it.
     fn keep(
         &self,
         at: BlockRef,

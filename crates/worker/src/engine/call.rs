@@ -20,16 +20,16 @@ use crate::engine::members::{Heartbeat, HeartbeatResult};
 use crate::engine::ownership::{Fenced, Ownership};
 use crate::ids::IdGenerator;
 
-/// Id of a call that is under way. A worker never uses an id twice.
+/// Id of a call that is under way. The driver returns it with the call's result. A worker never uses an id twice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId(pub u64);
 
-/// A call to the storage engine. [`crate::engine::execute::execute()`] carries it out and blocks until it is done. The
-/// driver does not look inside.
+/// A call to the storage engine, opaque to the driver. [`crate::engine::execute::execute()`] carries it out and blocks
+/// until it is done.
 #[derive(Debug)]
 pub struct Call(pub(crate) Work);
 
-/// The result of a [`Call`]. The driver does not look inside.
+/// The result of a [`Call`]. The driver passes it to the worker unchanged.
 #[derive(Debug)]
 pub struct CallResult(pub(crate) Outcome);
 
@@ -37,24 +37,27 @@ pub struct CallResult(pub(crate) Outcome);
 /// is enough for a queue, because no call needs another one to be done first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CallQueue {
-    /// Appends to the worker's log: one at a time, and every answer to a change waits for them.
+    /// Appends to the worker's log. They run one at a time, and a request that changes state is answered only after its
+    /// append.
     Log,
     /// Reads: many short calls, which may run side by side.
     Read,
-    /// Flushes, registers and takeovers: few long calls, and memory is freed only when they are done.
+    /// Flushes, writes of registers, and steps of takeovers. These calls are few and long. Memory tables are freed only
+    /// when their flush is done.
     Write,
-    /// Heartbeats. A member would be taken for dead if they waited for other calls.
+    /// Heartbeats of a member of a cluster. They have their own queue, because other members would suspect this one if
+    /// slow calls delayed them.
     Heartbeat,
-    /// Merges, expiries and other calls that nobody waits for.
+    /// Merges, expiries and other calls that no request waits for.
     Background,
 }
 
-/// Kind of work that waits for the reads of a call.
+/// Purpose of the reads in a call. It lets the driver run reads for pages ahead of the others.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ReadsFor {
-    /// Pages of histories, inboxes and conversation lists.
+    /// Reads that answer a request for a page of a history, an inbox or a conversation list.
     Pages,
-    /// Messages, logins and other changes.
+    /// Reads of the state that is needed to decide a message, a login or another change.
     Decisions,
 }
 
@@ -83,8 +86,8 @@ impl Call {
         }
     }
 
-    /// Returns `true` for a call of [`CallQueue::Read`] that reads for pages. A driver should not let it wait behind the
-    /// other reads, of which a worker has thousands when it gets messages for users who are not in memory.
+    /// Returns `true` if the call reads rows for a page of a history, an inbox or a conversation list. A driver should
+    /// run it ahead of the other calls of [`CallQueue::Read`], because thousands of those may be waiting to load users.
     #[must_use]
     pub const fn reads_for_pages(&self) -> bool {
         matches!(self.0, Work::Load { kind: ReadsFor::Pages, .. })
@@ -139,7 +142,8 @@ pub(crate) enum Work {
     Seal(Vec<LogId>),
     Recover(Recover),
     Repair(Repair),
-    /// Checks that every run exists and has the right length. Reads none of them.
+    /// Checks that every run in these sets exists in the engine and has the length that its manifest states. Reads no
+    /// blocks.
     Check(Vec<RunSet>),
     CompareAndSet(Vec<Change>),
     ReadDirectory,
@@ -173,16 +177,16 @@ pub(crate) enum Work {
     Discard(Vec<Arc<MemTable>>),
 }
 
-/// Work of a replay: the events of sealed logs after the checkpoints of their vnodes are to be written as runs.
+/// Input of a call that replays sealed logs: it writes the events after each vnode's checkpoint as runs.
 #[derive(Debug)]
 pub(crate) struct Recover {
     pub(crate) tails: Vec<LogTail>,
-    /// Bytes of rows that are collected in memory before they are written as runs.
+    /// Size in bytes above which the replayed rows that were collected in memory are written as runs.
     pub(crate) bytes_max: usize,
     pub(crate) names: IdGenerator,
 }
 
-/// A sealed log and the vnodes whose directory entries name it.
+/// A sealed log to replay, and the vnodes whose events are taken from it.
 #[derive(Debug)]
 pub(crate) struct LogTail {
     pub(crate) log: LogId,
@@ -195,11 +199,13 @@ pub(crate) struct VnodeTail {
     pub(crate) vnode: VnodeId,
     pub(crate) epoch: Epoch,
     pub(crate) start: Position,
-    /// Age of the first run that is written. Ages grow with time, so newer runs have greater ones.
+    /// Age of the first runs that the replay writes for the vnode. It is greater than the ages of the vnode's existing
+    /// runs.
     pub(crate) age: u64,
 }
 
-/// Vnodes to make consistent after an operator cut a log, because some of them lost data to which others refer.
+/// Input of a call that makes vnodes consistent after an operator cut a log. Some of the vnodes may have lost messages
+/// to which rows of the others still refer.
 #[derive(Debug)]
 pub(crate) struct Repair {
     pub(crate) vnodes: Vec<RepairVnode>,
@@ -215,11 +221,11 @@ pub(crate) struct RepairVnode {
     /// Log of the vnode's last owner. The vnode's events up to the position `reached` are in `runs`.
     pub(crate) log: LogId,
     pub(crate) reached: Position,
-    /// An operator cut [`Self::log`] at a damaged place, so events may be missing.
+    /// `true` if an operator cut [`Self::log`] at a damaged place, so that events of the vnode may be missing.
     pub(crate) is_cut: bool,
 }
 
-/// A read from a fixed set of runs.
+/// A read of rows from a vnode's runs. `runs` is a snapshot, so later flushes and merges do not affect the read.
 #[derive(Debug)]
 pub(crate) struct Read {
     pub(crate) runs: RunSet,
@@ -228,7 +234,8 @@ pub(crate) struct Read {
 
 #[derive(Debug)]
 pub(crate) enum ReadWhat {
-    /// Reads the row of a message id, and the message to which it belongs. A message that is damaged counts as missing.
+    /// Looks up a message id in a conversation, and reads the message with that id, so that a retry can be recognised.
+    /// A damaged message counts as missing.
     MessageWithId { id: MessageId, conversation: ConversationId },
     /// Reads one message of a conversation.
     Message(MessageKey),
@@ -252,8 +259,8 @@ impl ReadWhat {
         Self::Range { table, from, to, direction: Direction::Forward, limit, is_dense: false }
     }
 
-    /// Returns a read of those rows in the range `keys` that are older than the rows `memory`, which were found in
-    /// memory tables. The rows have to be numbered without gaps, like inbox entries and messages.
+    /// Returns a read that completes `memory`, the rows of the range `keys` that were found in memory tables, with the
+    /// older rows from runs. The rows have to be numbered without gaps, like inbox entries and messages.
     pub(crate) fn behind(
         memory: &[Row],
         table: Table,
@@ -285,8 +292,8 @@ pub(crate) struct FlushVnode {
     pub(crate) vnode: VnodeId,
     pub(crate) mem: Arc<MemTable>,
     pub(crate) age: u64,
-    /// Users with inbox entries that are not written, because all devices of the user have acknowledged them. The
-    /// offset is that of the last such entry.
+    /// Users whose oldest inbox entries in `mem` are left out of the runs, because all of the user's devices have
+    /// acknowledged them. Each user comes with the offset of the last entry that is left out.
     pub(crate) elided: Vec<(UserId, Offset)>,
     /// Positions of the vnode's streams. They show which forwards are confirmed, so that their rows need not be
     /// written.
@@ -307,8 +314,8 @@ pub(crate) struct Merge {
 /// Expired runs of one table, by time window.
 pub(crate) type ExpiredRuns = BTreeMap<Window, Vec<RunName>>;
 
-/// Runs that have expired. Before they are deleted, the last offset of each user and the newest message id are read
-/// from them.
+/// Input of a call that prepares the deletion of expired runs. It reads what has to outlive them: the last inbox offset
+/// of each user, and the time of the newest message id.
 #[derive(Debug)]
 pub(crate) struct Expire {
     pub(crate) vnodes: Vec<ExpireVnode>,
@@ -321,7 +328,7 @@ pub(crate) struct ExpireVnode {
     pub(crate) runs: RunSet,
     /// Expired runs with inbox entries. All their rows are read, to find the last deleted offset of each user.
     pub(crate) inbox: ExpiredRuns,
-    /// Expired runs with message ids. Only the newest id is read.
+    /// Expired runs with message ids. Only the newest id of each is read, to move the vnode's dedup horizon past it.
     pub(crate) dedup: ExpiredRuns,
     pub(crate) age: u64,
 }
@@ -352,8 +359,8 @@ pub(crate) enum Outcome {
 }
 
 impl Outcome {
-    /// Returns the engine's error if this is the result of a failed step of a claim of vnodes. `None` if the call has
-    /// succeeded, or is of a kind that claims do not make or that has an error for each vnode.
+    /// Returns the engine's error if this is the result of a failed call that a claim of vnodes makes. Returns `None`
+    /// for a success, for other kinds of calls, and for `EachPending`, which has a separate result for each vnode.
     pub(crate) const fn error(&self) -> Option<&StoreError> {
         match self {
             Self::Ownership(Err(error))
@@ -365,16 +372,16 @@ impl Outcome {
     }
 }
 
-/// The results of reads.
+/// The results of a `Work::Load` call, in the order of its reads.
 #[derive(Debug)]
 pub(crate) struct Loaded {
     pub(crate) results: Vec<Result<ReadResult, TableError>>,
-    /// Number of pages of an inbox or a history that took the slow way of reading all runs, because a row was not in
-    /// the run in which its offset or seq was expected.
+    /// Number of reads of an inbox or a history that fell back to searching all runs, because a row was not in the
+    /// expected run. It is used for statistics.
     pub(crate) pages_of_all_runs: u64,
 }
 
-/// The contents of the store at a start.
+/// The logs, runs and directory entries that a worker finds in the store when it starts.
 #[derive(Debug)]
 pub(crate) struct Survey {
     pub(crate) logs: Vec<LogInfo>,
@@ -399,8 +406,8 @@ pub(crate) struct Recovered {
 #[derive(Debug)]
 pub(crate) struct PendingRows {
     pub(crate) rows: Vec<Row>,
-    /// Some runs with pending work are damaged. Then [`Self::rows`] has only the forwards from undamaged runs: a
-    /// forward is written once, but other work may have a newer row in a damaged run.
+    /// `true` if some runs with pending work are damaged. Then [`Self::rows`] has only the forwards from undamaged
+    /// runs. Other pending work is left out, because a damaged run may contain a newer version of its row.
     pub(crate) is_damaged: bool,
 }
 
@@ -413,13 +420,13 @@ pub(crate) struct Trimmed {
     pub(crate) users: Vec<(Bytes, Offset)>,
     /// Expired runs that can be deleted now.
     pub(crate) dropped: Vec<RunName>,
-    /// Time just after the newest message id in the dropped runs. Message ids before it are refused from now on, even
-    /// if the clock turns out to be wrong and is corrected. Zero if no message ids are dropped.
+    /// New dedup horizon of the vnode: the time just after the newest message id in the dropped runs. Zero if no
+    /// message ids are dropped.
     pub(crate) forgets: Timestamp,
     /// Time windows with a run that could not be read, each with its table and the error. No run of these windows is
     /// deleted.
     pub(crate) failed: Vec<(Table, Window, TableError)>,
 }
 
-/// Result of one merge: the new runs, which are the parts of one sequence. Empty if no row is left.
+/// Result of one merge: the new runs in the order of their keys. Empty if the merge has dropped all rows.
 pub(crate) type Merged = Result<Vec<WrittenRun>, TableError>;

@@ -15,10 +15,11 @@ use iris_vnode::codec::{Malformed, Reader};
 use crate::engine::directory::{self, Entry};
 
 const KEY: &str = "cell";
-/// Bits of an epoch that count the owners of its vnode. The generation is above them.
+/// Number of low bits of an epoch, which count the changes of the vnode's owner. The remaining high bits hold the
+/// generation.
 const COUNT_BITS: u32 = 48;
 
-/// Identity of the stored data.
+/// Contents of the register `cell`, which identify the data in a store: their cluster, generation and number of vnodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// Number of the cell in its cluster. The first one has 0.
@@ -70,8 +71,8 @@ impl Cell {
         engine.registers.read(KEY)?.map(|value| Self::decode(value.bytes)).transpose()
     }
 
-    /// Reads the register, or creates it with the id `cluster`. If several processes do so at once, all of them get the
-    /// same result.
+    /// Reads the register `cell`, or creates it with the id `cluster` if it does not exist. If several processes do so
+    /// at once, all of them get the same result.
     ///
     /// # Errors
     /// As [`Self::read`], and [`CellError::OtherVnodeCount`].
@@ -106,8 +107,8 @@ impl Cell {
         }
     }
 
-    /// Returns the first generation after both this cell's and `used`, the greatest one that is known to have been
-    /// used.
+    /// Returns the generation for a restore: one more than the greater of this cell's generation and `used`. `used` is
+    /// the greatest generation that the cluster is known to have had.
     ///
     /// # Errors
     /// [`CellError::NoGenerationLeft`].
@@ -115,9 +116,8 @@ impl Cell {
         self.generation.max(used).0.checked_add(1).map(Generation).ok_or(CellError::NoGenerationLeft)
     }
 
-    /// Gives restored data the first generation after both their own and `used`, the greatest one that is known to have
-    /// been used, and returns it. The register and the epochs of all directory entries change in one step. No server
-    /// may use the data meanwhile.
+    /// Stores the next generation (see `generation_after`) in restored data, and returns it. The register `cell` and
+    /// the epochs of all directory entries change atomically. No server may use the data meanwhile.
     ///
     /// # Errors
     /// Any [`CellError`] except [`CellError::OtherVnodeCount`].
@@ -178,8 +178,8 @@ impl Generation {
     }
 }
 
-/// Returns an epoch as chunks contain it. They leave the generation out, so that they stay small, and so that a start
-/// replays a log from before a restore. The rest of an epoch is never repeated within a log.
+/// Returns `epoch` without its generation bits, which is how chunks store it. This keeps chunks small, and lets a start
+/// replay a log that was written before a restore. The remaining bits are still unique within one log.
 pub(crate) const fn without_generation(epoch: Epoch) -> Epoch {
     Epoch(epoch.0 & ((1 << COUNT_BITS) - 1))
 }

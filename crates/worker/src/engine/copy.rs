@@ -1,5 +1,5 @@
-//! Copies of a stopped server's vnodes for another engine. They need no logs: a vnode of a clean stop has everything in its
-//! runs and its directory entry.
+//! Reads the vnodes of a cleanly stopped server, so that they can be copied to another engine. Logs are not copied,
+//! because after a clean stop all data of a vnode are in its runs and its directory entry.
 
 use std::collections::BTreeMap;
 
@@ -16,15 +16,16 @@ use crate::engine::repair::unreadable;
 #[derive(Clone, Debug)]
 pub struct CopiedVnode {
     pub vnode: VnodeId,
-    /// Key of the register with the directory entry.
+    /// Key of the register that holds the vnode's directory entry.
     pub key: String,
     /// Directory entry for the copy. It names no owner, so that any worker can take the vnode.
     pub entry: Bytes,
-    /// Runs that the entry names.
+    /// Runs in the vnode's manifest, all of which have to be copied.
     pub runs: Vec<RunMeta>,
 }
 
-/// Returns all vnodes of a server that was stopped cleanly. Seals its logs.
+/// Returns the directory entry and the list of runs of each vnode, for a copy to another engine. The server must have
+/// stopped cleanly. Seals the logs of the vnodes' owners.
 ///
 /// # Errors
 /// Any [`StoreError`]. [`StoreError::Io`] if a log has events that are not in runs yet.

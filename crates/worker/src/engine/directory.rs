@@ -16,7 +16,7 @@ use iris_types::{Epoch, FORMAT, LogId, Position, RunName, Timestamp, VnodeId};
 use iris_vnode::codec::{Malformed, Reader, put_sized};
 use iris_vnode::stream_ends::StreamEnds;
 
-/// Prefix of every directory key.
+/// Prefix of the keys of all registers that hold directory entries.
 pub(crate) const PREFIX: &str = "vnode/";
 
 /// Reason for which a stored directory entry cannot be used.
@@ -51,13 +51,14 @@ pub(crate) struct Entry {
     pub(crate) manifest: Manifest,
 }
 
-/// The last owner of a vnode, named by its log.
+/// The current or last owner of a vnode, identified by its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Owner {
     pub(crate) log: LogId,
     /// The vnode's runs and its directory entry contain all changes of the vnode up to this position of the log.
     pub(crate) checkpoint: Position,
-    /// The owner has given the vnode up: nothing of it is in the log after the checkpoint, and the log may be trimmed.
+    /// `true` if the owner has released the vnode. The log then has no events of the vnode after the checkpoint, so the
+    /// next owner need not seal or replay it.
     pub(crate) is_released: bool,
 }
 
@@ -105,7 +106,7 @@ impl Entry {
     }
 }
 
-/// Returns the names of all runs that the directory names. The store has to contain them.
+/// Returns the names of all runs in the manifests of all vnodes. These are the runs that the store must contain.
 ///
 /// # Errors
 /// Any [`StoreError`].

@@ -20,8 +20,8 @@ use crate::engine::call::{
 };
 use crate::engine::{directory, members, merge, ownership, recover, repair};
 
-/// Finds out if an error results from damage of stored rows. Then only requests that need the damaged rows fail: the
-/// worker still starts and serves all others.
+/// Classifier that tells errors caused by damaged runs from other read errors. With damaged runs the worker still
+/// starts, and only requests that need the damaged rows fail.
 pub(crate) struct Damage {
     has_unreadable_files: bool,
 }
@@ -32,8 +32,8 @@ impl Damage {
         Self { has_unreadable_files: engine.runs.has_unreadable_files().unwrap_or_default() }
     }
 
-    /// Returns `true` if the cause of the error is damage of stored rows. Other errors go away by themselves, or mean
-    /// that a part of the store is missing.
+    /// Returns `true` if `error` was caused by a damaged run. Returns `false` for an I/O error, which is temporary, and
+    /// for a run that is missing although the engine has no unreadable files.
     pub(crate) const fn explains(&self, error: &TableError) -> bool {
         match error {
             TableError::Corrupt { .. } => true,
@@ -194,7 +194,8 @@ fn load(read: &Read, blocks: &dyn Blocks, pages_of_all_runs: &mut u64) -> Result
     }
 }
 
-/// Reads the pending work of vnodes. Damaged runs of one vnode do not keep the others from being served.
+/// Reads the pending work of each vnode in `sets`. If some of a vnode's runs are damaged, its result has only the
+/// readable forwards and is marked `is_damaged`.
 fn load_pending(
     sets: &[(VnodeId, RunSet)],
     engine: &Engine,
@@ -215,8 +216,8 @@ fn pending_rows(runs: &RunSet, blocks: &dyn Blocks) -> Result<Vec<Row>, TableErr
     runs.scan(Table::Pending, &[0], &[u8::MAX], Direction::Forward, all, blocks)
 }
 
-/// Returns the forwards in those runs that can be read completely, ascending by key. A forward is written once, so no
-/// other run can have a newer version of it.
+/// Returns the forwards in the undamaged runs of pending work, ascending by key. They are up to date, because the row
+/// of a forward is never rewritten.
 fn readable_forwards(runs: &RunSet, damage: &Damage, blocks: &dyn Blocks) -> Result<Vec<Row>, TableError> {
     let mut forwards = BTreeMap::new();
     for run in runs.manifest().runs().iter().filter(|run| run.table == Table::Pending) {
@@ -264,15 +265,16 @@ fn build_vnode(vnode: &FlushVnode, names: &mut dyn FnMut() -> RunName) -> Vec<Bu
     vnode.mem.build_runs_where(names, vnode.age, &mut keep)
 }
 
-/// Returns `true` if the key is that of a confirmed forward.
+/// Returns `true` if `key`, a key of the table of pending work, belongs to a forward that its destination has confirmed
+/// according to `ends`. Such a row is no longer needed.
 pub(crate) fn is_confirmed(key: &[u8], ends: &StreamEnds) -> bool {
     rows::split_forward_key(key)
         .is_some_and(|(destination, position)| ends.has_confirmed(destination, position))
 }
 
-/// Finds the last deleted inbox offset of each user with expired entries, and writes these offsets as new runs.
-/// Unreadable runs of one vnode do not delay the others. `blocks` reads the expired runs without the cache, because
-/// they are needed only once, and `cached` reads the other runs.
+/// Prepares the deletion of expired runs: finds the last deleted inbox offset of each user, and writes these offsets as
+/// new runs. `blocks` reads the expired runs and bypasses the cache, because they are read only once. `cached` reads
+/// the other runs.
 fn expire(
     mut work: Expire,
     engine: &Engine,
@@ -373,7 +375,8 @@ fn drop_runs(names: &[RunName], engine: &Engine) -> Result<(), StoreError> {
     engine.runs.compact()
 }
 
-/// Adds the name of the log to an error.
+/// Returns `error` with the id of the log added to its text if it reports corruption. Other errors are returned
+/// unchanged.
 pub(crate) fn log_error(log: LogId, error: &StoreError) -> StoreError {
     match error {
         StoreError::Corrupt { what } => StoreError::Corrupt { what: format!("log {log}: {what}") },

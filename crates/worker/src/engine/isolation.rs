@@ -1,5 +1,5 @@
-//! The register `isolated`: users, conversations and requests that have stopped a worker by defects. All workers refuse them
-//! until an operator lifts the isolation, so that they do not stop one owner after the other.
+//! The register `isolated`: users, conversations and requests that have caused defects in a worker. All workers refuse
+//! them until an operator lifts the isolation. Otherwise they would stop each new owner of their vnode, too.
 //!
 //! Layout: number of isolations, oldest first, then tagged fields. Each isolation is a kind (1 byte) and its fields:
 //!
@@ -20,36 +20,37 @@ const KEY: &str = "isolated";
 /// The [`RequestIdentity::name`] of all commands of operators.
 pub(crate) const ADMIN: &str = "admin";
 
-/// Requests that are refused with `data_corrupt`, because such requests have stopped a worker.
+/// A set of requests that all workers refuse with `data_corrupt`, because such requests have caused defects.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Isolation {
     /// All requests of a user. An operator can still revoke the user's tokens and devices.
     User(UserId),
-    /// All requests that a conversation decides.
+    /// All requests that are decided in this conversation, such as sends and changes of a group.
     Conversation(ConversationId),
     /// One request and its repetitions.
     Request(RequestIdentity),
 }
 
-/// Identity of a request. A repetition of the request has the same one.
+/// Fields by which an isolation recognises a request. A retry of the request has the same identity.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RequestIdentity {
     pub user: UserId,
-    /// Conversation that decides the request. `None` means that the user's vnode decides it.
+    /// Conversation that the request changes or reads. `None` for a request that the user's own vnode decides.
     pub conversation: Option<ConversationId>,
     /// Name of the kind of request, for example `send_message`. It is stored, so it never changes.
     pub name: Cow<'static, str>,
-    /// Id of the requested message, or of the requested creation or change of a group. `None` for other requests.
+    /// Message id that the request carries: that of a new message, or of a creation or change of a group. `None` for
+    /// other requests.
     pub id: Option<MessageId>,
 }
 
-/// Isolations that an operator lifts.
+/// Selection of the isolations that an operator wants to lift.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Lift {
     All,
     /// The isolation of a user, and those of the user's requests.
     User(UserId),
-    /// The isolation of a conversation, and those of requests that it decides.
+    /// The isolation of a conversation, and those of single requests in that conversation.
     Conversation(ConversationId),
 }
 
@@ -63,7 +64,7 @@ impl Isolation {
         }
     }
 
-    /// Returns all isolations, oldest first.
+    /// Reads all isolations from the store, oldest first.
     ///
     /// # Errors
     /// Any [`StoreError`], here and in the functions below.
@@ -71,8 +72,8 @@ impl Isolation {
         change(engine, |_| {})
     }
 
-    /// Adds `new` to the stored isolations, and returns all that are stored then. Above [`ISOLATIONS_MAX`] the oldest
-    /// ones are removed.
+    /// Adds `new` to the stored isolations, and returns the resulting list. If it would have more than
+    /// [`ISOLATIONS_MAX`] isolations, the oldest ones are removed.
     pub fn add(engine: &Engine, new: &[Self]) -> Result<Vec<Self>, StoreError> {
         change(engine, |all| {
             for isolation in new {

@@ -1,5 +1,5 @@
-//! Registers of the members of a cluster. No safety depends on them: seals and the directory decide who owns a vnode.
-//! They tell who is alive, and where to send messages.
+//! Registers of the members of a cluster. They tell which members are alive, and where to send messages. Stale contents
+//! cannot cause data loss, because only seals and the vnode directory decide who owns a vnode.
 //!
 //! - `member/NNNNN`, a [`MemberRecord`]. Only its member writes it, and each write is a heartbeat.
 //! - `member/plan`, a [`Plan`]. Operators write it.
@@ -17,14 +17,14 @@ use iris_vnode::codec::{Malformed, Reader, put_sized, put_varint};
 
 use crate::config::WorkerIndex;
 
-/// Prefix of the keys of all records and of the plan.
+/// Prefix of the register keys of the members' records and of the cluster's plan.
 const PREFIX: &str = "member/";
 const PLAN: &str = "member/plan";
 
 /// Vnodes that a worker serves, in ascending order, each with its epoch.
 pub type ServedVnodes = Arc<[(VnodeId, Epoch)]>;
 
-/// The state that a member reports about itself.
+/// The state that a member of a cluster reports about itself. It writes this record to its register as its heartbeat.
 ///
 /// Layout: name, address, weight 1, state 1, process 16, log 16, then varints: sequence, sessions, bytes of the log's tail,
 /// number of vnodes, and for each: vnode 2, epoch.
@@ -38,7 +38,8 @@ pub struct MemberRecord {
     /// Random id of the member's process. It stays the same when the worker restarts.
     pub process: [u8; 16],
     pub log: LogId,
-    /// Number that orders the records with the same log. A later record has a greater one.
+    /// Counter that orders the records of one worker, that is, those with the same `log`. A later record has a greater
+    /// number.
     pub sequence: u64,
     pub sessions: u64,
     /// Bytes of the log that the next owners of the member's vnodes would have to replay.
@@ -46,13 +47,13 @@ pub struct MemberRecord {
     pub vnodes: ServedVnodes,
 }
 
-/// Lifecycle of a member.
+/// Stage in the life of a member of a cluster: active, leaving, or gone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberState {
     Active = 1,
     /// The process is stopping. It releases its vnodes, and claims none.
     Leaving = 2,
-    /// The process has released all vnodes and ended, or has not begun yet.
+    /// The process has released all vnodes and ended, or has not written its first heartbeat yet.
     Left = 3,
 }
 
@@ -63,11 +64,11 @@ pub enum MemberState {
 pub struct Plan {
     /// Vnodes that belong to a chosen member as long as that member is alive and not drained.
     pub pins: BTreeMap<VnodeId, WorkerIndex>,
-    /// Members that get vnodes only if no other member is alive.
+    /// Members that an operator has drained. They get vnodes only if all active members are drained.
     pub drained: BTreeSet<WorkerIndex>,
 }
 
-/// The registers of all members, as one read has found them.
+/// The records of all members and the cluster's plan, from one read of their registers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct MemberRegisters {
     pub(crate) records: BTreeMap<WorkerIndex, (Version, MemberRecord)>,
@@ -86,12 +87,12 @@ pub(crate) struct Heartbeat {
 /// Result of the write of a member's record as its heartbeat.
 #[derive(Debug)]
 pub(crate) enum HeartbeatResult {
-    /// The record is written. The value has the records of all members and the plan, as read just before the write.
+    /// The record was written. The value has the records of all members and the plan, as read just before the write.
     Written(MemberRegisters),
     /// The record is not written, because its register changed after it was read, perhaps by an earlier heartbeat that
     /// arrived late.
     Conflict,
-    /// Another process has started with the same name.
+    /// The record was not written, because another process has started under this member's name.
     Replaced,
 }
 
@@ -166,7 +167,8 @@ impl Plan {
     }
 }
 
-/// Returns the number of the member with this name. A name that is new gets the next free number, and keeps it.
+/// Returns the index of the cluster member with this name. A new name is registered with the lowest free index, and
+/// keeps it for ever.
 ///
 /// # Errors
 /// Any [`StoreError`], also if the cluster has had [`MEMBERS_MAX`] names.
@@ -199,8 +201,8 @@ pub fn member_index(engine: &Engine, name: &str) -> Result<WorkerIndex, StoreErr
     }
 }
 
-/// Changes the plan of the cluster. `change` is called again if somebody else changes the plan at the same time. All
-/// members follow it after their next heartbeat.
+/// Applies `change` to the stored plan of the cluster. `change` is called again if another process writes the plan at
+/// the same time. Each member follows the new plan after its next heartbeat.
 ///
 /// # Errors
 /// Any [`StoreError`]. Then it is unknown if the plan was changed.

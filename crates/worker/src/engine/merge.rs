@@ -8,8 +8,8 @@ use iris_types::{RunName, VnodeId};
 use crate::engine::call::{Merge, Merged};
 use crate::engine::execute::is_confirmed;
 
-/// Merges runs of several vnodes. If the merged runs cannot be written, all of these merges fail, and those merged runs
-/// that were already written are deleted.
+/// Carries out merges of several vnodes, and returns the result of each. A read error fails only its own merge. A write
+/// error fails all of them, and the new runs written so far are deleted.
 pub(crate) fn merge_all(
     merges: Vec<Merge>,
     engine: &Engine,
@@ -51,8 +51,8 @@ fn merge_runs(work: Merge, blocks: &dyn Blocks, output: &mut Output<'_>) -> Resu
     }
 }
 
-/// Writes the results of many merges together, because a file and its syncs cost more than most merges. The results of
-/// a large merge are written in several files, so that they take little memory.
+/// Buffer that collects the new runs of several merges and writes them together, because creating and syncing a file
+/// costs more than most merges. It is written whenever it reaches `RUN_BYTES_MAX`, which bounds its memory.
 struct Output<'a> {
     engine: &'a Engine,
     waiting: Vec<NewRun>,
@@ -76,7 +76,7 @@ impl Output<'_> {
         if runs.is_empty() { Ok(()) } else { self.engine.runs.put(&runs) }
     }
 
-    /// Deletes the runs `parts`, written or still waiting, because their merge could not be finished.
+    /// Discards the new runs `parts` of a merge that failed, whether they are still buffered or already written.
     fn discard(&mut self, parts: &[RunName]) {
         self.waiting.retain(|run| !parts.contains(&run.name));
         self.drop_runs(parts);

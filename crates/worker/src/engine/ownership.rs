@@ -1,4 +1,4 @@
-//! Calls by which members of a cluster take vnodes from each other, and free the logs of former owners.
+//! Calls by which a member of a cluster takes over the vnodes of other members, and trims the logs of former owners.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,8 +9,8 @@ use iris_types::{LogId, Position};
 use crate::engine::directory::{self, Entry};
 use crate::engine::members::{MemberRegisters, MemberState, read_members};
 
-/// The directory, and the members as they were just after it was read. A member writes its record before it claims a
-/// vnode. So if an entry names a log that no record names, that log's worker has ended.
+/// The vnode directory, and the members' registers as read just after it. A member writes its record before it claims a
+/// vnode. So a directory entry whose log is in no record belongs to a worker that has ended.
 #[derive(Debug)]
 pub(crate) struct Ownership {
     pub(crate) directory: Vec<(String, Value)>,
@@ -21,8 +21,8 @@ pub(crate) struct Ownership {
 #[derive(Debug)]
 pub(crate) struct Fenced {
     pub(crate) ends: BTreeMap<LogId, LogEnd>,
-    /// All runs of the store. Once the claim has succeeded, those of its vnodes that no manifest names can be deleted:
-    /// whoever claims these vnodes later writes new ones.
+    /// All runs of the store, listed after the seals. After a successful claim, the runs of the claimed vnodes that are
+    /// in no manifest are deleted as leftovers.
     pub(crate) runs: Vec<RunInfo>,
 }
 
@@ -31,7 +31,7 @@ pub(crate) fn read_ownership(engine: &Engine) -> Result<Ownership, StoreError> {
     Ok(Ownership { directory, members: read_members(engine)? })
 }
 
-/// Seals logs, so that their workers cannot commit anything any more.
+/// Seals `logs`, so that their workers can no longer commit. Returns the end of each log and a list of all runs.
 pub(crate) fn fence(logs: &[LogId], engine: &Engine) -> Result<Fenced, StoreError> {
     let seal = |log: &LogId| Ok((*log, engine.logs.seal(*log)?));
     let ends = logs.iter().map(seal).collect::<Result<_, StoreError>>()?;
@@ -43,11 +43,12 @@ pub(crate) fn is_sealed(log: LogId, engine: &Engine) -> Result<bool, StoreError>
     Ok(engine.logs.list()?.iter().any(|info| info.log == log && info.sealed))
 }
 
-/// Seals the logs of workers that have ended, and trims the sealed logs that no vnode needs.
+/// Seals the logs of workers that have ended, and trims the sealed logs that no vnode needs. `vnodes` is the number of
+/// vnodes.
 ///
-/// It is not enough that no directory entry names a sealed log, because a claim of its worker may still be on the way.
-/// That claim expects an entry that was released, missing, or had a sealed log before the claimer's own log was sealed.
-/// So logs are trimmed only when each of the `vnodes` entries names an open log: then all such claims will fail.
+/// Logs are trimmed only when the directory entries of all vnodes name open logs. Until then, a delayed claim by the
+/// worker of a sealed log could still succeed, and that log would be needed again. Afterwards such a claim fails,
+/// because it expects an entry that is released or missing, or that names a sealed log.
 pub(crate) fn collect_logs(vnodes: u32, engine: &Engine) -> Result<(), StoreError> {
     let before = engine.logs.list()?;
     let Ownership { directory, members } = read_ownership(engine)?;

@@ -1,4 +1,4 @@
-//! Writes the tails of sealed logs as runs. Their events are only turned into rows; nothing is decided.
+//! Replays the tails of sealed logs, and writes their events as rows in new runs. No command is decided again.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ struct Recovery<'a> {
     bytes_max: usize,
     tables: BTreeMap<VnodeId, MemTable>,
     bytes: usize,
-    /// Age number of the next runs that are written for each vnode. Newer runs have greater numbers.
+    /// Age that the next runs written for each vnode get.
     ages: BTreeMap<VnodeId, u64>,
     recovered: Recovered,
 }
@@ -86,8 +86,8 @@ impl Recovery<'_> {
     }
 }
 
-/// Writes the tails of sealed logs as runs. Returns these runs and the newest positions of streams. After a crash or an
-/// error, the runs written so far are unused, because no manifest names them.
+/// Replays the tails of sealed logs into new runs. Returns these runs and the newest positions of streams. Runs that
+/// were written before a crash or an error do no harm, because no manifest names them.
 pub(crate) fn recover(work: Recover, engine: &Engine) -> Result<Recovered, StoreError> {
     let mut recovery = Recovery {
         engine,

@@ -1,6 +1,6 @@
-//! Makes conversations consistent after an operator cut a log. The vnodes of the members may know later messages than
-//! the vnode of a conversation, which lost them with the log. The corrected rows are written as runs, which become
-//! valid when the takeover claims the vnodes.
+//! Makes conversations consistent after an operator cut a log. The cut may have removed messages from a conversation
+//! that its members' conversation lists still refer to. The corrected rows are written as runs, which become valid when
+//! the takeover claims the vnodes.
 
 use std::collections::BTreeMap;
 
@@ -61,8 +61,8 @@ pub(crate) fn repair(
     Ok(Recovered { runs, ..Recovered::default() })
 }
 
-/// Finds conversations whose last messages were lost with a log, but are still in the conversation lists of members.
-/// The next message gets the seq after the greatest one in these lists, so that no seq is given to two messages.
+/// Finds conversations whose last messages were lost with a log, but still appear in their members' conversation lists.
+/// Adds head rows with the greatest listed seq to `tables`, so that no seq is given to two messages.
 fn join_seqs(
     work: &Repair,
     engine: &Engine,
@@ -106,8 +106,8 @@ fn join_seqs(
     Ok(())
 }
 
-/// Returns the conversation and the seq of its last message, if the row is the one that stores them in a member's
-/// conversation list. `None` for rows with other state of the member.
+/// Decodes a row of a conversation list into the conversation and its last seq. Returns `None` if the row is of another
+/// kind than `ListRowKind::LastMessage`.
 fn head_of(key: &[u8], value: Bytes) -> Result<Option<(ConversationId, Head)>, Malformed> {
     let Some((user, conversation, ListRowKind::LastMessage)) = rows::split_list_key(key) else {
         // The row has other state of the user.

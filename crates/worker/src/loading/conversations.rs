@@ -1,4 +1,5 @@
-//! Loading of conversations. All rows of one are a range: its head, and the state of both members or the roster.
+//! Loading of conversations from memory tables and runs. One range of keys contains the state of a conversation: its
+//! head row, and either the state of its two members or the roster of the group.
 
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{GROUP_ROSTER_BYTES_MAX, GROUP_ROSTER_MAX};
@@ -23,10 +24,11 @@ use crate::tasks::Task;
 /// not evicted.
 const NOT_LOADING: &str = "a load of a conversation that is not in memory";
 
-/// Greatest number of rows that store the state of a direct conversation.
+/// Limit for the read that loads a direct conversation, which has at most two rows: the head row, and the state of both
+/// members.
 const DIRECT: Limit = Limit { rows: 2, bytes: usize::MAX };
-/// Greatest number of rows that store the state of a group: two for each member and invited user, and two for the group
-/// itself.
+/// Limit for the read that loads a group, which has at most two rows for each member and invited user, and two for the
+/// group itself.
 const ROSTER: Limit = Limit { rows: 2 * GROUP_ROSTER_MAX + 2, bytes: GROUP_ROSTER_BYTES_MAX };
 
 /// Returns a reference to a direct conversation and starts to load it if necessary. `None` means that its vnode is on
@@ -188,8 +190,8 @@ fn conversation_failed(vnodes: &mut Vnodes, cx: &mut Context, slot: Conversation
     }
 }
 
-/// Returns a reference to the conversation that `user` names as `target`. `None` means that it is on another worker, or
-/// that its rows are damaged.
+/// Returns a reference to the conversation that `user` names as `target`, and starts to load it if necessary. `None`
+/// means that its vnode is on another worker or being released, or that its rows are damaged.
 pub(crate) fn conversation_of(
     vnodes: &mut Vnodes,
     cx: &mut Context,

@@ -10,7 +10,8 @@ use crate::engine::call::{Read, ReadWhat, ReadsFor, Work};
 use crate::loading::state::LoadPurpose;
 use crate::memory::vnodes::Vnodes;
 
-/// Number of reads in one call: enough to share the cost of the call, and few enough to use several threads.
+/// Greatest number of reads that are combined into one call to the engine. Larger calls have less overhead per read,
+/// but smaller ones are spread better over the reader threads.
 const READS_PER_CALL: usize = 32;
 
 /// Returns the code with which a request is refused after a failed read.
@@ -21,8 +22,8 @@ pub(crate) const fn refusal_of(error: &TableError) -> ErrorCode {
     }
 }
 
-/// Returns the current rows of a user or conversation: those in memory, and the stored ones that they do not replace.
-/// An empty value in memory means that the row was removed.
+/// Merges the rows of a user or conversation from memory tables (`memory`) with those from runs (`stored`). For equal
+/// keys, the row from memory wins. Rows with an empty value mark deletions and are left out.
 pub(crate) fn newest(memory: Vec<Row>, stored: Vec<Row>) -> Vec<Row> {
     let mut rows = overlay(memory, stored, Direction::Forward);
     rows.retain(|(_, value)| !value.is_empty());
@@ -61,7 +62,8 @@ fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
     }
 }
 
-/// Returns `true` if a page waits for the read: for its own rows, or for the conversation whose history it shows.
+/// Returns `true` if the read serves a request for a page: it gets the page's rows, a message to which they refer, or
+/// the conversation whose history is requested. Such reads run on other threads than the reads for decisions.
 fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
     match purpose {
         LoadPurpose::Page(_) | LoadPurpose::Message { .. } => true,

@@ -18,7 +18,8 @@ use crate::references::state::Asker;
 #[derive(Debug, Default)]
 pub(crate) struct Loading {
     pub(super) reads: Vec<(LoadPurpose, Read)>,
-    /// Number of commands and pages that wait for a load.
+    /// Number of commands and requests for pages that wait, in a conversation's queue or for a read. It is limited by
+    /// `waiting_max`.
     pub(crate) waiting: usize,
     /// Bytes of the message bodies that the queued commands of all conversations hold.
     pub(crate) waiting_bytes: usize,
@@ -28,7 +29,7 @@ pub(crate) struct Loading {
 }
 
 impl Loading {
-    /// Returns the purposes of reads that are not issued yet.
+    /// Returns the purpose of each read that was requested in this turn and has not been passed to the engine yet.
     pub(crate) fn planned(&self) -> impl Iterator<Item = &LoadPurpose> {
         self.reads.iter().map(|(purpose, _)| purpose)
     }
@@ -105,17 +106,17 @@ pub(crate) enum PageKind {
         plan: read_history::Plan,
         conversation: ConversationId,
         names: Option<[UserId; 2]>,
-        /// Chunk with the last change of the caller's permission to read the conversation. The answer waits for its
-        /// commit.
+        /// Number of the last chunk that may have changed the caller's permission to read the conversation. The answer
+        /// waits until it is committed.
         may_read: ChunkNumber,
     },
     Conversations(ConversationPageBuilder),
 }
 
 impl RowRange {
-    /// Returns `true` if `memory` has all rows that the page needs, so that no run has to be read. The newest rows are
-    /// always in memory, and the rows have consecutive numbers. So a forward page needs only its first row in memory,
-    /// and a backward page as many rows as it has.
+    /// Returns `true` if `memory`, the rows found in memory tables, contains all rows of the page, so that no run has
+    /// to be read. The rows have consecutive numbers, and the newest ones are in memory. So an ascending page is
+    /// complete if `memory` starts with its first row, and a descending page if `memory` also has `count` rows.
     pub(crate) fn is_covered_by(&self, memory: &[Row]) -> bool {
         // Without consecutive numbers, any row may be in a run.
         let Some(first) = self.first else { return false };

@@ -1,4 +1,5 @@
-//! User conversations in memory. They are loaded when an own message, a read marker or a flag changes them.
+//! Loading, caching and changing of user conversations. One is loaded when it is needed, for example when the user
+//! writes a message in it, moves its read marker or sets a flag.
 
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{USER_CONVERSATIONS_CACHED_MAX, USER_CONVERSATIONS_WHILE_READING_MAX};
@@ -30,7 +31,7 @@ const NO_USER: &str = "a conversation of a user who is not in memory";
 /// and one for the user conversation.
 const ITEM: Limit = Limit { rows: 2, bytes: usize::MAX };
 
-/// Change of a user's conversation list by a message.
+/// The facts about a delivered message that are needed to update the recipient's conversation list.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ListUpdate {
     pub(crate) conversation: ConversationId,
@@ -40,8 +41,8 @@ pub(crate) struct ListUpdate {
     pub(crate) is_own: bool,
 }
 
-/// Queues `command` until the given conversation of a loaded user has been read into memory. Refuses it as busy if
-/// too many commands wait.
+/// Makes `command` wait until the user conversation for `conversation` is loaded. The caller must have started that
+/// read. Refuses the command with `busy` if too many commands wait.
 pub(crate) fn wait_with(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -170,8 +171,8 @@ pub(crate) fn user_conversation_read(
     }
 }
 
-/// Removes a user's user conversations from memory if their number has reached its limit. Those in `wanted` stay, and
-/// those with changes or read markers that are not committed.
+/// Evicts a user's cached user conversations if their number has reached its limit. Keeps those in `wanted`, those with
+/// pending read markers, and those that were changed after the chunk `committed`.
 fn evict_user_conversations(user: &mut CachedUser, committed: ChunkNumber, wanted: &[ConversationId]) {
     // Some commands need two user conversations at the same time. While one is being read, others stay in memory,
     // because two commands could otherwise evict each other's conversations for ever.
@@ -188,8 +189,8 @@ fn evict_user_conversations(user: &mut CachedUser, committed: ChunkNumber, wante
     }
 }
 
-/// Changes a loaded user conversation and commits it with the open chunk, whose number is `chunk`. `change` returns
-/// `false` if nothing changed.
+/// Applies `change` to a loaded user conversation, and adds an event with the new state to the open chunk, whose number
+/// is `chunk`. If `change` returns `false`, nothing has changed and no event is added.
 pub(crate) fn change_user_conversation(
     vnodes: &mut Vnodes,
     cx: &mut Context,

@@ -20,7 +20,7 @@ use crate::tasks::Task;
 /// Text of the defect that is reported if a user who is being loaded is not in memory. Such users are not evicted.
 const NOT_LOADING: &str = "a load of a user who is not in memory";
 
-/// Greatest number of rows that store the state of a user.
+/// Limit for the read that loads a user: the greatest number of rows that a user's state can have.
 const USER: Limit = Limit { rows: rows::USER_ROWS_MAX, bytes: usize::MAX };
 
 /// Returns a reference to a user and starts to load the user if necessary. `None` means that the user's vnode is on

@@ -12,8 +12,8 @@ use crate::log::state::{Chunk, CommittedPosition, InDoubt, InFlight};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 
-/// Milliseconds until an append whose result is unknown is repeated, or until the engine is asked again if it was
-/// written.
+/// Delay in milliseconds before the worker tries again to settle an append that is in doubt, by repeating it or by
+/// asking the engine if the chunk was written.
 const DOUBT_RETRY_MS: u64 = iris_types::limits::DOUBT_RETRY_MS;
 
 /// Smallest size of a chunk on disk, in bytes.
@@ -22,7 +22,8 @@ const CHUNK_BYTES_MIN: usize = 512; // layout
 /// Text of the defect that is reported if an append starts or ends although no chunk is in flight.
 const NO_APPEND: &str = "an append without a chunk in flight";
 
-/// Adds an event to the open chunk. `positions` names new inbox entries and messages, which readers see after the
+/// Adds an event of `vnode` to the open chunk. The event is not durable until that chunk is committed. `positions` are
+/// the offsets of the inbox entries and the seqs of the messages that the event adds; they become readable at the
 /// commit.
 pub(crate) fn commit(
     vnodes: &mut Vnodes,
@@ -116,7 +117,8 @@ fn apply(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, event: &Event) {
 }
 
 impl Context {
-    /// Records the arrival time of a request that the open chunk makes durable, for the statistics.
+    /// Records the arrival time of a request whose changes are in the open chunk. When the chunk is committed, the time
+    /// since then is added to the histogram of write latencies.
     pub(crate) fn note_arrival(&mut self, arrived: Monotonic) {
         self.log.open.contents.arrivals.push(arrived);
     }
@@ -140,15 +142,15 @@ impl Context {
         self.repeat_append();
     }
 
-    /// Repeats an append that failed because the disk was full.
+    /// Appends the chunk in flight again if its last append failed because the disk was full. Otherwise does nothing.
     pub(crate) fn retry_full_append(&mut self) {
         if self.log.in_flight.as_ref().is_some_and(|chunk| matches!(chunk.doubt, InDoubt::Repeat(_))) {
             self.repeat_append();
         }
     }
 
-    /// If the result of an append is unknown and it is time, repeats the append or asks the engine if the chunk was
-    /// written.
+    /// Retries an append that is in doubt, once its retry delay has passed: either appends the chunk again, or asks the
+    /// engine if it was written.
     pub(crate) fn retry_doubt(&mut self) {
         match self.log.in_flight.as_ref().map(|chunk| chunk.doubt) {
             Some(InDoubt::Repeat(at)) if at <= self.mono => self.repeat_append(),

@@ -19,24 +19,24 @@ pub(crate) struct CommitLog {
     /// Number of the last committed chunk.
     pub(crate) committed: ChunkNumber,
     pub(crate) in_flight: Option<InFlight>,
-    /// Full chunks that wait for the chunk in flight, oldest first.
+    /// Full chunks that wait to be appended after the chunk in flight, oldest first.
     pub(super) queued: VecDeque<Chunk>,
-    /// Chunk for the events and effects of the next decisions.
+    /// The open chunk, which collects the events and effects of new decisions.
     pub(super) open: Chunk,
     /// Bytes of the events in `queued` and `open`.
     pub(super) gathered_bytes: usize,
-    /// Bytes of rows, roughly, that result from all events that are not committed.
+    /// Estimated bytes that all uncommitted events will add to the memory tables when they are committed.
     pub(crate) row_bytes: usize,
     /// Bytes appended since the log was created.
     pub(crate) bytes: u64,
     /// Time of the last commit.
     pub(crate) last_commit: Monotonic,
-    /// Size in bytes of the last committed chunk, used as the capacity of the next one.
+    /// Size in bytes of the last committed chunk. The buffer of a new chunk is allocated with this capacity.
     pub(super) last_bytes: usize,
     /// Empty vectors of an earlier chunk, kept so that the next chunk need not allocate new ones.
     spare: ChunkContents,
-    /// Time at which the open chunk got its first event, or was forced to be appended without any. `None` if neither
-    /// has happened.
+    /// Time since which the open chunk has been waiting to be appended: since its first event, or since `force` was
+    /// called. `None` if neither has happened.
     pub(super) since: Option<Monotonic>,
     /// `true` if the next chunk has to be appended even without events, because its commit proves that the log is not
     /// sealed.
@@ -60,7 +60,7 @@ pub(crate) struct ChunkContents {
     pub(crate) positions: Vec<CommittedPosition>,
     pub(crate) effects: Vec<Effect>,
     pub(crate) arrivals: Vec<Monotonic>,
-    /// Bytes of rows, roughly, that result from the events.
+    /// Estimated bytes that the chunk's events will add to the memory tables when they are committed.
     pub(super) row_bytes: usize,
 }
 
@@ -87,11 +87,12 @@ pub(crate) struct InFlight {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum InDoubt {
-    /// The engine is appending the chunk, or finding out if it was written.
+    /// A call to the engine is under way: it appends the chunk, or checks if an earlier append has written it.
     Asking,
-    /// The identical chunk is appended again at this time, or as soon as the disk has room.
+    /// The append failed because the disk was full. The identical chunk is appended again at this time, or as soon as
+    /// the disk has room.
     Repeat(Monotonic),
-    /// The engine is asked at this time if the chunk was written.
+    /// The engine could not say if the chunk was written. It is asked again at this time.
     Resolve(Monotonic),
 }
 
@@ -144,8 +145,8 @@ impl CommitLog {
         std::mem::replace(&mut self.open, next)
     }
 
-    /// Keeps the memory of a committed chunk for the next one if at least a quarter of it was used, because allocating
-    /// it again for each chunk is expensive at a high rate.
+    /// Keeps the vectors of a committed chunk for reuse by a later chunk, which saves allocations under load. Drops
+    /// them if less than a quarter of their capacity was used, or if larger ones are kept already.
     pub(super) fn recycle(&mut self, mut contents: ChunkContents) {
         let is_busy = contents.events.len() >= contents.events.capacity() / 4;
         if is_busy && contents.events.capacity() > self.spare.events.capacity() {
@@ -159,7 +160,8 @@ impl CommitLog {
         self.open.number
     }
 
-    /// Returns `true` if so many events wait for their commit that nothing more should be decided.
+    /// Returns `true` if the events that wait to be appended have reached `gathered_bytes_max`. The worker should then
+    /// make no new decisions until the next commit.
     pub(crate) fn is_full(&self, limits: &WorkerLimits) -> bool {
         self.gathered_bytes >= limits.gathered_bytes_max
     }
@@ -195,7 +197,7 @@ impl CommitLog {
             || !self.open.contents.effects.is_empty()
     }
 
-    /// Removes and returns the oldest full chunk, or the open one if none is full.
+    /// Removes and returns the chunk to append next: the oldest full chunk or, if there is none, the open chunk.
     pub(super) fn next_chunk(&mut self) -> Chunk {
         let chunk = match self.queued.pop_front() {
             Some(full) => full,

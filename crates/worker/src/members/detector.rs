@@ -1,4 +1,5 @@
-//! The failure detector: the other members as this worker knows them, and which of them it suspects to have failed.
+//! The failure detector. It tracks the heartbeats of the other members of the cluster, and decides which ones are
+//! suspects.
 //!
 //! A wrong suspicion costs a fail-over, but no data, because the suspect's log is sealed before its vnodes are claimed.
 
@@ -11,10 +12,11 @@ use iris_types::{LogId, Monotonic};
 use crate::config::WorkerIndex;
 use crate::engine::members::{MemberRecord, MemberState};
 
-/// Records of members, each with the version of its register.
+/// Latest records of the members of a cluster by member index, each with the version of the register from which it was
+/// read.
 pub(super) type Records = BTreeMap<WorkerIndex, (Version, MemberRecord)>;
 
-/// The other members of the cluster.
+/// Failure detector: tracks the heartbeats of the other members of the cluster, and marks silent ones as suspects.
 #[derive(Debug)]
 pub(super) struct Detector {
     heartbeat_ms: u64,
@@ -26,13 +28,14 @@ pub(super) struct Detector {
 /// Another member of the cluster: its latest record, and the signs that it may have failed.
 #[derive(Debug)]
 pub(super) struct Observed {
-    /// The newest record, from the member's register or from the member itself.
+    /// The member's newest record, either read from its register or received in a message from the member.
     pub(super) record: MemberRecord,
     version: Version,
     /// Time at which this worker first saw the member's latest heartbeat. It is reset after this worker has missed
     /// several of its own heartbeats, because the member may have had the same trouble.
     silent_since: Monotonic,
-    /// The member's address has refused a connection since its last heartbeat.
+    /// `true` if a connection to the member was refused since its last heartbeat. It then becomes a suspect after fewer
+    /// missed heartbeats.
     is_refusing: bool,
     pub(super) is_suspect: bool,
 }
@@ -53,8 +56,8 @@ impl Detector {
         self.others.iter().map(|(index, member)| (*index, member))
     }
 
-    /// Returns the time at which `heartbeats` intervals will have passed since this worker's last successful heartbeat
-    /// began. `None` if none has succeeded yet.
+    /// Returns the time at which this worker will have missed `heartbeats` of its own heartbeats, counted from the
+    /// start of the last successful one. `None` if none has succeeded yet.
     pub(super) fn missed_at(&self, heartbeats: u64) -> Option<Monotonic> {
         self.last_heartbeat.map(|last| last.plus_millis(heartbeats * self.heartbeat_ms))
     }
@@ -84,9 +87,9 @@ impl Detector {
         }
     }
 
-    /// Stores a record that a member has sent directly, if it is newer than the known one. That is no heartbeat,
-    /// because it does not show that the member reaches the engine. Returns `false` if the member is unknown, or if the
-    /// record names another log than its register did at the last read.
+    /// Stores a record that another member has sent in a message, if it is newer than the known one. It does not count
+    /// as a heartbeat, because the sender may be unable to reach the engine. Returns `false` and ignores the record if
+    /// the member is unknown, or if its last known record names another log.
     pub(super) fn announced(&mut self, index: WorkerIndex, record: MemberRecord) -> bool {
         let known = self.others.get_mut(&index).filter(|known| known.record.log == record.log);
         let Some(known) = known else { return false }; // The member is new, or the message is of an earlier worker.
@@ -96,15 +99,15 @@ impl Detector {
         true
     }
 
-    /// Records that the address of a member has refused a connection.
+    /// Records that a connection to the member was refused, so that it becomes a suspect sooner if its heartbeats stop.
     pub(super) fn refused(&mut self, index: WorkerIndex) {
         if let Some(member) = self.others.get_mut(&index) {
             member.is_refusing = true;
         }
     }
 
-    /// Returns the logs that must not be sealed: those in `records`, unless their member has left, or is suspect and has
-    /// written no heartbeat since.
+    /// Returns the logs of the live members in `records`, which must not be sealed. A member is live unless it has
+    /// left, or is a suspect whose register is still unchanged.
     pub(super) fn live_logs(&self, records: &Records) -> BTreeSet<LogId> {
         let is_live = |(index, (version, record)): &(&WorkerIndex, &(Version, MemberRecord))| {
             let has_failed = |known: &Observed| known.is_suspect && known.version == *version;

@@ -1,6 +1,7 @@
-//! Heartbeats of a member, and what follows from them: its start, its contact with the engine, and its end.
+//! Heartbeats of a cluster member. They also drive its start and its end, and show whether it can still reach the
+//! engine.
 //!
-//! The worker's own loop begins each heartbeat. A thread of their own would let a worker that hangs seem alive.
+//! The worker's own loop begins each heartbeat. With a separate thread for them, a worker that hangs would seem alive.
 
 use std::sync::Arc;
 
@@ -87,8 +88,8 @@ impl Membership {
         }
     }
 
-    /// Handles a record that another member has sent directly, so that a change is known before its register is read.
-    /// If the member or its log is unknown, the next heartbeat begins at once, to read the registers.
+    /// Handles a record that another member has sent in a message to announce a change early. If the member or its log
+    /// is unknown, starts the next heartbeat at once, which reads all registers.
     pub(crate) fn announced(&mut self, cx: &Context, member: WorkerIndex, record: MemberRecord) {
         if self.detector.announced(member, record) {
             self.is_outdated = true;
@@ -97,9 +98,8 @@ impl Membership {
         }
     }
 
-    /// Records `served` as the vnodes that this worker owns now, and tells the other members and the edges. The edges'
-    /// list lacks the vnodes that are being released, so that the edges hold their requests, and refuse them if that
-    /// takes long.
+    /// Records `served` as the vnodes that this worker owns now, and tells the other members and the edges. Vnodes that
+    /// are being released are left out of the list for the edges, so that the edges hold back requests for them.
     pub(crate) fn serve(&mut self, vnodes: &Vnodes, cx: &mut Context, served: ServedVnodes) {
         if !self.is_cut_off() {
             cx.push_output(Output::Serving(
@@ -131,8 +131,8 @@ impl Membership {
         }
     }
 
-    /// Sends this member's current record to the members that have neither left nor failed, and returns it. Sending
-    /// also reveals which of them refuse connections.
+    /// Sends this member's current record to all live members, and returns it. A member whose process has died refuses
+    /// the connection, so this also helps to detect failures early.
     pub(super) fn announce(&mut self, cx: &mut Context) -> MemberRecord {
         self.sequence += 1;
         let record = self.record(cx);
@@ -158,8 +158,8 @@ impl Membership {
         }
     }
 
-    /// Returns `true` if one append has been under way for a long time. The worker then writes no heartbeats, so that
-    /// members that can commit take its vnodes.
+    /// Returns `true` if the same append has been under way for `SUSPECT_HEARTBEATS` heartbeat intervals. The worker
+    /// then stops its heartbeats, so that other members take over its vnodes.
     fn is_log_stuck(&mut self, cx: &Context) -> bool {
         let chunk = cx.log.in_flight.as_ref().map(|chunk| chunk.number);
         let known = self.in_flight.filter(|(known, _)| Some(*known) == chunk);

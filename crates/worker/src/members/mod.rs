@@ -30,10 +30,10 @@ pub(crate) struct Membership {
     state: MemberState,
     stage: Stage,
     round: Round,
-    /// Sequence number of the last record that this worker has made.
+    /// Value of `MemberRecord::sequence` in the latest record that this worker has created.
     sequence: u64,
-    /// The chunk that was being appended when the last heartbeat was due, and the time at which it was first seen so.
-    /// It shows an append that hangs. `None` if there was no such chunk.
+    /// The chunk that was in flight when the last heartbeat was due, and the time at which a heartbeat first found it
+    /// in flight. Used to detect an append that hangs. `None` if no chunk was in flight.
     in_flight: Option<(ChunkNumber, Monotonic)>,
     contact: Contact,
     detector: Detector,
@@ -41,20 +41,20 @@ pub(crate) struct Membership {
     /// Vnodes that this worker serves.
     served: ServedVnodes,
     targets: Targets,
-    /// Time at which a member last joined, restarted, began to leave or failed. Rebalancing waits for some time after
-    /// it.
+    /// Time at which a member last joined, restarted, began to leave or failed. Vnodes are rebalanced only once
+    /// `STABLE_HEARTBEATS` heartbeat intervals have passed since then.
     stable_since: Monotonic,
     /// Members that are alive and not leaving, each with its log. A change of this list resets `stable_since`.
     alive: BTreeMap<WorkerIndex, LogId>,
-    /// Vnodes that no member serves, each with the time since which that is so.
+    /// Vnodes that no live member serves, each with the time at which this worker first noticed that.
     unowned: BTreeMap<VnodeId, Monotonic>,
-    /// Vnodes that this member has released for their target and that the target has not claimed, each with that target
-    /// and a time. If such a vnode comes back, it is not released for the same target before that time. Otherwise it
-    /// would move for ever while its target cannot claim it.
+    /// Vnodes that this member has released and that their target has not claimed yet, each with the target and an
+    /// expiry time. Until that time the vnode is not released to the same target again. This keeps it from moving back
+    /// and forth while the target cannot claim it.
     offers: BTreeMap<VnodeId, (WorkerIndex, Monotonic)>,
-    /// `true` if something has happened that may change the owners or targets.
+    /// `true` if the owners and targets of the vnodes have to be computed again, for example after a heartbeat.
     is_outdated: bool,
-    /// `true` if it is time to look for vnodes to claim.
+    /// `true` if `place` still has to check for unowned vnodes that this member should claim.
     may_claim: bool,
     /// Time of the next call that seals and trims the logs of former owners of vnodes. `None` while one is under way.
     collect_at: Option<Monotonic>,
@@ -63,8 +63,8 @@ pub(crate) struct Membership {
 /// Progress of a member's start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// The member waits for a heartbeat to succeed, and then creates its log. Its record has to name the log first, or
-    /// other members would seal it as abandoned.
+    /// The member writes its first record, which names its new log. It creates the log only afterwards, because other
+    /// members seal any log that no record names.
     Announcing,
     Creating,
     /// An empty first chunk is being appended to the new log, to check that the log is not sealed before the member
@@ -77,28 +77,28 @@ enum Stage {
 #[derive(Clone, Copy, Debug)]
 enum Round {
     Planned(Monotonic),
-    /// A record with this `state` is being written. If `is_repeated` is set, the next heartbeat follows at once.
+    /// A heartbeat that reports `state` is being written. `is_repeated` is `true` if the next one has to follow at once
+    /// instead of after the interval.
     Running {
         began: Monotonic,
         state: MemberState,
         is_repeated: bool,
     },
-    /// The member has left.
+    /// The member has written its last heartbeat, with the state `Left`, and writes no more.
     Ended,
 }
 
-/// Contact of a member with the engine, judged by its own heartbeats.
+/// Ability of this member to reach the engine, judged by how many of its own heartbeats it has missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Contact {
     Good,
-    /// Several heartbeats were missed, so other members may suspect this one soon, or do so already. It moves no
-    /// vnodes.
+    /// Several heartbeats were missed, so other members may regard this one as a suspect. It neither claims nor
+    /// releases vnodes.
     InDoubt,
     /// So many heartbeats were missed that other members probably own this one's vnodes. It takes no requests.
     CutOff,
-    /// A heartbeat has succeeded after `CutOff`, and the worker restarts once this chunk is committed. It cannot just
-    /// go on: the edges have dropped its sessions and requests, and only new epochs tell them that the worker has done
-    /// so, too.
+    /// A heartbeat has succeeded after `CutOff`, and the worker restarts once this chunk is committed. The edges have
+    /// dropped its sessions and requests meanwhile. The restart drops them here, too, and gives the vnodes new epochs.
     Returning(ChunkNumber),
 }
 
@@ -136,14 +136,15 @@ impl Membership {
         Self { has_joined, state, detector, ..Self::new(config, process, now) }
     }
 
-    /// Begins to leave the cluster: all vnodes are released, and then the worker drains.
+    /// Begins to leave the cluster. The worker then releases all its vnodes and drains.
     pub(crate) fn leave(&mut self) {
         if self.state == MemberState::Active {
             (self.state, self.is_outdated) = (MemberState::Leaving, true);
         }
     }
 
-    /// Records that the address of another member has refused a connection.
+    /// Records that a connection to another member was refused, so that it becomes a suspect sooner if its heartbeats
+    /// stop.
     pub(crate) fn refused_by(&mut self, member: WorkerIndex) {
         self.detector.refused(member);
     }
@@ -153,7 +154,7 @@ impl Membership {
     }
 
     /// Returns the logs that must not be sealed, because their members have neither left nor failed. `registers` has to
-    /// be the result of a new read.
+    /// be freshly read from the engine.
     pub(crate) fn live_logs(&self, registers: &MemberRegisters) -> BTreeSet<LogId> {
         self.detector.live_logs(&registers.records)
     }

@@ -59,7 +59,8 @@ impl Membership {
         }
     }
 
-    /// Returns `true` if this member's knowledge of the others is recent enough to move vnodes by it.
+    /// Returns `true` if this member may claim and release vnodes: it has finished its start, and its recent heartbeats
+    /// have succeeded.
     fn may_move(&self) -> bool {
         self.stage == Stage::Serving && self.contact == Contact::Good
     }
@@ -108,8 +109,8 @@ impl Membership {
         }
     }
 
-    /// Claims the vnodes without an owner whose target is this member. Also claims other ones that have had no owner
-    /// for a while: `RANK_HEARTBEATS` heartbeats for each member that comes before this one as their owner.
+    /// Claims the unowned vnodes whose target is this member. As a fallback it also claims other unowned vnodes, after
+    /// a delay of `RANK_HEARTBEATS` heartbeat intervals for each member that ranks higher for the vnode.
     fn claim_vnodes(&self, cx: &mut Context, moves: &mut Moves) {
         let is_due = |vnode: VnodeId, since| {
             let rank = self.targets.rank(cx.config.index, vnode);
@@ -146,7 +147,8 @@ impl Membership {
         }
     }
 
-    /// Frees the logs of former owners now and then. Only the member with the lowest number does it.
+    /// Starts a call that seals and trims the logs of former owners of vnodes, if one is due. Only the active member
+    /// with the lowest index does this.
     fn collect_logs(&mut self, cx: &mut Context) {
         let is_first = self.alive.keys().next() == Some(&cx.config.index);
         if is_first && self.collect_at.take_if(|at| *at <= cx.mono).is_some() {

@@ -8,20 +8,19 @@ use crate::engine::members::MemberRecord;
 /// The cluster as one member sees it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClusterStatus {
-    /// All members that the cluster has had, this one included, by number.
+    /// All members that the cluster has ever had, including this one, ordered by their index.
     pub members: Vec<MemberStatus>,
     /// The owner of each vnode, by the vnode's number. `None` if no member that is alive serves it.
     pub owners: Vec<Option<WorkerIndex>>,
-    /// Vnodes that have no owner, or another one than they should have. The cluster is settled if there are none.
+    /// Vnodes that have no owner, or whose owner is not their target. Empty if no vnode has to move.
     pub unsettled: Vec<VnodeId>,
     /// Vnodes that operators have pinned to a member.
     pub pinned: Vec<VnodeId>,
-    /// `true` if this member has missed several of its own heartbeats, so that its knowledge may be old and others may
-    /// own its vnodes.
+    /// `true` if the reporting member has missed several of its own heartbeats. This status may then be out of date.
     pub is_in_doubt: bool,
 }
 
-/// One member of the cluster.
+/// Status of one member of the cluster, as the reporting member sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberStatus {
     pub index: WorkerIndex,

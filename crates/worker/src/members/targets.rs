@@ -9,7 +9,7 @@ use iris_types::placement::name_hash;
 
 use crate::config::WorkerIndex;
 
-/// Members that take vnodes, and the vnodes that operators have pinned to some of them.
+/// Inputs from which the target of each vnode is computed: the members that accept vnodes, and the operators' pins.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Targets {
     pub(super) candidates: Vec<Candidate>,
@@ -29,9 +29,9 @@ impl Candidate {
         Self { index, name_hash: name_hash(name.as_bytes()), weight }
     }
 
-    /// Returns the member's score for a vnode: the member with the highest score is the vnode's target. It is the
-    /// greatest of `weight` hashes, so that a member wins in proportion to its weight. Integers give the same result on
-    /// every machine, which the usual formula with a logarithm does not.
+    /// Returns the member's rendezvous hashing score for a vnode. The member with the highest score is the vnode's
+    /// target. The score is the greatest of `weight` hashes, so a member wins in proportion to its weight. The usual
+    /// formula is not used, because its floating-point logarithm can differ between machines.
     fn score(self, vnode: VnodeId) -> u64 {
         let mut bytes = [0; 11];
         bytes[..8].copy_from_slice(&self.name_hash.to_be_bytes());
@@ -45,12 +45,14 @@ impl Candidate {
 }
 
 impl Targets {
-    /// Returns the member to which the vnode belongs. `None` if no member takes vnodes.
+    /// Returns the vnode's target: the candidate to which it is pinned, or else the one with the highest score. `None`
+    /// if there are no candidates.
     pub(super) fn of(&self, vnode: VnodeId) -> Option<WorkerIndex> {
         self.candidates.iter().max_by_key(|one| self.order(**one, vnode)).map(|one| one.index)
     }
 
-    /// Returns the number of members that come before `member` as owners of the vnode. `None` if it takes no vnodes.
+    /// Returns the place of `member` in the order of preferred owners of the vnode, where 0 is the target. `None` if
+    /// `member` is not a candidate.
     pub(super) fn rank(&self, member: WorkerIndex, vnode: VnodeId) -> Option<u64> {
         let own = self.order(*self.candidates.iter().find(|one| one.index == member)?, vnode);
         Some(self.candidates.iter().filter(|one| self.order(**one, vnode) > own).count() as u64)

@@ -20,23 +20,28 @@ pub(crate) struct CachedConversation {
     pub(crate) key: ConversationKey,
     pub(crate) vnode: VnodeId,
     pub(crate) participants: Participants,
-    /// Members and recent messages. `None` while the conversation is being loaded.
+    /// State of the conversation, with its members and recent messages. `None` while it is being loaded.
     pub(crate) conversation: Option<Conversation>,
-    /// Commands in the order of their arrival.
+    /// Commands for this conversation that are not decided yet, in the order of their arrival.
     pub(crate) queue: VecDeque<QueuedCommand>,
-    /// Streams, as source and destination, whose next forward waits for this conversation.
+    /// Streams whose next forward waits for this conversation to be loaded. Each is given as (source vnode, destination
+    /// vnode).
     pub(crate) streams: Vec<(VnodeId, VnodeId)>,
-    /// `true` if receipts for the authors of messages in the group are planned.
+    /// `true` if a timer is set to send receipts to the authors of this group's messages. The group is not evicted
+    /// meanwhile.
     pub(crate) has_receipts_scheduled: bool,
-    /// `true` if the next command waits until there is memory for the rows that it creates.
+    /// `true` if the first queued command waits for a flush, because the memory tables have no room for the rows that
+    /// it will create.
     pub(crate) awaits_room: bool,
-    /// Bytes that the group's roster took after its last change. 0 for a direct conversation, which has no roster.
+    /// Bytes of memory that the group's roster takes, as last counted towards the limit of the cache. 0 for a direct
+    /// conversation, which has no roster.
     pub(crate) roster_bytes: usize,
     pub(crate) used: bool,
 }
 
 impl CachedConversation {
-    /// Returns `true` if the conversation is being loaded, has changes that are not committed, or has planned work.
+    /// Returns `true` if the conversation must not be evicted: it is being loaded, or has uncommitted changes, queued
+    /// commands or scheduled receipts. `committed` is the number of the last committed chunk.
     pub(super) fn is_needed(&self, committed: ChunkNumber) -> bool {
         self.conversation.as_ref().is_none_or(|loaded| loaded.last_change > committed)
             || !self.queue.is_empty()
@@ -44,15 +49,16 @@ impl CachedConversation {
     }
 }
 
-/// Members of a conversation, as far as they are known before it is loaded.
+/// Kind of a conversation, with the vnodes of its members, to which its messages are delivered.
 #[derive(Debug)]
 pub(crate) enum Participants {
-    /// The two users in ascending order, and their vnodes.
+    /// A direct conversation. `names` are its two users in ascending order, and `homes` their vnodes in the same order.
     Direct { names: [UserId; 2], homes: [VnodeId; 2] },
     /// A group. `homes` caches its members by vnode, with the version of the group from which they were computed. It is
     /// `None` until they are first needed.
     Group { homes: Option<(u64, MembersByVnode)> },
 }
 
-/// Members of a group by vnode, both in ascending order.
+/// Members of a group, listed by the vnode to which they belong. The vnodes are in ascending order, and so are the
+/// users of each vnode.
 pub(crate) type MembersByVnode = Arc<Vec<(VnodeId, Vec<UserId>)>>;

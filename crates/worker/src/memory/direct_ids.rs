@@ -1,5 +1,5 @@
-//! Cache of the ids of direct conversations. An id is a SHA-256 hash of both names. Computing it for each message would
-//! take a tenth of the message's instructions.
+//! Cache of the ids of direct conversations. Such an id is a SHA-256 hash of the names of both users. Without the
+//! cache, hashing would take a tenth of the CPU instructions spent on a message.
 
 use iris_types::{ConversationId, UserId};
 use iris_vnode::Map;

@@ -8,15 +8,16 @@ use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::users::USER_BYTES;
 use crate::memory::vnodes::Vnodes;
 
-/// Least and greatest number of users and conversations that one turn examines when memory is over its limit.
+/// Range for the number of users and conversations that the eviction examines in one turn, when their memory is over
+/// its limit.
 const STEPS: std::ops::Range<usize> = 64..32_768; // layout
 
 /// Number of users and conversations that are examined for each one that has to be evicted. Most are examined twice:
 /// the first visit clears their flag `used`, and the second evicts them.
 const STEPS_PER_EXCESS: usize = 4; // layout
 
-/// Evicts users and conversations while memory is over its limit. The number of steps grows with the excess, so that
-/// the limit holds at any rate of new users.
+/// Evicts idle users and conversations while their memory exceeds `state_cache_bytes`. One call examines a limited
+/// number of them. That number grows with the excess, so that eviction keeps up with the loading of new users.
 pub(crate) fn evict(vnodes: &mut Vnodes, cx: &mut Context) {
     let excess = vnodes.state_bytes().saturating_sub(cx.config.limits.state_cache_bytes);
     let (users, conversations) = vnodes.evictable_bytes();
@@ -38,8 +39,8 @@ pub(crate) fn evict(vnodes: &mut Vnodes, cx: &mut Context) {
     }
 }
 
-/// Updates the number of sessions, and that of users with sessions, after one user's number of sessions has changed
-/// from `before` to `after`.
+/// Updates the worker's counts of sessions and of users who are online, after the number of one user's sessions has
+/// changed from `before` to `after`.
 pub(crate) fn count_sessions(vnodes: &mut Vnodes, cx: &mut Context, before: usize, after: usize) {
     match (before, after) {
         (0, 1..) => vnodes.eviction.live_users += 1,
@@ -49,7 +50,7 @@ pub(crate) fn count_sessions(vnodes: &mut Vnodes, cx: &mut Context, before: usiz
     cx.statistics.sessions = (cx.statistics.sessions + after as u64).saturating_sub(before as u64);
 }
 
-/// Evicts all idle conversations, so that a quiet worker returns its memory.
+/// Evicts all conversations that no work needs, even recently used ones, so that an idle worker frees its memory.
 pub(crate) fn forget_conversations(vnodes: &mut Vnodes, cx: &mut Context) {
     for _ in 0..vnodes.conversations.span() {
         let next = vnodes.conversations.next(vnodes.eviction.conversation);
@@ -79,9 +80,9 @@ fn examine_user(vnodes: &mut Vnodes, cx: &mut Context) {
     }
 }
 
-/// Removes a user from memory unless some work needs the state. The list of those who watch the user's presence is lost
-/// until they renew their watches, and the used part of the send quota is forgotten. Returns `true` if the user is not
-/// in memory any more.
+/// Removes a user from memory, unless the user has sessions, uncommitted changes or waiting work. Returns `true` if the
+/// user is not in memory afterwards. Eviction resets the user's send quota, and forgets who watches the user's presence
+/// until those watches are renewed.
 pub(crate) fn evict_user(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) -> bool {
     let committed = cx.log.committed;
     if vnodes.users.get(slot).is_some_and(|user| user.is_needed(committed)) {
@@ -121,7 +122,8 @@ pub(crate) fn evict_conversation(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
 }
 
 impl Vnodes {
-    /// Returns the size in bytes of all users without sessions, and that of all conversations.
+    /// Returns the estimated bytes of memory that eviction could free: those of all users without sessions, and those
+    /// of all conversations.
     fn evictable_bytes(&self) -> (usize, usize) {
         let users = self.users.len().saturating_sub(self.eviction.live_users);
         (users * USER_BYTES, self.conversation_bytes())
@@ -131,7 +133,8 @@ impl Vnodes {
         self.conversations.len() * CONVERSATION_BYTES + self.eviction.roster_bytes
     }
 
-    /// Updates the number of bytes that a group's roster takes.
+    /// Measures the memory of a group's roster again after a change, and updates the total that eviction compares with
+    /// its limit.
     pub(crate) fn update_roster_bytes(&mut self, slot: ConversationRef) {
         let loaded = self.conversations.get_mut(slot).and_then(|state| {
             let bytes = state.conversation.as_ref()?.group()?.bytes();

@@ -1,4 +1,4 @@
-//! Vnodes and what is in memory of them: tables, users, conversations.
+//! The in-memory state of a worker's vnodes: memory tables, and cached users and conversations.
 
 pub(crate) mod conversations;
 pub(crate) mod direct_ids;

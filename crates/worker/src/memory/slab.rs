@@ -8,12 +8,14 @@ use std::marker::PhantomData;
 /// Reference to an item of a [`Slab`]. It finds nothing after the item was removed, even if its slot is used again.
 pub(crate) struct Ref<K> {
     slot: u32,
-    /// Number of the item's insertion. Earlier items in the same slot had other numbers.
+    /// Serial number that the slab gave the item when it was inserted. It tells the item from earlier and later items
+    /// in the same slot.
     generation: u32,
     kind: PhantomData<fn() -> K>,
 }
 
-/// Items by slot. `K` is the kind of references to them, so that a reference to a user finds no conversation.
+/// Container that stores items in numbered slots and reuses the slots of removed items. `K` is a marker type for its
+/// references, so that the compiler rejects a reference to a user where one to a conversation is needed.
 #[derive(Debug)]
 pub(crate) struct Slab<K, T> {
     slots: Vec<Slot<T>>,
@@ -29,7 +31,7 @@ struct Slot<T> {
 }
 
 impl<K> Ref<K> {
-    /// Reference that finds no item.
+    /// Placeholder reference, for which every look-up returns `None`.
     pub(crate) const NONE: Self = Self { slot: 0, generation: 0, kind: PhantomData };
 
     const fn key(self) -> (u32, u32) {
@@ -132,8 +134,8 @@ impl<K, T> Slab<K, T> {
         self.slots.len()
     }
 
-    /// Returns a reference to the item in the slot after `at`, or in the first slot after the last one. The slot may be
-    /// empty.
+    /// Returns a reference to the slot that follows `at`, wrapping around from the last slot to the first. If that slot
+    /// is empty, a look-up with the reference returns `None`.
     pub(crate) fn next(&self, at: Ref<K>) -> Ref<K> {
         let following = at.slot.saturating_add(1);
         let slot = if (following as usize) < self.slots.len() { following } else { 0 };

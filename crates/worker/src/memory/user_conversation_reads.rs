@@ -6,7 +6,8 @@ use iris_types::ConversationId;
 
 use crate::commands::Waiter;
 
-/// Running reads of one user's user conversations, at most one for each. Boxed, because nearly every user has none.
+/// Unfinished reads of one user's user conversations, at most one for each conversation. The map is boxed to save
+/// memory, because it is empty for nearly every user.
 #[derive(Debug, Default)]
 pub(crate) struct UserConversationReads(Option<Box<ByConversation>>);
 
@@ -16,8 +17,8 @@ struct ByConversation(BTreeMap<ConversationId, UserConversationRead>);
 /// A read of one user conversation, and the work that waits for it.
 #[derive(Debug, Default)]
 pub(crate) struct UserConversationRead {
-    /// A newer state of the user conversation was put into memory during the read, so the rows that were read are not
-    /// used.
+    /// `true` if a newer state of the user conversation was put into memory during the read. The result of the read is
+    /// then discarded.
     pub(crate) is_overtaken: bool,
     pub(crate) waiters: Vec<Waiter>,
 }

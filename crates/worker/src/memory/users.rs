@@ -16,17 +16,18 @@ use crate::presence::state::{ConnectionSubscriptions, WatchKey, WatcherLease};
 use crate::receipts::recent_entries::RecentEntries;
 use crate::receipts::state::AckTimer;
 
-/// Estimated bytes of memory that a loaded user or conversation needs besides its struct: its name, and its place in the map
-/// by which it is found.
+/// Estimated bytes of memory that a cached user or conversation needs in addition to its struct, for its name and for
+/// its item in the hash map that finds it (`user_index` or `conversation_index`).
 pub(crate) const OVERHEAD_BYTES: usize = 160; // layout
 
 /// Bytes of a loaded user, roughly.
 pub(crate) const USER_BYTES: usize = size_of::<CachedUser>() + OVERHEAD_BYTES;
 
-/// Length of a user's `pending_list_updates` from which on committed changes are removed from it.
+/// Smallest length of a user's `pending_list_updates` at which the committed updates are removed from it. Shorter lists
+/// are not cleaned up.
 const PENDING_UPDATES_MIN: usize = 16; // layout
 
-/// A live connection of a user.
+/// An open, logged-in connection of one of a user's devices.
 #[derive(Debug)]
 pub(crate) struct Session {
     pub(crate) id: ConnectionId,
@@ -43,15 +44,15 @@ pub(crate) struct CachedUser {
     pub(crate) vnode: VnodeId,
     /// Inbox, devices and settings. `None` while the user is being loaded.
     pub(crate) state: Option<UserState>,
-    /// Number of the memory table that got the user's newest inbox entry, and offset of the user's first entry in that
-    /// table.
+    /// Number of the memory table that got the user's newest inbox entry, and offset of the user's first inbox entry in
+    /// that table. It tells a flush where the user's unflushed entries begin.
     pub(crate) first_unflushed: (u64, Offset),
     pub(crate) sessions: Vec<Session>,
     /// Work that continues when the user is loaded.
     pub(crate) waiters: Vec<Waiter>,
-    /// Users whom this user's connections watch.
+    /// For each of this user's connections that has watches: the users whose presence it watches.
     pub(crate) watching: Vec<ConnectionSubscriptions>,
-    /// `true` if the next renewal of the watches in `watching` is planned.
+    /// `true` if a timer is set to renew the presence watches in `watching`.
     pub(crate) is_renewal_scheduled: bool,
     /// Users who watch this user's presence.
     pub(crate) watchers: BTreeMap<WatchKey, WatcherLease>,
@@ -67,28 +68,34 @@ pub(crate) struct CachedUser {
     pub(crate) conversations: BTreeMap<ConversationId, Box<CachedUserConversation>>,
     /// Reads of user conversations that are under way.
     pub(crate) conversation_reads: UserConversationReads,
-    /// Changes of the conversation list that are newer than the stored rows. Committed ones are removed now and then.
+    /// Recent changes of the conversation list for conversations that are not in `conversations`. When such a
+    /// conversation is loaded, they are applied on top of its stored row, which may be older. Committed changes are
+    /// removed when the list grows.
     pub(crate) pending_list_updates: Vec<PendingListUpdate>,
-    /// Read markers that are not committed yet.
+    /// Read markers that the user's devices have sent, by conversation. They are collected here until `ack_timer`
+    /// fires, and then committed.
     pub(crate) pending_read_markers: BTreeMap<ConversationId, PendingReadMarker>,
-    /// Latest inbox entries for whose messages no receipts were sent to the authors yet. They save a read of the inbox.
+    /// The user's latest inbox entries whose receipts were not sent yet. When a device acknowledges them, the receipts
+    /// can be made without reading the inbox.
     pub(crate) recent_entries: RecentEntries,
     /// `true` while acknowledged inbox entries are being read from runs, to find out which receipts have to be sent.
     pub(crate) is_reading_entries: bool,
-    /// Inbox offset up to which receipts were sent, or held back because a stream was full, since the user was loaded.
-    /// Zero if there were none. It is reset to zero to send those again that were held back.
+    /// Inbox offset up to which the receipts of acknowledged entries were either sent or held back because a stream was
+    /// full. Zero if none were since the user was loaded. It is reset to zero to retry the receipts that were held
+    /// back.
     pub(crate) receipts_handled_up_to: Offset,
-    /// `true` while receipts are held back because a stream is full. Until they are sent,
-    /// `Devices::receipts_sent_up_to` does not move, so that they are sent even after a crash.
+    /// `true` while some of the user's receipts are held back because a stream is full. Meanwhile the stored offset
+    /// `Devices::receipts_sent_up_to` does not advance, so that these receipts are not lost in a crash.
     pub(crate) holds_receipts: bool,
-    /// `true` if the user has parked forwards, or a gap for dropped ones, which have to be delivered before newer
-    /// entries.
+    /// `true` if forwards for this user are parked, or were dropped and the inbox has no gap for them yet. New entries
+    /// must not be appended to the inbox until that is dealt with, so that the order is kept.
     pub(crate) has_parked_forwards: bool,
-    /// Number of queued commands and forwards that need this user in memory.
+    /// Number of waiting commands and forwards that need this user. The user is not evicted while it is above 0.
     pub(crate) pins: u32,
-    /// Timer for the acknowledgements and read markers that are not committed yet.
+    /// Timer that decides when the user's collected acknowledgements and read markers are committed.
     pub(crate) ack_timer: AckTimer,
-    /// `true` if the user was needed since the eviction last examined the user. Such a user is spared once.
+    /// `true` if the user was accessed since the eviction last examined the user. The eviction then clears this flag
+    /// instead of evicting the user.
     pub(crate) used: bool,
 }
 
@@ -98,19 +105,21 @@ pub(crate) struct CachedUserConversation {
     pub(crate) state: UserConversation,
     /// Row in the user's conversation list. `None` means that the list does not contain the conversation.
     pub(crate) listed: Option<CachedListRow>,
-    /// Chunk with the last change of `state` or `listed`.
+    /// Number of the chunk that contains the last change of `state` or `listed`. The value is not evicted before that
+    /// chunk is committed.
     pub(crate) last_change: ChunkNumber,
 }
 
-/// The fields of a conversation list row that decisions need.
+/// The cached part of a row of a conversation list: the seq of the conversation's last message, and the user's
+/// membership status.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CachedListRow {
     pub(crate) last: Seq,
     pub(crate) standing: MembershipStatus,
 }
 
-/// Change of a conversation's row in the user's conversation list by a message. It is kept because the row itself is
-/// not in memory.
+/// New value of a row of a user's conversation list, set by a message while the row was not in memory. It replaces the
+/// stored row if that is loaded before the change is committed.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PendingListUpdate {
     pub(crate) conversation: ConversationId,
@@ -118,7 +127,8 @@ pub(crate) struct PendingListUpdate {
     pub(crate) last_change: ChunkNumber,
 }
 
-/// Newest read marker of the user in a conversation, not committed yet, and the callers who wait until it is durable.
+/// Highest uncommitted read marker of a user in one conversation, and the requests that are answered when it is
+/// committed.
 #[derive(Debug)]
 pub(crate) struct PendingReadMarker {
     pub(crate) target: Target,
@@ -168,8 +178,8 @@ impl CachedUser {
         }
     }
 
-    /// Records a new inbox entry. If the user has connections, the entry stays in memory for its receipt, because it
-    /// will be acknowledged soon.
+    /// Records that `item` was appended to the inbox at `offset`. If the user is online, also adds it to
+    /// `recent_entries`, because a device will acknowledge it soon and its receipt is needed then.
     pub(crate) fn note_entry(&mut self, offset: Offset, item: &StoredItem) {
         if let Some(state) = &mut self.state {
             state.newest = Cursor { offset, fingerprint: Some(item.fingerprint()) };
@@ -179,8 +189,9 @@ impl CachedUser {
         }
     }
 
-    /// Adds a change of the conversation list. Now and then, committed changes are removed. They are kept while a user
-    /// conversation is being read, because the rows that are read may be older than the changes.
+    /// Adds `update` to `pending_list_updates`. Whenever that list has doubled, first removes the updates up to the
+    /// chunk `committed`. None are removed while a user conversation is being read, because the read may return an
+    /// older row.
     pub(crate) fn add_list_update(&mut self, update: PendingListUpdate, committed: ChunkNumber) {
         let removes_committed = self.pending_list_updates.len() >= PENDING_UPDATES_MIN
             && self.pending_list_updates.len().is_power_of_two();

@@ -18,7 +18,8 @@ use iris_vnode::{Event, Map};
 use crate::memory::refs::UserRef;
 use crate::receipts::owed::OwedReceipts;
 
-/// Committed rows, streams and directory entry of a vnode.
+/// A vnode that this worker owns: its committed rows in memory tables and runs, its streams, and the state of its
+/// directory entry.
 #[derive(Debug)]
 pub(crate) struct Vnode {
     pub(crate) id: VnodeId,
@@ -28,9 +29,9 @@ pub(crate) struct Vnode {
     pub(crate) claimed_at: Monotonic,
     /// Version of the vnode's directory entry, for the next compare-and-set.
     pub(crate) version: Version,
-    /// Checkpoint in the vnode's directory entry.
+    /// The checkpoint that is stored in the vnode's directory entry. After a crash, the log is replayed from there.
     pub(crate) checkpoint: Checkpoint,
-    /// Rows committed since the last flush began.
+    /// Memory table to which new rows are added. It has the rows that were committed since the last flush began.
     pub(crate) active: MemTable,
     /// Number of the memory table `active`. It grows with each flush.
     pub(crate) memtable_number: u64,
@@ -39,16 +40,19 @@ pub(crate) struct Vnode {
     pub(crate) runs: RunSet,
     /// Bytes of memory that the indexes of `runs` took when `runs` last changed.
     pub(crate) index_bytes: u64,
-    /// Time from which on all message ids are known. Rows of older ones were deleted.
+    /// Time from which on the vnode still has the ids of all messages. Older ids were deleted, so a message with an
+    /// older id is refused: it could be a retry.
     pub(crate) dedup_horizon: Timestamp,
-    /// Number of changes of `runs`. If it has grown during a read, the read may have missed rows, and is repeated.
+    /// Counter that grows with each change of `runs`. If it has grown during a read, the read may have missed rows, and
+    /// is repeated.
     pub(crate) runs_version: u64,
     /// Time at which the oldest row of `active` was committed. `None` if nothing was committed since the last flush
     /// began.
     pub(crate) oldest: Option<Monotonic>,
     pub(crate) outgoing: Map<VnodeId, Outgoing>,
     pub(crate) incoming: Map<VnodeId, Incoming>,
-    /// Committed positions of the streams. The next checkpoint stores them.
+    /// Committed positions of the streams between this vnode and each other vnode: how far forwards were sent,
+    /// confirmed and applied. The next checkpoint stores them.
     pub(crate) stream_ends: StreamEnds,
     /// Users and groups with receipts that are not sent yet.
     pub(crate) owed_receipts: OwedReceipts,
@@ -57,14 +61,14 @@ pub(crate) struct Vnode {
     pub(crate) users_with_new_cursors: std::collections::BTreeSet<UserRef>,
 }
 
-/// A position of the worker's log. The vnode needs no events up to there, because they are in its runs and in its
-/// directory entry.
+/// Position in the worker's log up to which all events of a vnode are stored in its runs and its directory entry. The
+/// vnode no longer needs the log up to there.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Checkpoint {
     pub(crate) position: Position,
     /// Bytes that were appended to the log up to `position`.
     pub(crate) log_bytes: u64,
-    /// Positions of the vnode's streams at this point.
+    /// Positions of the vnode's streams after all events up to `position`.
     pub(crate) stream_ends: StreamEnds,
 }
 
@@ -75,8 +79,8 @@ impl Checkpoint {
     }
 }
 
-/// Takes the place of the run files in reads that may use only the indexes and filters in memory. Each block that such
-/// a read needs is missing, so that the read fails.
+/// Source of run blocks that reports every block as missing. A read that uses it succeeds only if the indexes and
+/// filters in memory are enough, so it never waits for the disk.
 struct NoBlocks;
 
 impl Blocks for NoBlocks {
@@ -88,7 +92,7 @@ impl Blocks for NoBlocks {
 /// Result of the look-up of a key that uses only what is in memory. `Known(None)` means that the row does not exist.
 pub(crate) enum MemoryLookup {
     Known(Option<Bytes>),
-    /// The key may be in a run.
+    /// The row may be in a run, so a run block has to be read to find out.
     Unknown,
 }
 
@@ -129,7 +133,8 @@ impl Vnode {
         self.active.get(table, key).or_else(frozen).map(|value| Bytes::copy_from_slice(&value))
     }
 
-    /// Looks up the committed value of a key in the memory tables, indexes and filters.
+    /// Looks up the committed value of a key without reading from the engine. Uses only the memory tables, and the
+    /// indexes and filters of runs that are in memory. Returns `Unknown` if these are not enough.
     pub(crate) fn find(&self, table: Table, key: &[u8]) -> MemoryLookup {
         if let Some(value) = self.in_memory(table, key) {
             return MemoryLookup::Known((!table.is_removed(&value)).then_some(value));
@@ -167,7 +172,8 @@ impl Vnode {
         rows
     }
 
-    /// Returns the rows of a range from the runs if the indexes in memory suffice. `None` if a block has to be read.
+    /// Returns the rows of a key range in the runs, if that is possible without reading from the engine, for example
+    /// because the indexes in memory show that there are none. Returns `None` if a run block has to be read.
     pub(crate) fn scan_without_blocks(
         &self,
         table: Table,
@@ -178,7 +184,8 @@ impl Vnode {
         self.runs.scan(table, range.start, range.end, direction, limit, &NoBlocks).ok()
     }
 
-    /// Adds the rows of a committed event to the memory table, and records how far it has moved a stream.
+    /// Adds the rows of a committed event to the memory table. If the event changes the positions of a stream, also
+    /// updates `stream_ends`.
     pub(crate) fn apply(&mut self, event: &Event) {
         event.rows(&mut self.active);
         if let Some(progress) = event.stream_progress() {
@@ -193,7 +200,8 @@ impl Vnode {
         std::mem::take(&mut self.active)
     }
 
-    /// Returns `true` if nothing was committed since the last flush began.
+    /// Returns `true` if the vnode has no rows for a new flush, because nothing was committed since the last flush
+    /// began.
     pub(crate) const fn is_flushed(&self) -> bool {
         self.oldest.is_none()
     }

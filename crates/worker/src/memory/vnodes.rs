@@ -24,7 +24,7 @@ pub(crate) struct EvictionClock {
     pub(super) conversation: ConversationRef,
     /// Number of users with sessions. They are never evicted.
     pub(super) live_users: usize,
-    /// Bytes of all rosters, roughly.
+    /// Estimated bytes of memory that the rosters of all cached groups take.
     pub(super) roster_bytes: usize,
 }
 
@@ -44,15 +44,18 @@ pub(crate) type RevokedConnections = BTreeSet<ConnectionId>;
 pub(crate) struct Vnodes {
     /// Vnodes by number. `None` for those of other workers.
     pub(crate) by_id: Vec<Option<Vnode>>,
-    /// Checkpoints of all vnodes, the oldest first: bytes of the log up to the checkpoint, position, and vnode.
+    /// Checkpoints of all vnodes, oldest first. Each is (bytes appended to the log up to the checkpoint, log position,
+    /// vnode). The log must not be trimmed beyond the first one.
     checkpoints: BTreeSet<(u64, Position, VnodeId)>,
     /// Vnodes that are being released. They accept no new work.
     pub(crate) leaving: BTreeSet<VnodeId>,
-    /// `true` if a vnode was inserted or removed, or has begun to leave, since [`Self::take_served`] was last called.
+    /// `true` if a vnode was inserted or removed, or its release has begun, since [`Self::take_served`] was last
+    /// called.
     has_changed: bool,
     /// Vnodes with rows that were committed since their last flush began.
     unflushed: BTreeSet<VnodeId>,
-    /// Bytes of the runs' indexes, each counted at the last change of its vnode's runs.
+    /// Total bytes of memory that the indexes of all runs take. Each vnode's share is measured only when its set of
+    /// runs changes.
     index_bytes: u64,
     /// Total number of vnodes that calls of `walk` have visited, for the statistics.
     walked: Cell<u64>,
@@ -62,7 +65,8 @@ pub(crate) struct Vnodes {
     pub(crate) conversation_index: Map<ConversationKey, ConversationRef>,
     pub(crate) direct_ids: DirectIds,
     pub(crate) nonces: Nonces,
-    /// Sessions whose login is being decided. The value is `false` after their connection was closed.
+    /// Connections whose login or registration is not finished. The value is `true` while the connection is open, and
+    /// `false` if it was closed meanwhile and must not become a session.
     pub(crate) attaching: Map<ConnectionId, bool>,
     pub(crate) revoked_connections: RevokedConnections,
     pub(crate) eviction: EvictionClock,
@@ -73,13 +77,15 @@ impl Vnodes {
         self.users.get(slot).is_some_and(|user| user.state.is_some())
     }
 
-    /// Returns a user in memory, and the vnode that owns the user.
+    /// Returns the cached user in `slot`, who may still be loading, and the user's vnode. `None` if one of them is not
+    /// on this worker.
     pub(crate) fn user_at_home(&self, slot: UserRef) -> Option<(&CachedUser, &Vnode)> {
         let user = self.users.get(slot)?;
         Some((user, self.get(user.vnode)?))
     }
 
-    /// Returns the state of a loaded user, and the id of the user's vnode.
+    /// Returns the id of a user's vnode, and the user's state. `None` if the user in `slot` is still being loaded or
+    /// was evicted.
     pub(crate) fn loaded_user(&mut self, slot: UserRef) -> Option<(VnodeId, &mut UserState)> {
         let user = self.users.get_mut(slot)?;
         Some((user.vnode, user.state.as_mut()?))
@@ -98,8 +104,8 @@ impl Vnodes {
         self.conversations.get(slot).is_some_and(|state| state.conversation.is_some())
     }
 
-    /// Records that a device has synced since its user was loaded. The offsets that it acknowledges from now on are
-    /// those of existing entries, and not of entries that were lost when an operator cut a log.
+    /// Records that a device has synced its inbox since its user was loaded. From now on its acknowledgements can be
+    /// trusted to refer to existing entries, and not to entries that were lost when an operator cut a log.
     pub(crate) fn note_synced(&mut self, user: &UserId, device: &DeviceId) {
         let state = self.user_slot_mut(user).and_then(|user| user.state.as_mut());
         let devices = state.and_then(|state| state.devices.as_mut());
@@ -123,8 +129,8 @@ impl Vnodes {
         rows::read_inbox(&key, value, user).ok().map(|entry| entry.item.fingerprint())
     }
 
-    /// Makes the next flush check again which entries all devices of the user have acknowledged. This may change when a
-    /// device is removed.
+    /// Makes the next flush of `vnode` check which inbox entries all devices of the user have acknowledged, because a
+    /// flush leaves those out. Call this after a device was removed, which may increase their number.
     pub(crate) fn look_at_cursors(&mut self, vnode: VnodeId, slot: UserRef) {
         if let Some(hosted) = self.get_mut(vnode) {
             hosted.users_with_new_cursors.insert(slot);
@@ -208,7 +214,8 @@ impl Vnodes {
         (users.map(|(slot, _)| slot).collect(), conversations.map(|(slot, _)| slot).collect())
     }
 
-    /// Keeps the log from being trimmed beyond the checkpoint of a vnode that is being claimed.
+    /// Keeps the log from being trimmed beyond `position`, which is the future checkpoint of a vnode that is being
+    /// claimed. `log_bytes` is the number of bytes appended up to there. `release_checkpoint` undoes this.
     pub(crate) fn reserve_checkpoint(&mut self, vnode: VnodeId, (position, log_bytes): (Position, u64)) {
         self.checkpoints.insert((log_bytes, position, vnode));
     }
@@ -225,7 +232,8 @@ impl Vnodes {
         self.by_id.get_mut(usize::from(vnode.0))?.as_mut()
     }
 
-    /// Returns all vnodes of the worker. Only starts and daily work use this.
+    /// Returns an iterator over all vnodes of the worker, and counts them in the statistics. Visiting all vnodes is
+    /// expensive, so do it only at a start and in daily maintenance.
     pub(crate) fn walk(&self) -> impl Iterator<Item = &Vnode> {
         self.walked.set(self.walked.get() + self.by_id.len() as u64);
         self.by_id.iter().flatten()
@@ -244,13 +252,14 @@ impl Vnodes {
         hosted.checkpoint = checkpoint;
     }
 
-    /// Returns the checkpoints of all vnodes, the oldest first: bytes of the log up to the checkpoint, position, and
-    /// vnode.
+    /// Returns the checkpoints of all vnodes, oldest first. Each is (bytes appended to the log up to the checkpoint,
+    /// log position, vnode).
     pub(crate) fn checkpoints(&self) -> impl Iterator<Item = (u64, Position, VnodeId)> {
         self.checkpoints.iter().copied()
     }
 
-    /// Records that rows of a vnode were committed.
+    /// Records that rows of a vnode were committed at `now`, so that the vnode needs a flush. Does nothing if it needs
+    /// one already.
     pub(crate) fn note_rows(&mut self, vnode: VnodeId, now: Monotonic) {
         if let Some(hosted) = self.get_mut(vnode).filter(|hosted| hosted.oldest.is_none()) {
             hosted.oldest = Some(now);
@@ -258,7 +267,7 @@ impl Vnodes {
         }
     }
 
-    /// Records that a flush of the vnode has begun.
+    /// Records that a flush of the vnode has begun, by removing it from the vnodes that need one.
     pub(crate) fn note_flush(&mut self, vnode: VnodeId) {
         self.unflushed.remove(&vnode);
     }

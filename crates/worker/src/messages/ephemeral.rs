@@ -1,5 +1,6 @@
-//! Ephemeral messages as bytes. Their fields are in the order of [`Ephemeral`]. Names have a length of 1 byte; something
-//! that may be absent follows a byte that is 0 or 1; lists follow their count; other numbers are varints.
+//! Encoding of ephemeral messages. Fields are written in the order in which [`Ephemeral`] declares them. A name follows
+//! its length (1 byte), an optional value follows a flag (1 byte), and a list follows its count. Most numbers are
+//! varints.
 
 use std::sync::Arc;
 
@@ -27,13 +28,13 @@ const SHOW_TYPING: u8 = 23;
 const ASK_PERMITS: u8 = 24;
 const PERMITS: u8 = 25;
 
-/// A value that is part of an ephemeral message.
+/// A value that can be encoded and decoded as a field of an ephemeral message.
 trait Field: Sized {
     fn put(&self, into: &mut Vec<u8>);
     fn read(reader: &mut Reader) -> Result<Self, Malformed>;
 }
 
-/// Writes fields one after the other.
+/// Appends the encodings of the given `Field` values to a buffer, in order.
 macro_rules! put {
     ($into:expr, $($field:expr),+) => {{ $(Field::put($field, $into);)+ }};
 }
@@ -69,7 +70,7 @@ macro_rules! value {
     };
 }
 
-/// Writes the fields of a message, and returns its kind.
+/// Appends the fields of `message` to `into`, and returns the byte that identifies its kind in a packet.
 pub(super) fn put(into: &mut Vec<u8>, message: &Ephemeral) -> u8 {
     let (kind, ()) = match message {
         Ephemeral::Receipts { asker, read, shows_reads } => (RECEIPTS, put!(into, asker, read, shows_reads)),
@@ -114,7 +115,8 @@ pub(super) fn read(kind: u8, from: &mut Reader) -> Result<Option<Ephemeral>, Mal
     }))
 }
 
-/// Reads a count, and then so many items. Memory grows with the items that are there, not with the count.
+/// Reads a list: a count, and then that many items with `read`. Nothing is allocated in advance, so a wrong count
+/// cannot exhaust memory.
 pub(super) fn read_list<T>(
     reader: &mut Reader,
     mut read: impl FnMut(&mut Reader) -> Result<T, Malformed>,

@@ -1,4 +1,4 @@
-//! Messages between workers, and their bytes between processes. Each may be lost, repeated or overtaken.
+//! Messages between workers, and their encoding for the network. Any message may be lost, duplicated or reordered.
 
 mod ephemeral;
 pub mod packet;
@@ -20,8 +20,8 @@ pub enum WorkerMessage {
     Ephemeral(Ephemeral),
     MessageQuery(MessageQuery),
     MessageAnswer(MessageAnswer),
-    /// Number and current record of a member of a cluster, which it sends so that others need not wait for their next
-    /// read of its register.
+    /// Index and current record of the sending member of a cluster. It announces a change before the others next read
+    /// its register.
     Member(WorkerIndex, Box<MemberRecord>),
 }
 
@@ -35,21 +35,22 @@ pub struct StreamFrame {
     pub forwards: Vec<QueuedForward>,
 }
 
-/// Request for messages of conversations on another worker. A page that a user has requested refers to these messages.
+/// Request to another worker for stored messages of its conversations. The sender needs them to complete a page for a
+/// user, such as an inbox page whose entries only refer to their bodies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageQuery {
-    /// The worker that gets the answer.
+    /// The worker that sends the query and gets the answers.
     pub asker: WorkerIndex,
-    /// Number that the asker has given the page.
+    /// Number by which the asking worker identifies the page that needs the messages. Each answer repeats it.
     pub page: u64,
-    /// Milliseconds for which the asker waits. After that, nothing has to be read for this query.
+    /// Milliseconds for which the asking worker waits for answers. After that time the receiver may drop the query.
     pub wait_ms: u64,
     pub part: MessagePart,
     /// Conversation and seq of each wanted message, with the vnode of that conversation.
     pub messages: Vec<(VnodeId, MessageKey)>,
 }
 
-/// The part of a message that a page needs.
+/// Selects whether a `MessageQuery` asks for whole messages or only for previews.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessagePart {
     Whole,
@@ -63,7 +64,7 @@ pub struct MessageAnswer {
     pub page: u64,
     /// The messages, each with its conversation and seq. `None` means that the message's row is missing or damaged.
     pub messages: Vec<(MessageKey, Option<MessageRow>)>,
-    /// Messages that cannot be read now, each with the run that has it. A later attempt may succeed.
+    /// Messages that cannot be read now, each with the run whose read failed. A later query may succeed.
     pub unreadable: Vec<(MessageKey, RunName)>,
 }
 

@@ -35,8 +35,8 @@ const QUERY: u8 = 3;
 const ANSWER: u8 = 4;
 const MEMBER: u8 = 5;
 
-/// Number of a packet's latest message bodies with which a new body is compared, so that a repeated one is written only
-/// once.
+/// Number of most recent bodies in a packet that are searched for a duplicate of a new body. A duplicate is written as
+/// a reference instead of a copy.
 const RECENT_BODIES: usize = 64;
 
 /// Writes the messages for one worker into packets of at most about twice [`WORKER_PACKET_BYTES`].
@@ -52,7 +52,8 @@ pub struct PacketWriter {
 }
 
 impl PacketWriter {
-    /// Adds a message. A large one is split into several.
+    /// Encodes a message into the current packet. A stream frame or an answer that is too large for a packet is split
+    /// into several messages.
     pub fn push(&mut self, mut message: WorkerMessage) {
         if let Some(second) = split(&mut message) {
             self.push(message);
@@ -67,7 +68,7 @@ impl PacketWriter {
         }
     }
 
-    /// Removes and returns all packets, in their order.
+    /// Removes and returns all packets written so far, oldest first, including one that is not full.
     pub fn take(&mut self) -> Vec<Vec<u8>> {
         if !self.open.is_empty() {
             self.close();
@@ -95,7 +96,8 @@ pub fn read_packet(packet: Bytes) -> Result<Vec<WorkerMessage>, Malformed> {
     Ok(messages)
 }
 
-/// Removes and returns the second half of a message that is too large for a packet. `None` if it is small enough.
+/// Splits a stream frame or an answer that is too large for a packet: `message` keeps the first half, and the second
+/// half is returned. `None` if the message is small enough or cannot be split.
 fn split(message: &mut WorkerMessage) -> Option<WorkerMessage> {
     let size = |body: Option<&Body>| body.map_or(0, |body| body.bytes().len());
     match message {
@@ -124,7 +126,8 @@ fn split(message: &mut WorkerMessage) -> Option<WorkerMessage> {
     }
 }
 
-/// Writes the fields of a message, and returns its kind.
+/// Appends the fields of `message` to `into`, and returns the byte that identifies its kind. `bodies` has the message
+/// bodies that are in the packet already.
 fn put_message(into: &mut Vec<u8>, bodies: &mut Vec<Body>, message: &WorkerMessage) -> u8 {
     match message {
         WorkerMessage::Frame(frame) => {

@@ -1,9 +1,9 @@
-//! Claim of vnodes that have no owner: seals the logs of owners that have failed, writes their tails as runs, and names
-//! this worker in the directory with the next epochs. Then the vnodes' pending work is read, and they are served.
+//! Claims of vnodes that have no owner. A claim seals the logs of failed owners, writes their tails as runs, and names
+//! this worker in the directory entries with the next epochs. It then loads the vnodes' pending work and serves them.
 //!
-//! Any number of members may try this for the same vnode, and crash at any step. The compare-and-set lets one succeed. A
-//! claim that fails deletes none of its runs, because it cannot always know that no entry names them. The next claim
-//! after a seal does.
+//! Several members may try to claim the same vnode, and may crash at any step. The compare-and-set lets only one
+//! succeed. A failed claim does not delete the runs that it wrote, because a directory entry may name them after all.
+//! The next claim that seals a log of the vnode deletes them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,14 +25,15 @@ use crate::moves::Moves;
 use crate::output::StopReason;
 use crate::storage::Storage;
 
-/// A claim that is under way.
+/// State of this worker's attempt to become the owner of some vnodes.
 #[derive(Debug)]
 pub(super) struct Claim {
     step: Step,
     /// Time at which the call of `step` is repeated, because it has failed with an unknown result. `None` if no
     /// repetition is planned.
     retry_at: Option<Monotonic>,
-    /// Directory entries of the vnodes, each with its version. `None` is the version of a vnode that never had an owner.
+    /// Directory entries of the vnodes being claimed, each with the version of its register. The version is `None` if
+    /// the vnode never had an owner.
     entries: BTreeMap<VnodeId, (Option<Version>, Entry)>,
     /// Runs of the claimed vnodes that no manifest names. They are deleted once the claim has succeeded.
     garbage: Vec<RunName>,
@@ -48,14 +49,14 @@ enum Step {
     /// the directory. [`crate::engine::ownership::collect_logs`] relies on that.
     Proving(ChunkNumber),
     Claiming,
-    /// The compare-and-set had a conflict. The directory is being read again, because an earlier attempt of this claim
-    /// with an unknown result may have succeeded and caused it.
+    /// The compare-and-set of the directory entries had a conflict. The directory is being read again to see whether
+    /// the cause was this claim itself: an earlier attempt with an unknown result may have succeeded.
     Verifying,
     Loading,
 }
 
-/// Position of the log that a claim names as the checkpoint of its vnode, and the bytes of the log up to there. The log
-/// after this position is not trimmed while the directory may name it.
+/// Checkpoint that a claim writes into a directory entry: a position of this worker's log, and the log's size in bytes
+/// up to it. The log is not trimmed beyond it while the claim may succeed.
 pub(super) type ReservedCheckpoint = (Position, u64);
 
 impl Claim {
@@ -63,8 +64,8 @@ impl Claim {
         self.retry_at
     }
 
-    /// Starts or repeats the engine call of the current step. It is a defect to call this in the steps `Recovering` and
-    /// `Proving`.
+    /// Starts or repeats the engine call of the claim's current step. Reports a defect in the step `Recovering`, whose
+    /// call `recover` starts, and in the step `Proving`, which has no call.
     fn call(&self, cx: &mut Context) {
         let work = match self.step {
             Step::Reading(_) | Step::Verifying => Work::ReadOwnership,
@@ -104,7 +105,8 @@ impl Claim {
         owners.filter(|owner| !owner.is_released).map(|owner| owner.log).collect()
     }
 
-    /// Starts to write the tails of the sealed logs as runs.
+    /// Starts the call that writes the tails of the sealed logs as runs, and notes the vnodes' unused runs in
+    /// `garbage`. Fails if a checkpoint lies beyond the end of its log.
     fn recover(&mut self, cx: &mut Context, fenced: &Fenced) -> Result<(), String> {
         let mut tails: BTreeMap<LogId, Vec<VnodeTail>> = BTreeMap::new();
         for (vnode, (_, entry)) in self.entries.iter().filter(|(_, (_, entry))| !entry.owner.is_released) {
@@ -152,8 +154,8 @@ impl Claim {
 }
 
 impl Moves {
-    /// Begins to claim some of these vnodes. Those that a live member owns, or whose last claim has just failed, are left
-    /// out.
+    /// Begins to claim the `wanted` vnodes. Vnodes whose last claim failed recently are skipped, and so are those that
+    /// turn out to have a live owner.
     pub(crate) fn claim(&mut self, cx: &mut Context, mut wanted: Vec<VnodeId>) {
         self.paused.retain(|_, until| *until > cx.mono);
         wanted.retain(|vnode| !self.paused.contains_key(vnode));
@@ -170,8 +172,8 @@ impl Moves {
         self.claim = Some(Box::new(claim));
     }
 
-    /// Repeats a step whose result is unknown when that is due. Or writes the claim to the directory, once a commit has shown
-    /// that this worker's log is not sealed ([`Step::Proving`]).
+    /// Advances the claim that is under way, if any. Repeats a call with an unknown result when its retry is due.
+    /// Writes the new directory entries once the commit of [`Step::Proving`] is done.
     pub(super) fn continue_claim(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         let Some(claim) = self.claim.as_mut() else { return }; // No claim is under way.
         if claim.retry_at.take_if(|at| *at <= cx.mono).is_some() {
@@ -188,8 +190,8 @@ impl Moves {
         }
     }
 
-    /// Processes the result of one step of the claim, and starts the next. `live` has the logs that must not be sealed,
-    /// if the step has read the directory.
+    /// Processes the result of one step of the claim, and starts the next step. `live` has the logs of live members,
+    /// which must not be sealed. It is used only after the first read of the directory.
     pub(crate) fn claim_done(
         &mut self,
         (vnodes, cx, storage): (&mut Vnodes, &mut Context, &mut Storage),
@@ -278,13 +280,13 @@ impl Moves {
         true
     }
 
-    /// Keeps a vnode from being claimed for a while.
+    /// Keeps this worker from claiming the vnode again for `CLAIM_PAUSE_MS`, after a claim of it has failed.
     fn pause(&mut self, cx: &Context, vnode: VnodeId) {
         self.paused.insert(vnode, cx.mono.plus_millis(CLAIM_PAUSE_MS));
     }
 
-    /// Reduces the claim to the vnodes whose directory entries name this worker as owner already, and starts to load
-    /// them. Returns `false` if there are none.
+    /// Resolves a conflict of the claim's compare-and-set. Keeps the vnodes whose directory entries name this worker
+    /// after all, and starts to load their pending work. Returns `false` if there are none.
     fn keep_claimed(&mut self, vnodes: &mut Vnodes, cx: &mut Context, claim: &mut Claim) -> bool {
         let log = cx.log.id;
         for (vnode, _) in claim.entries.extract_if(.., |_, (_, entry)| !entry.is_owned_by(log)) {
@@ -330,7 +332,8 @@ impl Moves {
         }
     }
 
-    /// Ends the reservation of a checkpoint that the directory does not name, so that the log can be trimmed beyond it.
+    /// Removes the checkpoint that a failed claim had reserved for the vnode, so that this worker's log can be trimmed
+    /// beyond it.
     fn give_back_checkpoint(&mut self, vnodes: &mut Vnodes, vnode: VnodeId) {
         if let Some(checkpoint) = self.reserved.remove(&vnode) {
             vnodes.release_checkpoint(vnode, checkpoint);

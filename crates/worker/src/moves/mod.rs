@@ -1,5 +1,5 @@
-//! Vnodes that leave a member of a cluster, or come to one, while it serves others. The owner *releases* a vnode, and the
-//! next owner *claims* it. A vnode whose owner has failed is claimed after that owner's log was sealed.
+//! Moves of vnodes between members of a cluster, while their other vnodes are served. The owner *releases* a vnode, and
+//! the next owner *claims* it. A vnode whose owner has failed is claimed after that owner's log was sealed.
 
 pub(crate) mod claim;
 pub(crate) mod release;
@@ -20,10 +20,10 @@ pub(crate) struct Moves {
     releases: BTreeMap<VnodeId, Release>,
     /// The claim that is under way, if any. There is one at a time, for any number of vnodes.
     claim: Option<Box<Claim>>,
-    /// `true` if the last claim has left out vnodes that it could not take together with its own, so that another claim
-    /// is needed.
+    /// `true` if another claim is needed. One claim takes only released vnodes or only those of one failed owner, and
+    /// the last claim has left others out.
     has_more: bool,
-    /// Vnodes whose claim has failed, each with the time from which on it is tried again.
+    /// Vnodes whose claim has failed, each with the earliest time of the next attempt.
     paused: BTreeMap<VnodeId, Monotonic>,
     /// Checkpoints of vnodes that are being claimed. The log is not trimmed beyond them, because the directory may name
     /// these checkpoints.

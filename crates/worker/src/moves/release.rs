@@ -1,9 +1,9 @@
-//! Release of a vnode: it takes no new work, and its users and conversations are removed from memory as soon as nothing
-//! needs them. After a last flush its directory entry names no owner any more. Clients notice only a pause: the edges keep
-//! their connections open, and send all unanswered requests to the next owner.
+//! Release of a vnode. The vnode takes no new work, and its users and conversations are removed from memory as soon as
+//! nothing needs them. After a last flush its directory entry is marked as released. Clients notice only a pause,
+//! because the edges keep the connections open and send all unanswered requests to the next owner.
 //!
-//! From the moment at which the entry is sent to the directory, the worker neither decides nor answers anything for the vnode.
-//! After a crash before that, the next owner finds the vnode as after every crash.
+//! Once the write of that directory entry has begun, the worker neither decides nor answers anything for the vnode. If
+//! the worker crashes earlier, the next owner recovers the vnode from the log as usual.
 
 use iris_types::VnodeId;
 use iris_vnode::ChunkNumber;
@@ -20,15 +20,17 @@ use crate::receipts::schedule::{hurry_acks, hurry_group_receipts};
 use crate::requests::attach::forget_sessions;
 use crate::storage::Storage;
 
-/// Progress of a release.
+/// Current step in the release of a vnode.
 #[derive(Debug)]
 pub(super) enum Release {
-    /// The vnode is still served, until its merges have ended. Its users would have to wait for them otherwise.
+    /// The release waits for the vnode's running merges and expiry to end. The vnode is still served meanwhile, which
+    /// keeps the pause for its users short.
     Preparing,
-    /// The vnode's users and conversations are removed from memory as soon as nothing needs them. The fields name those
-    /// that are still there.
+    /// The vnode takes no new work. Its users and conversations are removed from memory as soon as nothing needs them.
+    /// The fields list those that are still loaded.
     Emptying { users: Vec<UserRef>, conversations: Vec<ConversationRef> },
-    /// The vnode decides nothing any more. It is flushed when the chunk `last` is committed.
+    /// The vnode makes no more decisions. It is flushed once the chunk `last`, the last one that may have its events,
+    /// is committed.
     Flushing { last: ChunkNumber },
     /// The vnode's directory entry is being marked as released.
     Publishing,
@@ -40,7 +42,8 @@ impl Moves {
         self.releases.entry(vnode).or_insert(Release::Preparing);
     }
 
-    /// Releases a vnode that was just claimed, and that must not take any work.
+    /// Begins the release of a vnode that was just claimed but cannot be served. Skips the step `Preparing`, so that
+    /// the vnode takes no work at all.
     pub(super) fn release_at_once(&mut self, vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
         self.releases.insert(vnode, stop_serving(vnodes, cx, vnode));
     }
@@ -94,7 +97,8 @@ impl Moves {
     }
 }
 
-/// Makes a vnode take no new work, and drops the work that waits. Those who sent it repeat it at the next owner.
+/// Makes a vnode refuse new work, and drops its queued commands and forwards. Their senders repeat them at the next
+/// owner. Returns the next step of the release, `Emptying`.
 fn stop_serving(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Release {
     let sources: Vec<VnodeId> =
         vnodes.get(vnode).iter().flat_map(|hosted| hosted.incoming.keys()).copied().collect();
@@ -113,8 +117,9 @@ fn stop_serving(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Releas
 }
 
 impl Context {
-    /// Returns `true` if a page of the vnode's rows or a message of the vnode is being read, or if a page waits for
-    /// messages. The next owner may delete the runs that are read.
+    /// Returns `true` if a read of a page or a message from the vnode's runs is planned or under way, or if a page for
+    /// one of its users waits for referenced messages. The release has to wait then, because the next owner may delete
+    /// these runs.
     fn reads_rows_of(&self, vnode: VnodeId) -> bool {
         if self.referring_pages.concern(vnode, self.config.vnodes) {
             return true;

@@ -12,7 +12,8 @@ use crate::ephemeral::PresenceQueryItem;
 use crate::presence::state::PresenceQuery;
 
 impl Context {
-    /// Adds the presence of one user to a query. The caller gets all answers together, when the last one has arrived.
+    /// Stores `state` as the presence of the user that `lookup` identifies in a one-time query. If it was the last one
+    /// missing, answers the query.
     pub(super) fn answer_lookup(&mut self, lookup: PresenceQueryItem, state: PresenceState) {
         // The answer is late, and the query was refused.
         let Entry::Occupied(mut entry) = self.presence_queries.lookups.entry(lookup.number) else { return };

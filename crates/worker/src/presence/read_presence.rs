@@ -13,7 +13,8 @@ use crate::memory::vnodes::Vnodes;
 use crate::presence::state::PresenceQuery;
 use crate::presence::watch::ask_presence;
 
-/// Starts a query for the presence of the users in `watched`. It is answered when the last of them is known.
+/// Starts a one-time query for the presence of the users in `watched`. The caller gets one answer, when the presence of
+/// all of them has arrived.
 pub(crate) fn read_presence(
     vnodes: &mut Vnodes,
     cx: &mut Context,

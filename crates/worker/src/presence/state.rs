@@ -1,4 +1,4 @@
-//! Watches of connections, and pending queries.
+//! State of presence: the watches of connections, and one-time queries that wait for answers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,15 +9,16 @@ use iris_types::{ConversationId, Monotonic, PresenceState, UserId, VnodeId};
 use crate::commands::Caller;
 use crate::memory::refs::UserRef;
 
-/// Users whom one connection watches, with the presence that it was told last.
+/// The watches of one connection: each watched user, with the presence that was last sent to the connection (`None` if
+/// none was sent yet).
 #[derive(Debug)]
 pub(crate) struct ConnectionSubscriptions {
     pub(super) session: ConnectionId,
     pub(super) items: BTreeMap<WatchKey, Option<PresenceState>>,
 }
 
-/// The other user of a watch, and the group that both users are in. `None` means that they know each other by their
-/// direct conversation.
+/// Key of a presence watch: the user at the other end, and the common group through which the two are contacts. The
+/// group is `None` if the watch relies on their direct conversation.
 pub(crate) type WatchKey = (UserId, Option<ConversationId>);
 
 /// A watch as the watched user's vnode keeps it: the time at which it ends unless it is renewed, and the watcher's
@@ -39,13 +40,14 @@ pub(crate) struct PresenceQueries {
 }
 
 impl PresenceQueries {
-    /// Returns an empty state whose queries get numbers after `last_lookup`, so that a late answer to an earlier query
-    /// matches none of them.
+    /// Returns an empty `PresenceQueries` that numbers its queries from `last_lookup + 1` on. This keeps a late answer
+    /// to an earlier query from matching a new one.
     pub(crate) fn after(last_lookup: u64) -> Self {
         Self { last_lookup, ..Self::default() }
     }
 
-    /// Returns an empty state for a restart of the worker, which goes on with the numbering of the queries.
+    /// Returns an empty `PresenceQueries` for a restarted worker. It continues the numbering of the queries, so that
+    /// late answers match no new query.
     pub(crate) fn emptied(&self) -> Self {
         Self::after(self.last_lookup)
     }
@@ -56,14 +58,14 @@ impl PresenceQueries {
 pub(crate) struct PresenceQuery {
     pub(super) caller: Caller,
     pub(super) answers: Vec<(UserId, Option<PresenceState>)>,
-    /// Number of answers that have not arrived.
+    /// Number of users in the query whose presence has not arrived yet.
     pub(super) missing: usize,
     pub(super) until: Monotonic,
 }
 
 impl PresenceQueries {
-    /// Drops the presence queries of a vnode's users, because the vnode is being released. Their edges send them to the
-    /// next owner.
+    /// Drops the presence queries that users of `vnode` have made, because the vnode is being released. The edges send
+    /// these requests again to its next owner.
     pub(crate) fn forget(&mut self, vnode: VnodeId, vnodes: VnodeCount) {
         self.lookups.retain(|_, query| vnodes.of_user(&query.caller.user) != vnode);
     }

@@ -23,7 +23,7 @@ use crate::presence::state::{ConnectionSubscriptions, WatchKey, WatcherLease};
 /// Text of the defect that is reported if the user of a presence request is not in memory.
 const NO_USER: &str = "a presence request of a user who is not in memory";
 
-/// Number of times that a watch is renewed within the time after which it would end without a renewal.
+/// Number of renewals of a watch per lease period. With 2, a watch is renewed when half of its lease has passed.
 const RENEWALS: u64 = 2;
 
 impl CachedUser {
@@ -45,9 +45,9 @@ impl CachedUser {
         self.watchers.values().any(|lease| lease.shows)
     }
 
-    /// Registers a watcher. Above the limits, a watcher is not registered and learns the presence only when the watch
-    /// is renewed. The limit for watchers who may not see the presence is low, because any user can ask in the name of
-    /// any group.
+    /// Adds a watcher of this user's presence, or renews the watcher's lease. If the user has too many watchers, a new
+    /// one is not added, and learns the presence only at each renewal. The limit is lower for a watcher who may not see
+    /// the presence, because any user can create such watches by naming arbitrary groups.
     fn lease(&mut self, key: WatchKey, lease: WatcherLease, mono: Monotonic) {
         if !self.watchers.contains_key(&key) {
             let count = self.watchers.len();
@@ -78,7 +78,8 @@ impl CachedUser {
     }
 }
 
-/// Replaces the users whom a connection watches.
+/// Handles a request to watch the presence of the users in `watched`. They replace all users whom the caller's
+/// connection has watched before.
 pub(crate) fn watch(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -103,8 +104,8 @@ pub(crate) fn watch(
     }
 }
 
-/// Asks for the presence of another user. Presence is mutual: the other user's vnode is asked only if that user may see
-/// the presence of the user in `slot`.
+/// Asks for another user's presence on behalf of the user in `slot`. Presence is shared only mutually: if the other
+/// user may not see the asking user's presence, the result is `Hidden`, and the other user's vnode is not asked.
 pub(crate) fn ask_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, request: PresenceRequest) {
     let Some(user) = vnodes.users.get(slot).map(|user| user.user.clone()) else { return cx.defect(NO_USER) };
     let PresenceRequest { watched: PresenceTarget { user: other, group }, lookup } = &request;
@@ -120,7 +121,8 @@ pub(crate) fn ask_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef,
     }
 }
 
-/// Answers a request for the presence of the user in `slot`, and registers the watcher.
+/// Answers a request for the presence of the user in `slot`, with `Hidden` if the asking user may not see it. For a
+/// watch, also registers the watcher or renews the watcher's lease.
 pub(crate) fn show_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, watch: WatchPresence) {
     let shows = match may_see_presence(vnodes, cx, slot, &watch.watcher, watch.group) {
         Ok(shows) => shows,
@@ -140,8 +142,9 @@ pub(crate) fn show_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef
     cx.send_ephemeral(home, Ephemeral::Presence { to: watcher, of, group, state, lookup });
 }
 
-/// Returns `true` if `other` may see the presence of a loaded user. If a user conversation has to be read first, its id
-/// is returned as the error.
+/// Returns `true` if `other` may see the presence of the user in `slot`. `group` is the common group that makes them
+/// contacts, or `None` for their direct conversation. If a user conversation has to be loaded first, starts the read
+/// and returns its id as the error.
 fn may_see_presence(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -176,8 +179,9 @@ fn may_see_presence(
     Ok(is_contact || audience == Audience::Everybody)
 }
 
-/// Passes a user's presence on to the connections of the watcher `to`. Only connections that watch with the same
-/// `group` receive it, because a group may reveal more than a direct conversation.
+/// Handles the presence of the user `of` at the vnode of the user `to`, who has asked for it. If `lookup` is set, adds
+/// it to that one-time query. Otherwise sends it, if it has changed, to the connections of `to` that watch `of` through
+/// the same `group`; the permission may differ for another group.
 pub(crate) fn presence_received(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -206,7 +210,7 @@ pub(crate) fn presence_received(
     cx.outputs.extend(outputs);
 }
 
-/// Tells the watchers the user's new presence.
+/// Sends the current presence of the user in `slot` to all watchers who may see it.
 pub(crate) fn notify_watchers(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let (now, mono) = (cx.now, cx.mono);
     let Some(user) = vnodes.users.get_mut(slot) else { return }; // Users who are watched are in memory.
@@ -277,8 +281,9 @@ fn renew_watches(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, all: Vec<
     }
 }
 
-/// Restores the watches of a connection that stayed open while this worker did not know it. The presence of the watched
-/// users is asked for after a delay, so that their connections are registered by then and they do not seem offline.
+/// Restores the watches of a connection that an edge has registered, for example after the worker has restarted. The
+/// presence of the watched users is requested only after a delay. By then their connections are registered too, so that
+/// they do not appear offline.
 pub(crate) fn resume_watches(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -293,13 +298,13 @@ pub(crate) fn resume_watches(
     }
 }
 
-/// Plans the next renewal of a user's watches.
+/// Schedules the next renewal of the watches of a user's connections, early enough that their leases do not expire.
 fn plan_renewal(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     plan_renewal_in(vnodes, cx, slot, WATCH_LEASE_MS / RENEWALS);
 }
 
-/// Plans the next renewal of a user's watches, unless one is planned already. So there is at most one, however often
-/// connections change their watches.
+/// Schedules a renewal of the watches of a user's connections in `delay_ms` milliseconds, unless one is scheduled
+/// already. This keeps it at one timer per user, however often the watches change.
 fn plan_renewal_in(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, delay_ms: u64) {
     let at = cx.mono.plus_millis(delay_ms);
     if let Some(user) = vnodes.users.get_mut(slot)

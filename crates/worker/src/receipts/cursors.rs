@@ -8,7 +8,8 @@ use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::markers::send_receipts;
 
-/// Commits the acknowledgements that are due, or all of them while the worker drains.
+/// Commits the collected acknowledgements of the users whose ack timers have expired, or of all users while the worker
+/// drains. Stops early if too many events are waiting to be committed.
 pub(crate) fn run_due_acks(vnodes: &mut Vnodes, cx: &mut Context) {
     let (mono, least_ms) = (cx.mono, cx.config.limits.acknowledge_interval_ms);
     while let Some((due, slot)) = cx.due_acks.0.first().copied()
@@ -23,11 +24,12 @@ pub(crate) fn run_due_acks(vnodes: &mut Vnodes, cx: &mut Context) {
     }
 }
 
-/// Text of the defect that is reported if a user with acknowledgements that are due is not in memory. Such users are
-/// not evicted.
+/// Text of the defect that is reported if a user's ack timer fires while the user is not loaded. This should be
+/// impossible, because users with a running timer are not evicted.
 const NOT_LOADED: &str = "acknowledgements of a user who is not loaded";
 
-/// Moves the cursors of the user's devices, and sends the receipts that follow from them, in one chunk.
+/// Moves the cursors of the user's devices to the offsets that they have acknowledged, and sends the receipts for the
+/// acknowledged messages. Both are committed in the same chunk.
 fn move_cursors(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let (now, chunk) = (cx.now, cx.log.open_chunk(&cx.config.limits));
     let Some((vnode, state)) = vnodes.loaded_user(slot) else { return cx.defect(NOT_LOADED) };

@@ -1,5 +1,5 @@
-//! Sends receipts to the authors of groups. Also sends receipts that were held back because a stream was full, and
-//! receipts that were not sent before a restart.
+//! Sends receipts to the authors of messages in groups. Also sends receipts that were held back because a stream was
+//! full, and receipts that were not sent before a restart.
 
 use std::collections::BTreeSet;
 
@@ -34,8 +34,8 @@ pub(crate) fn resume_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
     }
 }
 
-/// Loads a few of the users and groups that have unsent receipts. Once a user or group is loaded, the worker sends its
-/// receipts.
+/// Loads the next batch of users and groups that have unsent receipts, unless the last batch was too recent. Loading a
+/// user or group makes the worker send its receipts.
 pub(crate) fn load_unsent_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
     if cx.group_receipts.to_load.is_empty() || cx.group_receipts.next_load > cx.mono {
         return;

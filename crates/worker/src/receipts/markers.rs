@@ -1,4 +1,5 @@
-//! Receipt markers: created from a user's acknowledged entries and read markers, and merged at the conversation.
+//! Receipt markers. A user's vnode creates them from the user's acknowledgements and read markers, and sends them to
+//! the conversation's vnode, which stores them and informs the authors.
 
 use iris_tables::{Direction, Limit, Table, TableError, overlay};
 use iris_types::limits::{PAGE_BYTES_MAX, PAGE_ITEMS_MAX};
@@ -24,7 +25,8 @@ use crate::receipts::state::MarksByConversation;
 use crate::requests::mark_read::apply_read_markers;
 
 impl CachedUser {
-    /// Returns the first offset whose receipt was neither sent nor held back.
+    /// Returns the offset of the first inbox entry whose receipt was neither sent nor held back because of a full
+    /// stream.
     fn first_unhandled_receipt(&self) -> Offset {
         let state = self.state.as_ref();
         let sent = state
@@ -34,8 +36,9 @@ impl CachedUser {
         Offset(sent.max(self.receipts_handled_up_to).max(trimmed).0.saturating_add(1))
     }
 
-    /// Records that the receipts of all entries up to `last` were sent, or that some of them are held back (`is_held`).
-    /// Returns `true` if the row of the user's cursors has to be written.
+    /// Records that the receipts of all inbox entries up to `last` were handled. `is_held` is `true` if some were held
+    /// back instead of sent. Returns `true` if `receipts_sent_up_to` has advanced, so that the caller has to commit the
+    /// row of the user's cursors.
     fn note_handled_receipts(&mut self, last: Offset, is_held: bool) -> bool {
         self.holds_receipts |= is_held;
         self.receipts_handled_up_to = self.receipts_handled_up_to.max(last);
@@ -54,12 +57,12 @@ impl CachedUser {
 /// evicted.
 const NOT_LOADED: &str = "receipts of a user who is not loaded";
 
-/// Greatest number and size of acknowledged entries that are read at once.
+/// Limit on the rows and bytes of one read of acknowledged inbox entries, which finds the messages that need receipts.
 const ENTRIES_LIMIT: Limit = Limit { rows: PAGE_ITEMS_MAX, bytes: 2 * PAGE_BYTES_MAX };
 
-/// Sends the receipt markers that result from the user's acknowledgements and read markers to the conversations.
-/// Entries that are not in memory are read first, and their markers are sent later. Returns `true` if the row of the
-/// user's cursors has to be written.
+/// Sends the receipt markers that result from the user's acknowledgements and read markers to the conversations. If the
+/// acknowledged inbox entries are not in memory, starts to read them, and their markers are sent later. Returns `true`
+/// if `receipts_sent_up_to` has advanced, so that the caller has to commit the row of the user's cursors.
 pub(crate) fn send_receipts(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -95,9 +98,9 @@ pub(crate) fn send_receipts(
     vnodes.users.get_mut(slot).is_some_and(|user| user.note_handled_receipts(up_to, is_held))
 }
 
-/// Returns the last message of each conversation that the user has received with the inbox entries from `first` to
-/// `furthest`, and the offset of the last entry that was considered. `None` if the entries are not in memory and are
-/// being read.
+/// Finds the messages that need a receipt in the user's inbox entries from `first` to `furthest`. Returns the offset of
+/// the last entry examined, and the last such message of each conversation. Returns `None` if the entries are not in
+/// memory and a read of runs was started.
 fn delivered_messages(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -111,8 +114,8 @@ fn delivered_messages(
     }
 }
 
-/// Finds the messages for [`delivered_messages`] in the stored inbox entries. If runs have to be read for this, starts
-/// the read and returns `None`.
+/// Does the work of [`delivered_messages`], with the same result, by reading the rows of the inbox. Used if the entries
+/// are not among the user's `recent_entries`. If runs have to be read, starts the read and returns `None`.
 fn read_acknowledged_entries(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -220,9 +223,9 @@ fn send_mark(
     }
 }
 
-/// Returns the receipt markers whose streams have room, and `true` if others have to wait. Each marker is checked as if
-/// it were the only one, so together they may exceed the limit of a stream. Otherwise each retry would send the same
-/// first markers again, and never the others.
+/// Turns `delivered` into receipt markers, leaving out those whose streams are full. Returns the markers, and `true` if
+/// any were left out. The markers are not counted against each other, so together they may exceed a stream's limit.
+/// Otherwise each retry would send the same first markers again, and never the others.
 fn marks_with_room(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -242,7 +245,9 @@ fn marks_with_room(
     (marks, is_held)
 }
 
-/// Merges a member's receipt markers into a loaded conversation.
+/// Advances the receipt markers of the member `user` in a loaded conversation to `marks`, and commits the change. In a
+/// direct conversation, sends a receipt to the other member; in a group, schedules receipts for the authors. Does
+/// nothing if the markers are not newer.
 pub(crate) fn apply_receipt(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -276,8 +281,9 @@ pub(crate) fn apply_receipt(
     }
 }
 
-/// Returns the offset of the last inbox entry in `found` that follows `first` without a gap, or `furthest` if there is
-/// none. Also returns the last message of each conversation that the user has received with these entries.
+/// Finds the messages that need a receipt in the inbox rows `found`, using only consecutive entries from the offset
+/// `first` on. Returns the offset of the last entry used (`furthest` if there is none), and the last such message of
+/// each conversation.
 fn delivered_from_rows(
     found: Vec<Row>,
     first: Offset,

@@ -1,5 +1,5 @@
-//! Users and groups whose receipts are not sent yet. They are stored as rows, so that the next owner of a vnode sends
-//! the receipts even if nobody uses the group or user.
+//! Tracks the users and groups whose receipts are not sent yet. This is stored in rows, so that the next owner of a
+//! vnode sends the receipts even if no request loads the user or group.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,13 +7,13 @@ use iris_tables::{MemTable, Table, Window};
 use iris_vnode::ChunkNumber;
 use iris_vnode::rows::{DUE, PendingWork, UnsentReceipts};
 
-/// Receipts that are not sent yet: those from users of a vnode, and those to the authors of messages in its groups. A
-/// row for each such user or group is stored, so that the receipts can be sent after a start. These rows change often,
-/// so they are written only when a flush begins. Before that, a start learns the same from the events in the log.
+/// The users of a vnode who still have to send receipts, and its groups whose authors still have to get receipts. A row
+/// is stored for each, so that the receipts can be sent after a start. These rows change often, so they are written
+/// only when a flush begins; a start recovers later changes from the log.
 #[derive(Debug, Default)]
 pub(crate) struct OwedReceipts {
-    /// Users and groups with unsent receipts. The value is the chunk with which the receipts are sent, or `None` if
-    /// they still have to be sent.
+    /// Users and groups with unsent receipts. The value is `None` until the receipts are sent, and then the number of
+    /// the chunk that contains them.
     receipts: BTreeMap<UnsentReceipts, Option<ChunkNumber>>,
     /// Users and groups for which a stored row says that receipts are not sent yet.
     stored: BTreeSet<UnsentReceipts>,
@@ -28,7 +28,8 @@ impl OwedReceipts {
         self.receipts.insert(receipts, None);
     }
 
-    /// Records the chunk with which the receipts are sent. They count as unsent until it is committed.
+    /// Records that the receipts of a user or group were added to `chunk`. They still count as unsent until that chunk
+    /// is committed.
     pub(crate) fn mark_sent(&mut self, receipts: &UnsentReceipts, chunk: ChunkNumber) {
         if let Some(sent_with) = self.receipts.get_mut(receipts) {
             *sent_with = Some(chunk);
@@ -46,14 +47,15 @@ impl OwedReceipts {
             .cloned()
     }
 
-    /// Adds a user or group for which a stored row, read when the worker began to serve the vnode, says that receipts
-    /// are not sent yet.
+    /// Adds a user or group with unsent receipts from its stored row, when this worker takes over the vnode.
     pub(crate) fn restore(&mut self, receipts: UnsentReceipts) {
         self.stored.insert(receipts.clone());
         self.receipts.insert(receipts, None);
     }
 
-    /// Adds rows to `mem` for users and groups whose receipts became due, or were sent, since the last flush began.
+    /// Updates the stored rows at the start of a flush: adds a row to `mem` for each user or group that has newly got
+    /// unsent receipts, and a deletion for each whose receipts are sent. `committed` is the number of the last
+    /// committed chunk.
     pub(crate) fn put_changes(&mut self, committed: ChunkNumber, mem: &mut MemTable) {
         self.receipts.retain(|_, sent_with| sent_with.is_none_or(|chunk| chunk > committed));
         let mut put = |receipts: &UnsentReceipts, value| {

@@ -1,5 +1,6 @@
-//! Recent entries of users with connections. Acknowledgements use them to find the delivered messages without reading
-//! rows, because a read sorts a memory table, which at a high rate costs more than the message itself.
+//! Cache of the latest inbox entries of users who are online. When a device acknowledges entries, the cache tells which
+//! messages need receipts. Reading the rows instead would sort a memory table, which under load costs more than
+//! handling the message itself.
 
 use std::collections::VecDeque;
 
@@ -8,12 +9,13 @@ use iris_types::{ConversationId, InboxItem, Offset, Seq, Target, UserId};
 use iris_vnode::receipts::DeliveredUpTo;
 use iris_vnode::{StoredItem, receipts};
 
-/// Recent entries of one inbox whose receipts were not sent. Older ones are read from rows.
+/// Cache of the latest consecutive entries of one inbox whose receipts were not sent yet. Receipts for older entries
+/// need a read of the inbox's rows.
 #[derive(Debug, Default)]
 pub(crate) struct RecentEntries {
-    /// Offset of the first recent entry.
+    /// Inbox offset of the first entry that the cache covers.
     first: Offset,
-    /// Offset after the last recent entry.
+    /// Inbox offset that follows the last entry that the cache covers.
     end: Offset,
     /// Messages among these entries whose authors get a receipt, ascending by offset.
     messages: VecDeque<RecentMessage>,
@@ -28,7 +30,8 @@ struct RecentMessage {
 }
 
 impl RecentEntries {
-    /// Adds an entry. After a gap in the offsets, earlier entries are no longer used.
+    /// Adds the entry at `offset` of the inbox of `user` to the cache. If it does not directly follow the last cached
+    /// entry, the cache is emptied first.
     pub(crate) fn add(&mut self, offset: Offset, item: &StoredItem, user: &UserId) {
         if offset != self.end {
             *self = Self { first: offset, ..Self::default() };
@@ -54,9 +57,9 @@ impl RecentEntries {
         self.messages.len() >= RECENT_ENTRIES_PER_USER_MAX / 4 * 3
     }
 
-    /// Removes the entries up to `furthest`. Returns the last message of each conversation that the user has received
-    /// with the entries from `first` on. `None` if some of these entries are not among the recent
-    /// ones, so that their rows have to be read.
+    /// Removes the cached entries up to the offset `furthest`. Returns, for each conversation, the last message that
+    /// needs a receipt among the entries from `first` to `furthest`. Returns `None`, and removes nothing, if the cache
+    /// does not cover that range.
     pub(crate) fn take(&mut self, first: Offset, furthest: Offset) -> Option<DeliveredUpTo> {
         if first < self.first || furthest >= self.end {
             return None;

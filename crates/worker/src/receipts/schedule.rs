@@ -1,4 +1,4 @@
-//! Plans receipts and the commit of acknowledgements.
+//! Sets the timers for sending receipts and for committing acknowledgements.
 
 use iris_types::limits::GROUP_RECEIPT_INTERVAL_MS;
 use iris_types::{Monotonic, VnodeId};
@@ -10,8 +10,8 @@ use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::state::AckTimer;
 
-/// Plans the next receipts for the authors of messages in a group, [`GROUP_RECEIPT_INTERVAL_MS`] from now. Receipt
-/// markers that arrive until then are combined.
+/// Schedules receipts for the authors of messages in a group, [`GROUP_RECEIPT_INTERVAL_MS`] from now, unless they are
+/// scheduled already. All receipt markers that arrive until then are reported together.
 pub(crate) fn schedule_group_receipts(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) {
     let at = cx.mono.plus_millis(GROUP_RECEIPT_INTERVAL_MS);
     if let Some(state) = vnodes.conversations.get_mut(slot)
@@ -25,8 +25,8 @@ pub(crate) fn schedule_group_receipts(vnodes: &mut Vnodes, cx: &mut Context, slo
     }
 }
 
-/// Plans to send receipts that the vnode's last owner has not sent: those from a user, or those to the authors of
-/// messages in a group.
+/// Schedules the receipts that the vnode's previous owner left unsent. `receipts` names the user who has to send them,
+/// or the group whose authors have to get them.
 pub(crate) fn restore_unsent_receipts(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -39,21 +39,22 @@ pub(crate) fn restore_unsent_receipts(
     }
 }
 
-/// Schedules the commit of the user's acknowledgements for the end of the current interval of the user's ack timer, but
-/// at least the shortest interval from now.
+/// Sets the user's ack timer, which commits the collected acknowledgements. It fires one interval after it last fired,
+/// but not sooner than `acknowledge_interval_ms` from now. A timer that is set to an earlier time is not changed.
 pub(crate) fn schedule_ack(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let (mono, least_ms) = (cx.mono, cx.config.limits.acknowledge_interval_ms);
     schedule_ack_by(vnodes, cx, slot, |timer| timer.next(mono, least_ms));
 }
 
-/// Schedules the commit of the user's acknowledgements after the shortest interval. Used if it should not be late, for
-/// example because a request waits for it.
+/// Sets the user's ack timer to fire at most `acknowledge_interval_ms` from now, even if the timer's interval has grown
+/// longer. Used if the commit is urgent, for example because a request waits for it.
 pub(crate) fn schedule_ack_soon(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let due = cx.mono.plus_millis(cx.config.limits.acknowledge_interval_ms);
     schedule_ack_by(vnodes, cx, slot, |_| due);
 }
 
-/// Makes the user's acknowledgements due now, if there are any.
+/// Makes the user's ack timer fire now if it is running, so that the collected acknowledgements are committed without
+/// further delay.
 pub(crate) fn hurry_acks(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let now = cx.mono;
     if vnodes.users.get(slot).is_some_and(|user| user.ack_timer.is_due()) {
@@ -61,7 +62,8 @@ pub(crate) fn hurry_acks(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     }
 }
 
-/// Makes the planned receipts of these groups due now.
+/// Moves the timers of the receipts that are scheduled for `groups` to now, so that they are sent without further
+/// delay.
 pub(crate) fn hurry_group_receipts(cx: &mut Context, groups: &[ConversationRef]) {
     let (now, due) = (cx.mono, &mut cx.group_receipts.due);
     let hurried: Vec<_> = due.extract_if(.., |(at, slot)| *at > now && groups.contains(slot)).collect();
@@ -96,8 +98,8 @@ impl Vnodes {
         }
     }
 
-    /// Records that a user still has to send receipts for acknowledged entries, or that the last of them are sent once
-    /// `chunk` is committed.
+    /// Updates the vnode's record of whether the user in `slot` has unsent receipts. If the user has none left, the
+    /// record is cleared once `chunk`, which contains the last of them, is committed.
     pub(crate) fn note_unsent_receipts(&mut self, slot: UserRef, chunk: ChunkNumber) {
         // The receipts of a user who is not in memory are noted when the user is loaded.
         let Some(user) = self.users.get(slot) else { return };

@@ -1,4 +1,4 @@
-//! Planned receipts and acknowledgements.
+//! Timers for sending receipts and for committing acknowledgements.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,13 +8,14 @@ use iris_vnode::rows::UnsentReceipts;
 
 use crate::memory::refs::{ConversationRef, UserRef};
 
-/// Planned receipts for the authors of messages in groups, and users and groups with receipts that were not sent.
+/// Schedule of the receipts for the authors of messages in groups, and queue of the users and groups that have to be
+/// loaded to send their overdue receipts.
 #[derive(Debug, Default)]
 pub(crate) struct GroupReceipts {
     /// Groups with planned receipts, ordered by the time at which the receipts are sent.
     pub(super) due: BTreeSet<(Monotonic, ConversationRef)>,
-    /// Groups and users to load, because their receipts were not sent before a restart, or because a stream has room
-    /// again.
+    /// Users and groups that have to be loaded, so that their overdue receipts are sent. These receipts were left by
+    /// the vnode's previous owner, or held back by a full stream that has room again.
     pub(super) to_load: BTreeSet<UnsentReceipts>,
     pub(super) next_load: Monotonic,
 }
@@ -34,9 +35,9 @@ pub(crate) type MarksByConversation = BTreeMap<ConversationId, (Target, ReceiptM
 #[derive(Debug, Default)]
 pub(crate) struct DueAcks(pub(super) BTreeSet<(Monotonic, UserRef)>);
 
-/// Timer for committing a user's acknowledgements. The first one after a pause is committed soon, and the interval
-/// doubles while more follow. So senders see receipts quickly, and at a high rate receipts stay a small part of the
-/// traffic.
+/// Timer that decides when a user's collected acknowledgements are committed. After a pause it fires quickly, so that
+/// senders get their receipts soon. While acknowledgements keep coming, its interval doubles, so that receipts stay a
+/// small part of the traffic.
 #[derive(Debug, Default)]
 pub(crate) struct AckTimer {
     pub(super) due: Option<Monotonic>,
@@ -63,9 +64,9 @@ impl AckTimer {
         mono.plus_millis(least_ms).max(self.last.plus_millis(self.interval_ms))
     }
 
-    /// Resets the timer after it has fired. The interval doubles up to a limit while acknowledgements go on, and
-    /// returns to `least_ms` after a pause. The pause is measured to the planned time `due`, because a commit that was
-    /// late is no pause of the user.
+    /// Resets the timer after it has fired. The interval doubles up to a limit while acknowledgements keep coming, and
+    /// returns to `least_ms` after a pause. `due` is the time for which the timer was set. It is used instead of the
+    /// current time, so that a late commit is not mistaken for a pause.
     pub(super) fn fired(&mut self, due: Monotonic, least_ms: u64) {
         let twice = self.interval_ms.saturating_mul(2);
         let goes_on = due.millis_since(self.last) <= twice;

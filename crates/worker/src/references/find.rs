@@ -1,6 +1,6 @@
-//! Finds messages for pages that refer to them. The worker that owns a conversation reads its messages for any worker.
-//! It checks no membership: users may read a message to which a row of theirs refers, even after they have left the
-//! conversation.
+//! Answers queries for the messages to which a page of an inbox or a conversation list refers. The worker that owns a
+//! conversation reads its messages for any worker. It does not check membership: a user may read a message to which the
+//! user's own rows refer, even after leaving the conversation.
 
 use std::collections::VecDeque;
 
@@ -22,12 +22,13 @@ use crate::output::Output;
 use crate::references::state::{Asker, HeldQuery};
 use crate::tasks::Task;
 
-/// Greatest number of queries that wait because too many messages are being read from runs. Further ones are dropped,
-/// and their workers ask again.
+/// Greatest number of queries for referenced messages that may wait because too many messages are being read from runs.
+/// Further queries are dropped, and the workers that sent them ask again.
 const HELD_QUERIES_MAX: usize = iris_types::limits::HELD_QUERIES_MAX;
 
-/// Answers a query with those messages that are in memory tables. The others are read from runs as soon as fewer than
-/// `message_reads_max` reads are under way.
+/// Handles a query for the messages to which a page refers. Messages that are in memory tables are sent to the asking
+/// worker at once. The others are read from runs, as soon as fewer than `message_reads_max` reads are under way, and
+/// sent then.
 pub(crate) fn find_messages(vnodes: &mut Vnodes, cx: &mut Context, query: MessageQuery) {
     if !cx.is_serving() {
         return; // The rows are not loaded yet.

@@ -1,5 +1,6 @@
-//! Pages whose rows refer to messages. The messages are requested from the vnodes of their conversations. The page is
-//! sent when all have arrived, or after a time with those that have.
+//! Completes pages of inboxes and conversation lists whose rows contain references to messages. The messages are
+//! requested from the vnodes of their conversations. A page is sent when all have arrived, or after a timeout with
+//! those that have arrived.
 
 use std::collections::BTreeMap;
 
@@ -32,7 +33,8 @@ pub(crate) fn answer_page(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller,
     request_messages(cx, cx.referring_pages.last, page);
 }
 
-/// Asks for the messages that a page still lacks. The workers that own their conversations have them.
+/// Requests the referenced messages that `page` still lacks from the workers that own their conversations. The page is
+/// stored under `number` until they arrive or its timeout expires.
 fn request_messages(cx: &mut Context, number: u64, mut page: ReferringPage) {
     let part = match page.draft {
         Draft::Inbox(_) => MessagePart::Whole,
@@ -87,7 +89,8 @@ pub(crate) fn messages_found(vnodes: &mut Vnodes, cx: &mut Context, answer: Mess
     }
 }
 
-/// Sends the pages that have waited for [`REFERENCES_WAIT_MS_MAX`], each up to the first message that is missing.
+/// Handles the pages that have waited for their messages for [`REFERENCES_WAIT_MS_MAX`]. An inbox page is sent up to
+/// its first missing message. If a page cannot be sent, its messages are requested again, up to a limit of attempts.
 pub(crate) fn answer_late_pages(vnodes: &mut Vnodes, cx: &mut Context) {
     while let Some((until, number)) = cx.referring_pages.deadlines.first().copied()
         && until <= cx.mono
@@ -105,8 +108,9 @@ fn end_waiting(vnodes: &mut Vnodes, cx: &mut Context, number: u64) {
     send_page(vnodes, cx, number, page);
 }
 
-/// Sends the page, or requests its messages again if it would be empty. It contains only committed rows, and messages
-/// are committed before the rows that refer to them, so the answer need not wait for a commit.
+/// Sends the page with the messages found so far. If essential ones are missing, requests them again or, after the last
+/// attempt, refuses the request. The answer need not wait for a commit, because the page contains only committed rows
+/// and messages.
 fn send_page(vnodes: &mut Vnodes, cx: &mut Context, number: u64, page: ReferringPage) {
     let is_last_attempt = page.attempts >= REFERENCES_ATTEMPTS_MAX;
     let ReferringPage { caller, draft, mut found, unreadable, .. } = page;
@@ -136,9 +140,9 @@ impl Draft {
         }
     }
 
-    /// Marks messages as lost that are still missing after the last attempt, so that the page can be sent without them.
-    /// In an inbox page, only unreadable messages are marked, because the others can be found as soon as their worker
-    /// answers again. In a conversation list, all are marked, because the list is useful without previews.
+    /// Marks the messages that are still missing after the last attempt as lost in `found`, so that the page can be
+    /// sent without them. For an inbox page, marks only those in `unreadable`, because the others will be found once
+    /// their worker answers again. For a conversation list, marks all, because the list is useful without previews.
     fn give_up(&self, found: &mut FoundMessages, unreadable: &BTreeMap<MessageKey, RunName>) {
         for (message, _) in self.missing() {
             if matches!(self, Self::Conversations(_)) || unreadable.contains_key(&message) {

@@ -1,4 +1,4 @@
-//! Pages that wait for messages.
+//! State of the pages of inboxes and conversation lists that wait for the messages to which their rows refer.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -17,25 +17,28 @@ use crate::messages::MessagePart;
 /// messages that this worker does for any worker.
 #[derive(Debug, Default)]
 pub(crate) struct ReferringPages {
-    /// Pages of this worker's users that wait for messages, by the number that the queries for these messages carry.
+    /// Pages that this worker's users have requested and that wait for referenced messages. The key is a serial number,
+    /// by which the answers to the page's queries find it.
     pub(super) waiting: BTreeMap<u64, ReferringPage>,
-    /// Time [`ReferringPage::until`] and number of each waiting page, the earliest time first.
+    /// Deadline ([`ReferringPage::until`]) and serial number of each page in `waiting`, the earliest deadline first.
     pub(super) deadlines: BTreeSet<(Monotonic, u64)>,
-    /// Number that the latest page got. The next page gets the following one.
+    /// Serial number of the latest page. It is increased for each new page, and is the page's key in `waiting`.
     pub(super) last: u64,
-    /// Messages that this worker is reading from runs: the worker that needs them, the number of its page, the message.
+    /// Referenced messages that this worker is reading from runs. Each is (asking worker, serial number of its page,
+    /// message). The set keeps a repeated query from starting a second read.
     pub(super) reads: BTreeSet<(WorkerIndex, u64, MessageKey)>,
-    /// Queries whose messages wait because too many are being read from runs already. The key is the time at which the
-    /// query's page stops waiting, the worker that asked, and the number of its page. So the pages of all workers take
-    /// turns.
+    /// Queries that wait because too many messages are being read from runs already. The key is (deadline of the page,
+    /// asking worker, serial number of the page), so queries are served in the order of their deadlines, whichever
+    /// worker sent them.
     pub(super) held: BTreeMap<(Monotonic, WorkerIndex, u64), HeldQuery>,
-    /// Runs from which a page could not get a message in its last attempt, each with the time of the last failure.
-    /// Other messages that cannot be read from them count as lost immediately, so that an inbox with many of them does
-    /// not wait for each.
+    /// Runs whose reads still failed in a page's last attempt, each with the time of the latest failure. For a while, a
+    /// message whose read from such a run fails counts as lost at once. Otherwise an inbox with many such messages
+    /// would wait for each of them.
     pub(super) unreadable_runs: BTreeMap<RunName, Monotonic>,
 }
 
-/// The page for which a message is read, and the worker that answers with the page.
+/// Destination of a referenced message that is being read: the asking worker, the serial number of its page, and the
+/// part of the message that the page needs.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Asker {
     pub(super) worker: WorkerIndex,
@@ -43,7 +46,8 @@ pub(crate) struct Asker {
     pub(super) part: MessagePart,
 }
 
-/// The messages of a query that have to be read from runs, in the order of the page.
+/// A query for referenced messages that waits for its turn to read runs. It lists the messages that still have to be
+/// read, in the order of the page.
 #[derive(Debug)]
 pub(super) struct HeldQuery {
     pub(super) part: MessagePart,
@@ -58,9 +62,10 @@ pub(crate) struct ReferringPage {
     pub(super) found: FoundMessages,
     /// Messages whose read failed in the latest attempt, each with the run that could not be read.
     pub(super) unreadable: BTreeMap<MessageKey, RunName>,
-    /// Number of messages to which the page refers.
+    /// Number of referenced messages that have to be in `found` for the page to be complete.
     pub(super) wanted: usize,
-    /// Time at which the page is sent even if messages are missing, or at which they are requested again.
+    /// Deadline of the current attempt. At this time the page is sent with the messages found so far, or the missing
+    /// ones are requested again.
     pub(super) until: Monotonic,
     /// Number of times that messages were requested for the page.
     pub(super) attempts: u32,
@@ -73,13 +78,14 @@ pub(crate) enum Draft {
 }
 
 impl ReferringPages {
-    /// Returns an empty state whose pages get numbers after `last`, so that a late answer for an earlier page matches
-    /// none of them.
+    /// Returns an empty `ReferringPages` that numbers its pages from `last + 1` on. This keeps a late answer for an
+    /// earlier page from matching a new one.
     pub(crate) fn after(last: u64) -> Self {
         Self { last, ..Self::default() }
     }
 
-    /// Returns an empty state for a restart of the worker, which goes on with the numbering of the pages.
+    /// Returns an empty `ReferringPages` for a restarted worker. It continues the numbering of the pages, so that late
+    /// answers match no new page.
     pub(crate) fn emptied(&self) -> Self {
         Self::after(self.last)
     }
@@ -114,8 +120,8 @@ impl ReferringPages {
         self.waiting.values().any(|page| vnodes.of_user(&page.caller.user) == vnode)
     }
 
-    /// Records that a run cannot be read. For a while, its unreadable messages then count as lost, so that no page
-    /// waits for them.
+    /// Records that reads of `run` keep failing. For the next `UNREADABLE_RETRY_MS`, a message whose read from this run
+    /// fails counts as lost at once, and is not requested again.
     pub(super) fn give_up(&mut self, run: RunName, now: Monotonic) {
         self.unreadable_runs.retain(|_, since| now.millis_since(*since) < UNREADABLE_RETRY_MS);
         self.unreadable_runs.insert(run, now);

@@ -1,5 +1,5 @@
-//! Requests and commands that a worker passes on to a vnode that may be on another worker, and whose answer comes back to
-//! it. Only this worker can reach the caller: the numbers of edges and of commands mean nothing to other processes.
+//! Relays: requests and admin commands that a worker passes on to a vnode that may be on another worker. The answer
+//! returns through the first worker, because the ids of its connections and commands mean nothing to other processes.
 
 pub(crate) mod send;
 pub(crate) mod state;

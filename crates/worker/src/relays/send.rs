@@ -1,4 +1,5 @@
-//! Passes requests and commands on until they are answered or too late, and returns the answers.
+//! Sends relayed requests and admin commands, repeats them until they are answered or time out, and returns their
+//! answers to the callers.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +16,9 @@ use crate::output::Output;
 use crate::relays::state::{Origin, Relay};
 
 impl Context {
-    /// Passes a request or command on to the owner of `vnode`. It may run there more than once.
+    /// Passes a request or admin command on to the owner of `vnode`, and repeats it until it is answered, so it may run
+    /// there more than once. `message` builds the message from the address for the answer. Refuses with `busy` if
+    /// `RELAYS_MAX` others are waiting.
     pub(crate) fn relay(
         &mut self,
         origin: Origin,
@@ -33,8 +36,8 @@ impl Context {
         self.relays.resends.insert((self.mono.plus_millis(RELAY_RESEND_MS), number));
     }
 
-    /// Sends requests and commands again that were passed on and have no answer after a while. Refuses those that have
-    /// waited for too long.
+    /// Resends the relayed requests and admin commands that have had no answer for `RELAY_RESEND_MS`. Refuses those
+    /// that have waited for `RELAY_MS_MAX` with `unavailable`.
     pub(crate) fn relay_again(&mut self) {
         while self.relays.deadline().is_some_and(|at| at <= self.mono)
             && let Some((_, number)) = self.relays.resends.pop_first()
@@ -67,7 +70,7 @@ impl Context {
         self.relays.running.insert(id, reply_to).is_none().then_some(id)
     }
 
-    /// Returns an answer to the operator, or to the worker that has passed the command on.
+    /// Sends the answer to an admin command to the operator, or to the worker that has passed the command on.
     pub(crate) fn answer_admin(&mut self, id: AdminId, answer: AdminAnswer) {
         match self.relays.running.remove(&id) {
             Some(ReplyTo { worker, number }) => {

@@ -1,4 +1,4 @@
-//! Requests and commands that were passed on and wait for their answers.
+//! State of the requests and admin commands that were passed on to the owner of a vnode and have no answer yet.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,13 +13,15 @@ use crate::ephemeral::{Ephemeral, ReplyTo};
 /// [`ReplyTo`] is packed into a [`ConnectionId`] with this number.
 const STAND_IN_EDGE: u32 = u32::MAX;
 
-/// Requests and commands that were passed on and have no answer yet.
+/// Requests and admin commands that this worker has passed on to the owner of a vnode, and admin commands that it runs
+/// for other workers. Each is kept until it is answered.
 #[derive(Debug, Default)]
 pub(crate) struct Relays {
     pub(super) waiting: BTreeMap<u64, Relay>,
     /// Time at which each request or command in `waiting` is sent again, the earliest first, with its number.
     pub(super) resends: BTreeSet<(Monotonic, u64)>,
-    /// Number of the request or command that was passed on last. The next one gets the following number.
+    /// Key in `waiting` of the request or command that was passed on last. Its answer carries this number. The next one
+    /// gets `last + 1`.
     pub(crate) last: u64,
     /// Admin commands that other workers have passed on and this worker is running, each with the address for its
     /// answer.
@@ -36,10 +38,10 @@ pub(crate) struct Relay {
     pub(super) until: Monotonic,
 }
 
-/// The caller who waits for the answer.
+/// The caller that gets the answer to a relayed request or command: a client's session, or an operator.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Origin {
-    /// A request of a user of the vnode `home`.
+    /// The request `id` of a client's `session`. `home` is the vnode of the session's user.
     Request {
         session: ConnectionId,
         id: RequestId,
@@ -49,14 +51,14 @@ pub(crate) enum Origin {
 }
 
 impl Relays {
-    /// Returns an empty state whose requests and commands get numbers after `last`, so that a late answer to an earlier
-    /// one matches none of them.
+    /// Creates an empty `Relays` whose numbering continues after `last`. So a late answer from before a restart of the
+    /// worker cannot match a new request.
     pub(crate) fn after(last: u64) -> Self {
         Self { last, ..Self::default() }
     }
 
-    /// Drops the passed-on requests of a vnode's users, because the vnode is being released. Their edges send them to
-    /// the next owner.
+    /// Drops the relayed requests of a vnode's users, because the vnode is being released. The users' edges repeat the
+    /// requests at the next owner.
     pub(crate) fn forget(&mut self, vnode: VnodeId) {
         self.waiting
             .retain(|_, relay| !matches!(relay.origin, Origin::Request { home, .. } if home == vnode));

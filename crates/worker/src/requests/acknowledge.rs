@@ -34,7 +34,8 @@ pub(crate) fn acknowledge(
     }
 }
 
-/// Counts a pushed entry as acknowledged. Only a planted bug calls this.
+/// Treats the inbox entry at `offset` as acknowledged by all connected devices of the user as soon as it is pushed.
+/// This is wrong on purpose: only a planted bug calls it.
 pub(crate) fn note_pushed(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, offset: Offset) {
     let user = vnodes.users.get_mut(slot);
     let devices = user.and_then(|user| Some((&user.sessions, user.state.as_mut()?.devices.as_mut()?)));

@@ -39,8 +39,8 @@ pub(crate) fn detach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionI
     connection_count_changed(vnodes, cx, user, before, after);
 }
 
-/// Removes the sessions of a user without telling anybody: their connections stay open, and the edges register them with
-/// the next owner of the user's vnode.
+/// Removes a user's sessions because the user's vnode is being released. Watchers are not told that the user is
+/// offline, and the connections stay open: the edges register them with the vnode's next owner.
 pub(crate) fn forget_sessions(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let Some(user) = vnodes.users.get_mut(slot) else { return }; // Users with sessions are in memory.
     let before = std::mem::take(&mut user.sessions).len();
@@ -75,8 +75,9 @@ pub(crate) fn add_session(
     }
 }
 
-/// Handles a change in the number of a user's connections from `before` to `after`. When the user comes online or goes
-/// offline, watchers are notified. The time of going offline is committed if the stored time is at least a minute old.
+/// Handles a change in the number of a user's connections from `before` to `after`. If the user has come online or gone
+/// offline, notifies the watchers. On going offline, also commits the last-seen time, unless the stored one is less
+/// than a minute old.
 pub(crate) fn connection_count_changed(
     vnodes: &mut Vnodes,
     cx: &mut Context,

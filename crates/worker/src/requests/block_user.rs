@@ -77,8 +77,9 @@ fn send_block(
     }
 }
 
-/// Stores the block in the user's conversation list and informs the user's devices. The conversation itself has
-/// stored it already.
+/// Sets (`on` is `true`) or clears the `BLOCKED` flag in the user conversation of the user in `slot` with `other`, and
+/// tells the user's devices. This is the second step of blocking a user: the vnode of the direct conversation has
+/// already stored the change.
 pub(crate) fn take_block(
     vnodes: &mut Vnodes,
     cx: &mut Context,

@@ -1,4 +1,4 @@
-//! A page of a user's conversations.
+//! Handles the request for a page of a user's conversation list.
 
 use iris_tables::{Direction, Table};
 use iris_types::request::ListConversations;

@@ -1,4 +1,4 @@
-//! A user's devices.
+//! Handles the request for the list of a user's devices.
 
 use iris_types::DeviceSummary;
 use iris_types::request::Answer;
@@ -10,7 +10,8 @@ use crate::memory::refs::UserRef;
 use crate::memory::users::Session;
 use crate::memory::vnodes::Vnodes;
 
-/// Returns a user's devices, and the chunk whose commit the answer has to wait for.
+/// Returns a user's devices, and the number of the chunk that last changed them. The list must not be sent before that
+/// chunk is committed.
 pub(crate) fn devices_of(state: &UserState, sessions: &[Session]) -> (Vec<DeviceSummary>, ChunkNumber) {
     let is_online = |name: &_| sessions.iter().any(|session| session.device == *name);
     (list_devices::list(state, is_online), state.devices_last_change)

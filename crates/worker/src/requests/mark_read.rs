@@ -22,8 +22,9 @@ use crate::receipts::state::MarksByConversation;
 /// Text of the defect that is reported if the user of a read marker is not in memory.
 const NO_USER: &str = "a read marker of a user who is not in memory";
 
-/// Records a read marker. It is committed together with the user's acknowledgements. Of several markers for one
-/// conversation the highest one counts.
+/// Handles a request to move the user's read marker in a conversation. The marker is kept in memory and committed when
+/// the user's ack timer fires; the request is answered then. Of several markers for one conversation, the highest
+/// counts.
 pub(crate) fn mark_read(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -54,8 +55,9 @@ pub(crate) fn mark_read(
     schedule_ack_soon(vnodes, cx, slot);
 }
 
-/// Commits the user's pending read markers and answers their requests, for at most `PAGE_ITEMS_MAX` conversations; the
-/// rest follows soon. Adds the resulting receipt markers to `marks`, for the caller to send.
+/// Commits the user's pending read markers and answers their requests. One call handles at most `PAGE_ITEMS_MAX`
+/// conversations, and sets the ack timer again for the rest. Adds the resulting receipt markers to `marks`, for the
+/// caller to send.
 pub(crate) fn apply_read_markers(
     vnodes: &mut Vnodes,
     cx: &mut Context,

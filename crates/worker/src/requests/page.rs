@@ -1,4 +1,5 @@
-//! Pages of committed rows. Rows in memory are taken first, then runs are read; both are as of the same moment.
+//! Reads pages of inboxes, histories and conversation lists. A page combines committed rows from memory tables and from
+//! runs. Both sources are captured at the same moment, so that a flush during the read hides no rows.
 
 use iris_tables::{Limit, TableError, overlay};
 use iris_types::ErrorCode;
@@ -32,9 +33,9 @@ pub(crate) fn read_page(
     }
 }
 
-/// Answers with the page if its rows are in memory, and otherwise starts to read them from runs. Returns `None`, unless
-/// a page of a conversation list needs further rows: then returns it with its next range, and the caller calls this
-/// again.
+/// Answers with the page if its rows are in memory, and otherwise starts to read them from runs. Normally returns
+/// `None`. If a page of a conversation list needs more rows, returns the page with its next range of keys, and the
+/// caller must call this function again with it.
 fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> {
     if !cx.has_room_to_wait() {
         cx.refuse(&page.caller, ErrorCode::Busy, ChunkNumber::default());
@@ -104,8 +105,9 @@ fn read_runs(vnodes: &mut Vnodes, cx: &mut Context, page: Page, limit: Limit) {
     push_read(vnodes, cx, vnode, what, LoadPurpose::Page(Box::new(page)));
 }
 
-/// Builds the page from its rows in memory and the rows `found` in runs, and answers with it. Returns `None`, unless a
-/// page of a conversation list needs further rows: then returns it with its next range, for the caller to read.
+/// Builds the page from its rows in memory and the rows `found` in runs, and answers with it. Normally returns `None`.
+/// If a page of a conversation list needs more rows, does not answer yet, and returns the page with the next range of
+/// keys for the caller to read.
 fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row>) -> Option<Page> {
     let Page { caller, rows, memory, kind } = page;
     let found = overlay(memory, found, rows.direction);

@@ -1,4 +1,4 @@
-//! A summary of a group: title, policy, number of members.
+//! Handles the request for a summary of a group: its title, policy and number of members.
 
 use iris_types::request::Answer;
 use iris_types::{ConversationId, Target};

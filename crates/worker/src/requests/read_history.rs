@@ -1,4 +1,4 @@
-//! A page of a conversation's history.
+//! Handles the request for a page of a conversation's history.
 
 use iris_tables::{Direction, Table};
 use iris_types::Seq;

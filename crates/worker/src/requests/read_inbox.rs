@@ -1,4 +1,4 @@
-//! A page of a user's inbox, starting after a cursor.
+//! Handles the request for a page of a user's inbox, starting after a cursor.
 
 use iris_tables::{Direction, Table};
 use iris_types::limits::PAGE_ITEMS_MAX;

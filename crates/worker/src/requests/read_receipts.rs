@@ -1,5 +1,5 @@
-//! The members who have received or read a message. The user's vnode adds whether the user shares read receipts, then
-//! the conversation's vnode answers.
+//! Handles the request for the members who have received or read a message. It first goes to the asking user's vnode,
+//! which adds whether that user shares read receipts. The conversation's vnode then answers it.
 
 use iris_types::request::{Answer, ReadReceipts};
 use iris_vnode::{ChunkNumber, read_receipts};

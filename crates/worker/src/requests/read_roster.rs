@@ -1,4 +1,4 @@
-//! A page of a group's members and invitations.
+//! Handles the request for a page of a group's members and invited users.
 
 use iris_types::Target;
 use iris_types::request::{Answer, ReadRoster};

@@ -16,8 +16,9 @@ use crate::requests::acknowledge::acknowledge;
 use crate::requests::attach::add_session;
 use crate::tasks::Effect;
 
-/// Registers a connection of a loaded user. Closes it if its device or token was revoked meanwhile, or if the device has
-/// a connection with a later login: edges register their connections in any order.
+/// Adds an already logged-in connection to the sessions of a loaded user. Closes the connection instead if its token or
+/// device was revoked, or its device removed. Also closes it if the device has a session with a later login, which can
+/// happen because edges register connections in any order.
 pub(crate) fn run_registration(
     vnodes: &mut Vnodes,
     cx: &mut Context,

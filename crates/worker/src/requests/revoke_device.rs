@@ -44,16 +44,19 @@ pub(crate) fn revoke_device(
     }
 }
 
-/// The cases in which a revocation is reported, so that it is recorded beside the backups.
+/// Choice of when the revocation of a device is reported to the driver. Reported revocations are recorded next to the
+/// backups, so that they can be repeated after a restore.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Report {
-    /// Only if the device was not revoked before, so that a user cannot fill the disk of the backups.
+    /// Reports the revocation only if the device was not revoked before. This keeps a user from filling the backup disk
+    /// by repeating the request.
     IfNew,
-    /// Also if it was revoked before, because the first report may not have been recorded.
+    /// Reports the revocation even if the device was revoked before, because the first report may have been lost.
     Always,
 }
 
-/// Revokes a device. Returns the chunk whose commit the answer has to wait for.
+/// Revokes a device of the user in `slot`, by adding the events to the open chunk. Returns the number of the chunk that
+/// must be committed before the request is answered, or the code with which to refuse it.
 pub(crate) fn commit_revocation(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -83,9 +86,9 @@ pub(crate) fn commit_revocation(
     Ok(after)
 }
 
-/// Closes connections of a user once the chunk `after` is committed: that of the revoked `device`, and those with
-/// unbound tokens, because the revoked device may use such a token. Of the latter, `except` stays open, because it
-/// requested the revocation. It is `None` if an operator did.
+/// Closes connections of a user once the chunk `after` is committed: that of the revoked `device`, and all that use an
+/// unbound token, because the revoked device may have such a token. `except` is the session that requested the
+/// revocation, or `None` if an operator did. It stays open unless it belongs to `device`.
 pub(crate) fn end_revoked(
     cx: &mut Context,
     user: &UserId,

@@ -85,8 +85,8 @@ fn commit_send(
     }
 }
 
-/// Commits a direct message and delivers it to both members. Returns the entries that were delivered at once, the
-/// sender's first.
+/// Commits a direct message and delivers it to both members. Returns the inbox entries that were appended without a
+/// forward, the sender's first, for the caller to push.
 fn deliver_direct_message(
     vnodes: &mut Vnodes,
     cx: &mut Context,

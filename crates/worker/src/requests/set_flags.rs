@@ -1,4 +1,4 @@
-//! A user mutes, pins or archives a conversation.
+//! Handles the request that sets or clears a user's flags for a conversation: muted, pinned, archived.
 
 use iris_types::ErrorCode;
 use iris_types::request::{Answer, Request, SetFlags};

@@ -1,4 +1,5 @@
-//! Typing notices. They are never stored, and are dropped where there is no room for them.
+//! Typing notices. They are never stored, and are dropped if the worker is busy or the state that they need is not
+//! loaded.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -42,8 +43,8 @@ pub(crate) fn typing(
     cx.send_ephemeral(home, Ephemeral::Typing { user: caller.user.clone(), target, on });
 }
 
-/// Passes a typing notice on to the other members, at the conversation's vnode. A conversation that is not in memory
-/// is loaded, so that the next notice is shown.
+/// Handles a typing notice of `user` at the conversation's vnode, by passing it on to the other members. If the
+/// conversation is not in memory, drops the notice and starts to load the conversation for the next one.
 pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, target: &Target, on: bool) {
     if !cx.has_room_to_wait() {
         return;
@@ -75,8 +76,9 @@ pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, ta
     }
 }
 
-/// Shows a typing notice to those users in `to` who share their own typing notices and have not blocked the writer. If
-/// it is not in memory whether a user has blocked the writer, this is loaded for the next notice.
+/// Sends a typing notice to the sessions of the users in `to`. Skips users who do not share their own typing notices,
+/// or have blocked the typing user. If a user's block flag is not in memory, skips that user too, and loads the flag
+/// for the next notice.
 pub(crate) fn show_typing(vnodes: &mut Vnodes, cx: &mut Context, to: &[UserId], typing: &Arc<Typing>) {
     for user in to {
         let Some(slot) = vnodes.user_index.get(user).copied() else { continue }; // The user is offline.

@@ -1,4 +1,4 @@
-//! Drops runs whose time window has passed: once a day, and whole runs only.
+//! Expiry: once a day, drops the runs of inbox entries and message ids that are older than their retention time.
 
 use std::collections::BTreeSet;
 
@@ -16,17 +16,18 @@ use crate::storage::manifests::{ManifestChange, ManifestEdit};
 
 const DAY_MS: u64 = 24 * 3_600_000; // layout
 
-/// Milliseconds that the clock may be ahead of the expected time. If it is further ahead, it has jumped.
+/// Milliseconds by which the wall clock may gain on the monotonic clock between two readings. A greater gain counts as
+/// a jump.
 const CLOCK_JUMP_MS: u64 = iris_types::limits::CLOCK_JUMP_MS;
 
-/// Detects jumps of the wall clock. For a while after a jump nothing expires, because rows that expired by a wrong
-/// clock do not come back when it is corrected.
+/// Detector of forward jumps of the wall clock. Expiry pauses for a while after a jump, because rows that were deleted
+/// due to a wrong clock cannot be restored.
 #[derive(Debug)]
 struct ClockJumpDetector {
     read_at: (Timestamp, Monotonic),
-    /// Time of the clock's last jump, or of the worker's start.
+    /// Time of the wall clock's last jump, or of the worker's start if there was none.
     since: Monotonic,
-    /// The clock has jumped since the worker started.
+    /// `true` if the wall clock has jumped since the worker started.
     has_jumped: bool,
 }
 
@@ -48,13 +49,13 @@ impl ClockJumpDetector {
     }
 }
 
-/// State of the daily expiry.
+/// State of the daily deletion of expired inbox entries and message ids.
 #[derive(Debug)]
 pub(crate) struct Expiry {
     clock: ClockJumpDetector,
     /// Day on which the latest expiry began. `None` before the first one of this worker.
     day: Option<Window>,
-    /// Vnodes that the expiry of this day has not checked yet.
+    /// Vnodes that still have to be checked for expired runs on `day`.
     due: BTreeSet<VnodeId>,
     /// Vnodes whose expired runs are being read. They are not flushed until the directory no longer names these runs,
     /// because a flush and an expiry both write the last deleted offsets of users.
@@ -67,7 +68,7 @@ impl Expiry {
         Self { clock, day: None, due: BTreeSet::new(), held: BTreeSet::new() }
     }
 
-    /// Returns `true` if the vnode must not be flushed now, because its expired runs are being read.
+    /// Returns `true` if an expiry of the vnode is under way. The vnode must not be flushed meanwhile.
     pub(crate) fn holds(&self, vnode: VnodeId) -> bool {
         self.held.contains(&vnode)
     }
@@ -82,12 +83,13 @@ impl Expiry {
         self.due.insert(vnode);
     }
 
-    /// Forgets a vnode that is not on this worker any more.
+    /// Removes a released vnode from those that have to be checked for expired runs.
     pub(super) fn forget(&mut self, vnode: VnodeId) {
         self.due.remove(&vnode);
     }
 
-    /// Lets the vnode be flushed again, because the directory no longer has its expired runs.
+    /// Ends the expiry of the vnode, so that it may be flushed again. Called once its directory entry no longer names
+    /// the expired runs, or if no run can be dropped.
     pub(crate) fn published(&mut self, vnode: VnodeId) {
         self.held.remove(&vnode);
     }
@@ -97,13 +99,14 @@ impl Expiry {
     }
 }
 
-/// Returns the day that begins `ms` before `day`.
+/// Returns the day that contains the time `ms` milliseconds before the start of `day`.
 fn earlier(day: Window, ms: u64) -> Window {
     Window::of(Timestamp(day.start().0.saturating_sub(ms)))
 }
 
 impl Storage {
-    /// Starts the expiry once a day, and continues it with a few vnodes at a time. Only whole runs are dropped.
+    /// Marks all vnodes as due for expiry once a day, unless the wall clock has jumped recently. Starts the expiry of
+    /// the next few due vnodes if none is under way.
     pub(crate) fn start_expiry(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         let day = Window::of(cx.now);
         if self.expiring.day != Some(day) && self.expiring.clock.is_steady(cx.config.limits.expiry_caution_ms)
@@ -150,7 +153,8 @@ impl Storage {
         }
     }
 
-    /// Returns the expired runs of a table, without windows that are known to be unreadable.
+    /// Returns the vnode's runs of `table` in time windows before `before`, grouped by window. Skips windows that have
+    /// a damaged or missing run.
     fn expired_runs(&self, hosted: &Vnode, table: Table, before: Window) -> ExpiredRuns {
         let manifest = hosted.runs.manifest();
         let mut windows = ExpiredRuns::new();

@@ -41,7 +41,8 @@ pub(crate) struct Flusher {
 #[derive(Debug)]
 struct RunningFlush {
     vnodes: Vec<FlushVnode>,
-    /// Committed position of the log when the tables were frozen. It becomes the checkpoint of the vnodes.
+    /// Committed position of the log when the flush set the memory tables aside. It becomes the checkpoint of the
+    /// flushed vnodes.
     position: Position,
     /// Bytes of the log up to `position`.
     log_bytes: u64,
@@ -59,8 +60,8 @@ const fn look_ms(interval_ms: u64) -> u64 {
     if interval_ms / LOOKS_PER_INTERVAL > 0 { interval_ms / LOOKS_PER_INTERVAL } else { 1 }
 }
 
-/// Sets the vnode's committed rows aside for a flush. Rows of later commits go to a new table. `None` if the vnode is
-/// not on this worker.
+/// Freezes the vnode's memory table for a flush, and returns the input of that flush. Rows of later commits go to a new
+/// memory table. `None` if the vnode is not on this worker.
 fn freeze(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Option<FlushVnode> {
     let committed = cx.log.committed;
     if is_planted(Bug::FlushInFlight) {
@@ -92,9 +93,9 @@ fn apply_in_flight(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
     }
 }
 
-/// Finds the inbox entries that all devices of the user have acknowledged, so that they need not be written to a run.
-/// Returns the user and the last of these offsets, which is also stored as the user's trimmed offset. `None` if all
-/// entries have to be written.
+/// Finds the inbox entries in `mem` that all devices of the user have acknowledged, so that the flush can leave them
+/// out. Returns the user and the last such offset, and adds that offset to `mem` as the user's trimmed-to offset.
+/// `None` if all entries have to be written.
 ///
 /// Offsets have no gaps, so it suffices to compare the user's first entry in the table with the cursors. Finding each
 /// entry would mean sorting the table, which delays all requests.
@@ -179,10 +180,9 @@ impl Storage {
         self.write_frozen(cx);
     }
 
-    /// Returns the vnodes to flush next, those with the oldest rows first. `is_pressed` means that memory should be
-    /// freed: then vnodes with few and recent rows are included. The size of one flush is bounded, because rows are in
-    /// memory several times while they are built, encrypted and written. The next flush follows at once with the other
-    /// vnodes.
+    /// Returns the vnodes to flush next, those with the oldest rows first. If `is_pressed` is `true`, memory should be
+    /// freed, and vnodes with few or recent rows are included. The result is cut off at `FLUSH_CYCLE_BYTES_MAX` to
+    /// bound memory use, and the remaining vnodes follow in the next flush.
     fn due_vnodes(&mut self, vnodes: &mut Vnodes, cx: &mut Context, is_pressed: bool) -> Vec<VnodeId> {
         let is_due =
             |one: &&Vnode| self.is_flush_due(cx, one, is_pressed || vnodes.leaving.contains(&one.id));
@@ -211,8 +211,8 @@ impl Storage {
         is_free && (is_old || is_large || holds_tail || is_pressed || cx.is_draining())
     }
 
-    /// Moves the checkpoints of vnodes that have nothing to flush, because an old checkpoint keeps the log from being
-    /// trimmed. Also moves them at the end of a drain.
+    /// Moves the checkpoints of vnodes that have nothing to flush to the end of the log, so that the log can be
+    /// trimmed. This is done for checkpoints that are far behind, and for all at the end of a drain.
     fn advance_idle_checkpoints(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         let (start, bytes) = (cx.log.position, cx.log.bytes);
         let is_last = cx.is_draining() && cx.log.is_idle() && self.publishing.is_idle();
@@ -262,8 +262,8 @@ impl Storage {
         }
     }
 
-    /// Changes the manifests after a flush: they name the new runs, and the checkpoint moves. This must not happen
-    /// before the runs are durable.
+    /// Queues the changes of the directory entries after a flush: the new runs `built`, and the new checkpoints. Must
+    /// not be called before the runs are durable.
     fn publish_flush(&mut self, cx: &mut Context, built: Vec<(VnodeId, Vec<WrittenRun>)>) {
         let Some(running) = self.flush.running.as_mut() else { return cx.defect(NO_FLUSH) };
         let (position, log_bytes) = (running.position, running.log_bytes);
@@ -285,7 +285,8 @@ impl Storage {
         edits.into_iter().for_each(|edit| self.publishing.push(edit));
     }
 
-    /// Ends the flush once the directory names the runs of all its vnodes, and drops the frozen tables.
+    /// Ends the running flush if the directory names the new runs of all its vnodes, and frees the flushed memory
+    /// tables.
     pub(crate) fn flush_published(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         if !self.flush.running.as_ref().is_some_and(|running| running.is_publishing) {
             return;

@@ -1,4 +1,5 @@
-//! Changes of the directory. Runs and checkpoints of many vnodes change together, with one compare-and-set at a time.
+//! Writes changes of manifests and checkpoints to the vnode directory. One compare-and-set runs at a time, for many
+//! vnodes.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +30,8 @@ const ENTRY_BYTES_MAX: usize = iris_types::limits::DIRECTORY_ENTRY_BYTES_MAX;
 /// Text of the defect that is reported if the vnode of a changed directory entry is not on this worker.
 const NOT_HERE: &str = "a directory entry of a vnode that is not on this worker";
 
-/// Changes of one vnode's manifest and checkpoint. All new runs are durable already.
+/// A change of one vnode's manifest and checkpoint that has to be stored in its directory entry. All runs that it adds
+/// are durable already.
 #[derive(Debug, Default)]
 pub(crate) struct ManifestChange {
     pub(crate) added: Vec<WrittenRun>,
@@ -37,16 +39,15 @@ pub(crate) struct ManifestChange {
     /// Time just after the newest message id whose row is dropped, or zero if none is. The vnode's dedup horizon moves
     /// to this time, unless it is later already.
     pub(crate) forgets: Timestamp,
-    /// `true` if the change drops expired runs. `added` then has runs with the last deleted inbox offset of each user
-    /// in them.
+    /// `true` if the change drops expired runs. The runs in `added` then store the new trimmed-to offsets of the
+    /// affected users.
     pub(crate) expires: bool,
-    /// A finished merge: its plan and the new runs.
+    /// The plan and the new runs of a finished merge. `None` if the change does not come from a merge.
     pub(crate) merged: Option<(MergePlan, Vec<WrittenRun>)>,
     pub(crate) checkpoint: Option<Checkpoint>,
     /// Users whose inbox entries are dropped, each with the last dropped offset.
     pub(crate) trimmed: Vec<(UserId, Offset)>,
-    /// `true` if `added` has all rows of the frozen memory table that are still needed. The table is dropped when this
-    /// change is stored.
+    /// `true` if this change completes a flush. The flushed memory table is dropped once the change is stored.
     pub(crate) unfreezes: bool,
     /// `true` if this change releases the vnode: its directory entry then names no owner.
     pub(crate) releases: bool,
@@ -63,11 +64,11 @@ pub(crate) struct ManifestEdit {
 struct Proposal {
     vnode: VnodeId,
     entry: Entry,
-    /// The directory entry as bytes.
+    /// The encoding of `entry`, as it is written to the register.
     bytes: Bytes,
     checkpoint: Checkpoint,
     changes: Vec<ManifestChange>,
-    /// Runs that no manifest names after this entry is stored.
+    /// Runs that this change makes unnecessary. They are deleted after the directory entry is stored.
     garbage: Vec<RunName>,
 }
 
@@ -78,13 +79,14 @@ pub(crate) struct ManifestPublisher {
     /// would make a directory entry too large.
     has_new: bool,
     proposals: Vec<Proposal>,
-    /// The compare-and-set under way may have been carried out already, by an earlier attempt that ended with an error.
+    /// `true` if an earlier attempt of the current compare-and-set ended with an error, and so may have been carried
+    /// out.
     is_in_doubt: bool,
     retry_at: Option<Monotonic>,
-    /// Lists of runs that no manifest names any more, each with the id of the first call that cannot read them. The
-    /// runs are deleted once all reading calls with smaller ids are done.
+    /// Lists of dropped runs to delete, each with the id of the first call that was issued after they left the
+    /// manifest. A list is deleted once all reading calls with smaller ids are done.
     garbage: Vec<(CallId, Vec<RunName>)>,
-    /// Time at which a failed deletion of runs is repeated.
+    /// Time at which a failed deletion of runs is repeated. `None` if no retry is waiting.
     drop_at: Option<Monotonic>,
     trimmed_to: Position,
 }
@@ -156,8 +158,8 @@ fn propose(hosted: &Vnode, log: iris_types::LogId, changes: Vec<ManifestChange>)
 }
 
 impl Storage {
-    /// Starts the next compare-and-set if none is under way. If the result of the last one is unknown, reads the
-    /// directory when it is time.
+    /// Starts a compare-and-set with the queued changes of directory entries, unless one is under way. If the result of
+    /// the last one is unknown, reads the directory after `RETRY_MS` to find it out.
     pub(crate) fn publish(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         if self.publishing.retry_at.is_some_and(|at| at <= cx.mono) {
             self.publishing.retry_at = None;
@@ -220,8 +222,9 @@ impl Storage {
         }
     }
 
-    /// Compares the directory with a compare-and-set whose result is unknown, to find out if it was carried out.
-    /// Repeats it if it was not.
+    /// Handles the read of the directory after a compare-and-set with an unknown result. Applies the changes if they
+    /// were stored, and repeats the compare-and-set if not. Stops the worker if another process has changed the
+    /// entries.
     pub(crate) fn publish_resolved(
         &mut self,
         vnodes: &mut Vnodes,
@@ -256,7 +259,8 @@ impl Storage {
         }
     }
 
-    /// Ends a successful compare-and-set: reads use the new runs from now on, because the directory names them.
+    /// Applies the directory entries of a successful compare-and-set to the vnodes in memory. Reads use the new runs
+    /// from now on.
     fn apply_published(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         self.publishing.is_in_doubt = false;
         // Reads that are queued until the end of the turn refer to the old runs, so their calls are issued first.
@@ -303,8 +307,9 @@ impl Storage {
         self.trim_log(vnodes, cx);
     }
 
-    /// Gives up a vnode that decides nothing any more: flushes it if necessary, and then marks its directory entry as
-    /// released. Returns `false` if this has to be called again, because other work of the vnode is not finished.
+    /// Carries out the last step of a vnode's release: requests a flush if necessary, and then queues the change that
+    /// marks its directory entry as released. Returns `false` if the call has to be repeated later, because a flush,
+    /// merge, expiry or directory change of the vnode is not finished.
     pub(crate) fn release(&mut self, vnodes: &Vnodes, cx: &mut Context, vnode: VnodeId) -> bool {
         let Some(hosted) = vnodes.get(vnode) else { return true }; // It was released before.
         if !hosted.is_flushed() && !is_planted(Bug::ReleasedWithoutFlush) {
@@ -325,7 +330,7 @@ impl Storage {
         true
     }
 
-    /// Removes a vnode whose directory entry is marked as released.
+    /// Removes a vnode from this worker, after its directory entry was marked as released.
     fn remove(&mut self, vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
         let Some(released) = vnodes.remove(vnode) else { return cx.defect(NOT_HERE) };
         cx.dirty_bytes = cx.dirty_bytes.saturating_sub(released.active.bytes());

@@ -17,17 +17,17 @@ use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 /// Interval in milliseconds at which the worker checks for a new day, on which expiry is due.
 const LOOK_MS: u64 = iris_types::limits::EXPIRY_CHECK_INTERVAL_MS;
 
-/// Milliseconds until work is repeated that failed because the disk was full or did not answer.
+/// Milliseconds until a merge or an expiry is repeated that failed because the disk was full or did not answer.
 const RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
 
 #[derive(Debug)]
 pub(crate) struct MergeScheduler {
-    /// Vnodes whose runs have changed since merges were last planned.
+    /// Vnodes to check for possible merges, because their runs have changed or a merge was postponed or has failed.
     candidates: BTreeSet<VnodeId>,
     /// The merges of the running call. Empty when none is running.
     running: Vec<(VnodeId, MergePlan)>,
-    /// Vnodes with a finished merge that the directory does not have yet. They are skipped, because the same merge
-    /// would be planned again.
+    /// Vnodes with a finished merge whose result is not stored in the directory yet. No merges are planned for them,
+    /// because the same merge would be planned again.
     unpublished: BTreeSet<VnodeId>,
     /// Vnodes for which no merges are started, because they are to be released. Their next owner merges their runs.
     paused: BTreeSet<VnodeId>,
@@ -55,17 +55,17 @@ impl MergeScheduler {
         self.candidates.insert(vnode);
     }
 
-    /// Lets the vnode be merged again, because the directory has its merged runs.
+    /// Allows new merges of the vnode, because the result of its last merge is now stored in the directory.
     pub(crate) fn published(&mut self, vnode: VnodeId) {
         self.unpublished.remove(&vnode);
     }
 
-    /// Returns `true` if a merge of the vnode is under way, or the directory does not have its result yet.
+    /// Returns `true` if a merge of the vnode is running, or has finished but is not stored in the directory yet.
     pub(super) fn concerns(&self, vnode: VnodeId) -> bool {
         self.unpublished.contains(&vnode) || self.running.iter().any(|(merged, _)| *merged == vnode)
     }
 
-    /// Forgets a vnode that is not on this worker any more.
+    /// Removes the merge state of a vnode that this worker has released.
     pub(super) fn forget(&mut self, vnode: VnodeId) {
         self.candidates.remove(&vnode);
         self.paused.remove(&vnode);
@@ -82,7 +82,7 @@ impl MergeScheduler {
 }
 
 impl Storage {
-    /// Starts no further merges of a vnode that is to be released. Returns `true` if no merge or expiry of it is under way.
+    /// Prevents new merges of a vnode that is to be released. Returns `true` if no merge or expiry of it is under way.
     pub(crate) fn pause_merges(&mut self, vnode: VnodeId) -> bool {
         self.merging.paused.insert(vnode);
         !self.merging.concerns(vnode) && !self.expiring.holds(vnode)
@@ -104,7 +104,8 @@ impl Storage {
         self.start_merge(vnodes, cx);
     }
 
-    /// Starts merges of many vnodes in one call, because a file and its syncs cost more than most merges.
+    /// Plans merges for the candidate vnodes and starts them, unless merges are running. They share one call, because
+    /// creating and syncing a file costs more than most merges.
     fn start_merge(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         // A merge takes space before it frees any, so none starts while the disk is almost full.
         if !self.merging.running.is_empty() || cx.read_only || cx.is_full {
@@ -194,11 +195,11 @@ impl Storage {
     }
 }
 
-/// Removes and returns the merges that do not fit into one call. Those that read the fewest bytes for each run that they
-/// remove stay, ascending by vnode. At least one stays.
+/// Removes the merges that exceed `MERGE_BATCH_BYTES` from `plans`, and returns them. The cheapest merges stay,
+/// measured in bytes read per run removed, and are sorted by vnode. At least one stays.
 ///
-/// Under full load there are more merges than time for them, and every further run slows down the look-ups of its
-/// vnode. If vnodes were taken in their order, the last ones would never have their turn.
+/// Under full load there is not enough time for all merges, and every further run slows down the look-ups of its vnode.
+/// Choosing by vnode number instead would starve the last vnodes.
 fn postpone(plans: &mut Vec<(VnodeId, MergePlan)>) -> Vec<(VnodeId, MergePlan)> {
     plans.sort_by_key(|(_, plan)| plan.bytes / (plan.inputs.len() as u64).saturating_sub(1).max(1));
     let mut bytes = 0;

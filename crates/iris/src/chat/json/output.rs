@@ -1,7 +1,7 @@
 //! Standard output, and the confirmation of the events in it.
 //!
-//! The client repeats events that are not confirmed after a restart. Lines in a pipe are lost if the script crashes, so
-//! an event is confirmed only after the script has read its line.
+//! After a restart, the client delivers unconfirmed events again. Lines in a pipe are lost if the script crashes, so an
+//! event is confirmed only after the script has read its line.
 
 use std::collections::VecDeque;
 use std::io::{self, Write};
@@ -20,9 +20,9 @@ pub(super) struct Output {
     written: u64,
     /// Number of the last written event that the script has to confirm.
     number: u64,
-    /// Written events that the script may not have read yet, each with the mark that confirms it to the client. The
-    /// number says when the event counts as read: it is the event's number with `--confirm`, the value of `written`
-    /// after its line for a pipe, and 0 if it counts at once.
+    /// Marks of written events that are not yet confirmed to the client, each with the threshold at which the event
+    /// counts as read. With `--confirm` the threshold is the event's number. For a pipe it is the value of `written`
+    /// after the event's line. 0 means at once.
     kept: VecDeque<(u64, HandledUpTo)>,
 }
 
@@ -32,8 +32,8 @@ enum Reader {
     Confirms { up_to: u64 },
     /// The output is a pipe. The operating system reports how many bytes in it are unread.
     Pipe(PipeReader),
-    /// Events count as read when they are written. This is right for files and terminals. For sockets the operating
-    /// system offers nothing better.
+    /// Events count as read as soon as they are written. Used for files and terminals, and for sockets, whose unread
+    /// bytes cannot be determined.
     Direct,
 }
 
@@ -60,8 +60,8 @@ impl Output {
         Ok(())
     }
 
-    /// Returns the number of the next event that has to be confirmed. Returns `None` if the script does not confirm
-    /// events.
+    /// Assigns the next event number, with which the script confirms the event. Returns `None` if the program was
+    /// started without `--confirm`.
     pub(super) fn next_number(&mut self) -> Option<u64> {
         self.number += 1;
         matches!(self.reader, Reader::Confirms { .. }).then_some(self.number)
@@ -114,7 +114,8 @@ impl Output {
         marks
     }
 
-    /// Returns `true` if a script is reading a pipe with unread events. Then [`Self::read_on`] reports its progress.
+    /// Returns `true` if the output is a pipe that is still open for reading and has unconfirmed events. The caller can
+    /// then wait with [`Self::read_on`] for the script to read them.
     pub(super) fn is_being_read(&self) -> bool {
         matches!(self.reader, Reader::Pipe(_)) && !self.kept.is_empty() && self.has_reader()
     }

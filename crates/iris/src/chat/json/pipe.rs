@@ -11,7 +11,7 @@ use tokio::net::unix::pipe;
 /// Interval at which unread bytes in the output pipe are counted, if the operating system does not report reads.
 const LOOK: Duration = Duration::from_millis(50);
 
-/// Waits until another process reads from a pipe to which this process writes.
+/// Watcher that lets this process wait until another process reads from its output pipe.
 pub(super) struct PipeReader {
     /// Descriptors through which the operating system reports reads of the pipe. `None` if it cannot, for example
     /// because this user has too many inotify instances (`fs.inotify.max_user_instances`).
@@ -21,8 +21,8 @@ pub(super) struct PipeReader {
 struct Reports {
     /// An inotify instance that receives an event whenever a process reads from the pipe.
     reads: pipe::Receiver,
-    /// The writing end of the pipe. The operating system reports an error for it as soon as no process has the reading
-    /// end open.
+    /// A duplicate of the pipe's writing end, used to detect that the reader has gone: the operating system then
+    /// reports an error on it.
     end: pipe::Sender,
 }
 

@@ -14,11 +14,13 @@ use super::output::Output;
 pub(super) struct Writer {
     codec: EventCodec,
     pub(super) output: Output,
-    /// Number of the event that is being written, if the script has to confirm it.
+    /// Value of the field `number` for the event being written, with which the script confirms it. `None` without
+    /// `--confirm`, and for events that need no confirmation.
     number: Option<u64>,
     /// For each unanswered query, the field `ref` of the command that has caused it. The answer repeats this field.
     references: BTreeMap<QueryNumber, Value>,
-    /// Queries that the program has made for itself. Their answers are not written.
+    /// Queries that the program has started internally, not as the script's command. Their answers are not written,
+    /// except errors.
     ignored: BTreeSet<QueryNumber>,
 }
 

@@ -84,8 +84,8 @@ pub(super) enum Link {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct RenderResult {
     pub(super) page: usize,
-    /// Greatest number of lines by which the conversation can be scrolled up. `None` if the oldest loaded message is
-    /// not visible, because only the visible lines are counted.
+    /// Greatest number of lines by which the conversation can be scrolled up. `None` if it is unknown, because drawing
+    /// stopped before it reached the oldest loaded message.
     pub(super) scroll_max: Option<usize>,
 }
 
@@ -122,12 +122,13 @@ impl App {
         app
     }
 
-    /// Returns the work that the state machine has asked for since the last call.
+    /// Removes and returns the effects collected since the last call, for the caller to carry out.
     pub(super) fn effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.effects)
     }
 
-    /// Stores the number that the client has given to a message. `ticket` identifies the message in [`Effect::Send`].
+    /// Records the number that the client has assigned to the message of an [`Effect::Send`] with this `ticket`, so
+    /// that the later result can be matched to the displayed message.
     pub(super) fn sent(&mut self, ticket: u64, number: MessageNumber) {
         let holds = |thread: &Thread| thread.pending.iter().any(|pending| pending.ticket == ticket);
         if let Some((id, _)) = self.threads.iter().find(|(_, thread)| holds(thread)) {
@@ -144,7 +145,7 @@ impl App {
         }
     }
 
-    /// Stores the number that the client has given to a query, with the purpose of the query.
+    /// Records the purpose of the query with this number, so that its answer can be handled accordingly.
     pub(super) fn asked(&mut self, purpose: Purpose, number: QueryNumber) {
         self.purposes.insert(number, purpose);
     }
@@ -260,7 +261,8 @@ impl App {
         }
     }
 
-    /// Loads conversations and settings after the client has received all new messages.
+    /// Requests the conversation list, the settings and the newest messages of the open conversation. Called when the
+    /// client has finished the sync after a login.
     fn synced(&mut self) {
         self.link = Link::Connected;
         self.ask(Query::Conversations(iris_client::ConversationsQuery::default()), Purpose::List);
@@ -270,8 +272,8 @@ impl App {
         }
     }
 
-    /// Removes everything that a server may have lost when it was restored from a backup. Drafts and unsent messages
-    /// remain. The next sync loads the rest.
+    /// Discards the conversations and messages on the screen, because the server was restored from a backup and may
+    /// have lost them. Keeps drafts and unsent messages. Everything else is loaded again after the next sync.
     fn restored(&mut self) {
         let open = self.open;
         self.threads
@@ -436,7 +438,7 @@ impl App {
         }
     }
 
-    /// Marks the open conversation as read, if its end is visible and the terminal window is active.
+    /// Marks the open conversation as read, if its newest message is visible and the terminal window has the focus.
     fn mark_read(&mut self) {
         if !self.has_focus || self.scroll > 0 || self.panel.is_some() {
             return;

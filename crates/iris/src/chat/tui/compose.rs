@@ -13,7 +13,8 @@ pub(super) struct Compose {
     /// code points.
     cursor: usize,
     past: VecDeque<String>,
-    /// While an earlier input is shown: its index in `past`, and the unfinished text that it replaces on the screen.
+    /// State while the user browses the input history: the index in `past` of the displayed input, and the draft to
+    /// restore afterwards. `None` when not browsing.
     looking: Option<(usize, String)>,
 }
 
@@ -36,7 +37,8 @@ impl Compose {
         self.looking = None;
     }
 
-    /// Returns the text of the input line and clears it. Adds the text to the earlier inputs.
+    /// Returns the text of the input line and clears it. Adds the text to the input history, for recall with the Up
+    /// key.
     pub(super) fn take(&mut self) -> String {
         let text = std::mem::take(&mut self.text);
         self.cursor = 0;
@@ -99,7 +101,7 @@ impl Compose {
         self.cursor = self.text.len();
     }
 
-    /// Shows the previous input again, as the key "up" does.
+    /// Replaces the text with the previous entry of the input history. Called for the Up key.
     pub(super) fn earlier(&mut self) {
         let (at, draft) = match &self.looking {
             Some((at, draft)) => (at.saturating_sub(1), draft.clone()),

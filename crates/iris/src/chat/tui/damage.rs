@@ -1,23 +1,26 @@
-//! Search for readable messages behind a part of a history that the server has lost by damage.
+//! Search for readable messages that are older than a damaged part of a conversation's history on the server.
 
 use iris_client::{HistoryFrom, Seq};
 use iris_types::limits::SCREEN_PAGE_MAX;
 
-/// Search for the nearest messages before `before` that the server can read. The server refuses a page as a whole if a
-/// part of it is lost. So smaller pages are tried, then single messages farther away.
+/// Search for the newest messages before the `seq` `before` that the server can still read. The server refuses a whole
+/// page if any part of it is damaged. So the search tries smaller pages, and then probes single older messages to find
+/// where the damage ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct DamageSearch {
     before: Seq,
     step: Step,
 }
 
-/// The next query of a search. It skips the `left_out` messages directly before [`DamageSearch::before`].
+/// The next history query of the search. It skips the `left_out` messages directly before [`DamageSearch::before`],
+/// because they may be damaged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
-    /// Query for up to `limit` messages before the skipped ones. They are shown.
+    /// Load up to `limit` messages that precede the `left_out` skipped ones, and display them.
     Load { left_out: u64, limit: u64 },
-    /// Query for the one message before the skipped ones, to learn if it is readable. It narrows down how many have to
-    /// be skipped: `lost` are known to be too few, and `readable`, if known, are enough.
+    /// Read the one message that precedes the `left_out` skipped ones, to test if it is readable. `lost` and `readable`
+    /// are the bounds of the search: skipping `lost` messages is too few, and skipping `readable` is enough. `readable`
+    /// is `None` until a probe has succeeded.
     Probe { lost: u64, left_out: u64, readable: Option<u64> },
 }
 
@@ -27,7 +30,7 @@ impl DamageSearch {
         Self { before, step: Step::Load { left_out: 0, limit: SCREEN_PAGE_MAX / 2 } }
     }
 
-    /// Returns the start and the limit of the next query.
+    /// Returns the position and the maximum number of messages for the search's next history query.
     pub(super) const fn query(self) -> (HistoryFrom, u64) {
         let (left_out, limit) = match self.step {
             Step::Load { left_out, limit } => (left_out, limit),

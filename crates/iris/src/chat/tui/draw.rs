@@ -1,4 +1,4 @@
-//! Draws the screen from the state machine. Returns the values that are known only after drawing.
+//! Draws the screen from the state in `App`. Returns the page height and scroll limit, which only drawing determines.
 
 mod list;
 mod messages;

@@ -7,13 +7,15 @@ use super::damage::DamageSearch;
 /// Work that the state machine asks its caller to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Effect {
-    /// Send a message. The caller passes `ticket` and the number of the send to [`super::app::App::sent`].
+    /// Send a message. `ticket` identifies it on the screen. The caller passes `ticket` and the `MessageNumber` that
+    /// the client returns to [`super::app::App::sent`].
     Send {
         ticket: u64,
         to: Target,
         body: Body,
     },
-    /// Start a query. The caller passes its purpose and its number to [`super::app::App::asked`].
+    /// Start a query. The caller passes the purpose, and the number that the client returns, to
+    /// [`super::app::App::asked`].
     Ask(Query, Purpose),
     Typing {
         target: Target,
@@ -31,7 +33,7 @@ pub(super) enum Purpose {
     Newest(ConversationId),
     /// Load messages that are older than the loaded ones.
     Older(ConversationId),
-    /// Load messages that are older than a part of the history that the server has lost by damage.
+    /// Search for and load messages that are older than a damaged part of the history, which the server cannot read.
     PastDamage(ConversationId, DamageSearch),
     /// Read the receipts of the last message that the user has written. If `shown` is set, a panel shows them.
     Receipts {
@@ -42,10 +44,11 @@ pub(super) enum Purpose {
     Roster(ConversationId),
     Devices,
     Settings,
-    /// Make a change that the user has requested. The text is shown when the change is made.
+    /// Make a change that the user has requested, such as muting a conversation. The text is the notice shown on
+    /// success.
     Change(&'static str),
-    /// Create a group. It is opened when it exists.
+    /// Create a group, and open its conversation once the server has confirmed it.
     NewGroup,
-    /// Do something in the background. Neither the answer nor a refusal is shown.
+    /// Run a background query, such as setting the read marker. Neither its answer nor a refusal is shown to the user.
     Quiet,
 }

@@ -62,7 +62,7 @@ pub(super) enum SlashCommand {
     Change(GroupChange),
     Settings,
     Devices,
-    /// A change of the user's settings or devices, and the text that is shown when it is made.
+    /// A request that changes the user's settings or devices, and the notice to show when it succeeds.
     Request(Request, &'static str),
     Help,
     Quit,
@@ -193,7 +193,8 @@ fn usage(name: &str) -> String {
     format!("/{name} {takes}")
 }
 
-/// Completes a command or name that is typed in part. Returns the new text, and all possible completions.
+/// Completes the last word of `text`, as a command or as one of the user `names`. Returns the text extended by the
+/// common prefix of all matches, and the matches. Returns `None` if nothing matches.
 pub(super) fn complete<'a>(
     text: &str,
     names: impl Iterator<Item = &'a str>,

@@ -21,14 +21,16 @@ pub(super) struct Thread {
     pub(super) unread: u64,
     pub(super) last_at: Timestamp,
     pub(super) preview: String,
-    /// The loaded messages by `seq`. They have no holes, except where the server has lost messages by damage.
+    /// The loaded messages by `seq`. They are contiguous, except where damaged data on the server cannot be read.
     pub(super) messages: BTreeMap<Seq, ShownMessage>,
-    /// The last `seq` of each range of messages that the server has lost by damage.
+    /// The last `seq` of each range of messages that the server cannot read because its data is damaged. A notice is
+    /// drawn there.
     pub(super) lost: BTreeSet<Seq>,
     /// Greatest `seq` of the conversation that this device has seen, in its inbox or in the list of conversations.
     pub(super) newest: Seq,
     pub(super) pending: Vec<Pending>,
-    /// `true` if the newest messages are loaded.
+    /// `true` once the request for the conversation's newest messages has been answered or refused, so that opening the
+    /// conversation does not request them again.
     pub(super) is_loaded: bool,
     pub(super) is_loading: bool,
     /// `true` if the server has older messages than the loaded ones.
@@ -60,7 +62,7 @@ pub(super) enum ShownContent {
     Other,
 }
 
-/// A message of this device that the server has not acknowledged yet.
+/// A message of this device that the server has not committed: it is being sent, or has `failed` with a refusal.
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub(super) ticket: u64,
@@ -73,7 +75,8 @@ pub(super) struct Pending {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tick {
     Sent,
-    /// Some members of a group have received the message: their number, and the number of all recipients.
+    /// Only some members of a group have received the message. The fields are the number who have, and the number of
+    /// all recipients.
     Counted(u32, u32),
     Delivered,
     Read,
@@ -105,7 +108,8 @@ impl ShownMessage {
     }
 }
 
-/// Returns a change of a group as a sentence. `by` is the author's name.
+/// Describes a change of a group in a sentence such as "alice added bob". `by` is the name of the user who made the
+/// change, and `name` returns the display name of other users.
 fn change_words(by: &str, change: &Change, name: impl Fn(&UserId) -> String) -> String {
     match change {
         Change::Created(title) => format!("{by} made the group “{}”", one_line(title.as_str())),
@@ -208,7 +212,8 @@ impl Thread {
         }
     }
 
-    /// Updates the membership of the user `me`, if the message is a change of the group that concerns it.
+    /// Updates `standing`, if the message reports that the user `me` joined or left the group, or was invited, added or
+    /// removed.
     pub(super) fn follow(&mut self, message: &InboxMessage, me: &UserId) {
         let by_me = message.from == *me;
         self.standing = match Change::from_body(&message.body) {
@@ -221,8 +226,8 @@ impl Thread {
         };
     }
 
-    /// Removes the loaded messages, because there may be newer ones that were not received. They are loaded again when
-    /// the conversation is opened.
+    /// Discards the loaded messages after a gap in the inbox, because newer ones may have been missed. They are loaded
+    /// again when the conversation is opened.
     pub(super) fn forget(&mut self) {
         self.messages.clear();
         self.lost.clear();
@@ -239,18 +244,19 @@ impl Thread {
         self.draft = former.draft;
     }
 
-    /// Returns the greatest `seq` among the messages that are loaded, marked as read, or lost by damage on the server.
+    /// Returns the greatest `seq` among the messages that are loaded, marked as read, or known to be damaged on the
+    /// server.
     pub(super) fn last_seq(&self) -> Seq {
         let loaded = self.messages.last_key_value().map(|(seq, _)| *seq);
         loaded.max(self.lost.last().copied()).map_or(self.read, |seq| seq.max(self.read))
     }
 
-    /// Returns `true` if the server has lost the message directly before `seq` by damage.
+    /// Returns `true` if the message directly before `seq` is missing because it is damaged on the server.
     pub(super) fn is_after_loss(&self, seq: Seq) -> bool {
         seq.0.checked_sub(1).is_some_and(|before| self.lost.contains(&Seq(before)))
     }
 
-    /// Returns `true` if the server has lost messages by damage that are newer than all loaded ones.
+    /// Returns `true` if messages newer than all loaded ones are missing because they are damaged on the server.
     pub(super) fn ends_with_loss(&self) -> bool {
         self.lost.last() > self.messages.last_key_value().map(|(seq, _)| seq)
     }

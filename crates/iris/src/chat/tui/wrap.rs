@@ -15,7 +15,7 @@ pub(super) fn printable(text: &str) -> String {
     text.chars().map(safe).collect()
 }
 
-/// Returns the printable text on a single line.
+/// Returns `text` with unsafe characters replaced as by `printable`, and with line breaks turned into spaces.
 pub(super) fn one_line(text: &str) -> String {
     printable(text).replace('\n', " ")
 }

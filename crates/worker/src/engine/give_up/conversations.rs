@@ -88,9 +88,9 @@ fn correct_one(
     Ok(())
 }
 
-/// Sets each user's membership to the one that the group's messages and the conversation lists show (`traces`), unless
-/// the roster's is newer. So a removed member stays out. A member whose row is lost can read only messages after
-/// `last`, because it is not known when the member joined. Chooses an owner if the group has none.
+/// Corrects the roster of a group that has lost rows. Each user gets the membership found in `traces`, unless the
+/// roster has a newer one. A restored member can read only messages after the seq `last`, because the time of joining
+/// is unknown. Chooses an owner if the group has none.
 fn correct_roster(group: &mut Group, traces: &Traces, last: Seq) {
     for (user, (got, standing)) in &traces.members {
         let mut member = group.roster.get(user).cloned().unwrap_or(Member::never_joined());
@@ -123,7 +123,8 @@ fn correct_roster(group: &mut Group, traces: &Traces, last: Seq) {
     }
 }
 
-/// Writes lost message ids again from the messages, so that a retry is still recognised.
+/// Rebuilds lost rows of the table of message ids from the stored messages, so that retries of these messages are still
+/// recognised.
 pub(super) fn restore_message_ids(draft: &mut Draft<'_>) -> Result<(), StoreError> {
     for vnode in draft.with_loss(Table::MessageIds) {
         let lost = draft.vnode(vnode)?.lost.keys().filter(|(table, _)| *table == Table::MessageIds);

@@ -1,4 +1,4 @@
-//! The vnodes while lost rows are given up: their runs as they were, and as they will be.
+//! Working copy of all vnodes for `iris repair --give-up`. It has their runs both before and after the repair.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -32,16 +32,19 @@ pub struct Loss {
     /// Number of lost rows, including those that newer rows had replaced.
     pub rows: u64,
     pub messages: u64,
-    /// Users whose devices, revocations and settings may have gone back to an older state. They need new tokens.
+    /// Users whose devices, revocations and settings may have gone back to an older state. Their tokens are revoked, so
+    /// they need new ones.
     pub users: BTreeSet<UserId>,
-    /// Users whose devices are told of a gap.
+    /// Users whose inbox has a gap after the repair, because entries may be lost. Their devices learn of it at their
+    /// next sync.
     pub gaps: BTreeSet<UserId>,
-    /// Pairs of users whose direct conversation may have gone back to older blocks and receipts.
+    /// Pairs of users whose direct conversation has lost rows. Their receipts, and whether one has blocked the other,
+    /// may have gone back to an older state.
     pub direct: BTreeSet<[UserId; 2]>,
     /// Groups whose roles and settings may have gone back to an older state.
     pub groups: BTreeSet<ConversationId>,
-    /// Conversations whose members could not be found out. A direct one returns to its members' conversation lists with
-    /// its next message. A group cannot be used any more.
+    /// Conversations whose members could not be determined from the remaining rows. A direct conversation returns to
+    /// its members' conversation lists with its next message. A group cannot be used any more.
     pub nameless: BTreeSet<ConversationId>,
 }
 
@@ -59,11 +62,12 @@ pub(super) struct Draft<'a> {
 
 pub(super) struct DraftVnode {
     pub(super) version: Version,
-    /// The directory entry. Its manifest is replaced by that of `runs` in the end.
+    /// The vnode's directory entry. Its manifest is out of date until the end of the repair, when that of `runs`
+    /// replaces it.
     pub(super) entry: Entry,
     pub(super) runs: RunSet,
-    /// The runs as they were before the damaged ones were replaced. A read of them fails if it may need a lost row,
-    /// which shows what the loss affects.
+    /// The vnode's runs as they were before the damaged ones were replaced. They are kept to test which key ranges may
+    /// have lost rows: a read of such a range fails.
     damaged: RunSet,
     /// Number of lost rows by table and time window.
     pub(super) lost: BTreeMap<(Table, Window), u64>,
@@ -100,8 +104,8 @@ impl<'a> Draft<'a> {
         })
     }
 
-    /// Writes the tails of the logs as runs, and moves the checkpoints behind them. Otherwise the next start would put their
-    /// rows over the corrected ones.
+    /// Writes the tails of the logs as runs, and moves the checkpoints to the ends of the logs. Otherwise the next
+    /// start would replay the tails and overwrite corrected rows.
     pub(super) fn replay_logs(&mut self) -> Result<(), StoreError> {
         let mut logs: BTreeMap<LogId, (Position, Vec<VnodeTail>)> = BTreeMap::new();
         for (vnode, one) in self.vnodes.iter_mut().filter(|(_, one)| !one.entry.owner.is_released) {
@@ -213,7 +217,8 @@ impl<'a> Draft<'a> {
         self.scan(vnode, table, &(Bytes::new()..Bytes::from_static(&[u8::MAX; 18])))
     }
 
-    /// Passes all rows of a table to `visit`, in any order, including replaced ones. This takes little memory.
+    /// Passes the key and value of each row of a table to `visit`, in any order, including old versions of rows. Unlike
+    /// `rows`, it does not hold the whole table in memory.
     pub(super) fn visit(
         &self,
         vnode: VnodeId,

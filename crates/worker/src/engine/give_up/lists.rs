@@ -14,9 +14,9 @@ use super::draft::{Draft, malformed};
 use super::streams::under_way;
 use super::users::{put_gap, read_state};
 
-/// Brings users' conversation lists up to date from the conversations, in vnodes that have lost rows of such lists, and
-/// in the vnodes `missed`, whose users may have missed forwards. Users of the latter whose lists were behind get a gap
-/// in their inbox.
+/// Updates users' conversation lists from the conversations themselves. This is done in vnodes that have lost rows of
+/// such lists, and in the vnodes `missed`, which may have missed forwards. A user in `missed` whose list was out of
+/// date also gets a gap in the inbox.
 pub(super) fn correct(draft: &mut Draft<'_>, missed: &BTreeSet<VnodeId>) -> Result<(), StoreError> {
     let homes = &draft.with_loss(Table::ConversationLists) | missed;
     let mut corrected: BTreeMap<VnodeId, MemTable> = BTreeMap::new();
@@ -69,7 +69,7 @@ struct Listed {
     members: Vec<(UserId, ConversationTitle)>,
 }
 
-/// Reads a conversation from all its rows.
+/// Returns the last seq and the members of a conversation. `found` has all its rows from the table of conversations.
 fn read_conversation(found: &[Row]) -> Result<Listed, Malformed> {
     let (key, value) = found.first().ok_or(Malformed("rows of a conversation"))?;
     let id = ConversationId(*key.first_chunk().ok_or(Malformed("key of a conversation"))?);

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use iris_tables::{BlockError, BlockKind, Blocks};
 use iris_types::{BlockRef, RunName};
 
-/// The lost blocks, each with its run and its number.
+/// Blocks that could not be read when damaged runs were copied, each as the name of its run and its block number.
 #[derive(Default)]
 pub(super) struct LostBlocks(RefCell<BTreeSet<(RunName, u32)>>);
 
@@ -23,7 +23,8 @@ impl LostBlocks {
         })
     }
 
-    /// Returns a source in which exactly the recorded blocks are lost. The failure of another block is [`BlockError::Io`].
+    /// Returns a source that reads from `blocks`, but reports the recorded blocks as missing even if they are readable
+    /// now. A failed read of any other block is reported as [`BlockError::Io`].
     pub(super) fn replaying<'a>(&'a self, blocks: &'a dyn Blocks) -> impl Blocks + 'a {
         Mapped(blocks, move |at: &BlockRef, read: Read| {
             if self.0.borrow().contains(&(at.run, at.number)) {

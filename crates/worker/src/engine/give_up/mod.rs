@@ -1,8 +1,8 @@
-//! Gives up lost parts of runs for ever, while no server runs: `iris repair --give-up`.
+//! Implements `iris repair --give-up`, which accepts the loss of unreadable rows for good. No server may run meanwhile.
 //!
-//! The readable rows of damaged runs are copied. Without the lost rows, older versions of them would count again, so the rows of
-//! everybody concerned are corrected from what other tables know. All of this is written as new runs, which become valid by one
-//! compare-and-set. So a crash leaves the data as they were, or repaired.
+//! The readable rows of damaged runs are copied to new runs. Older versions of the lost rows would then be visible
+//! again, so the affected users and conversations are corrected from other tables. One compare-and-set makes all new
+//! runs valid, so a crash leaves the data either unchanged or repaired.
 
 mod conversations;
 mod draft;
@@ -25,8 +25,8 @@ use crate::engine::blocks::SharedCache;
 use crate::engine::directory;
 use crate::ids::IdGenerator;
 
-/// A repair whose runs are written, but not named by the directory until `commit` is called. Without that call, the
-/// next start deletes them.
+/// A prepared repair that gives up unreadable rows. Its new runs are written, but take effect only when `commit` stores
+/// the directory entries. Without that call, the next start deletes them.
 #[derive(Debug)]
 pub struct GiveUp {
     pub loss: Loss,
@@ -34,8 +34,9 @@ pub struct GiveUp {
 }
 
 impl GiveUp {
-    /// Prepares directory entries that name neither missing runs nor those in `damaged`. Also writes the tails of logs as runs,
-    /// as a start does. `seed` has to be random.
+    /// Prepares the repair: replays the tails of the logs, copies the readable rows of the `damaged` runs, and corrects
+    /// the users and conversations that have lost rows. `seed` has to be random, because the names of new runs are made
+    /// from it.
     ///
     /// # Errors
     /// Any [`StoreError`]. Nothing is lost then.

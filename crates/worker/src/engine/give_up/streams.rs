@@ -1,4 +1,4 @@
-//! Lets streams go on whose unconfirmed forwards are lost.
+//! Repairs streams that have lost unconfirmed forwards, so that they can continue.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use iris_vnode::stream_ends::StreamProgress;
 use super::draft::{Draft, malformed};
 
 /// Repairs streams that have lost unconfirmed forwards. The remaining forwards are renumbered so that they end at the
-/// stream's last position, and both ends count all positions before them as done. Returns the vnodes whose users may
+/// stream's last position, and all earlier positions count as applied and confirmed. Returns the vnodes whose users may
 /// have missed a forward.
 pub(super) fn close_holes(draft: &mut Draft<'_>) -> Result<BTreeSet<VnodeId>, StoreError> {
     // Parked forwards for a vnode's own users are in the same table.
@@ -41,7 +41,8 @@ pub(super) fn close_holes(draft: &mut Draft<'_>) -> Result<BTreeSet<VnodeId>, St
     Ok(missed)
 }
 
-/// Returns the messages that are still on their way, each as its recipient, conversation and seq.
+/// Returns the messages in forwards that are parked or not yet applied by their destination, each as its recipient,
+/// conversation and seq.
 pub(super) fn under_way(draft: &Draft<'_>) -> Result<BTreeSet<(UserId, ConversationId, Seq)>, StoreError> {
     let mut found = BTreeSet::new();
     for vnode in draft.vnodes.keys() {

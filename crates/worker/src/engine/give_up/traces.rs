@@ -1,4 +1,5 @@
-//! Finds what the messages of a conversation, and the lists of its members, say about it.
+//! Reconstructs the state of conversations that have lost rows, from their messages and their members' conversation
+//! lists.
 
 use std::collections::BTreeMap;
 
@@ -33,8 +34,8 @@ pub(super) struct Traces {
 /// value was found.
 pub(super) struct Newest<T>(Option<(Seq, T)>);
 
-/// Returns, for each vnode that has lost rows of the table of conversations, all its conversations that any remaining
-/// row mentions, each with what the messages and conversation lists say about it.
+/// Collects the `Traces` of all conversations in the vnodes that have lost rows of the table of conversations. A
+/// conversation is found if any remaining row mentions it.
 pub(super) fn find_traces(
     draft: &Draft<'_>,
 ) -> Result<BTreeMap<VnodeId, BTreeMap<ConversationId, Traces>>, StoreError> {

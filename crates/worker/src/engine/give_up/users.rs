@@ -9,7 +9,8 @@ use iris_vnode::{UserState, rows};
 
 use super::draft::{Draft, malformed};
 
-/// Offsets that an inbox skips if its last offset is lost. No user gets so many entries, so no offset is used twice.
+/// Number of offsets that an inbox skips if the row with its last offset may be lost. No user gets this many entries,
+/// so no offset is used twice.
 const SKIPPED_OFFSETS: u64 = 1 << 32;
 
 pub(super) fn correct(draft: &mut Draft<'_>) -> Result<(), StoreError> {
@@ -30,7 +31,8 @@ pub(super) fn correct(draft: &mut Draft<'_>) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// Returns the users of whom a vnode has any row, each with the greatest offset in the user's inbox.
+/// Returns the users that appear in any remaining row of the vnode, each with the greatest offset among the user's
+/// remaining inbox entries, or zero if there are none.
 fn known_users(draft: &Draft<'_>, vnode: VnodeId) -> Result<BTreeMap<UserId, Offset>, StoreError> {
     let mut users: BTreeMap<UserId, Offset> = BTreeMap::new();
     for table in [Table::Users, Table::ConversationLists, Table::Inbox] {
@@ -46,9 +48,9 @@ fn known_users(draft: &Draft<'_>, vnode: VnodeId) -> Result<BTreeMap<UserId, Off
     Ok(users)
 }
 
-/// Corrects a user whose state has lost rows. The inbox continues after a gap, far beyond any offset that a device can
-/// have. All tokens issued until now are revoked, because revocations may be lost. `in_inbox` is the greatest offset
-/// among the remaining entries.
+/// Adds to `corrected` the new rows for a user whose state has lost rows. All tokens issued so far are revoked, because
+/// revocations may be lost. The inbox continues after a gap, far beyond the cursor of any device. `in_inbox` is the
+/// greatest offset among the remaining entries.
 fn correct_state(
     draft: &Draft<'_>,
     vnode: VnodeId,
@@ -76,7 +78,8 @@ fn correct_state(
     Ok(())
 }
 
-/// Returns the offset of the last lost entry of an inbox, or `None` if no entry is lost that a device could still read.
+/// Returns the offset of the last lost entry of the user's inbox. `None` if no entry after the trimmed-to offset is
+/// lost.
 fn last_lost_entry(draft: &Draft<'_>, vnode: VnodeId, user: &UserId) -> Result<Option<Offset>, StoreError> {
     let state = read_state(draft, vnode, user)?;
     let key_after = |offset: Offset| rows::inbox_key(user, Offset(offset.0.saturating_add(1)));
@@ -97,7 +100,8 @@ pub(super) fn read_state(draft: &Draft<'_>, vnode: VnodeId, user: &UserId) -> Re
     rows::read_user(draft.scan(vnode, Table::Users, &rows::user_range(user))?).map_err(malformed)
 }
 
-/// Makes `last` the last offset of an inbox, and all entries up to it a gap.
+/// Adds rows to `corrected` that set both the last offset and the trimmed-to offset of the user's inbox to `last`.
+/// Devices then see all entries up to `last` as a gap.
 pub(super) fn put_gap(corrected: &mut MemTable, user: &UserId, last: Offset) {
     put(corrected, &rows::last_offset_key(user), &rows::offset_value(last));
     put(corrected, &rows::trimmed_key(user.as_bytes()), &rows::offset_value(last));

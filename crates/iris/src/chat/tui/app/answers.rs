@@ -82,8 +82,8 @@ impl App {
         }
     }
 
-    /// Returns the next step of the search for readable messages before a damaged part of the history, after the server
-    /// has refused a page with `data_corrupt`. Returns `None` if there is nothing to search.
+    /// Returns the next step of the search for readable messages, after the server has refused a history page with
+    /// `data_corrupt`. Starts a new search if none is running. Returns `None` if there is nothing left to search.
     fn next_search(&self, id: ConversationId, purpose: &Purpose) -> Option<DamageSearch> {
         let thread = self.threads.get(&id)?;
         match purpose {

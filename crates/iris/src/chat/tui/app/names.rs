@@ -14,8 +14,8 @@ impl App {
         others.chain(here.map(|shown| &shown.from))
     }
 
-    /// Replaces each user name in a command by a known name that differs only in letter case, if there is one. A name
-    /// that is typed a second time is accepted.
+    /// Corrects the letter case of each user name in a command to that of a known user, and tells the user. A name that
+    /// was corrected once before is left as typed.
     pub(super) fn correct_names(&mut self, slash: &mut SlashCommand) {
         for user in slash.users_mut() {
             if self.insisted.contains(user) {
@@ -28,8 +28,8 @@ impl App {
         }
     }
 
-    /// Corrects the name of the open conversation, if it is empty and a user with a similar name is known. This happens
-    /// if the user has typed a name before the list of conversations was loaded.
+    /// Switches from an empty open conversation to that of a known user whose name differs only in letter case. This
+    /// corrects a name that was typed before the conversation list was loaded.
     pub(super) fn correct_opened(&mut self) {
         let Some((open, thread)) = self.open.and_then(|open| Some((open, self.threads.get(&open)?))) else {
             return; // No conversation is open.

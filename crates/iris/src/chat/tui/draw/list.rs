@@ -88,8 +88,8 @@ fn preview_line(app: &App, thread: &Thread, columns: usize) -> Line<'static> {
     Line::from(vec!["  ".into(), text, gap.into(), badge])
 }
 
-/// Returns the start of the last message in a conversation. In a direct conversation the name of the other user is left
-/// out.
+/// Returns the preview of a conversation's last message for the list. In a direct conversation, removes the other
+/// user's name from its start, because the list already shows that name.
 fn preview(app: &App, thread: &Thread) -> String {
     let of_other = thread.other().map(|user| format!("{user}: "));
     match of_other.and_then(|prefix| thread.preview.strip_prefix(&prefix).map(str::to_owned)) {

@@ -12,12 +12,12 @@ use crate::chat::tui::app::{App, RenderResult};
 use crate::chat::tui::thread::{Pending, ShownContent, ShownMessage, Thread, Tick};
 use crate::chat::tui::wrap::{cut, one_line, printable, width, wrap};
 
-/// Colours of user names. Each name always has the same colour.
+/// Palette for the names of message authors. The colour is chosen by a hash of the name, so it never changes.
 const COLOURS: [Color; 6] =
     [Color::Cyan, Color::Magenta, Color::Yellow, Color::Blue, Color::LightRed, Color::LightGreen];
-/// Notice that is shown in place of messages that the server has lost by damage.
+/// Notice shown in place of messages that the server cannot read because its data is damaged.
 const LOST: &str = "Messages are missing here: the server cannot read them any more";
-/// Maximum number of columns by which further lines of a message are indented.
+/// Maximum indentation, in columns, of the continuation lines of a wrapped message.
 const INDENT: usize = 16;
 
 pub(super) fn draw(frame: &mut Frame<'_>, app: &App, area: Rect) -> RenderResult {
@@ -36,8 +36,8 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &App, area: Rect) -> RenderResult
     RenderResult { page, scroll_max }
 }
 
-/// Returns the lines of messages, newest first: at least `wanted` lines if there are so many. Also returns `true` if
-/// the first loaded message is among them.
+/// Lays out a conversation's messages as screen lines, from the bottom up, until there are at least `wanted` lines. The
+/// second result is `true` if all loaded messages were laid out.
 fn backward<'a>(app: &App, thread: &Thread, columns: usize, wanted: usize) -> (Vec<Line<'a>>, bool) {
     let mut lines = Vec::new();
     let mut day: Option<Date> = None;
@@ -179,8 +179,8 @@ fn colour_of(user: &UserId) -> Color {
     COLOURS.get(sum % COLOURS.len()).copied().unwrap_or(Color::Reset)
 }
 
-/// Returns the text and colour after the name of a conversation: users who are typing, the other user's presence, or
-/// the number of members.
+/// Returns the status text shown next to the name of a conversation, and its colour. The text names users who are
+/// typing, the other user's presence, or the number of members.
 pub(super) fn about(app: &App, thread: &Thread) -> (String, Color) {
     let writers: Vec<String> = thread.typing.iter().map(ToString::to_string).collect();
     match (&writers[..], thread.other()) {
