@@ -44,6 +44,19 @@ fn flip(file: &Path, offset: usize) {
     std::fs::write(file, bytes).unwrap();
 }
 
+/// Returns the file of the first flush. A later file may contain only runs that were merged and are no longer needed.
+fn first_run_file(server: &DevServer) -> PathBuf {
+    files(&server.data().join("runs")).into_iter().min().unwrap()
+}
+
+/// Damages the first page of each run file, and the parity page from which it would be computed.
+fn lose_first_pages(server: &DevServer) {
+    for file in files(&server.data().join("runs")) {
+        flip(&file, 60);
+        flip(&file, 257 * 4_096 + 60);
+    }
+}
+
 #[test]
 fn restored_server_has_everything_that_was_acknowledged_before_the_backup() {
     let folder = tempfile::tempdir().unwrap();
@@ -155,7 +168,7 @@ fn missing_run_file_comes_back_from_a_backup() {
     send(&mut server.chat("alice", "a"), "bob", numbered("message", 5));
     assert_eq!(server.stop(), Some(0));
     done(&server, &["backup", "--to", to]);
-    std::fs::remove_file(files(&server.data().join("runs")).pop().unwrap()).unwrap();
+    std::fs::remove_file(first_run_file(&server)).unwrap();
     let (code, _, error) =
         run(iris().args(["dev", "--listen", "127.0.0.1:0", "--dir"]).arg(server.directory()));
     assert!(code == Some(1) && error.contains("iris repair"), "{error}");
@@ -175,11 +188,7 @@ fn lost_part_of_the_data_comes_back_from_a_backup() {
     for is_running in [false, true] {
         // No server is running, so the command opens the data directory itself.
         done(&server, &["backup", "--to", to]);
-        for file in files(&server.data().join("runs")) {
-            // Damages the first page, and the last page, which contains parity.
-            flip(&file, 60);
-            flip(&file, std::fs::metadata(&file).unwrap().len() as usize - 50);
-        }
+        lose_first_pages(&server);
         if is_running {
             server.restart();
             let mut bob = server.chat("bob", "refused");
@@ -207,7 +216,7 @@ fn backup_of_a_damaged_server_says_so_and_removes_no_other_one() {
     send(&mut server.chat("alice", "a"), "bob", numbered("message", 5));
     assert_eq!(server.stop(), Some(0));
     done(&server, &backup);
-    let run = files(&server.data().join("runs")).pop().unwrap();
+    let run = first_run_file(&server);
     for is_missing in [true, false] {
         if is_missing {
             std::fs::remove_file(&run).unwrap();
@@ -329,11 +338,7 @@ fn revocation_of_a_damaged_user_prevents_an_import_and_is_repeated_by_the_repair
     server.kill();
     std::fs::remove_dir_all(server.data()).unwrap();
     done(&server, &["restore", to]);
-    for file in files(&server.data().join("runs")) {
-        // Damages the first page, and the last page, which contains parity.
-        flip(&file, 60);
-        flip(&file, std::fs::metadata(&file).unwrap().len() as usize - 50);
-    }
+    lose_first_pages(&server);
     let (code, _, error) =
         command(&other, &["admin", "import", "--from", server.directory().to_str().unwrap()]);
     assert!(code == Some(1) && error.contains("cannot repeat revocations"), "{error}");

@@ -4,12 +4,18 @@
 
 mod support;
 
+use std::collections::BTreeSet;
+use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 use support::{DevServer, iris, run};
 
 const PEOPLE: usize = 6;
+const PAGE_BYTES: usize = 4_096;
+const MIB: usize = 1 << 20;
+/// Distance between a page of a small run file and the parity page from which it is computed.
+const PARITY_DISTANCE: usize = 257 * PAGE_BYTES;
 
 /// Lets each user log in and send a message to the next one. Returns the number of users for whom this works.
 fn served(server: &DevServer, text: &str) -> usize {
@@ -61,7 +67,7 @@ fn damage_of_any_file_after_a_clean_stop_harms_nobody() {
     assert!(advice.contains("stop the server to verify its data"), "{advice}");
     assert_eq!(server.stop(), Some(0));
     let kinds = ["keys", "keys.copy", "logs", "mark", "registers", "registers.copy", "runs"];
-    for (kind, length) in kinds.into_iter().zip([1, 80, 1 << 20, 4_096, 1 << 20, 1, 1]) {
+    for (kind, length) in kinds.into_iter().zip([1, 80, MIB, PAGE_BYTES, MIB, 1, MIB]) {
         let place = server.data().join(kind);
         let found = if place.is_dir() { files(&place) } else { vec![place] };
         assert!(!found.is_empty(), "{kind}");
@@ -74,6 +80,79 @@ fn damage_of_any_file_after_a_clean_stop_harms_nobody() {
     }
     let (code, findings) = verify(&server);
     assert_eq!(code, Some(0), "{findings}");
+}
+
+/// Returns the ranges of one byte, one page and one MiB at the start, in the middle and at the end of a file of `length`
+/// bytes. A range that would be longer than the file covers all of it.
+fn extents(length: usize) -> BTreeSet<(usize, usize)> {
+    let sizes = [1, PAGE_BYTES, MIB].map(|size| size.min(length));
+    sizes
+        .into_iter()
+        .flat_map(|size| [0, (length - size) / 2, length - size].map(|from| (from, size)))
+        .collect()
+}
+
+/// Returns all files below a folder with their contents.
+fn contents(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
+    let paths = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let read = |path: PathBuf| match path.is_dir() {
+        true => contents(&path),
+        false => vec![(path.clone(), std::fs::read(path).unwrap())],
+    };
+    paths.flat_map(read).collect()
+}
+
+/// Checks that both users can log in with a new device, find all `texts` in their conversation, and send a message.
+fn check_everything(server: &DevServer, device: &str, texts: &[String], case: &str) {
+    let mut chats =
+        [("alice", "bob"), ("bob", "alice")].map(|(user, with)| (server.chat(user, device), with));
+    for (chat, with) in &mut chats {
+        chat.ask("history", json!({"with": with, "limit": 50}), "history_end");
+        let messages = chat.seen.iter().filter_map(|event| event.get("message"));
+        let history = messages.filter(|message| message.get("history").is_some());
+        let found: Vec<&str> = history.map(|message| message["text"].as_str().unwrap()).collect();
+        assert_eq!(found, texts, "{case}");
+    }
+    for (seq, (chat, with)) in (texts.len() + 1..).zip(&mut chats) {
+        assert_eq!(chat.ask("send", json!({"to": with, "text": "new"}), "sent")["seq"], seq, "{case}");
+    }
+}
+
+#[test]
+fn byte_page_or_mebibyte_overwritten_in_each_file_in_turn_loses_nothing() {
+    let folder = tempfile::tempdir().unwrap();
+    // Segments and journals are larger than the damage, but quickly written.
+    let mut server = DevServer::new(&folder.path().join("dev")).overridden("segment_bytes = 1310720\n");
+    let mut random = fastrand::Rng::with_seed(1);
+    let texts: Vec<String> =
+        (0..4).map(|_| std::iter::repeat_with(|| random.alphanumeric()).take(2_000).collect()).collect();
+    // Each stop writes a run file.
+    for (pair, device) in texts.chunks(2).zip(["first", "second"]) {
+        server.restart();
+        for ((from, to), text) in [("alice", "bob"), ("bob", "alice")].into_iter().zip(pair) {
+            server.chat(from, device).ask("send", json!({"to": to, "text": text}), "sent");
+        }
+        assert_eq!(server.stop(), Some(0));
+    }
+    let intact = contents(&server.data());
+    // The file that locks the directory is empty.
+    let files = intact.iter().filter(|(_, bytes)| !bytes.is_empty());
+    let cases = files.flat_map(|(file, bytes)| extents(bytes.len()).into_iter().map(move |at| (file, at)));
+    for (number, (file, (from, length))) in cases.enumerate() {
+        let case = format!("{length} bytes from {from} of {}", file.display());
+        println!("{case}");
+        contents(&server.data()).iter().for_each(|(path, _)| std::fs::remove_file(path).unwrap());
+        intact.iter().for_each(|(path, bytes)| support::write_private(path, bytes));
+        let file = std::fs::File::options().read(true).write(true).open(file).unwrap();
+        let (mut first, mut noise) = ([0], vec![0; length]);
+        file.read_exact_at(&mut first, from as u64).unwrap();
+        random.fill(&mut noise);
+        noise[0] = !first[0];
+        file.write_all_at(&noise, from as u64).unwrap();
+        server.restart();
+        check_everything(&server, &format!("device{number}"), &texts, &case);
+        server.kill();
+    }
 }
 
 /// Executes the command in the advice that starts with `beginning`.
@@ -144,7 +223,7 @@ fn advice_about_lost_runs_and_registers_helps() {
     let (code, ..) = run(iris().args(["backup", "--to"]).arg(&backups).arg("--dir").arg(server.directory()));
     assert_eq!(code, Some(0));
     for file in files(&server.data().join("runs")) {
-        damage(&file, 20, 4_096);
+        damage(&file, 20, PARITY_DISTANCE + PAGE_BYTES);
     }
     let (code, advice) = verify(&server);
     assert_eq!(code, Some(1), "{advice}");
@@ -175,7 +254,7 @@ fn advice_about_lost_runs_helps_without_a_backup() {
     assert!(give_up(&server).2.contains("stop it first"));
     server.kill();
     for file in files(&server.data().join("runs")) {
-        damage(&file, 20, 1 << 20);
+        damage(&file, 20, 2 * MIB);
     }
     let (code, said, error) = give_up(&server);
     assert!(code == Some(1) && said.contains("person3") && error.contains("--accept-loss"), "{said}{error}");
@@ -247,7 +326,6 @@ fn with_history(server: &DevServer) -> usize {
 
 #[test]
 fn damage_beyond_parity_harms_only_its_conversation_until_the_repair() {
-    const PAGE_BYTES: usize = 4_096;
     let folder = tempfile::tempdir().unwrap();
     let (mut server, backups) = (DevServer::start(&folder.path().join("dev")), folder.path().join("backups"));
     // The text cannot be compressed, so each of the messages fills several pages of the run file.
@@ -262,10 +340,9 @@ fn damage_beyond_parity_harms_only_its_conversation_until_the_repair() {
     assert_eq!(code, Some(0));
     let length = |file: &PathBuf| std::fs::metadata(file).unwrap().len() as usize;
     let file = files(&server.data().join("runs")).into_iter().max_by_key(length).unwrap();
-    let pages = length(&file) / PAGE_BYTES;
-    // Every seventeenth page is parity. Pages whose distance is the number of parity pages share one of them.
-    for page in [pages / 4, pages / 4 + pages.div_ceil(17)] {
-        damage(&file, page * PAGE_BYTES, 1);
+    let in_contents = (length(&file) - PARITY_DISTANCE) / 4;
+    for from in [in_contents, in_contents + PARITY_DISTANCE] {
+        damage(&file, from, 1);
     }
     let (code, advice) = verify(&server);
     assert_eq!(code, Some(1), "{advice}");

@@ -2,6 +2,8 @@
 
 use iris_types::limits;
 
+use crate::parity::PARITY_PAGES_MIN;
+
 /// Sizes and limits of the engine's files.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -17,6 +19,9 @@ pub struct Config {
     pub reserve_bytes: u64,
     /// Maximum number of unused log segments that are kept to be used again.
     pub spares_max: usize,
+    /// `true` if even the smallest new run file gets enough parity to survive a damaged MiB. Otherwise the parity is
+    /// always a sixteenth of the file.
+    pub has_minimum_parity: bool,
 }
 
 impl Config {
@@ -29,6 +34,7 @@ impl Config {
             journal_bytes: 8 * 1_024 * 1_024,
             reserve_bytes: limits::DISK_RESERVE_BYTES,
             spares_max: 4,
+            has_minimum_parity: true,
         }
     }
 
@@ -42,6 +48,12 @@ impl Config {
             journal_bytes: 16 * 1_024,
             reserve_bytes: 0,
             spares_max: 2,
+            has_minimum_parity: false,
         }
+    }
+
+    /// Returns the number of parity pages that a new run file gets at least.
+    pub(crate) const fn parity_pages_min(&self) -> u16 {
+        if self.has_minimum_parity { PARITY_PAGES_MIN } else { 0 }
     }
 }

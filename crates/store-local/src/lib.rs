@@ -19,6 +19,7 @@
 mod backup;
 mod block;
 mod catalog;
+mod compaction;
 mod config;
 mod disk;
 mod durable;

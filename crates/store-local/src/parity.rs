@@ -6,14 +6,16 @@
 //! |---|---|---|
 //! | contents | n | see `run_file.rs`; filled up with zeros |
 //! | checksums | n / 1,023, rounded up | CRC32C of 1,023 pages of the contents, big-endian; then a CRC32C of these |
-//! | parity | 1/16 of all pages before, rounded up | see below |
+//! | parity | 1/16 of all pages before, rounded up; at least as many as the header says, usually 257 | see below |
 //!
 //! If there are p parity pages, the pages whose numbers differ by multiples of p form a group: one parity page and up
 //! to 16 others. The XOR of all pages of a group is zero, so one damaged page per group can be restored. This covers
-//! any continuous damage of up to p pages, for example 1 MiB in a file of 16 MiB.
+//! any continuous damage of up to p pages, so at least 1 MiB. In a file with less than 1 MiB of contents, the parity
+//! consists of zeros and a copy of each page, 257 pages behind the original. The zeros are really written: a hole would
+//! let the file system put the copy next to the original.
 //!
-//! The numbers of pages in the three parts can be computed from the length of the file alone. So a damaged header can
-//! be restored from parity like any other page.
+//! The numbers of pages in the three parts can be found without the header ([`Pages::without_header`]). So a damaged
+//! header can be restored from parity like any other page.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -25,6 +27,9 @@ pub(crate) const PAGE_BYTES: usize = 4_096; // layout
 const PAGE: u64 = PAGE_BYTES as u64;
 /// Maximum number of pages that one parity page protects.
 const PROTECTED: u64 = 16;
+/// Minimum number of parity pages in the run files of a server. A damaged MiB touches so many pages if it begins in the
+/// middle of one.
+pub(crate) const PARITY_PAGES_MIN: u16 = 257; // layout
 /// Number of bytes in a checksum page that contain checksums of other pages. The last 4 bytes are the checksum of the
 /// page itself.
 const CHECKSUM_BYTES: usize = PAGE_BYTES - 4;
@@ -43,19 +48,21 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    /// Returns the layout of a run file whose header, index and runs together take `bytes` bytes.
-    pub(crate) fn of_contents(bytes: u64) -> Self {
+    /// Returns the layout of a run file whose header, index and runs together take `bytes` bytes, and which has
+    /// at least `parity_min` parity pages.
+    pub(crate) fn of_contents(bytes: u64, parity_min: u16) -> Self {
         let contents = bytes.div_ceil(PAGE).max(1);
         let protected = contents + contents.div_ceil(CHECKSUMS);
-        Self { contents, protected, parity: protected.div_ceil(PROTECTED) }
+        Self { contents, protected, parity: protected.div_ceil(PROTECTED).max(parity_min.into()) }
     }
 
-    /// Returns the layout of a run file that is `length` bytes long, or `None` if no valid run file has this length.
-    pub(crate) fn of_file(length: u64) -> Option<Self> {
+    /// Returns the layout of a run file that is `length` bytes long and has at least `parity_min` parity pages. Returns
+    /// `None` if no such run file has this length.
+    fn of_file(length: u64, parity_min: u16) -> Option<Self> {
         let pages = length / PAGE;
-        let protected = pages - pages.div_ceil(PROTECTED + 1);
+        let protected = pages.checked_sub(pages.div_ceil(PROTECTED + 1).max(parity_min.into()))?;
         let contents = protected - protected.div_ceil(CHECKSUMS + 1);
-        let layout = Self::of_contents(contents * PAGE);
+        let layout = Self::of_contents(contents * PAGE, parity_min);
         (layout.file_bytes() == length).then_some(layout)
     }
 
@@ -95,10 +102,8 @@ pub(crate) struct Writer<'a> {
 }
 
 impl<'a> Writer<'a> {
-    /// Creates a writer for the empty `file`. `bytes` is the total length of the header, index and runs that the caller
-    /// is going to write.
-    pub(crate) fn new(file: &'a dyn DiskFile, bytes: u64) -> Self {
-        let layout = Layout::of_contents(bytes);
+    /// Creates a writer for the empty `file`. The caller has to write the contents for which `layout` was computed.
+    pub(crate) fn new(file: &'a dyn DiskFile, layout: Layout) -> Self {
         let parity = vec![0; layout.parity as usize * PAGE_BYTES];
         Self { file, layout, buffer: Vec::new(), written: 0, checksums: Vec::new(), parity }
     }
@@ -174,6 +179,13 @@ impl Pages {
         let mut pages = Self { file, layout, checksums: Vec::new(), has_read_error: AtomicBool::new(false) };
         pages.checksums = checksums.map(|number| pages.page(number).into_bytes()).collect();
         pages
+    }
+
+    /// Opens a run file of `length` bytes whose header cannot be read. Tries the layouts with and without the minimum
+    /// of parity, and prefers one in which the checksums are found. Returns `None` if no run file has this length.
+    pub(crate) fn without_header(file: &Arc<dyn DiskFile>, length: u64) -> Option<Self> {
+        let layouts = [PARITY_PAGES_MIN, 0].into_iter().filter_map(|min| Layout::of_file(length, min));
+        layouts.map(|layout| Self::new(Arc::clone(file), layout)).min_by_key(|pages| !pages.has_checksums())
     }
 
     /// Reads page `number` of the run file and verifies its checksum. Restores a damaged page from parity, in memory
@@ -296,9 +308,9 @@ mod tests {
     use crate::{Disk as _, SimDisk};
 
     /// Writes a run file with these contents to the disk.
-    fn file(disk: &SimDisk, contents: &[u8]) -> Arc<dyn DiskFile> {
+    fn file(disk: &SimDisk, contents: &[u8], parity_min: u16) -> Arc<dyn DiskFile> {
         let file = disk.create("file").unwrap();
-        let mut writer = Writer::new(&*file, contents.len() as u64);
+        let mut writer = Writer::new(&*file, Layout::of_contents(contents.len() as u64, parity_min));
         // The contents are written in several pieces that do not end at the end of a page.
         contents.chunks(contents.len() / 3 + 1).for_each(|piece| writer.write(piece).unwrap());
         writer.finish().unwrap();
@@ -313,28 +325,39 @@ mod tests {
     #[test]
     fn length_of_a_file_determines_its_layout() {
         let mut lengths = std::collections::BTreeSet::new();
-        for pages in (1..40).chain(1_000..1_100).chain([16_367, 16_368, 1 << 20]) {
+        for pages in (1..40).chain(1_000..1_100).chain(4_080..4_130).chain([16_367, 16_368, 1 << 20]) {
             for bytes in [pages * PAGE - 1, pages * PAGE] {
-                let layout = Layout::of_contents(bytes);
-                assert_eq!(Layout::of_file(layout.file_bytes()), Some(layout), "{bytes} bytes");
-                lengths.insert(layout.file_bytes());
+                for parity_min in [0, PARITY_PAGES_MIN] {
+                    let layout = Layout::of_contents(bytes, parity_min);
+                    assert_eq!(
+                        Layout::of_file(layout.file_bytes(), parity_min),
+                        Some(layout),
+                        "{bytes} bytes"
+                    );
+                    lengths.insert(layout.file_bytes());
+                }
             }
         }
         for length in (0..30 * PAGE).step_by(512).filter(|length| !lengths.contains(length)) {
-            assert_eq!(Layout::of_file(length), None, "{length} bytes");
+            assert_eq!(
+                Layout::of_file(length, 0).or(Layout::of_file(length, PARITY_PAGES_MIN)),
+                None,
+                "{length} bytes"
+            );
         }
-        let share = |bytes: u64| (Layout::of_contents(bytes).file_bytes() - bytes) * 1_000 / bytes;
+        let share =
+            |bytes: u64| (Layout::of_contents(bytes, PARITY_PAGES_MIN).file_bytes() - bytes) * 1_000 / bytes;
         // The share of checksums and parity is given in thousandths.
-        assert_eq!((share(16 << 20), share(1 << 20)), (63, 70));
+        assert_eq!((share(16 << 20), share(1 << 20)), (63, 1_007));
     }
 
     #[test]
     fn damaged_page_is_computed_from_the_others() {
         for length in [1, 100, 4_096, 5_000, 70_000, 300_000] {
             let (disk, contents) = (SimDisk::new(1), contents(length));
-            let file = file(&disk, &contents);
-            let layout = Layout::of_file(file.length().unwrap()).unwrap();
-            assert_eq!(layout, Layout::of_contents(length as u64));
+            let file = file(&disk, &contents, 0);
+            let layout = Layout::of_file(file.length().unwrap(), 0).unwrap();
+            assert_eq!(layout, Layout::of_contents(length as u64, 0));
             let pages = Pages::new(Arc::clone(&file), layout);
             let all: Vec<Vec<u8>> = (0..layout.pages())
                 .map(|number| match pages.page(number) {
@@ -363,8 +386,8 @@ mod tests {
     #[test]
     fn damage_as_long_as_the_parity_is_repaired_wherever_it_begins() {
         let (disk, contents) = (SimDisk::new(1), contents(500_000));
-        let file = file(&disk, &contents);
-        let layout = Layout::of_file(file.length().unwrap()).unwrap();
+        let file = file(&disk, &contents, 0);
+        let layout = Layout::of_file(file.length().unwrap(), 0).unwrap();
         let length = layout.parity * PAGE;
         for from in (0..layout.file_bytes() - length + 1).step_by(PAGE_BYTES * 3) {
             let flip = || (from..from + length).step_by(512).for_each(|at| assert!(disk.flip("file", at, 9)));
@@ -376,10 +399,38 @@ mod tests {
     }
 
     #[test]
+    fn mebibyte_is_repaired_in_files_of_every_size_wherever_it_begins() {
+        const MIB: u64 = 1 << 20;
+        for length in [1, 70_000, MIB as usize + 5_000] {
+            let (disk, contents) = (SimDisk::new(1), contents(length));
+            let file = file(&disk, &contents, PARITY_PAGES_MIN);
+            let bytes = file.length().unwrap();
+            for from in [0, PAGE - 1, (bytes - MIB) / 2, bytes - MIB] {
+                let mut intact = vec![0; MIB as usize];
+                file.read_at(from, &mut intact).unwrap();
+                file.write_at(from, &vec![0xa5; MIB as usize]).unwrap();
+                let pages = Pages::without_header(&file, bytes).unwrap();
+                assert!(pages.read(0, length).as_ref() == Some(&contents), "{length} bytes, from {from}");
+                file.write_at(from, &intact).unwrap();
+            }
+        }
+    }
+
+    #[test]
+    fn layout_is_found_without_the_header() {
+        for parity_min in [0, PARITY_PAGES_MIN] {
+            let (disk, contents) = (SimDisk::new(1), contents(1_100_000));
+            let file = file(&disk, &contents, parity_min);
+            let found = Pages::without_header(&file, file.length().unwrap()).unwrap();
+            assert_eq!(found.layout, Layout::of_contents(1_100_000, parity_min));
+        }
+    }
+
+    #[test]
     fn two_damaged_pages_of_a_group_are_found_and_no_others_are_lost() {
         let (disk, contents) = (SimDisk::new(1), contents(500_000));
-        let file = file(&disk, &contents);
-        let layout = Layout::of_file(file.length().unwrap()).unwrap();
+        let file = file(&disk, &contents, 0);
+        let layout = Layout::of_file(file.length().unwrap(), 0).unwrap();
         for number in [1, 1 + 3 * layout.parity] {
             disk.flip("file", number * PAGE + 5, 1);
         }

@@ -7,7 +7,7 @@
 //! |---|---|---|
 //! | 0 | 4 | magic `IRSR` |
 //! | 4 | 2 | format version, 1 |
-//! | 6 | 2 | zero |
+//! | 6 | 2 | minimum number of parity pages: 257, or 0 |
 //! | 8 | 16 | id of the store |
 //! | 24 | 8 | position of the register journal when the file was written |
 //! | 32 | 4 | number of runs |
@@ -21,8 +21,6 @@
 //! # Runs: for each block its bytes, then a CRC32C over the run's name, the block's number (4) and these bytes
 //!
 //! A reader passes the offset and length of each block that it wants, so the file needs no list of blocks.
-
-use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_store::NewRun;
@@ -102,6 +100,7 @@ pub(crate) struct RunIndex {
     /// Total length in bytes of the file's header, index and runs. The checksum and parity pages after them do not
     /// count.
     pub(crate) bytes: u64,
+    pub(crate) layout: Layout,
     pub(crate) runs: Vec<IndexedRun>,
     /// `true` if the file needs a repair: its header or index had to be restored from parity, or its length is wrong.
     pub(crate) is_damaged: bool,
@@ -124,9 +123,14 @@ pub(crate) fn parse_path(name: &str) -> Option<u64> {
 }
 
 /// Encodes the header and index of a new run file that will contain `runs`. Returns the bytes to write, and the same
-/// data as a `RunIndex`. `registers` is the current position of the register journal. Returns `None` if one file cannot
-/// contain so many runs.
-pub(crate) fn encode(store: [u8; 16], registers: u64, runs: &[StoredRun]) -> Option<(Vec<u8>, RunIndex)> {
+/// data as a `RunIndex`. `registers` is the current position of the register journal, and `parity_min` the
+/// minimum number of parity pages. Returns `None` if one file cannot contain so many runs.
+pub(crate) fn encode(
+    store: [u8; 16],
+    registers: u64,
+    parity_min: u16,
+    runs: &[StoredRun],
+) -> Option<(Vec<u8>, RunIndex)> {
     let index_length = runs.len() * INDEX_ENTRY_BYTES;
     if index_length > INDEX_BYTES_MAX {
         return None;
@@ -148,6 +152,7 @@ pub(crate) fn encode(store: [u8; 16], registers: u64, runs: &[StoredRun]) -> Opt
     let header = out.get_mut(..HEADER_BYTES)?;
     header[..4].copy_from_slice(MAGIC);
     header[4..6].copy_from_slice(&VERSION.to_be_bytes());
+    header[6..8].copy_from_slice(&parity_min.to_be_bytes());
     header[8..24].copy_from_slice(&store);
     header[24..32].copy_from_slice(&registers.to_be_bytes());
     header[32..36].copy_from_slice(&u32::try_from(runs.len()).ok()?.to_be_bytes());
@@ -156,7 +161,8 @@ pub(crate) fn encode(store: [u8; 16], registers: u64, runs: &[StoredRun]) -> Opt
     header[48..52].copy_from_slice(&index_checksum.to_be_bytes());
     let checksum = crc32c::crc32c(&header[..52]);
     header[52..].copy_from_slice(&checksum.to_be_bytes());
-    Some((out, RunIndex { store, registers, bytes, runs: indexed, is_damaged: false }))
+    let layout = Layout::of_contents(bytes, parity_min);
+    Some((out, RunIndex { store, registers, bytes, layout, runs: indexed, is_damaged: false }))
 }
 
 /// Reads header and index of a run file. Restores them from parity if they are damaged, and returns a finding if that
@@ -174,15 +180,14 @@ pub(crate) fn read(disk: &dyn Disk, name: &str) -> Result<Result<RunIndex, Findi
     let damage = match Finding::of_read(name, read_index(name, length, &read))?.flatten() {
         Err(damage) if matches!(damage.reason, Reason::CorruptRuns | Reason::Unreadable) => damage,
         Ok(index) => {
-            let is_damaged = Layout::of_contents(index.bytes).file_bytes() != length;
+            let is_damaged = index.layout.file_bytes() != length;
             return Ok(Ok(RunIndex { is_damaged, ..index }));
         }
         found => return Ok(found),
     };
-    let Some(layout) = Layout::of_file(length) else { return Ok(Err(damage)) };
-    let pages = Pages::new(Arc::clone(&file), layout);
+    let Some(pages) = Pages::without_header(&file, length) else { return Ok(Err(damage)) };
     let read = |offset, length| pages.read(offset, length).ok_or(DiskError::Short);
-    let found = read_index(name, layout.contents_bytes(), &read);
+    let found = read_index(name, pages.layout.contents_bytes(), &read);
     Ok(found.ok().and_then(Result::ok).map(|index| RunIndex { is_damaged: true, ..index }).ok_or(damage))
 }
 
@@ -206,6 +211,7 @@ fn read_index(
 }
 
 struct Header {
+    parity_min: u16,
     store: [u8; 16],
     registers: u64,
     runs: u32,
@@ -227,6 +233,7 @@ impl Header {
             return Err(Finding::new(Reason::TooNew, name, 0, "the file has another format version"));
         }
         let header = Self {
+            parity_min: u16::from_be_bytes([bytes[6], bytes[7]]),
             store: bytes[8..].first_chunk().copied().unwrap_or_default(),
             registers: long(24),
             runs: word(32),
@@ -258,8 +265,9 @@ impl Header {
         if offset != self.bytes || !from.is_empty() {
             return Err(bad("the index does not add up to the contents"));
         }
-        let Self { store, registers, bytes, .. } = self;
-        Ok(RunIndex { store, registers, bytes, runs, is_damaged: false })
+        let Self { store, registers, bytes, parity_min, .. } = self;
+        let layout = Layout::of_contents(bytes, parity_min);
+        Ok(RunIndex { store, registers, bytes, layout, runs, is_damaged: false })
     }
 }
 

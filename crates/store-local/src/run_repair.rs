@@ -8,7 +8,7 @@ use iris_types::RunName;
 
 use crate::durable::{self, lock};
 use crate::engine::Shared;
-use crate::parity::{Layout, PAGE_BYTES, Page, Pages};
+use crate::parity::{PAGE_BYTES, Page, Pages};
 use crate::quarantine_directory;
 use crate::run_file::{self, RUNS};
 use crate::{Disk, DiskError, Finding, Reason};
@@ -259,11 +259,8 @@ pub(crate) fn open_pages(disk: &dyn Disk, name: &str) -> Result<Result<Pages, Fi
     let file = disk.open(name)?;
     let length = file.length()?;
     let layout = match index {
-        Ok(index) => Layout::of_contents(index.bytes),
-        Err(finding) => match Layout::of_file(length) {
-            Some(layout) => layout,
-            None => return Ok(Err(finding)),
-        },
+        Ok(index) => index.layout,
+        Err(finding) => return Ok(Pages::without_header(&file, length).ok_or(finding)),
     };
     if length <= layout.contents_bytes() {
         let detail = "the file is shorter than its contents";
@@ -290,7 +287,7 @@ mod tests {
                 blocks: 1,
                 pieces: Vec::new(),
             };
-            let (mut bytes, index) = run_file::encode([1; 16], 1, &[run]).unwrap();
+            let (mut bytes, index) = run_file::encode([1; 16], 1, 0, &[run]).unwrap();
             let end = bytes.len();
             bytes[end - 8..].copy_from_slice(&length.to_be_bytes());
             bytes[40..48].copy_from_slice(&(index.bytes + length).to_be_bytes());

@@ -11,16 +11,11 @@ use crate::durable::{self, lock};
 use crate::engine::{LocalEngine, Shared};
 use crate::parity::{Layout, Pages, Writer};
 use crate::record::Record;
-use crate::run_file::{
-    self, CHECKSUM_BYTES, HEADER_BYTES, INDEX_ENTRY_BYTES, IndexedRun, NEW, RUNS, RunIndex, StoredRun,
-};
+use crate::run_file::{self, CHECKSUM_BYTES, INDEX_ENTRY_BYTES, IndexedRun, NEW, RUNS, RunIndex, StoredRun};
 use crate::{Disk, DiskError, DiskFile};
 
 /// Maximum number of run files that are kept open.
 const OPEN_FILES_MAX: usize = iris_types::limits::RUN_FILES_OPEN_MAX;
-/// Approximate limit, in bytes, on the data that one compaction copies. The compaction selects run files until the runs
-/// to be copied out of them reach this size.
-const COMPACT_BYTES: u64 = iris_types::limits::COMPACT_BYTES;
 
 /// The engine's in-memory list of run files and of *live* runs, which are those that were not dropped. Reads use it to
 /// find the file and offset of a run.
@@ -44,6 +39,7 @@ pub(crate) struct RunFile {
     /// count.
     pub(crate) bytes: u64,
     pub(crate) live_bytes: u64,
+    pub(crate) layout: Layout,
     /// Names of all runs in the file, including dropped ones.
     pub(crate) names: Vec<RunName>,
 }
@@ -66,6 +62,8 @@ impl Runs for LocalEngine {
         let index = self.shared.write_runs(*writer, &stored)?;
         self.shared.runs_mut().insert(*writer, index);
         *writer += 1;
+        // The runs are durable even if this fails. The next `put` tries again, or reports that the engine is poisoned.
+        let _ = self.shared.pack_small_files(&mut writer);
         Ok(())
     }
 
@@ -99,18 +97,7 @@ impl Runs for LocalEngine {
     fn compact(&self) -> Result<(), StoreError> {
         let mut writer = lock(&self.shared.runs_writer);
         self.shared.health.check()?;
-        let (victims, runs) = self.shared.live_of_sparse_files();
-        if victims.is_empty() {
-            return Ok(());
-        }
-        let index = self.shared.write_runs(*writer, &runs)?;
-        {
-            let mut table = self.shared.runs_mut();
-            // New reads use the new file from here on. Reads that are under way have the old file open.
-            table.insert(*writer, index);
-        }
-        *writer += 1;
-        self.shared.remove_files(&victims)
+        self.shared.compact_sparse_files(&mut writer)
     }
 }
 
@@ -119,7 +106,7 @@ impl RunTable {
     /// from the new file from now on.
     pub(crate) fn insert(&mut self, number: u64, index: RunIndex) {
         let names = index.runs.iter().map(|run| run.name).collect();
-        self.files.insert(number, RunFile { bytes: index.bytes, live_bytes: 0, names });
+        self.files.insert(number, RunFile { bytes: index.bytes, live_bytes: 0, layout: index.layout, names });
         for run in index.runs {
             self.remove_run(run.name);
             self.add_live_bytes(number, stored_bytes(&run));
@@ -164,7 +151,7 @@ impl RunTable {
     }
 
     /// Returns `true` if the run `name` is not dropped and is read from run file `number`.
-    fn lives_in(&self, name: RunName, number: u64) -> bool {
+    pub(crate) fn lives_in(&self, name: RunName, number: u64) -> bool {
         self.runs.get(&name).is_some_and(|run| run.file == number)
     }
 
@@ -187,7 +174,7 @@ impl RunTable {
     }
 
     fn open(&self, disk: &dyn Disk, number: u64) -> Result<OpenRunFile, DiskError> {
-        let layout = Layout::of_contents(self.files.get(&number).map_or(0, |file| file.bytes));
+        let layout = self.files.get(&number).ok_or(DiskError::NotFound)?.layout;
         let mut open = lock(&self.open);
         if let Some(file) = open.get(&number) {
             return Ok(OpenRunFile { number, layout, file: Arc::clone(file) });
@@ -198,6 +185,11 @@ impl RunTable {
         }
         open.insert(number, Arc::clone(&file));
         Ok(OpenRunFile { number, layout, file })
+    }
+
+    /// Opens run file `number` for reads that verify whole pages.
+    pub(crate) fn pages(&self, disk: &dyn Disk, number: u64) -> Result<Pages, DiskError> {
+        self.open(disk, number).map(|open| Pages::new(open.file, open.layout))
     }
 
     /// Closes a file that was removed or replaced. Reads that are under way can finish.
@@ -277,10 +269,11 @@ impl Shared {
 
     /// Durably writes `runs` to the new run file `number`, and returns the file's index. After the error `NoSpace` the
     /// file does not exist.
-    fn write_runs(&self, number: u64, runs: &[StoredRun]) -> Result<RunIndex, StoreError> {
-        let encoded = run_file::encode(self.store, self.registers_position(), runs);
+    pub(crate) fn write_runs(&self, number: u64, runs: &[StoredRun]) -> Result<RunIndex, StoreError> {
+        let encoded =
+            run_file::encode(self.store, self.registers_position(), self.config.parity_pages_min(), runs);
         let (head, index) = encoded.ok_or_else(|| StoreError::Io("too many runs for one put".to_owned()))?;
-        match self.write_run_file(number, &head, index.bytes, runs) {
+        match self.write_run_file(number, &head, index.layout, runs) {
             Ok(()) => Ok(index),
             Err(DiskError::NoSpace) => {
                 // If this fails, the file is removed by the next write or the next start.
@@ -295,12 +288,12 @@ impl Shared {
         &self,
         number: u64,
         head: &[u8],
-        bytes: u64,
+        layout: Layout,
         runs: &[StoredRun],
     ) -> Result<(), DiskError> {
         durable::remove(&*self.disk, NEW)?;
         let file = self.disk.create(NEW)?;
-        let mut writer = Writer::new(&*file, bytes);
+        let mut writer = Writer::new(&*file, layout);
         writer.write(head)?;
         for piece in runs.iter().flat_map(|run| &run.pieces) {
             writer.write(piece)?;
@@ -317,7 +310,7 @@ impl Shared {
     /// Removes the run files `numbers`, whose runs were all dropped or moved. Also takes their runs off the register
     /// journal's list of dropped runs, which is needed only while a file contains them. If a backup is running, both
     /// steps are postponed until it ends.
-    fn remove_files(&self, numbers: &[u64]) -> Result<(), StoreError> {
+    pub(crate) fn remove_files(&self, numbers: &[u64]) -> Result<(), StoreError> {
         if numbers.is_empty() {
             return Ok(());
         }
@@ -347,43 +340,6 @@ impl Shared {
             }
         }
         Ok(())
-    }
-
-    /// Chooses run files for one compaction: those in which dropped or moved runs take at least half of the bytes, up
-    /// to the limit `COMPACT_BYTES`. Returns the numbers of these files, and the contents of their remaining runs.
-    /// Skips a file if one of these runs cannot be read, so that later reads of the run still report the damage.
-    fn live_of_sparse_files(&self) -> (Vec<u64>, Vec<StoredRun>) {
-        let table = self.runs_ref();
-        let sparse =
-            table.files.iter().filter(|(_, file)| file.live_bytes + HEADER_BYTES as u64 <= file.bytes / 2);
-        let mut found = (Vec::new(), Vec::new());
-        let mut bytes = 0;
-        for (number, file) in sparse {
-            let live = file.names.iter().filter(|name| table.lives_in(**name, *number));
-            let runs = live.map(|name| self.read_run(&table, *name)).collect::<Result<Vec<_>, _>>();
-            // An unreadable file is left out, so that it does not prevent the compaction of others.
-            if let Ok(runs) = runs {
-                bytes += file.live_bytes;
-                found.0.push(*number);
-                found.1.extend(runs);
-            }
-            if bytes >= COMPACT_BYTES {
-                break;
-            }
-        }
-        found
-    }
-
-    /// Reads all blocks of a run, with their checksums.
-    fn read_run(&self, table: &RunTable, name: RunName) -> Result<StoredRun, StoreError> {
-        let run = table.runs.get(&name).ok_or(StoreError::NoSuchRun(name))?;
-        let IndexedRun { vnode, name, blocks, offset, bytes } = run.indexed;
-        let file = table.open(&*self.disk, run.file)?;
-        let pages = Pages::new(file.file, file.layout);
-        let contents = usize::try_from(bytes).ok().and_then(|length| pages.read(offset, length));
-        let what = || format!("{}, run {name}: a part is lost", run_file::name(run.file));
-        let contents = contents.ok_or_else(|| StoreError::Corrupt { what: what() })?;
-        Ok(StoredRun { vnode, name, blocks, pieces: vec![contents.into()] })
     }
 }
 

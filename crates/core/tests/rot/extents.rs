@@ -5,8 +5,8 @@ use crate::{DAMAGED_START, store};
 
 const PAGE_BYTES: u64 = 4_096;
 
-/// The files are smaller than a mebibyte, so that much damage destroys a file. A run file is then lost: its parity
-/// covers a seventeenth of its length. `unreadable_run_is_reported_to_users_who_need_it` tests that case.
+/// The files are smaller than a mebibyte, so that much damage destroys a file. Run files are left out of that case,
+/// because this store writes them without the minimum of parity. The binary's tests damage a mebibyte of real ones.
 #[test]
 fn damaged_page_or_destroyed_file_after_a_clean_stop_harms_nobody() {
     let store = store(true);

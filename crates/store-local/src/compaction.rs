@@ -1,0 +1,92 @@
+//! Compaction: the needed runs of several run files are copied into a new one, and the old files are removed.
+//!
+//! Two kinds of files waste space. A *sparse* file consists mostly of dropped runs. A *small* file has fewer bytes of
+//! needed runs than the minimum of parity, which every file costs.
+
+use iris_store::StoreError;
+use iris_types::limits::{COMPACT_BYTES, SMALL_RUN_FILES_MAX};
+
+use crate::engine::Shared;
+use crate::parity::PAGE_BYTES;
+use crate::run_file::{HEADER_BYTES, IndexedRun, StoredRun};
+use crate::runs::{RunFile, RunTable};
+
+/// The numbers of the run files that a compaction replaces, and the contents of their needed runs.
+#[derive(Default)]
+struct Selection {
+    files: Vec<u64>,
+    runs: Vec<StoredRun>,
+}
+
+impl Shared {
+    /// Compacts files in which dropped or moved runs take at least half of the bytes. Leaves a file to
+    /// `pack_small_files` if it would get less space back than the new file's minimum of parity takes. `next_file` is
+    /// the locked `runs_writer`.
+    pub(crate) fn compact_sparse_files(&self, next_file: &mut u64) -> Result<(), StoreError> {
+        let is_sparse = |file: &RunFile| {
+            file.live_bytes + HEADER_BYTES as u64 <= file.bytes / 2
+                && file.bytes - file.live_bytes >= self.parity_bytes_min()
+        };
+        let selection = self.select(&is_sparse);
+        if selection.files.is_empty() { Ok(()) } else { self.replace(next_file, &selection) }
+    }
+
+    /// Packs all small files into one if there are more than `SMALL_RUN_FILES_MAX`. `next_file` is the locked
+    /// `runs_writer`.
+    pub(crate) fn pack_small_files(&self, next_file: &mut u64) -> Result<(), StoreError> {
+        let is_small = |file: &RunFile| file.live_bytes < self.parity_bytes_min();
+        if self.runs_ref().files.values().filter(|file| is_small(file)).count() <= SMALL_RUN_FILES_MAX {
+            return Ok(());
+        }
+        let selection = self.select(&is_small);
+        // Files with lost pages are not selected. If they counted, every new file would be packed at once.
+        if selection.files.len() <= SMALL_RUN_FILES_MAX {
+            Ok(())
+        } else {
+            self.replace(next_file, &selection)
+        }
+    }
+
+    fn parity_bytes_min(&self) -> u64 {
+        u64::from(self.config.parity_pages_min()) * PAGE_BYTES as u64
+    }
+
+    /// Reads the needed runs of the files for which `is_wasteful` returns `true`, until they reach `COMPACT_BYTES`.
+    /// Skips a file if one of these runs cannot be read, so that later reads of the run still report the damage.
+    fn select(&self, is_wasteful: &dyn Fn(&RunFile) -> bool) -> Selection {
+        let table = self.runs_ref();
+        let (mut selection, mut bytes) = (Selection::default(), 0);
+        for (number, file) in table.files.iter().filter(|(_, file)| is_wasteful(file)) {
+            if let Some(runs) = self.read_live_runs(&table, *number, file) {
+                bytes += file.live_bytes;
+                selection.files.push(*number);
+                selection.runs.extend(runs);
+            }
+            if bytes >= COMPACT_BYTES {
+                break;
+            }
+        }
+        selection
+    }
+
+    /// Reads the needed runs of run file `number`, with the checksums of their blocks. Returns `None` if a part of them
+    /// cannot be read.
+    fn read_live_runs(&self, table: &RunTable, number: u64, file: &RunFile) -> Option<Vec<StoredRun>> {
+        let pages = table.pages(&*self.disk, number).ok()?;
+        let read = |name| {
+            let IndexedRun { vnode, name, blocks, offset, bytes } = table.runs.get(name)?.indexed;
+            let contents = pages.read(offset, usize::try_from(bytes).ok()?)?;
+            Some(StoredRun { vnode, name, blocks, pieces: vec![contents.into()] })
+        };
+        file.names.iter().filter(|name| table.lives_in(**name, number)).map(read).collect()
+    }
+
+    /// Durably writes the selected runs to a new run file, and then removes the selected files.
+    fn replace(&self, next_file: &mut u64, selection: &Selection) -> Result<(), StoreError> {
+        let index = self.write_runs(*next_file, &selection.runs)?;
+        // New reads use the new file from here on. Reads that are under way have the old file open.
+        self.runs_mut().insert(*next_file, index);
+        *next_file += 1;
+        self.remove_files(&selection.files)
+    }
+}
