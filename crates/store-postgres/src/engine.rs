@@ -3,8 +3,8 @@
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use iris_store::Engine;
-use iris_types::limits::{DATABASE_READERS_MAX, DATABASE_WRITERS_MAX};
+use iris_store::{Engine, StoreError};
+use iris_types::limits::{DATABASE_CONNECTIONS_AHEAD, DATABASE_READERS_MAX, DATABASE_WRITERS_MAX};
 
 use crate::check::History;
 use crate::config::Config;
@@ -74,6 +74,15 @@ impl PostgresEngine {
         let servers = Arc::new(Servers::new(config)?);
         servers.connect()?;
         Ok(Pool::new(servers, 1).until_answered(|session, _| schema::exists(session))?)
+    }
+
+    /// Opens the connections that a busy server needs, so that its first reads and writes do not wait for logins.
+    ///
+    /// # Errors
+    /// The database does not accept a further connection. Those that were opened stay open.
+    pub fn connect_ahead(&self) -> Result<(), StoreError> {
+        self.0.writers.fill(DATABASE_CONNECTIONS_AHEAD)?;
+        Ok(self.0.readers.fill(DATABASE_CONNECTIONS_AHEAD)?)
     }
 
     /// Returns an `Engine` whose logs, runs and registers are stored in this database, over this engine's connections.

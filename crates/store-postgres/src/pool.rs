@@ -40,6 +40,19 @@ impl Pool {
         Self { servers, connections: Mutex::default(), returned: Condvar::new(), connections_max }
     }
 
+    /// Opens connections until `count` of them are idle, or as many as the pool may have.
+    pub(crate) fn fill(&self, count: usize) -> Result<(), Failure> {
+        let mut held = Vec::new();
+        for _ in 0..count.min(self.connections_max) {
+            let mut lent = self.lend();
+            if lent.primary.is_none() {
+                lent.primary = Some(self.servers.connect()?);
+            }
+            held.push(lent);
+        }
+        Ok(())
+    }
+
     /// Runs `work` with a connection to the primary, without retrying. Waits if all connections are in use. If `work`
     /// fails, the connection is closed instead of being returned to the pool.
     pub(crate) fn with<T>(&self, work: impl FnOnce(&Session) -> Result<T, Failure>) -> Result<T, Failure> {

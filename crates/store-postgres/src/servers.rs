@@ -28,6 +28,9 @@ struct Known {
     /// Index in the configuration of the server that most recently failed to answer. It is tried after the others.
     /// `None` if none has failed yet.
     silent: Option<usize>,
+    /// Index in the configuration of the server that took writes at the last connection. It is tried first, because a
+    /// login to a standby costs as much as one to the primary. `None` if it has failed to answer since.
+    primary: Option<usize>,
     /// For each server, the number of times that it failed to answer. Connections that were opened before its last
     /// failure are not used again.
     failures: Vec<u64>,
@@ -62,6 +65,7 @@ impl Servers {
         let known = Known {
             random: fastrand::Rng::with_seed(config.seed),
             silent: None,
+            primary: None,
             failures: vec![0; config.servers.len()],
             newest: None,
         };
@@ -91,7 +95,7 @@ impl Servers {
     pub(crate) fn connect(&self) -> Result<Primary, OpenError> {
         let mut reasons = Vec::new();
         let mut found_unsafe = None;
-        for (server, address) in self.in_random_order() {
+        for (server, address) in self.in_order() {
             match self.connect_to(server, address) {
                 Ok(primary) => return Ok(primary),
                 Err(Unusable::No(reason)) => reasons.push(format!("{address}: {reason}")),
@@ -126,13 +130,13 @@ impl Servers {
     }
 
     /// Returns the servers in the order in which to try them, each with its index in the configuration. The order is
-    /// random, except that the server that most recently failed to answer comes last. With a fixed order, the engine
-    /// could always choose a former primary that still claims to be one.
-    fn in_random_order(&self) -> Vec<(usize, &ServerAddress)> {
+    /// random, except that the last primary comes first until it fails to answer, and the server that most recently failed
+    /// to answer comes last. With a fixed order, the engine could always choose a former primary that still claims to be one.
+    fn in_order(&self) -> Vec<(usize, &ServerAddress)> {
         let mut servers: Vec<_> = self.config.servers.iter().enumerate().collect();
         let mut known = self.known();
         known.random.shuffle(&mut servers);
-        servers.sort_by_key(|(server, _)| known.silent == Some(*server));
+        servers.sort_by_key(|(server, _)| (known.primary != Some(*server), known.silent == Some(*server)));
         servers
     }
 
@@ -158,6 +162,7 @@ impl Servers {
             return Err(Unusable::No("a standby has taken over from this server".to_owned()));
         }
         known.newest = Some(state.history.clone());
+        known.primary = Some(server);
         Ok(Primary { session, server, failures, state })
     }
 
@@ -178,6 +183,7 @@ impl Servers {
     fn note_silence(&self, server: usize) {
         let mut known = self.known();
         known.silent = Some(server);
+        known.primary.take_if(|primary| *primary == server);
         if let Some(failures) = known.failures.get_mut(server) {
             *failures += 1;
         }

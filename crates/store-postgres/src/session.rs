@@ -15,7 +15,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use bytes::Bytes;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::runtime::Handle;
-use tokio::task::JoinHandle;
+use tokio::task::{JoinHandle, unconstrained};
 use tokio_postgres::error::Severity;
 use tokio_postgres::types::{FromSqlOwned, ToSql, Type};
 use tokio_postgres::{AsyncMessage, Client, Connection, NoTls, Row};
@@ -77,17 +77,16 @@ impl Session {
         patience: &Arc<Patience>,
     ) -> Result<Self, Failure> {
         let warning = Warning::default();
-        let mut connecting = runtime.spawn(connect(server, tls, Arc::clone(&warning)));
+        // The login runs on this thread. On the runtime's thread, the hashing of the password for SCRAM would hold up the
+        // statements of all other connections.
+        let _sockets = runtime.enter();
+        let connecting = unconstrained(connect(server, tls, Arc::clone(&warning)));
         // A frozen server accepts connections, because its system does that, and never says anything.
-        let (client, driver) = match wait(&mut connecting, patience.limit(0)) {
-            Some(Ok(connected)) => connected?,
-            Some(Err(ended)) => return Err(Failure::Unreachable(ended.to_string())),
-            None => {
-                connecting.abort();
-                patience.timed_out();
-                return Err(Failure::InDoubt(NO_ANSWER.to_owned()));
-            }
+        let Some(connected) = wait(connecting, patience.limit(0)) else {
+            patience.timed_out();
+            return Err(Failure::InDoubt(NO_ANSWER.to_owned()));
         };
+        let (client, driver) = connected?;
         let connection = runtime.spawn(driver);
         let session = Self { client, connection, warning, patience: Arc::clone(patience) };
         // A warning that came with the login, for example about the version of a collation, causes no doubt.

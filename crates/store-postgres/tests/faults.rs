@@ -197,3 +197,20 @@ fn runs_and_registers_survive_a_killed_database() {
     }
     assert_eq!(engine.runs.list().unwrap().len(), 3);
 }
+
+#[test]
+fn connections_are_opened_ahead_without_logins_to_the_standby() {
+    let primary = PostgresServer::start("");
+    let standby = primary.standby("second");
+    let engine = open(config(&[&standby, &primary]));
+    let logins = || -> u64 {
+        let own = "SELECT sessions FROM pg_stat_database WHERE datname = 'postgres'";
+        standby.query_in("template1", own).parse().unwrap()
+    };
+    let before = logins();
+    engine.connect_ahead().unwrap();
+    let open = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'iris test'";
+    primary.wait_until(open, &(2 * iris_types::limits::DATABASE_CONNECTIONS_AHEAD).to_string());
+    // A session is counted when it ends. That of the first connection, which had to search, may have been late.
+    assert!(logins() <= before + 1);
+}

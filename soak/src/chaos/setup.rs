@@ -174,9 +174,8 @@ fn patroni_configuration(machine: Machine, quorum: bool) -> Result<String> {
             "connect_address": format!("{address}:5432"),
             "basebackup": { "checkpoint": "fast" },
             "authentication": { "superuser": { "username": "postgres" }, "replication": { "username": "standby" } },
-            // Nothing outside of this run can reach the network. With SCRAM, each login would take a debug build so
-            // much processor time that new connections would decide the measured times.
-            "pg_hba": ["hostssl iris iris all password", "host all postgres all trust", "host replication all all trust"],
+            // Nothing outside of this run can reach the network.
+            "pg_hba": ["hostssl iris iris all scram-sha-256", "host all postgres all trust", "host replication all all trust"],
             "parameters": {
                 "ssl": "on",
                 "ssl_cert_file": format!("{home}/server.pem"),

@@ -56,7 +56,8 @@ pub(super) fn start(directory: &Path) -> Result<Vec<Process>> {
             .arg(home.join("data"))
             .arg("-k")
             .arg(home)
-            .arg("-c")
+            // Nine cores may have 41 connections each.
+            .args(["-c", "max_connections=400", "-c"])
             .arg(format!("cluster_name={name}"));
         let mut server = Process::start(name.to_owned(), command, home.join("log"))?;
         // After a kill of the last `iris dev`, its servers may still be ending. A start fails until then.

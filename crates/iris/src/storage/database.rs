@@ -43,6 +43,13 @@ impl Database {
         let engine = connect(&login(postgres)?)?;
         take_lease(&engine, postgres.lease)?;
         let key = data_key::read_or_make_register(&engine.engine(), &master)?;
+        if postgres.lease == Lease::Shared
+            && let Err(error) = engine.connect_ahead()
+        {
+            tracing::warn!(
+                "not all connections to the database are open, so moves of vnodes may take longer: {error}"
+            );
+        }
         Ok(Self { encrypted: encrypt(engine.engine(), &key)?, engine, lease: postgres.lease })
     }
 

@@ -8,6 +8,9 @@ pub const DATABASE_READERS_MAX: usize = 16;
 /// Maximum number of one server's connections to PostgreSQL for all work but reading runs: one for each log, and some
 /// for flushes, registers, merges and maintenance.
 pub const DATABASE_WRITERS_MAX: usize = LOGS_MAX + 8;
+/// Connections for reading runs, and as many for other work, that a core opens before it joins a cluster. Otherwise
+/// requests for a vnode that moves would wait for logins to the database.
+pub const DATABASE_CONNECTIONS_AHEAD: usize = 8;
 /// Maximum number of bytes that one SQL statement sends or receives, unless a single row is larger. It is limited,
 /// because PostgreSQL holds several copies of these bytes in memory.
 pub const DATABASE_BATCH_BYTES: usize = 4 * 1_024 * 1_024;
