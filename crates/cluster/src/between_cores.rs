@@ -4,6 +4,7 @@ use iris_protocol::wire::Reader;
 use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, LINK_OUTPUT_BYTES_MAX};
 use iris_types::{Monotonic, Timestamp};
 
+use crate::frame::hello::Greeter;
 use crate::frame::{FrameError, kind, put_frame};
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
 
@@ -24,11 +25,11 @@ pub struct BetweenCores {
 }
 
 impl BetweenCores {
-    /// Creates the state machine for a new network connection. `process`, the random id of this process, and `clock`,
+    /// Creates the state machine for a new network connection. `own`, the ids of process and cluster, and `clock`,
     /// the wall-clock time, are sent in the greeting.
     #[must_use]
-    pub fn new(process: [u8; 16], clock: Timestamp, now: Monotonic) -> Self {
-        Self { connection: PeerConnection::new(&greeting(process, clock), now), partial: Vec::new() }
+    pub fn new(own: impl Into<Greeter>, clock: Timestamp, now: Monotonic) -> Self {
+        Self { connection: PeerConnection::new(&greeting(own.into(), clock), now), partial: Vec::new() }
     }
 
     /// Returns `true` once the other core's greeting, the frame Hello, has arrived.

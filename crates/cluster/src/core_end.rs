@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use iris_types::limits::{BUSY_RETRY_AFTER_MS, CORE_RETRY_MS};
+use iris_types::limits::{BUSY_RETRY_AFTER_MS, CORE_RETRY_MS, EDGE_SESSIONS_MAX};
 use iris_types::placement::VnodeCount;
-use iris_types::request::{Answer, ConnectionId, Request, RequestId};
+use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
 use iris_types::{Epoch, ErrorCode, Monotonic, Refusal, Timestamp, UserId, VnodeId};
 
-use crate::frame::hello::Hello;
+use crate::frame::hello::{Greeter, Hello};
 use crate::frame::to_core::{FromEdge, read_message};
 use crate::frame::to_edge::Writer;
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
@@ -29,6 +29,8 @@ pub struct CoreEnd {
     /// epochs are dropped.
     serving: BTreeMap<VnodeId, Epoch>,
     sessions: BTreeMap<ConnectionId, Session>,
+    /// Greatest length of `sessions`.
+    sessions_max: usize,
     /// Messages from the edge that wait for `take_messages`, by which the caller passes them to the core.
     received: Vec<Routed>,
     /// Acknowledgements, detaches and registrations for which the core had no room. They are offered to the core again,
@@ -56,11 +58,17 @@ impl Session {
 }
 
 impl CoreEnd {
-    /// Creates the state machine for a new network connection from the edge with the number `edge`. `process`, the
-    /// random id of this process, and `clock`, the wall-clock time, are sent in the greeting.
+    /// Creates the state machine for a new network connection from the edge with the number `edge`. `own`, the
+    /// ids of process and cluster, and `clock`, the wall-clock time, are sent in the greeting.
     #[must_use]
-    pub fn new(process: [u8; 16], edge: u32, vnodes: VnodeCount, clock: Timestamp, now: Monotonic) -> Self {
-        let hello = Hello { vnodes: vnodes.get(), ..greeting(process, clock) };
+    pub fn new(
+        own: impl Into<Greeter>,
+        edge: u32,
+        vnodes: VnodeCount,
+        clock: Timestamp,
+        now: Monotonic,
+    ) -> Self {
+        let hello = Hello { vnodes: vnodes.get(), ..greeting(own.into(), clock) };
         Self {
             edge,
             vnodes,
@@ -68,6 +76,7 @@ impl CoreEnd {
             writer: Writer::default(),
             serving: BTreeMap::new(),
             sessions: BTreeMap::new(),
+            sessions_max: EDGE_SESSIONS_MAX,
             received: Vec::new(),
             kept: Vec::new(),
             retry_at: None,
@@ -86,7 +95,7 @@ impl CoreEnd {
     /// # Errors
     /// [`LinkError`] if the connection has to be closed.
     pub fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
-        let Self { edge, vnodes, connection, serving, sessions, received, to_edge, .. } = self;
+        let Self { edge, vnodes, connection, serving, sessions, sessions_max, received, to_edge, .. } = self;
         connection.receive(bytes, now, |incoming| {
             let Incoming::Message { kind, payload } = incoming else { return Ok(()) }; // The greeting is kept.
             match read_message(kind, payload, *edge)? {
@@ -96,9 +105,22 @@ impl CoreEnd {
                         return Err(LinkError::Placement);
                     }
                     // Otherwise the edge has not got the latest list yet. It sends the message again when it has.
-                    if serving.get(&vnode) == Some(&routed.epoch) {
-                        note_session(sessions, vnode, &routed);
-                        received.push(routed);
+                    if serving.get(&vnode) != Some(&routed.epoch) {
+                        return Ok(());
+                    }
+                    let is_full =
+                        sessions.len() >= *sessions_max && !sessions.contains_key(&routed.message.session());
+                    match routed.message {
+                        ToCore::Attach { session, .. } if is_full => {
+                            to_edge.push_back(refusal(session, LOGIN, ErrorCode::Busy));
+                        }
+                        ToCore::Register { session, .. } if is_full => {
+                            to_edge.push_back(ToEdge::Close { session, code: ErrorCode::Unavailable });
+                        }
+                        _ => {
+                            received.extend(note_session(sessions, vnode, &routed));
+                            received.push(routed);
+                        }
                     }
                 }
             }
@@ -227,21 +249,25 @@ impl CoreEnd {
     }
 }
 
-/// Adds a session to `sessions` if the edge's message attaches or registers it, and removes one that it detaches.
-fn note_session(sessions: &mut BTreeMap<ConnectionId, Session>, vnode: VnodeId, routed: &Routed) {
-    let home = (vnode, routed.epoch);
-    match &routed.message {
-        ToCore::Attach { session, login } => {
-            sessions.insert(*session, Session { user: login.user.clone(), home, is_accepted: false });
+/// Adds a session to `sessions` if the edge's message attaches or registers it, and removes one that it detaches. Returns
+/// a detach if the edge has used the id of another user's session, which the core would keep uncounted otherwise.
+fn note_session(
+    sessions: &mut BTreeMap<ConnectionId, Session>,
+    vnode: VnodeId,
+    routed: &Routed,
+) -> Option<Routed> {
+    let (id, home) = (routed.message.session(), (vnode, routed.epoch));
+    let (user, before) = match &routed.message {
+        ToCore::Attach { login: Login { user, .. }, .. } => {
+            (user, sessions.insert(id, Session { user: user.clone(), home, is_accepted: false }))
         }
-        ToCore::Register { session, registration } => {
-            sessions.insert(*session, Session { user: registration.user.clone(), home, is_accepted: true });
+        ToCore::Register { registration: Registration { user, .. }, .. } => {
+            (user, sessions.insert(id, Session { user: user.clone(), home, is_accepted: true }))
         }
-        ToCore::Detach { session, .. } => {
-            sessions.remove(session);
-        }
-        ToCore::Request { .. } => {}
-    }
+        ToCore::Detach { user, .. } => (user, sessions.remove(&id)),
+        ToCore::Request { .. } => return None,
+    };
+    before.filter(|before| before.user != *user).map(|before| before.detach(id))
 }
 
 fn refusal(session: ConnectionId, id: RequestId, code: ErrorCode) -> ToEdge {
@@ -250,4 +276,85 @@ fn refusal(session: ConnectionId, id: RequestId, code: ErrorCode) -> ToEdge {
         code => code.into(),
     };
     ToEdge::Answer { session, id, answer: Answer::Refused { refusal, server_time: Timestamp(0) } }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use iris_types::request::TokenInfo;
+    use iris_types::{DeviceId, Offset};
+
+    use super::*;
+    use crate::EdgeEnd;
+
+    const NOW: Monotonic = Monotonic(0);
+    const TOKEN: TokenInfo =
+        TokenInfo { id: [1; 16], issued_at: Timestamp(1), expires_at: Timestamp(2), is_bound: true };
+
+    const fn session(slot: u32) -> ConnectionId {
+        ConnectionId { edge: 0, event_loop: 0, slot, generation: 1 }
+    }
+
+    fn attach(slot: u32, user: &str) -> ToCore {
+        let (user, device) = (UserId::new(user).unwrap(), DeviceId::new("phone").unwrap());
+        let login = Login { user, device, token: TOKEN, nonce: [1; 16], at: Timestamp(1) };
+        ToCore::Attach { session: session(slot), login }
+    }
+
+    fn register(slot: u32, user: &str) -> ToCore {
+        let registration = Registration {
+            user: UserId::new(user).unwrap(),
+            device: DeviceId::new("phone").unwrap(),
+            token: TOKEN,
+            logged_in_at: Timestamp(1),
+            acknowledged: Offset::ZERO,
+            watched: Default::default(),
+        };
+        ToCore::Register { session: session(slot), registration }
+    }
+
+    /// Sends messages to a core that takes two sessions. Returns those that reach its workers, and its answers.
+    fn exchange(messages: Vec<ToCore>) -> (Vec<ToCore>, Vec<ToEdge>) {
+        let core = CoreEnd::new([2; 16], 1, VnodeCount::new(1).unwrap(), Timestamp(1), NOW);
+        let mut core = CoreEnd { sessions_max: 2, ..core };
+        let mut edge = EdgeEnd::new([1; 16], 1, Timestamp(1), NOW);
+        let (mut down, mut up, mut taken) = (Vec::new(), Vec::new(), Vec::new());
+        core.transmit(&mut down, NOW);
+        core.note_serving([(VnodeId(0), Epoch(1))].into());
+        edge.receive(&down, NOW, &mut Vec::new()).unwrap();
+        let mut messages = messages.into_iter().map(|message| Routed { epoch: Epoch(1), message });
+        edge.transmit(&mut up, NOW, || messages.next());
+        core.receive(&up, NOW).unwrap();
+        core.take_messages(&mut taken);
+        (taken.into_iter().map(|routed| routed.message).collect(), core.to_edge.into())
+    }
+
+    #[test]
+    fn sessions_beyond_the_limit_are_refused_until_one_ends() {
+        let detach = ToCore::Detach { session: session(1), user: UserId::new("a").unwrap() };
+        let (taken, answers) = exchange(vec![
+            attach(1, "a"),
+            register(2, "b"),
+            attach(3, "c"),
+            register(4, "d"),
+            register(2, "b"),
+            detach,
+            attach(5, "e"),
+        ]);
+        assert_eq!(taken.iter().map(|message| message.session().slot).collect::<Vec<_>>(), [1, 2, 2, 1, 5]);
+        assert!(
+            matches!(answers[..], [ToEdge::Answer { id: LOGIN, .. }, ToEdge::Close { .. }]),
+            "{answers:?}"
+        );
+    }
+
+    #[test]
+    fn id_that_is_used_for_another_user_ends_its_first_session() {
+        let (taken, _) = exchange(vec![register(1, "a"), register(1, "b")]);
+        assert!(
+            matches!(&taken[..], [_, ToCore::Detach { user, .. }, _] if user.as_str() == "a"),
+            "{taken:?}"
+        );
+    }
 }

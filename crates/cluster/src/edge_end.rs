@@ -4,7 +4,7 @@
 use iris_types::placement::VnodeCount;
 use iris_types::{Monotonic, Timestamp};
 
-use crate::frame::hello::Hello;
+use crate::frame::hello::{Greeter, Hello};
 use crate::frame::to_core::put_message;
 use crate::frame::to_edge::MessageReader;
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
@@ -21,11 +21,11 @@ pub struct EdgeEnd {
 }
 
 impl EdgeEnd {
-    /// Creates the state machine for a new network connection to a core. The greeting carries `process`, the random id
-    /// of this process, the edge's number of `event_loops`, and `clock`, the wall-clock time.
+    /// Creates the state machine for a new network connection to a core. The greeting carries `own`, the ids of
+    /// process and cluster, the edge's number of `event_loops`, and `clock`, the wall-clock time.
     #[must_use]
-    pub fn new(process: [u8; 16], event_loops: u16, clock: Timestamp, now: Monotonic) -> Self {
-        let hello = Hello { event_loops, ..greeting(process, clock) };
+    pub fn new(own: impl Into<Greeter>, event_loops: u16, clock: Timestamp, now: Monotonic) -> Self {
+        let hello = Hello { event_loops, ..greeting(own.into(), clock) };
         Self { connection: PeerConnection::new(&hello, now), reader: MessageReader::default(), vnodes: None }
     }
 

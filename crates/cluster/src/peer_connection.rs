@@ -12,7 +12,7 @@ use iris_types::limits::{
 };
 use iris_types::{Monotonic, Timestamp};
 
-use crate::frame::hello::{Hello, VERSIONS};
+use crate::frame::hello::{Greeter, Hello, VERSIONS};
 use crate::frame::{Envelope, FrameError, HEADER_BYTES, kind, put_frame, split};
 
 /// Divisor of `LINK_WINDOW_BYTES` that gives the smallest grant of credit: new credit is sent once a quarter of the
@@ -35,6 +35,11 @@ pub enum LinkError {
         "edge and core do not place users in the same vnodes: do they have the same version? Was worker.vnodes changed?"
     )]
     Placement,
+    #[error(
+        "the other end belongs to another cluster, with other data: check the addresses in [cluster], and restart an edge \
+         that is meant to change its cluster"
+    )]
+    OtherCluster,
     #[error("no sign of life from the other end")]
     Silent,
     #[error("the other end sends more than its credit allows")]
@@ -47,6 +52,8 @@ pub enum LinkError {
 #[derive(Debug)]
 pub(crate) struct PeerConnection {
     peer: Option<Hello>,
+    /// Id of this end's cluster. `None` if it is not known yet.
+    cluster: Option<[u8; 8]>,
     /// Received bytes of a frame whose rest has not arrived yet.
     partial: Vec<u8>,
     output: Vec<u8>,
@@ -75,6 +82,7 @@ impl PeerConnection {
         hello.encode(&mut output);
         Self {
             peer: None,
+            cluster: hello.cluster,
             partial: Vec::new(),
             output,
             credit: 0,
@@ -138,6 +146,9 @@ impl PeerConnection {
                 let (lowest, highest) = hello.versions;
                 if lowest > VERSIONS.1 || highest < VERSIONS.0 {
                     return Err(LinkError::Version { lowest, highest });
+                }
+                if self.cluster.zip(hello.cluster).is_some_and(|(own, other)| own != other) {
+                    return Err(LinkError::OtherCluster);
                 }
                 self.credit = hello.window.into();
                 self.peer = Some(hello);
@@ -228,7 +239,7 @@ impl PeerConnection {
 
 /// Returns this process's greeting, with the fields `event_loops` and `vnodes` set to 0. On a link between edge and
 /// core, the edge then sets `event_loops`, and the core sets `vnodes`.
-pub(crate) fn greeting(process: [u8; 16], clock: Timestamp) -> Hello {
+pub(crate) fn greeting(Greeter { process, cluster }: Greeter, clock: Timestamp) -> Hello {
     let window = u32::try_from(LINK_WINDOW_BYTES).unwrap_or(u32::MAX);
-    Hello { versions: VERSIONS, process, clock, window, event_loops: 0, vnodes: 0 }
+    Hello { versions: VERSIONS, process, clock, window, event_loops: 0, vnodes: 0, cluster }
 }

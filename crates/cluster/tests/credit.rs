@@ -14,8 +14,16 @@ const MIB: usize = 1 << 20;
 
 fn greeting(window: u32) -> Vec<u8> {
     let mut out = Vec::new();
-    Hello { versions: VERSIONS, process: [1; 16], clock: CLOCK, window, event_loops: 1, vnodes: 0 }
-        .encode(&mut out);
+    Hello {
+        versions: VERSIONS,
+        process: [1; 16],
+        clock: CLOCK,
+        window,
+        event_loops: 1,
+        vnodes: 0,
+        cluster: None,
+    }
+    .encode(&mut out);
     out
 }
 

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_cluster::frame::hello::{Hello, VERSIONS};
+use iris_cluster::frame::hello::{Greeter, Hello, VERSIONS};
 use iris_cluster::frame::to_edge::Writer;
 use iris_cluster::frame::{kind, put_frame};
 use iris_cluster::{
@@ -400,8 +400,15 @@ fn silent_link_is_lost_and_a_quiet_one_is_not() {
 #[test]
 fn stranger_gets_nothing_but_a_greeting() {
     let (now, end) = (Monotonic(0), || CoreEnd::new([2; 16], EDGE, vnodes(), CLOCK, Monotonic(0)));
-    let hello =
-        Hello { versions: VERSIONS, process: [1; 16], clock: CLOCK, window: 1, event_loops: 1, vnodes: 0 };
+    let hello = Hello {
+        versions: VERSIONS,
+        process: [1; 16],
+        clock: CLOCK,
+        window: 1,
+        event_loops: 1,
+        vnodes: 0,
+        cluster: None,
+    };
     let check = |bytes: &dyn Fn(&mut Vec<u8>)| {
         let mut out = Vec::new();
         bytes(&mut out);
@@ -438,4 +445,21 @@ fn ends_with_another_placement_of_users_refuse_each_other() {
     down.clear();
     Writer::default().put(&mut down, &ToEdge::Serving([(VnodeId(5_000), Epoch(1))].into()));
     assert_eq!(edge.receive(&down, now, &mut Vec::new()), Err(LinkError::Placement));
+}
+
+#[test]
+fn nodes_of_two_clusters_refuse_each_other() {
+    let now = Monotonic(0);
+    let of = |cluster: Option<u8>| Greeter { process: [1; 16], cluster: cluster.map(|id| [id; 8]) };
+    for (other, expected) in [(Some(1), Ok(())), (None, Ok(())), (Some(2), Err(LinkError::OtherCluster))] {
+        let mut core = CoreEnd::new(of(Some(1)), EDGE, vnodes(), CLOCK, now);
+        let mut edge = EdgeEnd::new(of(other), 1, CLOCK, now);
+        let (mut up, mut down, mut across) = (Vec::new(), Vec::new(), Vec::new());
+        core.transmit(&mut down, now);
+        edge.transmit(&mut up, now, || None);
+        BetweenCores::new(of(other), CLOCK, now).transmit(&mut across, now, || None);
+        assert_eq!(core.receive(&up, now), expected);
+        assert_eq!(edge.receive(&down, now, &mut Vec::new()), expected);
+        assert_eq!(BetweenCores::new(of(Some(1)), CLOCK, now).receive(&across, now, drop), expected);
+    }
 }

@@ -91,11 +91,8 @@ async fn serve(
     // Nothing is open during this wait, so a signal may end the process.
     let turn = DataTurn::wait(config.storage.directory.as_deref().filter(|_| config.role.has_core()));
     // Signals are handled before anything is opened, because a signal without a handler would end the process at once.
-    let mut signals = Signals::new()?;
     let status = Arc::new(Status::new());
-    // An edge never blocks at its start, so it stops by itself.
-    let watched = config.role.has_core().then(|| Arc::clone(&status));
-    signals::watch(move || watched.is_some_and(|status| status.phase() == Phase::Starting))?;
+    let mut signals = handle_signals(config, &status)?;
     let connections_max = crate::descriptors::connections_max()?;
     let credentials = Arc::new(Credentials::read(config)?);
     let (reports, mut reported) = mpsc::channel(64);
@@ -154,6 +151,15 @@ async fn serve(
     edge.into_iter().for_each(edge::log_refusals);
     tracing::info!("stopped");
     Ok(())
+}
+
+/// Begins to handle signals. One that asks a core to stop during its start ends the process at once.
+fn handle_signals(config: &Config, status: &Arc<Status>) -> Result<Signals> {
+    let signals = Signals::new()?;
+    // An edge never blocks at its start, so it stops by itself.
+    let watched = config.role.has_core().then(|| Arc::clone(status));
+    signals::watch(move || watched.is_some_and(|status| status.phase() == Phase::Starting))?;
+    Ok(signals)
 }
 
 /// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
@@ -375,6 +381,7 @@ fn start_core(
     let cell = storage.cell(worker)?;
     tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
     let seeds = (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?;
+    node.inspect(|node| node.set_cluster(cell.cluster));
     let member = node.map(|node| node.member(config, storage)).transpose()?.flatten();
     let log_tail_bytes_max = if member.is_some() { MEMBER_LOG_TAIL_BYTES_MAX } else { u64::MAX };
     let core = Core::start(CoreConfig {

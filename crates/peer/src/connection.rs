@@ -171,6 +171,8 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
     let (mut incoming, mut output) = (vec![0; LINK_READ_BYTES], Output::default());
     let mut timer = std::pin::pin!(sleep(Duration::ZERO));
     let mut timer_at = Monotonic(0);
+    // This end greets before it reads, so that both ends can log why they refuse each other.
+    let mut has_greeted = false;
     loop {
         let now = node.now();
         if let Err(error) = end.handle_deadline(now) {
@@ -185,12 +187,15 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
             timer.set(sleep(Duration::from_millis(timer_at.millis_since(now))));
         }
         let step = tokio::select! {
-            read = reader.read(&mut incoming) => match read {
+            read = reader.read(&mut incoming), if has_greeted => match read {
                 Ok(0) => Err(PeerError::Closed),
                 Ok(length) => end.receive(&incoming[..length], node.now()).map_err(PeerError::from),
                 Err(error) => Err(error.into()),
             },
-            written = output.write(&mut writer), if !output.bytes.is_empty() => written.map_err(PeerError::from),
+            written = output.write(&mut writer), if !output.bytes.is_empty() => {
+                has_greeted = true;
+                written.map_err(PeerError::from)
+            }
             () = wake.notified() => Ok(()),
             () = &mut timer => Ok(()),
         };

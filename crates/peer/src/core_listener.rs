@@ -133,7 +133,7 @@ impl Shared {
         let queue = Arc::new(Queue::default());
         let edge = ConnectedEdge { core: &**core, number: core.connect_edge(Arc::clone(&queue) as _) };
         let (clock, now) = (node.clock)();
-        let end = CoreEnd::new(node.process, edge.number, *vnodes, clock, now);
+        let end = CoreEnd::new(node.greeter(), edge.number, *vnodes, clock, now);
         let (to_core, to_edge) = (Vec::new(), Vec::new());
         let mut link = FromEdge { config: &self.config, name, end, queue: &queue, to_core, to_edge };
         let error = connection::run(node, stream, &mut link, &queue.wake).await;
@@ -143,7 +143,7 @@ impl Shared {
     async fn serve_core(&self, stream: Stream) -> PeerError {
         let node = &self.config.node;
         let (clock, now) = (node.clock)();
-        let mut end = FromCore { config: &self.config, end: BetweenCores::new(node.process, clock, now) };
+        let mut end = FromCore { config: &self.config, end: BetweenCores::new(node.greeter(), clock, now) };
         connection::run(node, stream, &mut end, &Notify::new()).await
     }
 

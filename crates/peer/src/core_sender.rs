@@ -95,7 +95,8 @@ impl Shared {
 
     async fn run(&self, stream: Stream, address: &str, wake: &Notify, retries: &mut Retries) -> PeerError {
         let (clock, now) = (self.node.clock)();
-        let mut end = ToCore { shared: self, address, end: BetweenCores::new(self.node.process, clock, now) };
+        let mut end =
+            ToCore { shared: self, address, end: BetweenCores::new(self.node.greeter(), clock, now) };
         let error = connection::run(&self.node, stream, &mut end, wake).await;
         if end.end.is_open() {
             retries.reset();

@@ -6,6 +6,7 @@ use std::io;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use iris_cluster::frame::hello::Hello;
 use iris_cluster::{CoreLink, EdgeEnd, EdgeLink, LinkError, LinkId, Routes, ToCore, ToEdge};
 use iris_types::Monotonic;
 use iris_types::limits::{CORES_MAX, LINK_HEARTBEAT_MS};
@@ -182,7 +183,7 @@ impl Shared {
 
     async fn run_link(self: &Arc<Self>, stream: Stream, address: &str, retries: &mut Retries) -> PeerError {
         let (clock, now) = (self.node.clock)();
-        let end = EdgeEnd::new(self.node.process, self.inboxes.len() as u16, clock, now);
+        let end = EdgeEnd::new(self.node.greeter(), self.inboxes.len() as u16, clock, now);
         let wake = Arc::new(Notify::new());
         let mut link = OpenLink { shared: self, address, end, wake: &wake, id: None, received: Vec::new() };
         let error = connection::run(&self.node, stream, &mut link, &wake).await;
@@ -217,10 +218,14 @@ impl Shared {
     /// already, or if it has another number of vnodes than the first core.
     fn add_link(
         &self,
-        process: [u8; 16],
+        &Hello { process, cluster, .. }: &Hello,
         vnodes: VnodeCount,
         wake: Arc<Notify>,
     ) -> Result<LinkId, LinkError> {
+        // This link may have begun before another one told the edge its cluster.
+        if cluster.is_some_and(|cluster| *self.node.cluster.get_or_init(|| cluster) != cluster) {
+            return Err(LinkError::OtherCluster);
+        }
         let mut state = lock(&self.state);
         if state.links.values().any(|link| link.process == process) {
             return Err(LinkError::Duplicate);
@@ -265,7 +270,7 @@ impl End for OpenLink<'_> {
     fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
         self.end.receive(bytes, now, &mut self.received)?;
         if let (None, Some(vnodes), Some(hello)) = (self.id, self.end.vnodes(), self.end.core()) {
-            self.id = Some(self.shared.add_link(hello.process, vnodes, Arc::clone(self.wake))?);
+            self.id = Some(self.shared.add_link(hello, vnodes, Arc::clone(self.wake))?);
             tracing::info!("linked to the core at {}", self.address);
             self.shared.node.compare_clocks(self.address, hello);
         }

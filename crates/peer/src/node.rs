@@ -1,10 +1,10 @@
 //! This process as a node of a cluster, and the threads on which its connections run.
 
 use std::io;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::thread::JoinHandle;
 
-use iris_cluster::frame::hello::Hello;
+use iris_cluster::frame::hello::{Greeter, Hello};
 use iris_types::limits::LINK_CLOCK_SKEW_MS_MAX;
 use iris_types::{Monotonic, Timestamp};
 use tokio::runtime::Handle;
@@ -19,6 +19,9 @@ pub struct Node {
     pub identity: Identity,
     /// Random id of this process, which it sends in each greeting.
     pub process: [u8; 16],
+    /// Id of the cluster, whose nodes alone get connections. A core sets it from its data before it connects or listens.
+    /// An edge without a core takes that of the first core that greets it.
+    pub cluster: Arc<OnceLock<[u8; 8]>>,
     /// Function that reads both clocks of the system: the wall clock and the monotonic clock.
     pub clock: Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>,
     /// Callback that gets a description when a task of this crate panics. It has to make the process exit.
@@ -28,6 +31,10 @@ pub struct Node {
 impl Node {
     pub(crate) fn now(&self) -> Monotonic {
         (self.clock)().1
+    }
+
+    pub(crate) fn greeter(&self) -> Greeter {
+        Greeter { process: self.process, cluster: self.cluster.get().copied() }
     }
 
     /// Logs a warning if the wall clock in the greeting `hello` differs from this node's by more than

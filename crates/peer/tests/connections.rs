@@ -38,6 +38,7 @@ fn node() -> Node {
     Node {
         identity: identity.unwrap(),
         process: [1; 16],
+        cluster: Arc::default(),
         clock: Arc::new(move || (Timestamp(1), Monotonic(start.elapsed().as_millis() as u64))),
         on_failure: Arc::new(|reason| eprintln!("{reason}")),
     }
@@ -145,6 +146,18 @@ fn second_address_of_a_core_is_linked_only_when_the_first_link_ends() {
     drop(first);
     next(&second.edges).deliver(&mut vec![ToEdge::Serving([(VnodeId(0), Epoch(1))].into())]);
     assert!(matches!(next(&heard), ToEdge::RegisterSessions(_)));
+}
+
+#[test]
+fn edge_stays_with_the_cluster_of_its_first_core() {
+    let node = node();
+    let of_cluster = |id| Node { process: [id; 16], cluster: Arc::new([id; 8].into()), ..node.clone() };
+    let [own, foreign] = [2, 3].map(|id| core(&of_cluster(id), "127.0.0.1:0"));
+    let (inbox, _heard) = channel();
+    let links = EdgeLinks::start(node, vec![own.address.clone()], vec![Arc::new(Inbox(inbox))]).unwrap();
+    next(&own.edges).deliver(&mut vec![ToEdge::Cores([foreign.address.clone()].into())]);
+    next(&foreign.disconnected);
+    assert_eq!(links.status().links, 1);
 }
 
 #[test]

@@ -19,6 +19,7 @@ const HELLO: Hello = Hello {
     window: 1_000_000,
     event_loops: 1,
     vnodes: 1,
+    cluster: Some([1; 8]),
 };
 
 pub(crate) fn run(input: &[u8]) {

@@ -9,7 +9,7 @@ use iris_edge::{EdgeLink, FailureHandler};
 use iris_peer::{CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node};
 use iris_server_files::random;
 use iris_types::limits::HEARTBEAT_MS;
-use iris_worker::{MemberConfig, member_index};
+use iris_worker::{ClusterId, MemberConfig, member_index};
 
 use crate::config::Config;
 use crate::credentials::Credentials;
@@ -55,8 +55,13 @@ impl ClusterNode {
             anyhow::Ok((socket, advertised))
         };
         let socket = cluster.listen.filter(|_| config.role.has_core()).map(bind).transpose()?;
-        let node = Node { identity, process: *random::<16>()?, clock, on_failure };
+        let node = Node { identity, process: *random::<16>()?, cluster: Arc::default(), clock, on_failure };
         Ok(Some(Self { node, socket, cores: cluster.cores.clone(), core: Arc::default() }))
+    }
+
+    /// Records the cluster to which the data of this process's core belong. Nodes of other clusters are refused.
+    pub(super) fn set_cluster(&self, cluster: ClusterId) {
+        self.node.cluster.get_or_init(|| cluster.0);
     }
 
     /// Returns the settings with which this process's core joins the cluster. Returns `None` if the process has no

@@ -43,6 +43,9 @@ pub const LINK_LOSS_MS_MAX: u64 = 20_000;
 pub const LOST_EDGE_MS_MAX: u64 = 5_000;
 /// Maximum number of edges that can be linked to one core at the same time.
 pub const EDGES_MAX: usize = 64;
+/// Sessions that one edge may have at a core. Further logins are refused with `busy`. Linux allows a process about as many
+/// sockets, unless `fs.nr_open` is raised.
+pub const EDGE_SESSIONS_MAX: usize = 1_024 * 1_024;
 /// Milliseconds by which the clocks of edge and core may differ without a warning in the log.
 pub const LINK_CLOCK_SKEW_MS_MAX: u64 = 1_000;
 /// Maximum number of cores to which one edge or core can be connected.
