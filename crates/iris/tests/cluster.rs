@@ -4,8 +4,10 @@
 
 mod support;
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
+use iris_testkit::postgres::query_at;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use support::{Chat, DevServer, iris, run};
@@ -77,6 +79,14 @@ impl Ring {
         serde_json::from_str(&self.documented("status --json")).unwrap()
     }
 
+    /// Asks the database for the logs that are sealed. Each line has a log's id, its last position, the id of its last chunk,
+    /// and the number of chunks behind that position.
+    fn sealed_logs(&self) -> BTreeSet<String> {
+        let sql = "SELECT log, position, last, (SELECT count(*) FROM iris.chunk WHERE chunk.log = head.log AND \
+                   chunk.position > head.position) FROM iris.log AS head WHERE sealed";
+        query_at(&self.server.directory().join("cluster/db-1"), sql).lines().map(str::to_owned).collect()
+    }
+
     fn owners(&self) -> Vec<Value> {
         self.status()["vnodes"].as_array().unwrap().iter().map(|vnode| vnode["owner"].clone()).collect()
     }
@@ -115,12 +125,17 @@ fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
     assert!(ring.admin("drain core-7").unwrap_err().contains("the cluster has core-"));
 
     ring.chat_through(|ring| ring.signal("db-2", Signal::QUIT));
+    let sealed_before = ring.sealed_logs();
     ring.chat_through(|ring| ring.signal("core-3", Signal::STOP));
     ring.documented("status --until-settled");
+    let sealed = ring.sealed_logs();
+    assert!(sealed.len() > sealed_before.len(), "the log of the frozen core is sealed");
     ring.chat_through(|ring| ring.signal("core-3", Signal::CONT));
     ring.chat_through(|ring| ring.signal("core-2", Signal::KILL));
     let log = std::fs::read_to_string(ring.server.directory().join("cluster/core-3/log")).unwrap();
     assert!(log.contains("this core has lost its vnodes, and joins the cluster again"), "{log}");
+    let now = ring.sealed_logs();
+    assert!(sealed.is_subset(&now) && now.iter().all(|log| log.ends_with("|0")), "{sealed:?} became {now:?}");
 
     // Some of these users are on another core than the one that is asked.
     for (user, chat) in USERS.iter().zip(0..) {

@@ -258,6 +258,18 @@ fn program(name: &str) -> Command {
     command
 }
 
+/// Runs SQL as the superuser of a server that another program has started, and whose socket is in `directory`. Returns
+/// the values, one row per line.
+///
+/// # Panics
+/// The server does not answer, or refuses it.
+#[must_use]
+pub fn query_at(directory: &Path, sql: &str) -> String {
+    let mut psql = Command::new(folder().join("psql"));
+    psql.args(["-X", "-A", "-t", "-U", "postgres", "-d", "postgres", "-c", sql, "-h"]).arg(directory);
+    run(&mut psql).trim_end().to_owned()
+}
+
 /// Returns the directory with PostgreSQL's programs. Searches `PATH` and Debian's `/usr/lib/postgresql/<version>/bin`,
 /// and panics if they are in neither.
 fn folder() -> PathBuf {

@@ -1,5 +1,6 @@
 //! Causes a fault, measures its effects, and heals it.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind};
 
@@ -160,22 +161,37 @@ impl<'a> Injector<'a> {
         self.cluster.primary().map(drop)
     }
 
+    /// Freezes a machine's processes, and returns after `seconds` without resuming them.
     fn freeze(&mut self, machine: Machine, seconds: u64, noticed: Noticed<'_>) -> Result<()> {
         self.begin(format!("{machine} for {seconds} s"));
         ensure!(machine.signal(Signal::STOP)? > 0, "{machine} has no process");
         self.watch(seconds, noticed)?;
-        self.hold(seconds)?;
-        machine.signal(Signal::CONT).map(drop)
+        self.hold(seconds)
     }
 
+    /// Freezes a core and resumes it. Checks in the database that no log that was sealed meanwhile gets another chunk.
     fn freeze_core(&mut self, seconds: u64) -> Result<()> {
         let core = self.choose_owner()?;
-        self.freeze(core, seconds, &|_| Ok(is_given_up(core)))
+        let primary = self.cluster.primary()?;
+        let before = sealed_logs(primary)?;
+        self.freeze(core, seconds, &|_| Ok(is_given_up(core)))?;
+        let sealed = sealed_logs(primary)?;
+        core.signal(Signal::CONT)?;
+        self.cluster.wait_until_whole()?;
+        self.wait_for_messages()?;
+        let after = sealed_logs(primary)?;
+        let is_unchanged = sealed.is_subset(&after) && after.iter().all(|log| log.ends_with("|0"));
+        ensure!(is_unchanged, "a sealed log has changed after {core} resumed: {sealed:?} became {after:?}");
+        if sealed.len() > before.len() {
+            self.current.description += ", no chunk after the seal";
+        }
+        Ok(())
     }
 
     fn freeze_edge(&mut self, seconds: u64) -> Result<()> {
         let edge = self.choose(&EDGES);
-        self.freeze(edge, seconds, &|cluster| has_no_link(cluster, &CORES, edge))
+        self.freeze(edge, seconds, &|cluster| has_no_link(cluster, &CORES, edge))?;
+        edge.signal(Signal::CONT).map(drop)
     }
 
     fn stop_core(&mut self) -> Result<()> {
@@ -300,6 +316,14 @@ impl<'a> Injector<'a> {
 
 fn without(machines: &[Machine], unwanted: Machine) -> Vec<Machine> {
     machines.iter().copied().filter(|machine| *machine != unwanted).collect()
+}
+
+/// Asks the database for the logs that are sealed. Each line has a log's id, its last position, the id of its last chunk,
+/// and the number of chunks behind that position.
+fn sealed_logs(primary: Machine) -> Result<BTreeSet<String>> {
+    let sql = "SELECT log, position, last, (SELECT count(*) FROM iris.chunk WHERE chunk.log = head.log AND \
+               chunk.position > head.position) FROM iris.log AS head WHERE sealed";
+    Ok(machines::output(setup::psql(primary, sql).args(["-d", "iris"]))?.lines().map(str::to_owned).collect())
 }
 
 /// Returns `true` if both other cores have stopped to count on `core`.
