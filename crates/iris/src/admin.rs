@@ -2,6 +2,7 @@
 //! the data directory of a stopped server.
 
 pub(crate) mod cluster;
+pub(crate) mod dispatch;
 
 use std::io::{BufRead, BufReader, ErrorKind, Write};
 use std::os::unix::net::UnixStream;
@@ -13,7 +14,7 @@ use iris_server_files::DevFiles;
 use iris_types::{DeviceId, UserId};
 use serde::{Deserialize, Serialize};
 
-use crate::cli::{Admin, Dev, ServerSelection};
+use crate::cli::{Dev, ServerSelection};
 use crate::config::{Config, OF_AN_EDGE};
 use crate::dev::default_configuration;
 use crate::socket;
@@ -79,35 +80,6 @@ const RESPONSE_TIME_LIMIT: Duration = Duration::from_secs(35);
 /// Maximum time that `iris admin` waits for a core's report on the cluster. It is short, because a core that takes
 /// longer is probably frozen, and another one can be asked.
 const STATUS_TIME_LIMIT: Duration = Duration::from_secs(5);
-
-pub(crate) fn run(command: &Admin) -> Result<()> {
-    match command {
-        Admin::Devices { user, server } => {
-            run_request(server, &AdminRequest::ListDevices { user: user.to_string() })
-        }
-        Admin::Revoke { user, device, token, server } => {
-            run_request(server, &revocation(user.as_ref(), device.as_ref(), token.as_deref())?)
-        }
-        Admin::Status(status) => cluster::status(status),
-        Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
-        Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),
-        Admin::Isolated { server } => run_request(server, &AdminRequest::ListIsolations),
-        Admin::Lift { user: Some(user), server, .. } => {
-            run_request(server, &AdminRequest::LiftUser { user: user.to_string() })
-        }
-        Admin::Lift { conversation: Some(conversation), server, .. } => {
-            run_request(server, &AdminRequest::LiftConversation { conversation: conversation.clone() })
-        }
-        Admin::Lift { all: true, server, .. } => run_request(server, &AdminRequest::LiftAll),
-        Admin::Lift { .. } => bail!("give --user, --conversation or --all"),
-        Admin::Import { from, server } => crate::import::run(from, server),
-        Admin::Certs(command) => crate::certs::run(command),
-        Admin::Schema => Ok(iris_console::print(format_args!("{}", iris_store_postgres::SCHEMA))?),
-        Admin::Quarantine { file, accept_loss, server } => {
-            crate::doctor::quarantine(&server.data()?, file, *accept_loss)
-        }
-    }
-}
 
 fn revocation(user: Option<&UserId>, device: Option<&DeviceId>, token: Option<&str>) -> Result<AdminRequest> {
     Ok(match (user, device, token) {

@@ -248,12 +248,25 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
-    /// Copy all data of another server, which is stopped, to this one, which has none. This moves data from a directory
-    /// to PostgreSQL, or back. An interrupted import can be repeated
+    /// Write all data of a stopped server to one file, encrypted with its master key. An interrupted export can be
+    /// repeated
+    Export {
+        /// File to write. It must not exist
+        #[arg(long)]
+        to: PathBuf,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Copy all data of an export, or of another server that is stopped, to this server, which has none. This moves data
+    /// from a directory to PostgreSQL, or back. An interrupted import can be repeated
     Import {
-        /// Configuration file of the other server, or its directory if it was started with `iris dev`
+        /// File of `iris admin export`, configuration file of the other server, or its directory if it was started with
+        /// `iris dev`
         #[arg(long)]
         from: PathBuf,
+        /// Master key of the server that has made the export, if this server has another one
+        #[arg(long)]
+        master_key_file: Option<PathBuf>,
         #[command(flatten)]
         server: ServerSelection,
     },

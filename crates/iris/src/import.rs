@@ -1,4 +1,4 @@
-//! `iris admin import`: copies the data of another server's store, for example from files to PostgreSQL.
+//! `iris admin import`: copies the data of an export or of another server's store, for example from files to PostgreSQL.
 //!
 //! Runs are copied first, then the registers that refer to them. Finally the register [`REGISTER`] marks the copy as
 //! complete. Until then no server starts on the target store. Running an interrupted import again resumes it.
@@ -11,72 +11,37 @@ use iris_console::print_line;
 use iris_store::{Change, Compared, Engine, NewRun, RunInfo};
 use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{BlockRef, RunName};
-use iris_worker::{CopiedVnode, read_run, vnodes_without_logs};
 
-use crate::backup::has_revocations_to_repeat;
 use crate::cli::ServerSelection;
-use crate::server;
-use crate::storage::Storage;
+use crate::config::{self, Config};
+use crate::export::contents::{Contents, Origin, StoppedServer};
+use crate::export::file::{Export, is_export};
+use crate::storage::import_mark::{REGISTER, UNFINISHED, WHOLE, unfinished_origin};
+use crate::storage::{Storage, master_key};
 
-/// Key of the register that says if the import into this store is complete. A store without an import does not have it.
-const REGISTER: &str = "import";
-const UNFINISHED: &[u8] = b"unfinished";
-const WHOLE: &[u8] = b"whole";
 /// Greatest number of registers that an import writes with one compare-and-set.
 const REGISTERS_PER_CHANGE: usize = 32;
-/// Error message of `iris admin import` if the source store has no data.
-const NO_DATA: &str =
-    "the other server has no data\n  check --from, and the section [storage] of that configuration";
 /// Advice on how to empty the target store of an import, for error messages.
 const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CASCADE in the database";
 
-/// Returns an error if an import into this store was interrupted, so that it has only a part of the data.
-pub(crate) fn check_imported(engine: &Engine) -> Result<()> {
-    if is_unfinished(engine)? {
-        bail!("the import into this store was interrupted: run `iris admin import` again");
-    }
-    Ok(())
-}
-
-fn is_unfinished(engine: &Engine) -> Result<bool> {
-    Ok(engine.registers.read(REGISTER)?.is_some_and(|value| value.bytes == UNFINISHED))
-}
-
-/// Runs `iris admin import`. `from` is the configuration file of the other server, or its directory if it was started with
-/// `iris dev`.
-pub(crate) fn run(from: &Path, to: &ServerSelection) -> Result<()> {
-    let is_directory = from.is_dir();
-    let from = ServerSelection { dir: from.to_owned(), config: (!is_directory).then(|| from.to_owned()) };
-    let (from, to) = (from.configuration()?, to.configuration()?);
-    if from.worker.vnodes != to.worker.vnodes {
-        bail!("the number of vnodes can never be changed: set vnodes = {} in [worker]", from.worker.vnodes);
-    }
-    // Opening a store and flushing it would create what is missing, so each step is checked before the next.
-    if !Storage::exists(&from.storage).context("cannot read the data of the other server")? {
-        bail!(NO_DATA);
-    }
-    let source =
-        Storage::open(&from.storage).context("cannot read the data of the other server: stop it first")?;
-    if source.engine().registers.scan("vnode/")?.is_empty() {
-        bail!(NO_DATA);
-    }
-    // After this everything is in runs, also if the other server was killed.
-    server::flush(&from, &source).context("cannot start with the data of the other server")?;
-    // A server on a database would never repeat them.
-    if has_revocations_to_repeat(&source.engine())? {
-        bail!(
-            "the other server cannot repeat revocations that its restore has undone\n  repair it (`iris doctor --verify` says \
-             how), or lift what `iris admin isolated` lists, and import again"
-        );
-    }
-    let vnodes = vnodes_without_logs(&source.engine())?;
-    if vnodes.iter().all(|one| one.runs.is_empty()) {
-        bail!(NO_DATA);
-    }
-    let target = Storage::open_unfinished(&to.storage).context("cannot write the data")?;
-    let copied = copy(&source, vnodes, &target)?;
-    source.close();
-    target.close();
+/// Runs `iris admin import`. `from` is an export, the configuration file of the other server, or its directory if it was
+/// started with `iris dev`. `master_key_file` opens an export, instead of the master key of `to`.
+pub(crate) fn run(from: &Path, master_key_file: Option<&Path>, to: &ServerSelection) -> Result<()> {
+    let to = to.configuration()?;
+    let copied = if is_export(from) {
+        let master_key_file = master_key_file.map(Path::to_owned).or(to.storage.master_key_file.clone());
+        let master = master_key(&config::Storage { master_key_file, ..to.storage.clone() })?;
+        let export = Export::open(from, &master)?;
+        copy(&export.contents, &|name| export.read_run(name), &to)?
+    } else {
+        if master_key_file.is_some() {
+            bail!("{} is no export, so --master-key-file has no use", from.display());
+        }
+        let from =
+            ServerSelection { dir: from.to_owned(), config: (!from.is_dir()).then(|| from.to_owned()) };
+        let source = StoppedServer::open(&from.configuration()?, "the other server", "--from")?;
+        copy(&source.contents, &|name| source.read_run(name), &to)?
+    };
     print_line!(
         "{copied}; everything was read again and compared.\n\
          Start the new server, and not the old one: devices would see two different histories."
@@ -84,36 +49,34 @@ pub(crate) fn run(from: &Path, to: &ServerSelection) -> Result<()> {
     Ok(())
 }
 
-fn copy(source: &Storage, vnodes: Vec<CopiedVnode>, target: &Storage) -> Result<String> {
-    let (from, to) = (&source.engine(), &target.engine());
-    begin(to)?;
+/// Copies `contents` to the store of the server `to`, and returns a line about it for the operator.
+fn copy(contents: &Contents, read_run: &dyn Fn(RunName) -> Result<NewRun>, to: &Config) -> Result<String> {
+    let Contents { origin, runs, registers } = contents;
+    if origin.vnodes != to.worker.vnodes {
+        bail!("the number of vnodes can never be changed: set vnodes = {} in [worker]", origin.vnodes);
+    }
+    let target = Storage::open_unfinished(&to.storage).context("cannot write the data")?;
+    let to = &target.engine();
+    begin(to, *origin)?;
     let mut copy = Copy { to, found: BTreeMap::new(), waiting: Vec::new(), bytes: 0, written: 0 };
     copy.found = to.runs.list()?.into_iter().map(|run| (run.name, run)).collect();
-    let runs: BTreeSet<RunName> = vnodes.iter().flat_map(|one| &one.runs).map(|run| run.name).collect();
     // An earlier attempt may have copied runs that the other server has merged since.
     let stale: Vec<RunName> = copy.found.keys().filter(|name| !runs.contains(name)).copied().collect();
     to.runs.drop_runs(&stale)?;
-    for one in &vnodes {
-        for run in &one.runs {
-            copy.add(read_run(from, one.vnode, *run)?)?;
-        }
+    let mut bytes = 0;
+    for name in runs {
+        let run = read_run(*name)?;
+        bytes += run.blocks.iter().map(bytes::Bytes::len).sum::<usize>();
+        copy.add(run)?;
     }
     copy.write()?;
-    let (written, bytes) =
-        (copy.written, vnodes.iter().flat_map(|one| &one.runs).map(|run| run.bytes).sum::<u64>());
-    let mut values: BTreeMap<String, bytes::Bytes> = BTreeMap::new();
-    for key in source.registers()?.into_iter().filter(|key| key != REGISTER) {
-        let value = from.registers.read(&key)?.with_context(|| format!("the register {key} is gone"))?;
-        values.insert(key, value.bytes);
-    }
-    let count = vnodes.len();
-    values.extend(vnodes.into_iter().map(|one| (one.key, one.entry)));
-    let list: Vec<_> = values.clone().into_iter().collect();
+    let list: Vec<_> = registers.clone().into_iter().collect();
     list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
-    compare(target, &runs, &values)?;
+    compare(&target, runs, registers)?;
     set(to, &[(REGISTER.to_owned(), WHOLE.into())])?;
-    let mib = bytes.div_ceil(1 << 20);
-    Ok(format!("copied {count} vnodes with {} runs, {mib} MiB ({written} runs were new)", runs.len()))
+    target.close();
+    let (vnodes, mib, written) = (origin.vnodes, bytes.div_ceil(1 << 20), copy.written);
+    Ok(format!("copied {vnodes} vnodes with {} runs, {mib} MiB ({written} runs were new)", runs.len()))
 }
 
 /// Returns an error unless the target has exactly these runs and registers. An earlier attempt may have left others, and a
@@ -142,15 +105,21 @@ fn compare(
 }
 
 /// Marks the target store as having an unfinished import, so that no server starts on it. Fails if the store contains
-/// data that do not come from an interrupted import.
-fn begin(to: &Engine) -> Result<()> {
-    if is_unfinished(to)? {
+/// data that do not come from an interrupted import of the data of `origin`.
+fn begin(to: &Engine, origin: Origin) -> Result<()> {
+    if let Some(first) = unfinished_origin(to)? {
+        if first != origin.to_string() {
+            bail!(
+                "the interrupted import was from {first}, and this one is from {origin}\n  \
+                 give the same --from as before; or to begin anew: {HOW_TO_EMPTY}"
+            );
+        }
         return Ok(());
     }
     if !to.registers.scan("vnode/")?.is_empty() || !to.runs.list()?.is_empty() {
         bail!("there are data already, which an import would replace\n  if they can go: {HOW_TO_EMPTY}");
     }
-    set(to, &[(REGISTER.to_owned(), UNFINISHED.into())])
+    set(to, &[(REGISTER.to_owned(), format!("{UNFINISHED}{origin}").into())])
 }
 
 /// Sets registers to these values, and reads them back to verify them.

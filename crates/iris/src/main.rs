@@ -17,6 +17,7 @@ mod data_turn;
 mod descriptors;
 mod dev;
 mod doctor;
+mod export;
 mod give_up;
 mod health;
 mod import;
@@ -60,7 +61,7 @@ fn main() -> ExitCode {
         Command::Serve(arguments) => serve::run(arguments),
         Command::Chat(arguments) => return chat::run(arguments),
         Command::Token(arguments) => token::run(arguments),
-        Command::Admin(command) => admin::run(command),
+        Command::Admin(command) => admin::dispatch::run(command),
         Command::Doctor(arguments) => doctor::run(arguments),
         Command::Backup(arguments) => backup::run(arguments),
         Command::Restore(arguments) => backup::restore(arguments),

@@ -2,6 +2,7 @@
 
 mod database;
 mod files;
+pub(crate) mod import_mark;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
@@ -21,11 +22,11 @@ use crate::backup;
 use crate::clock::wall;
 use crate::config;
 use crate::data_key::{self, PUT_THE_KEY_BACK};
-use crate::import::check_imported;
 use crate::master_key::parse_master_key;
 use crate::status::Status;
 use database::Database;
 use files::Files;
+use import_mark::check_imported;
 
 pub(crate) use database::check as check_database;
 

@@ -229,3 +229,52 @@ fn restored_database_takes_the_next_generation_and_keeps_its_number_of_vnodes() 
     let (code, _, error) = run(iris().args(["serve", "--config"]).arg(&file));
     assert!(code == Some(1) && error.contains("set vnodes = 256 in [worker]"), "{error}");
 }
+
+/// Starts a server, sends `text` to bob, kills the server, and exports its data to the file `export` in its directory.
+fn exported(directory: &std::path::Path, text: &str) -> Configured {
+    let mut server = Configured::new(directory, &[]);
+    std::fs::write(server.file("master.key"), format!("{:04x}", text.as_bytes()[0]).repeat(16)).unwrap();
+    server.start();
+    server.chat("alice", "a").ask("send", json!({"to": "bob", "text": text}), "sent");
+    let mut export = iris();
+    export.args(["admin", "export", "--to"]).arg(server.file("export")).arg("--config");
+    export.arg(server.file("iris.toml"));
+    let (code, _, error) = run(&mut export);
+    assert!(code == Some(1) && error.contains("stop it first"), "{error}");
+    server.signal(rustix::process::Signal::KILL);
+    let (code, said, error) = run(&mut export);
+    assert!(code == Some(0) && said.contains("exported 256 vnodes"), "{said}{error}");
+    let (code, _, error) = run(&mut export);
+    assert!(code == Some(1) && error.contains("an export replaces nothing"), "{error}");
+    server
+}
+
+#[test]
+fn export_fills_a_database_and_an_interrupted_import_refuses_another_source() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    let section = format!("[storage.postgres]\n{}\n[admin]", settings(&database));
+    let [right, wrong] = ["right", "wrong"].map(|name| exported(&folder.path().join(name), name));
+    let mut new =
+        Configured::new(&folder.path().join("new"), &[("directory = \"data\"\n", ""), ("[admin]", &section)]);
+    let import_export = |from: &Configured, key_of: &Configured| {
+        let mut command = iris();
+        command.args(["admin", "import", "--from"]).arg(from.file("export"));
+        command.arg("--master-key-file").arg(key_of.file("master.key"));
+        run(command.arg("--config").arg(new.file("iris.toml")))
+    };
+    let (code, _, error) = import_export(&right, &wrong);
+    assert!(code == Some(1) && error.contains("the master key of the exported server"), "{error}");
+    assert_eq!(new.doctor().0, Some(0));
+    database.query("ALTER TABLE iris.register ADD CONSTRAINT broken CHECK (key NOT LIKE 'vnode/%')");
+    assert_eq!(import_export(&right, &right).0, Some(1));
+    database.query("ALTER TABLE iris.register DROP CONSTRAINT broken");
+    for (code, _, error) in [import_export(&wrong, &wrong), import(&wrong, &new)] {
+        assert!(code == Some(1) && error.contains("give the same --from as before"), "{error}");
+    }
+    let (code, said, error) = import_export(&right, &right);
+    assert!(code == Some(0) && said.contains("(0 runs were new)"), "{said}{error}");
+    new.start();
+    assert_eq!(new.chat("bob", "b").texts(), ["right"]);
+    assert_eq!(new.stop(), Some(0));
+}

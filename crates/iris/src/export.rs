@@ -1,0 +1,148 @@
+//! `iris admin export`: writes all data of a stopped server to one file, from which `iris admin import` fills any engine.
+//!
+//! The file is written as `FILE.partial`, and gets its name only after it was read again and compared. An interrupted
+//! export keeps the runs that are complete.
+
+pub(crate) mod contents;
+pub(crate) mod file;
+
+use std::fs::{self, File};
+use std::path::Path;
+
+use anyhow::{Context, Result, bail, ensure};
+use iris_console::print_line;
+use iris_store::NewRun;
+use iris_store::keys::MasterKey;
+use iris_types::RunName;
+
+use self::contents::{Contents, StoppedServer};
+use self::file::{Export, Writer};
+use crate::cli::ServerSelection;
+use crate::storage::master_key;
+
+/// Runs `iris admin export`.
+pub(crate) fn run(server: &ServerSelection, to: &Path) -> Result<()> {
+    if to.exists() {
+        bail!("{} exists, and an export replaces nothing\n  give another --to", to.display());
+    }
+    let config = server.configuration()?;
+    let source = StoppedServer::open(&config, "the server", "--config")?;
+    let written = write(&source.contents, &|name| source.read_run(name), &master_key(&config.storage)?, to)?;
+    let (Contents { origin, runs, .. }, mib) = (&source.contents, fs::metadata(to)?.len().div_ceil(1 << 20));
+    print_line!(
+        "exported {} vnodes with {} runs, {mib} MiB ({written} runs were new); everything was read again and compared.\n\
+         An import needs this server's master key.",
+        origin.vnodes,
+        runs.len()
+    );
+    Ok(())
+}
+
+/// Writes and verifies the file `to`. Returns the number of runs that no earlier attempt had written.
+fn write(
+    contents: &Contents,
+    read_run: &dyn Fn(RunName) -> Result<NewRun>,
+    master: &MasterKey,
+    to: &Path,
+) -> Result<usize> {
+    let to = std::path::absolute(to)?;
+    let mut partial = to.clone().into_os_string();
+    partial.push(".partial");
+    let partial = Path::new(&partial);
+    let mut writer = Writer::open(partial, contents.origin, master)?;
+    let missing: Vec<RunName> = contents.runs.iter().copied().filter(|name| !writer.has_run(*name)).collect();
+    missing.iter().try_for_each(|name| writer.add_run(&read_run(*name)?))?;
+    writer.finish(contents)?;
+    let differs =
+        || format!("{} differs from the server's data\n  remove it, and export again", partial.display());
+    let export = Export::open(partial, master)?;
+    ensure!(export.contents == *contents, differs());
+    for name in &contents.runs {
+        let (read, run) = (export.read_run(*name)?, read_run(*name)?);
+        ensure!((read.vnode, read.blocks) == (run.vnode, run.blocks), differs());
+    }
+    let rename =
+        || fs::rename(partial, &to).and_then(|()| File::open(to.parent().unwrap_or(&to))?.sync_all());
+    rename().with_context(|| format!("cannot write {}", to.display()))?;
+    Ok(missing.len())
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use iris_types::VnodeId;
+    use iris_worker::{ClusterId, Generation};
+
+    use super::contents::Origin;
+    use super::*;
+
+    fn master() -> MasterKey {
+        MasterKey::new([7; 32])
+    }
+
+    fn contents(cluster: u8, runs: &[u8]) -> Contents {
+        Contents {
+            origin: Origin { cluster: ClusterId([cluster; 8]), generation: Generation(0), vnodes: 4 },
+            runs: runs.iter().map(|id| RunName([*id; 16])).collect(),
+            registers: [("cell".to_owned(), "value".into())].into(),
+        }
+    }
+
+    #[allow(clippy::unnecessary_wraps, reason = "it stands for a function that can fail")]
+    fn read_run(name: RunName) -> Result<NewRun> {
+        Ok(NewRun { vnode: VnodeId(3), name, blocks: vec!["secret".into(), name.0.to_vec().into()] })
+    }
+
+    /// Returns the bytes of an export of two runs.
+    fn exported(folder: &Path) -> Vec<u8> {
+        write(&contents(1, &[1, 2]), &read_run, &master(), &folder.join("whole")).unwrap();
+        fs::read(folder.join("whole")).unwrap()
+    }
+
+    #[test]
+    fn export_that_is_changed_or_cut_anywhere_is_refused() {
+        let folder = tempfile::tempdir().unwrap();
+        let (bytes, path) = (exported(folder.path()), folder.path().join("changed"));
+        let opens = |bytes: &[u8], master: &MasterKey| {
+            fs::write(&path, bytes).unwrap();
+            Export::open(&path, master).is_ok()
+        };
+        assert!(opens(&bytes, &master()) && !bytes.windows(6).any(|part| part == b"secret"));
+        assert!(!opens(&bytes, &MasterKey::new([8; 32])) && !opens(&[&bytes[..], &[0]].concat(), &master()));
+        for at in 0..bytes.len() {
+            let mut changed = bytes.clone();
+            changed[at] ^= 1;
+            assert!(!opens(&changed, &master()) && !opens(&bytes[..at], &master()), "byte {at}");
+        }
+    }
+
+    #[test]
+    fn interrupted_export_keeps_its_whole_runs_even_if_the_server_has_merged_others() {
+        let folder = tempfile::tempdir().unwrap();
+        let (bytes, path) = (exported(folder.path()), folder.path().join("again"));
+        let (later, mut written) = (contents(1, &[2, 3]), Vec::new());
+        for length in (0..=bytes.len()).step_by(13) {
+            fs::write(folder.path().join("again.partial"), &bytes[..length]).unwrap();
+            written.push(write(&later, &read_run, &master(), &path).unwrap());
+            assert_eq!(Export::open(&path, &master()).unwrap().contents, later);
+        }
+        written.dedup();
+        assert_eq!(written, [2, 1]);
+    }
+
+    #[test]
+    fn interrupted_export_of_another_server_is_left_alone() {
+        let folder = tempfile::tempdir().unwrap();
+        let (bytes, partial) = (exported(folder.path()), folder.path().join("other.partial"));
+        for (cluster, master, found) in
+            [(2, master(), &bytes[..]), (1, MasterKey::new([8; 32]), &bytes[..]), (1, master(), b"notes")]
+        {
+            fs::write(&partial, found).unwrap();
+            assert!(
+                write(&contents(cluster, &[1]), &read_run, &master, &folder.path().join("other")).is_err()
+            );
+            assert_eq!(fs::read(&partial).unwrap(), found);
+        }
+    }
+}

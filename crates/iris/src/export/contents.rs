@@ -1,0 +1,104 @@
+//! The data that an export or an import copies, and how they are read from a stopped server.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use anyhow::{Context, Result, bail};
+use bytes::Bytes;
+use iris_store::NewRun;
+use iris_types::RunName;
+use iris_worker::{Cell, ClusterId, CopiedVnode, Generation, read_run, vnodes_without_logs};
+
+use crate::backup::has_revocations_to_repeat;
+use crate::config::Config;
+use crate::server;
+use crate::storage::{Storage, import_mark};
+
+/// Identity of a server's data. An interrupted copy is continued only with data of the same origin.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Origin {
+    pub(crate) cluster: ClusterId,
+    pub(crate) generation: Generation,
+    pub(crate) vnodes: u32,
+}
+
+/// All data of a server except the blocks of its runs, which are read one run at a time.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Contents {
+    pub(crate) origin: Origin,
+    pub(crate) runs: BTreeSet<RunName>,
+    /// Value of each register. The directory entries among them name no owner.
+    pub(crate) registers: BTreeMap<String, Bytes>,
+}
+
+/// The open store of a stopped server whose logs are not needed. It is closed when this value is dropped.
+pub(crate) struct StoppedServer {
+    storage: Storage,
+    /// All vnodes, and for each run the indexes of its vnode and of the run in that vnode.
+    vnodes: Vec<CopiedVnode>,
+    places: BTreeMap<RunName, (usize, usize)>,
+    pub(crate) contents: Contents,
+}
+
+impl fmt::Display for Origin {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cluster {}, generation {}", self.cluster, self.generation)
+    }
+}
+
+impl StoppedServer {
+    /// Opens the store of a server, and flushes its logs to runs. Errors call the server `name`, and say that `option`
+    /// has chosen it.
+    pub(crate) fn open(config: &Config, name: &str, option: &str) -> Result<Self> {
+        let no_data =
+            format!("{name} has no data\n  check {option}, and the section [storage] of that configuration");
+        // Opening a store and flushing it would create what is missing, so each step is checked before the next.
+        if !Storage::exists(&config.storage).with_context(|| format!("cannot read the data of {name}"))? {
+            bail!(no_data);
+        }
+        let storage = Storage::open(&config.storage)
+            .with_context(|| format!("cannot read the data of {name}: stop it first"))?;
+        let engine = storage.engine();
+        if engine.registers.scan("vnode/")?.is_empty() {
+            bail!(no_data);
+        }
+        // After this everything is in runs, also if the server was killed.
+        server::flush(config, &storage).with_context(|| format!("cannot start with the data of {name}"))?;
+        // A server on a database would never repeat them.
+        if has_revocations_to_repeat(&engine)? {
+            bail!(
+                "{name} cannot repeat revocations that its restore has undone\n  repair it (`iris doctor --verify` says \
+                 how), or lift what `iris admin isolated` lists, and repeat this command"
+            );
+        }
+        let (vnodes, mut places) = (vnodes_without_logs(&engine)?, BTreeMap::new());
+        for (vnode, one) in vnodes.iter().enumerate() {
+            places.extend(one.runs.iter().enumerate().map(|(index, run)| (run.name, (vnode, index))));
+        }
+        let Some(cell) = Cell::read(&engine)?.filter(|_| !places.is_empty()) else { bail!(no_data) };
+        let mut registers = BTreeMap::new();
+        for key in storage.registers()?.into_iter().filter(|key| key != import_mark::REGISTER) {
+            let value =
+                engine.registers.read(&key)?.with_context(|| format!("the register {key} is gone"))?;
+            registers.insert(key, value.bytes);
+        }
+        registers.extend(vnodes.iter().map(|one| (one.key.clone(), one.entry.clone())));
+        let origin = Origin { cluster: cell.cluster, generation: cell.generation, vnodes: cell.vnodes.get() };
+        let contents = Contents { origin, runs: places.keys().copied().collect(), registers };
+        Ok(Self { storage, vnodes, places, contents })
+    }
+
+    /// Reads all blocks of one of the runs in `contents`.
+    pub(crate) fn read_run(&self, name: RunName) -> Result<NewRun> {
+        let (vnode, index) =
+            *self.places.get(&name).with_context(|| format!("no vnode has the run {name}"))?;
+        let vnode = &self.vnodes[vnode];
+        Ok(read_run(&self.storage.engine(), vnode.vnode, vnode.runs[index])?)
+    }
+}
+
+impl Drop for StoppedServer {
+    fn drop(&mut self) {
+        self.storage.close();
+    }
+}
