@@ -160,7 +160,8 @@ impl Peers {
         }
         let served = |status| member(status, self.own).map_or(0, |own| own.record.vnodes.len());
         if served(before) != served(now) {
-            tracing::info!("this core serves {} of {} vnodes", served(now), now.owners.len());
+            let name = member(now, self.own).map_or("this core", |own| &own.record.name);
+            tracing::info!("{name} serves {} of {} vnodes", served(now), now.owners.len());
             self.warning.clear();
         }
     }

@@ -209,7 +209,7 @@ pub(crate) enum Admin {
         /// Number of the vnode, as `iris admin status --vnodes` shows it
         #[arg(long)]
         vnode: u16,
-        /// Name of the core
+        /// Name of the core, or of one of its further workers, like `core-1/2`
         #[arg(long, required_unless_present = "undo")]
         to: Option<String>,
         /// Let the cluster choose the vnode's core again

@@ -21,7 +21,8 @@ pub(crate) struct Health {
     pub(crate) credentials: Arc<Credentials>,
     /// Links of this process's edge to the cores of a cluster. `None` without an edge or outside a cluster.
     pub(crate) links: Option<Arc<EdgeLinks>>,
-    pub(crate) core: Option<Arc<Core>>,
+    /// The parts of this process's core. An edge has none.
+    pub(crate) cores: Vec<Arc<Core>>,
     pub(crate) statistics: Arc<dyn Fn() -> serde_json::Value + Send + Sync>,
 }
 
@@ -36,7 +37,7 @@ pub(crate) fn router(health: Health) -> Router {
 async fn ready(State(health): State<Health>) -> impl IntoResponse {
     let links = health.links.as_ref().map(|links| links.status());
     let is_in_doubt =
-        health.core.as_ref().and_then(|core| core.cluster()).is_some_and(|cluster| cluster.is_in_doubt);
+        health.cores.iter().filter_map(|core| core.cluster()).any(|cluster| cluster.is_in_doubt);
     let (code, text) = match health.status.phase() {
         Phase::Serving if is_in_doubt => {
             (StatusCode::SERVICE_UNAVAILABLE, "waiting: this core cannot write its heartbeats\n")
@@ -44,7 +45,7 @@ async fn ready(State(health): State<Health>) -> impl IntoResponse {
         Phase::Serving | Phase::ReadOnly if links.is_some_and(|links| links.vnodes_with_owner == 0) => {
             (StatusCode::SERVICE_UNAVAILABLE, "waiting: no core serves this edge\n")
         }
-        Phase::Starting if health.core.is_none() => {
+        Phase::Starting if health.cores.is_empty() => {
             (StatusCode::SERVICE_UNAVAILABLE, "starting: no core has answered\n")
         }
         Phase::Serving => (StatusCode::OK, "ready\n"),

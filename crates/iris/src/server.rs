@@ -2,6 +2,7 @@
 
 mod cluster;
 mod edge;
+mod parts;
 mod signals;
 
 use std::fmt::Debug;
@@ -20,6 +21,7 @@ use iris_worker::{Rate, StopReason, WorkerLimits};
 use tokio::sync::mpsc;
 
 use self::cluster::{ClusterNode, Links};
+use self::parts::{Parts, report_together};
 use self::signals::{Signal, Signals};
 use crate::admin_socket::AdminSocket;
 use crate::backup::{Recorder, has_revocations_to_repeat, repeat_revocations};
@@ -63,7 +65,7 @@ impl Serving {
             address: edge.map(Edge::local_address),
             https_address: config.web_address().and_then(|_| web_addresses.next()),
             http_address: web_addresses.next(),
-            cluster_address: links.listener.as_ref().map(|(_, address)| address.clone()),
+            cluster_address: links.listeners.first().map(|(_, address)| address.clone()),
             admin_address,
         }
     }
@@ -104,22 +106,23 @@ async fn serve(
     // A restore writes files only, and an import has repeated its revocations before it copies them.
     finish_restore(config, storage.as_ref().filter(|storage| storage.local().is_some())).await?;
     // In a cluster, the edge reaches the core of its own process like any other.
-    let direct = if node.is_none() { queues() } else { Vec::new() };
+    let direct: Vec<_> = if node.is_none() { queues() } else { Vec::new() };
     let running = storage
         .as_ref()
-        .map(|storage| start_core(config, storage, (direct, node.as_ref()), reports))
+        .map(|storage| start_core(config, storage, (&direct, node.as_ref()), reports))
         .transpose()?;
-    let core = running.as_ref().map(|running| &running.0);
+    let core = running.as_ref().map(|running| &running.first);
+    let parts = running.as_ref().map_or(&[][..], |running| &running.all);
     let recorder = Recorder::start(core.zip(storage.as_ref()))?;
-    let mut links = node.map(|node| node.link(core, queues())).transpose()?.unwrap_or_default();
+    let mut links = node.map(|node| node.link(parts, queues())).transpose()?.unwrap_or_default();
 
     let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
     let health = Health {
         status: Arc::clone(&status),
         credentials: Arc::clone(&credentials),
         links: links.edge.clone(),
-        core: core.cloned(),
-        statistics: crate::stats::source(data, &edge, links.edge.clone()),
+        cores: parts.to_vec(),
+        statistics: crate::stats::source((parts, storage.as_ref()), &edge, links.edge.clone()),
     };
     let admin_address = serve_operators(config, health, data, &recorder).await?;
     drop(turn);
@@ -143,7 +146,7 @@ async fn serve(
     log_start(&addresses);
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge)).await?;
     status.enter(Phase::Draining);
-    drain((edge, core, &mut links), &mut reported).await;
+    drain((edge, parts, &mut links), &mut reported).await;
     recorder.wait().await.inspect(|warning| tracing::error!("{warning}"));
     drop(maintenance);
     drop(running);
@@ -208,7 +211,7 @@ fn failure_handler(reports: mpsc::Sender<CoreEvent>) -> FailureHandler {
 pub(crate) fn try_start(config: &Config) -> Result<()> {
     let storage = Storage::open(&config.storage)?;
     let (reports, mut reported) = mpsc::channel(64);
-    let _core = start_core(config, &storage, (Vec::new(), None), reports)?;
+    let _core = start_core(config, &storage, (&[], None), reports)?;
     match reported.blocking_recv() {
         Some(CoreEvent::Ready) => Ok(()),
         Some(CoreEvent::Stopped(reason)) => bail!("{reason}"),
@@ -225,10 +228,10 @@ pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(finish_restore(config, Some(storage)))?;
     let (reports, mut reported) = mpsc::channel(64);
-    let core = start_core(config, storage, (Vec::new(), None), reports)?;
+    let core = start_core(config, storage, (&[], None), reports)?;
     loop {
         match reported.blocking_recv() {
-            Some(CoreEvent::Ready) => core.0.drain(),
+            Some(CoreEvent::Ready) => core.first.drain(),
             Some(CoreEvent::Drained) => return Ok(()),
             Some(CoreEvent::Restarted { .. }) => {}
             Some(CoreEvent::Stopped(reason)) => bail!("{reason}"),
@@ -245,9 +248,9 @@ async fn finish_restore(config: &Config, storage: Option<&Storage>) -> Result<()
         return Ok(());
     }
     let (reports, mut reported) = mpsc::channel(64);
-    let core = start_core(config, storage, (Vec::new(), None), reports)?;
+    let core = start_core(config, storage, (&[], None), reports)?;
     match reported.recv().await {
-        Some(CoreEvent::Ready) => repeat_revocations(&storage.engine(), &core.0).await,
+        Some(CoreEvent::Ready) => repeat_revocations(&storage.engine(), &core.first).await,
         Some(CoreEvent::Stopped(reason)) => bail!("{reason}\n  {HOW_TO_START}"),
         Some(CoreEvent::Drained | CoreEvent::Restarted { .. }) | None => bail!("the core ended at its start"),
     }
@@ -342,20 +345,20 @@ fn fail(reason: &StopReason) -> ! {
 /// Stops the server cleanly: tells clients to reconnect later, then commits and flushes. Ends the process if that takes
 /// too long, which is safe because acknowledged messages are already durable.
 async fn drain(
-    (edge, core, links): (Option<&Edge>, Option<&Arc<Core>>, &mut Links),
+    (edge, parts, links): (Option<&Edge>, &[Arc<Core>], &mut Links),
     reported: &mut mpsc::Receiver<CoreEvent>,
 ) {
     let work = async {
         if let Some(edge) = edge {
             edge::drain(edge).await;
         }
-        let Some(core) = core else { return }; // An edge has nothing to flush.
+        let Some(core) = parts.first() else { return }; // An edge has nothing to flush.
         // A draining core would refuse requests. Without their links, other edges hold them, and keep their clients. A
         // member needs its links, because it serves each vnode until it has released it.
         if core.cluster().is_none() {
-            drop(links.listener.take());
+            links.listeners.clear();
         }
-        core.drain();
+        parts.iter().for_each(|part| part.drain());
         while let Some(event) = reported.recv().await {
             match event {
                 CoreEvent::Drained => return,
@@ -374,48 +377,56 @@ async fn drain(
 fn start_core(
     config: &Config,
     storage: &Storage,
-    (edges, node): (Vec<Arc<dyn EdgeLink>>, Option<&ClusterNode>),
+    (edges, node): (&[Arc<dyn EdgeLink>], Option<&ClusterNode>),
     reports: mpsc::Sender<CoreEvent>,
-) -> Result<StopOnDrop> {
+) -> Result<Parts> {
     let worker = &config.worker;
     let cell = storage.cell(worker)?;
     tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
-    let seeds = (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?;
     node.inspect(|node| node.set_cluster(cell.cluster));
-    let member = node.map(|node| node.member(config, storage)).transpose()?.flatten();
-    let log_tail_bytes_max = if member.is_some() { MEMBER_LOG_TAIL_BYTES_MAX } else { u64::MAX };
-    let core = Core::start(CoreConfig {
-        vnodes: cell.vnodes,
-        workers: worker.workers,
-        limits: WorkerLimits {
-            flush_bytes: worker.flush_bytes,
-            flush_interval_ms: worker.flush_interval_ms,
-            dirty_bytes_max: worker.dirty_bytes,
-            log_tail_bytes_max: worker.log_tail_bytes.min(log_tail_bytes_max),
-            state_cache_bytes: worker.state_cache_bytes,
-            linger_ms: worker.linger_ms,
-            group_members_max: config.limits.group_members,
-            messages: Rate {
-                per_minute: config.limits.messages_per_minute,
-                burst: config.limits.messages_burst,
+    let members = node.map(|node| node.members(config, storage)).transpose()?.unwrap_or_default();
+    let log_tail_bytes_max = if members.is_empty() { u64::MAX } else { MEMBER_LOG_TAIL_BYTES_MAX };
+    let count = members.len().max(1);
+    let report = report_together(count, move |event| {
+        if let CoreEvent::Restarted { worker, reason, restarted } = &event {
+            return log_restart(*worker, reason, *restarted);
+        }
+        // The channel cannot be full, because the core sends at most two events and each worker one.
+        let _ = reports.try_send(event);
+    });
+    let start = |member| {
+        anyhow::Ok(Core::start(CoreConfig {
+            vnodes: cell.vnodes,
+            workers: worker.workers,
+            limits: WorkerLimits {
+                flush_bytes: worker.flush_bytes,
+                flush_interval_ms: worker.flush_interval_ms,
+                dirty_bytes_max: worker.dirty_bytes,
+                log_tail_bytes_max: worker.log_tail_bytes.min(log_tail_bytes_max),
+                state_cache_bytes: worker.state_cache_bytes,
+                linger_ms: worker.linger_ms,
+                group_members_max: config.limits.group_members,
+                messages: Rate {
+                    per_minute: config.limits.messages_per_minute,
+                    burst: config.limits.messages_burst,
+                },
+                ..WorkerLimits::default()
             },
-            ..WorkerLimits::default()
-        },
-        engine: storage.engine(),
-        block_cache_bytes: worker.block_cache_bytes,
-        seeds,
-        clock: clock_of_the_core(),
-        edges,
-        member,
-        report: Arc::new(move |event| {
-            if let CoreEvent::Restarted { worker, reason, restarted } = &event {
-                return log_restart(*worker, reason, *restarted);
-            }
-            // The channel cannot be full, because the core sends at most two events and each worker one.
-            let _ = reports.try_send(event);
-        }),
-    })?;
-    Ok(StopOnDrop(core))
+            engine: storage.engine(),
+            block_cache_bytes: worker.block_cache_bytes / count,
+            seeds: (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?,
+            clock: clock_of_the_core(),
+            edges: edges.to_vec(),
+            member,
+            report: Arc::clone(&report),
+        })?)
+    };
+    let mut members = members.into_iter();
+    let mut parts = Parts::new(start(members.next())?);
+    for member in members {
+        parts.all.push(start(Some(member))?);
+    }
+    Ok(parts)
 }
 
 /// Logs the restart of a worker: as an error if a defect caused it, otherwise as a warning that the core has lost its
@@ -446,13 +457,4 @@ fn bind_admin_socket(path: &Path) -> Result<tokio::net::UnixListener> {
         .with_context(|| format!("cannot listen at {} (admin.socket)", path.display()))?;
     listener.set_nonblocking(true)?;
     Ok(tokio::net::UnixListener::from_std(listener)?)
-}
-
-/// Stops the core's threads when it is dropped, also after an error.
-struct StopOnDrop(Arc<Core>);
-
-impl Drop for StopOnDrop {
-    fn drop(&mut self) {
-        self.0.stop();
-    }
 }

@@ -14,15 +14,16 @@ use iris_store_local::LocalEngine;
 /// Returns a function for the page `/stats`. At each call it returns the current values of all counters. A section is
 /// `null` if this process lacks that part of the server, and `store` is `null` if the data are in a database.
 pub(crate) fn source(
-    core: Option<(&Arc<Core>, &Storage)>,
+    (parts, storage): (&[Arc<Core>], Option<&Storage>),
     edge: &Arc<OnceLock<Edge>>,
     links: Option<Arc<EdgeLinks>>,
 ) -> Arc<dyn Fn() -> Value + Send + Sync> {
-    let local = core.and_then(|(_, storage)| storage.local().cloned());
-    let (core, edge) = (core.map(|(core, _)| Arc::clone(core)), Arc::clone(edge));
+    let local = storage.and_then(|storage| storage.local().cloned());
+    let (parts, edge) = (parts.to_vec(), Arc::clone(edge));
     Arc::new(move || {
+        let workers: Vec<Statistics> = parts.iter().flat_map(|part| part.statistics()).collect();
         json!({
-            "worker": core.as_ref().map(|core| worker(&sum(&core.statistics()))),
+            "worker": (!workers.is_empty()).then(|| worker(&sum(&workers))),
             "edge": edge.get().map(|edge| edge_figures(&edge.statistics())),
             "store": local.as_ref().map(store_figures),
             "links": links.as_ref().map(|links| link_figures(links.status())),

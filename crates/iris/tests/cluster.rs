@@ -24,10 +24,10 @@ struct Ring {
 }
 
 impl Ring {
-    fn start(directory: &Path) -> Self {
+    fn start(directory: &Path, cores: u8, workers: u8) -> Self {
         let server = DevServer::new(directory)
-            .with(&["--cluster", "3"])
-            .overridden("[worker]\nvnodes = 32\n")
+            .with(&["--cluster", &cores.to_string()])
+            .overridden(&format!("[worker]\nvnodes = 32\nworkers = {workers}\n"))
             .started();
         let chats = USERS.iter().map(|user| server.chat_in("2", user, "phone")).collect();
         Self { server, chats, sent: 0 }
@@ -96,7 +96,7 @@ impl Ring {
 #[test]
 fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
     let folder = tempfile::tempdir().unwrap();
-    let mut ring = Ring::start(&folder.path().join("dev"));
+    let mut ring = Ring::start(&folder.path().join("dev"), 3, 1);
     ring.chat_through(|ring| {
         let status = ring.documented("status --until-settled");
         assert!(
@@ -143,6 +143,38 @@ fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
         assert_eq!(ring.chats[chat].wait_for("error")["name"], "device_revoked");
     }
     assert_eq!(ring.server.stop(), Some(0));
+}
+
+#[test]
+fn vnodes_move_between_workers_of_one_process_and_one_that_loses_its_log_starts_anew() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut ring = Ring::start(&folder.path().join("dev"), 1, 3);
+    let file = |ring: &Ring, name: &str| {
+        std::fs::read_to_string(ring.server.directory().join("cluster/core-1").join(name)).unwrap()
+    };
+    let process = file(&ring, "pid");
+    ring.chat_through(|ring| drop(ring.documented("status --until-settled")));
+    let names = ["core-1", "core-1/2", "core-1/3"];
+    assert!(names.iter().all(|name| ring.owners().contains(&(*name).into())), "{:?}", ring.owners());
+    ring.chat_through(|ring| {
+        for worker in names {
+            ring.admin(&format!("move --vnode 17 --to {worker}")).unwrap();
+            assert_eq!(ring.owners()[17], worker);
+        }
+    });
+    // The busiest worker has users, so it finds the seal with their next messages.
+    ring.chat_through(|ring| {
+        let busiest = "SELECT log FROM iris.log WHERE NOT sealed ORDER BY position DESC LIMIT 1";
+        let seal = format!("UPDATE iris.log SET sealed = true WHERE log = ({busiest})");
+        assert_eq!(query_at(&ring.server.directory().join("cluster/db-1"), &seal), "UPDATE 1");
+    });
+    assert_eq!(file(&ring, "log").matches("joins the cluster again").count(), 1, "{}", file(&ring, "log"));
+    assert_eq!(file(&ring, "pid"), process);
+    assert!(ring.admin("drain core-1").unwrap_err().contains("no other core could take"));
+    ring.chat_through(|ring| drop(ring.admin("drain core-1/2").unwrap()));
+    assert!(!ring.owners().contains(&"core-1/2".into()));
+    assert_eq!(ring.server.stop(), Some(0));
+    assert!(file(&ring, "log").trim_end().ends_with("stopped"), "{}", file(&ring, "log"));
 }
 
 #[test]

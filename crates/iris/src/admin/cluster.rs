@@ -103,9 +103,10 @@ pub(crate) fn move_vnode(server: &ServerSelection, vnode: u16, to: Option<&str>)
 pub(crate) fn drain(server: &ServerSelection, core: &str, undo: bool) -> Result<()> {
     let text =
         ask(&server.socket()?, &AdminRequest::Plan(PlanChange::Drain { core: core.to_owned(), on: !undo }))?;
-    let is_elsewhere = |one: &VnodeReport| one.owner.as_ref().is_some_and(|owner| owner != core);
-    let is_drained =
-        |report: &Report| report.cores.iter().any(|one| one.name == core && one.state == "drained");
+    let is_elsewhere = |one: &VnodeReport| one.owner.as_ref().is_some_and(|owner| !is_part_of(owner, core));
+    let is_drained = |report: &Report| {
+        report.cores.iter().any(|one| is_part_of(&one.name, core) && one.state == "drained")
+    };
     wait(server, |report| if undo { !is_drained(report) } else { report.vnodes.iter().all(is_elsewhere) })?;
     print_line!("{text}");
     Ok(())
@@ -171,15 +172,18 @@ impl PlanChange {
                 )
             }
             Self::Drain { core, on: false } => {
-                let index = member(cluster, &core)?.index;
-                (Box::new(move |plan| _ = plan.drained.remove(&index)), format!("{core} takes vnodes again"))
+                let workers = workers_of(cluster, &core)?;
+                (
+                    Box::new(move |plan| plan.drained.retain(|index| !workers.contains(index))),
+                    format!("{core} takes vnodes again"),
+                )
             }
             Self::Drain { core, on: true } => {
-                let index: WorkerIndex = member(cluster, &core)?.index;
-                if !cluster.members.iter().any(|other| other.index != index && active(other)) {
+                let workers = workers_of(cluster, &core)?;
+                if !cluster.members.iter().any(|other| !workers.contains(&other.index) && active(other)) {
                     bail!("no other core could take the vnodes of {core}: start one first");
                 }
-                (Box::new(move |plan| _ = plan.drained.insert(index)), format!("{core} is drained"))
+                (Box::new(move |plan| plan.drained.extend(&workers)), format!("{core} is drained"))
             }
         };
         #[allow(clippy::disallowed_methods, reason = "the call waits for the database, and ends by itself")]
@@ -194,6 +198,17 @@ fn member<'a>(cluster: &'a ClusterStatus, name: &str) -> Result<&'a MemberStatus
         let names: Vec<&str> = cluster.members.iter().map(|member| member.record.name.as_str()).collect();
         format!("no core is called {name}; the cluster has {}", names.join(", "))
     })
+}
+
+/// Returns `true` if `member` is `name`, or a further worker of the core `name`, like `core-1/2`.
+fn is_part_of(member: &str, name: &str) -> bool {
+    member.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// Returns the numbers of all workers of the core `name`, or that of the one worker with this name.
+fn workers_of(cluster: &ClusterStatus, name: &str) -> Result<Vec<WorkerIndex>> {
+    member(cluster, name)?;
+    Ok(cluster.members.iter().filter(|one| is_part_of(&one.record.name, name)).map(|one| one.index).collect())
 }
 
 impl Report {

@@ -6,13 +6,17 @@ use std::path::PathBuf;
 use anyhow::{Result, bail};
 use iris_peer::{NodeNames, NodeRole};
 use iris_store_postgres::Lease;
-use iris_types::limits::{CORES_MAX, MEMBER_WEIGHT_MAX};
+use iris_types::limits::{CORES_MAX, DATABASE_WRITERS_MAX, MEMBER_WEIGHT_MAX};
 use serde::Deserialize;
 
 use super::Config;
 
 /// Rule for the name of a node, for error messages.
 pub(crate) const NODE_NAME_RULE: &str = "up to 63 small letters, digits and hyphens, like core-1";
+
+/// Number of connections to the database with which a member writes at the same time: for its log, two for flushes, for
+/// heartbeats, merges and isolations. With more workers than the pool has room for, heartbeats would wait behind flushes.
+const CONNECTIONS_PER_WORKER: usize = 6; // layout
 
 /// The parts of a server that one process runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
@@ -109,6 +113,7 @@ impl Config {
     /// # Errors
     /// A section or key is missing that the role needs.
     pub(crate) fn with_role(mut self, role: Role) -> Result<Self> {
+        let workers_max = DATABASE_WRITERS_MAX / CONNECTIONS_PER_WORKER;
         match &self.cluster {
             None if role == Role::All => {}
             None => {
@@ -126,9 +131,13 @@ impl Config {
             Some(cluster) if role == Role::Edge && cluster.cores.is_empty() => {
                 bail!("an edge needs `cores` in [cluster]: the address of at least one core")
             }
-            Some(_) if role.has_core() && self.storage.postgres.is_some() && self.worker.workers != 1 => {
+            Some(_)
+                if role.has_core()
+                    && self.storage.postgres.is_some()
+                    && usize::from(self.worker.workers) > workers_max =>
+            {
                 bail!(
-                    "a core on PostgreSQL has one worker: remove `workers` from [worker], and start more cores instead"
+                    "a core on PostgreSQL has at most {workers_max} workers: lower `workers` in [worker], and start more cores"
                 )
             }
             Some(_) => self.storage.postgres.iter_mut().for_each(|postgres| postgres.lease = Lease::Shared),

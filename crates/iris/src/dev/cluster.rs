@@ -32,6 +32,8 @@ const PAUSE: Duration = Duration::from_millis(500);
 const LOOKS_UNTIL_RESTART: u32 = 30;
 /// Node name of the `iris dev` process, which is the edge of the development cluster.
 const EDGE: &str = "edge";
+/// Number of attempts to find consecutive ports that are all free.
+const PORT_ATTEMPTS: u32 = 100;
 
 /// The cores and databases of a development cluster. They are stopped when this value is dropped.
 pub(super) struct DevCluster {
@@ -76,9 +78,9 @@ impl DevCluster {
         let names: Vec<String> = (1..=cores).map(|number| format!("core-{number}")).collect();
         // Each core keeps its port, so that the edge finds the cluster again even if all of them are killed.
         let sockets =
-            names.iter().map(|_| TcpListener::bind("127.0.0.1:0")).collect::<Result<Vec<_>, _>>()?;
+            names.iter().map(|_| reserve_ports(config.worker.workers)).collect::<Result<Vec<_>, _>>()?;
         let addresses: Vec<String> =
-            sockets.iter().map(|one| Ok(one.local_addr()?.to_string())).collect::<Result<_>>()?;
+            sockets.iter().map(|one| Ok(one[0].local_addr()?.to_string())).collect::<Result<_>>()?;
         let mut overrides: Table =
             overrides.map(fs::read_to_string).transpose()?.unwrap_or_default().parse()?;
         let worker = overrides.remove("worker").unwrap_or_else(|| Table::new().into());
@@ -129,6 +131,17 @@ impl Drop for DevCluster {
     }
 }
 
+/// Opens sockets on `count` consecutive ports, one for each worker of a core, and at least one.
+fn reserve_ports(count: u16) -> Result<Vec<TcpListener>> {
+    let attempt = || {
+        let first = TcpListener::bind("127.0.0.1:0")?;
+        let port = first.local_addr()?.port();
+        let others = (1..count).map(|worker| TcpListener::bind(("127.0.0.1", port.saturating_add(worker))));
+        [Ok(first)].into_iter().chain(others).collect::<std::io::Result<Vec<_>>>()
+    };
+    (0..PORT_ATTEMPTS).find_map(|_| attempt().ok()).context("this machine has no free ports for the cores")
+}
+
 /// Returns the paths of three files: the CA certificate, the certificate of `node`, and its private key.
 fn node_files(files: &DevFiles, node: &str) -> [PathBuf; 3] {
     let names = ["ca.pem".to_owned(), format!("nodes/{node}.pem"), format!("nodes/{node}.key")];
@@ -175,7 +188,7 @@ fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Conf
 impl Supervisor {
     /// Starts the databases and the cores, and waits until the cores have joined the cluster. Each of `sockets`
     /// reserves the port of a core until that core starts.
-    fn start(files: DevFiles, names: &[String], sockets: Vec<TcpListener>) -> Result<Self> {
+    fn start(files: DevFiles, names: &[String], sockets: Vec<Vec<TcpListener>>) -> Result<Self> {
         let (iris, certs) = (std::env::current_exe()?, directory(&files).join("certs"));
         if certs.exists() {
             fs::remove_dir_all(&certs)?;

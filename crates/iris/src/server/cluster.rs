@@ -1,6 +1,9 @@
 //! The connections of this process to the other nodes of its cluster.
+//!
+//! Each worker of a core on PostgreSQL is a member of the cluster, with a name, a listener and links of its own. So a
+//! vnode moves between two workers of one process exactly as between two machines.
 
-use std::net::TcpListener;
+use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, OnceLock, Weak};
 
 use anyhow::{Context, Result};
@@ -11,35 +14,43 @@ use iris_server_files::random;
 use iris_types::limits::HEARTBEAT_MS;
 use iris_worker::{ClusterId, MemberConfig, member_index};
 
-use crate::config::Config;
+use crate::config::{Cluster, Config};
 use crate::credentials::Credentials;
 use crate::storage::Storage;
 
 /// This process as a node of a cluster, before its core and its edge have started.
 pub(super) struct ClusterNode {
     node: Node,
-    /// Socket at which a core listens for other nodes, and the address at which they reach it. `None` for an edge.
-    socket: Option<(TcpListener, String)>,
-    /// Addresses of the cores from `cores` in `[cluster]`, which the edge contacts first.
+    /// One endpoint for each worker of a member, one for a core on files, and none for an edge.
+    endpoints: Vec<Endpoint>,
+    /// Addresses of the cores in the configuration.
     cores: Vec<String>,
-    /// The core of this process, set once it has started. It is notified when another core refuses a connection.
+}
+
+/// A socket at which other nodes reach a worker of this process, or all workers of a core on files.
+struct Endpoint {
+    /// This node with a process id for this endpoint alone, because an edge keeps only one link for each id.
+    node: Node,
+    /// Name as a member of the cluster.
+    name: String,
+    socket: TcpListener,
+    /// Address at which other nodes reach `socket`.
+    advertised: String,
+    /// The core behind this endpoint, once it has started.
     core: Arc<OnceLock<Weak<Core>>>,
 }
 
 /// The connections to other nodes. A server without `[cluster]` has none.
 #[derive(Default)]
 pub(super) struct Links {
-    /// Listener on which this process's core accepts other nodes, and the address that it advertises to them. `None`
-    /// without a core, or outside a cluster.
-    pub(super) listener: Option<(CoreListener, String)>,
-    /// Links from this process's edge to all cores, including the core of this process. `None` without an edge, or
-    /// outside a cluster.
+    /// Listeners of this process's core, each with the address at which other nodes reach it.
+    pub(super) listeners: Vec<(CoreListener, String)>,
+    /// Links of this process's edge to all cores, its own included.
     pub(super) edge: Option<Arc<EdgeLinks>>,
 }
 
 impl ClusterNode {
-    /// Prepares this process as a node of a cluster. If it runs a core, binds the socket for other nodes. Returns
-    /// `None` if the configuration has no `[cluster]`.
+    /// Opens the sockets for other nodes. Returns `None` if the configuration has no `[cluster]`.
     pub(super) fn open(
         config: &Config,
         credentials: &Credentials,
@@ -48,15 +59,13 @@ impl ClusterNode {
         let (Some(cluster), Some(identity)) = (&config.cluster, credentials.identity()) else {
             return Ok(None);
         };
-        let bind = |address| {
-            let socket = TcpListener::bind(address)
-                .with_context(|| format!("cannot listen on {address} (cluster.listen)"))?;
-            let advertised = cluster.advertise.clone().unwrap_or(socket.local_addr()?.to_string());
-            anyhow::Ok((socket, advertised))
-        };
-        let socket = cluster.listen.filter(|_| config.role.has_core()).map(bind).transpose()?;
         let node = Node { identity, process: *random::<16>()?, cluster: Arc::default(), clock, on_failure };
-        Ok(Some(Self { node, socket, cores: cluster.cores.clone(), core: Arc::default() }))
+        let count = if config.is_member() { config.worker.workers } else { 1 };
+        let endpoints = match cluster.listen.filter(|_| config.role.has_core()) {
+            Some(listen) => (0..count).map(|worker| Endpoint::open(&node, cluster, listen, worker)).collect(),
+            None => Ok(Vec::new()),
+        }?;
+        Ok(Some(Self { node, endpoints, cores: cluster.cores.clone() }))
     }
 
     /// Records the cluster to which the data of this process's core belong. Nodes of other clusters are refused.
@@ -64,48 +73,72 @@ impl ClusterNode {
         self.node.cluster.get_or_init(|| cluster.0);
     }
 
-    /// Returns the settings with which this process's core joins the cluster. Returns `None` if the process has no
+    /// Returns the settings with which each worker of this process joins the cluster. Returns none if the process has no
     /// core, or if its data are on files, which no other core can share.
-    pub(super) fn member(&self, config: &Config, storage: &Storage) -> Result<Option<Member>> {
-        let (Some(cluster), Some((_, address)), true) = (&config.cluster, &self.socket, config.is_member())
-        else {
-            return Ok(None);
+    pub(super) fn members(&self, config: &Config, storage: &Storage) -> Result<Vec<Member>> {
+        let Some(cluster) = config.cluster.as_ref().filter(|_| config.is_member()) else {
+            return Ok(Vec::new());
         };
-        let index = member_index(&storage.engine(), &cluster.node).context("cannot join the cluster")?;
-        let core = Arc::clone(&self.core);
-        let on_refused = move |address: &str| {
-            core.get().and_then(Weak::upgrade).iter().for_each(|core| core.refused_by(address));
-        };
-        let sender = CoreSender::start(self.node.clone(), Arc::new(on_refused))?;
-        let (name, address) = (cluster.node.clone(), address.clone());
-        let config = MemberConfig { name, address, weight: cluster.weight, heartbeat_ms: HEARTBEAT_MS };
-        Ok(Some(Member {
-            index,
-            config,
-            send: Arc::new(move |address, packet| sender.send(address, packet)),
-        }))
+        self.endpoints.iter().map(|endpoint| endpoint.member(cluster.weight, storage)).collect()
     }
 
-    /// Starts the core's listener for other nodes, and the edge's links to all cores. `inboxes` are the queues of the
-    /// edge's event loops, and empty if the process has no edge.
-    pub(super) fn link(self, core: Option<&Arc<Core>>, inboxes: Vec<Arc<dyn EdgeLink>>) -> Result<Links> {
-        let Self { node, socket, mut cores, core: started } = self;
+    /// Lets other nodes reach `parts`, the parts of this process's core in the order of [`Self::members`], and links the
+    /// edge to all cores. `inboxes` is empty if there is no edge.
+    pub(super) fn link(self, parts: &[Arc<Core>], inboxes: Vec<Arc<dyn EdgeLink>>) -> Result<Links> {
+        let Self { node, endpoints, mut cores } = self;
         let mut links = Links::default();
-        if let Some((core, (socket, advertised))) = core.zip(socket) {
-            started.get_or_init(|| Arc::downgrade(core));
+        for (endpoint, core) in endpoints.into_iter().zip(parts) {
+            endpoint.core.get_or_init(|| Arc::downgrade(core));
             let receiver = Arc::clone(core);
             let config = CoreListenerConfig {
-                node: node.clone(),
+                node: endpoint.node,
                 vnodes: core.vnodes(),
                 core: Arc::clone(core) as _,
                 on_message: Arc::new(move |packet| receiver.receive_packet(packet)),
             };
-            cores.push(advertised.clone());
-            links.listener = Some((CoreListener::start(socket, config)?, advertised));
+            cores.push(endpoint.advertised.clone());
+            links.listeners.push((CoreListener::start(endpoint.socket, config)?, endpoint.advertised));
         }
         if !inboxes.is_empty() {
             links.edge = Some(Arc::new(EdgeLinks::start(node, cores, inboxes)?));
         }
         Ok(links)
     }
+}
+
+impl Endpoint {
+    /// Opens the socket of the worker with this number, counted from 0. `first` is the address of worker 0.
+    fn open(node: &Node, cluster: &Cluster, first: SocketAddr, worker: u16) -> Result<Self> {
+        let listen = SocketAddr::new(first.ip(), port_of(worker, first.port())?);
+        let socket = TcpListener::bind(listen)
+            .with_context(|| format!("cannot listen on {listen} (cluster.listen)"))?;
+        let advertised = match cluster.advertise.as_ref().and_then(|address| address.rsplit_once(':')) {
+            Some((host, port)) => format!("{host}:{}", port_of(worker, port.parse()?)?),
+            None => socket.local_addr()?.to_string(),
+        };
+        let name =
+            if worker == 0 { cluster.node.clone() } else { format!("{}/{}", cluster.node, worker + 1) };
+        let node = Node { process: *random::<16>()?, ..node.clone() };
+        Ok(Self { node, name, socket, advertised, core: Arc::default() })
+    }
+
+    fn member(&self, weight: u8, storage: &Storage) -> Result<Member> {
+        let index = member_index(&storage.engine(), &self.name).context("cannot join the cluster")?;
+        let core = Arc::clone(&self.core);
+        let on_refused = move |address: &str| {
+            core.get().and_then(Weak::upgrade).iter().for_each(|core| core.refused_by(address));
+        };
+        let sender = CoreSender::start(self.node.clone(), Arc::new(on_refused))?;
+        let (name, address) = (self.name.clone(), self.advertised.clone());
+        let config = MemberConfig { name, address, weight, heartbeat_ms: HEARTBEAT_MS };
+        Ok(Member { index, config, send: Arc::new(move |address, packet| sender.send(address, packet)) })
+    }
+}
+
+/// Returns the port of a worker: the ports of all workers follow that of the first. Port 0 lets the system choose each.
+fn port_of(worker: u16, first: u16) -> Result<u16> {
+    let port = if first == 0 { Some(0) } else { first.checked_add(worker) };
+    port.with_context(|| {
+        format!("each worker needs a port, and {first} in [cluster] leaves too few behind it")
+    })
 }
