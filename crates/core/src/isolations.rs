@@ -1,17 +1,24 @@
 //! The thread that synchronises isolations between the workers and the store. It stores the isolations that this core's
 //! defects have triggered, and regularly passes all stored ones to the workers, including those of other processes.
+//!
+//! It also isolates users with revocations that a restore has undone, until these are in force again. These isolations
+//! are not stored, so no operator can lift them.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
 use iris_store::{Engine, StoreError};
 use iris_types::limits::{ISOLATIONS_MAX, ISOLATIONS_READ_MS};
-use iris_worker::{Isolation, Lift};
+use iris_worker::{Isolation, Lift, Revocation};
 
 use crate::CoreState;
 use crate::event::Event;
 use crate::mailbox::MemorySize;
+
+/// Key prefix of the registers in which a restore stores the revocations made after its backup. A core refuses the
+/// users that they name, until the revocations are repeated and removed from the registers.
+pub const REVOCATIONS_TO_REPEAT: &str = "revocations/";
 
 /// Callback that receives the isolations that were read or lifted, or the error of the store. It is dropped without
 /// being called if the core stops first.
@@ -38,13 +45,24 @@ pub(crate) struct Isolations {
     told: Vec<Isolation>,
     /// Isolations that this core's workers have triggered and that still have to be written to the store.
     new: Vec<Isolation>,
+    /// Isolations of the users whose revocations still have to be repeated. Without them a revoked device could log in
+    /// as soon as its user's damaged rows are readable again.
+    awaiting_revocation: BTreeSet<Isolation>,
 }
 
 impl Isolations {
     /// Reads the stored isolations, and puts them into the workers' mailboxes. So the workers get them before any request.
     pub(crate) fn read(engine: &Engine, shared: &Arc<CoreState>) -> Result<Self, StoreError> {
-        let mut isolations =
-            Self { engine: engine.clone(), shared: Arc::clone(shared), told: Vec::new(), new: Vec::new() };
+        let mut isolations = Self {
+            engine: engine.clone(),
+            shared: Arc::clone(shared),
+            told: Vec::new(),
+            new: Vec::new(),
+            awaiting_revocation: awaiting_revocation(engine)?,
+        };
+        if !isolations.awaiting_revocation.is_empty() {
+            isolations.tell_workers();
+        }
         isolations.exchange()?;
         Ok(isolations)
     }
@@ -92,13 +110,35 @@ impl Isolations {
         for isolation in stored.iter().filter(|isolation| !self.told.contains(isolation)) {
             tracing::warn!("isolated after defects, until `iris admin lift`: {isolation}");
         }
-        if stored != self.told {
-            for mailbox in &self.shared.mailboxes {
-                // The mailbox is closed only if the core stops.
-                let _ = mailbox.push_internal(Event::Isolations(stored.clone()));
-            }
-            self.told = stored;
+        // Only a restore adds revocations to repeat, and no core runs during a restore.
+        let awaiting = if self.awaiting_revocation.is_empty() {
+            BTreeSet::new()
+        } else {
+            awaiting_revocation(&self.engine)?
+        };
+        if stored != self.told || awaiting != self.awaiting_revocation {
+            (self.told, self.awaiting_revocation) = (stored, awaiting);
+            self.tell_workers();
         }
         Ok(())
     }
+
+    fn tell_workers(&self) {
+        for mailbox in &self.shared.mailboxes {
+            let all = self.told.iter().chain(&self.awaiting_revocation).cloned().collect();
+            // The mailbox is closed only if the core stops.
+            let _ = mailbox.push_internal(Event::Isolations(all));
+        }
+    }
+}
+
+/// Returns an isolation for each user who has a revocation that a restore has undone and that is not repeated yet.
+fn awaiting_revocation(engine: &Engine) -> Result<BTreeSet<Isolation>, StoreError> {
+    let mut isolations = BTreeSet::new();
+    for (key, value) in engine.registers.scan(REVOCATIONS_TO_REPEAT)? {
+        let revocations = Revocation::decode_all(value.bytes)
+            .map_err(|error| StoreError::Corrupt { what: format!("register {key}: {error}") })?;
+        isolations.extend(revocations.into_iter().map(|revocation| Isolation::User(revocation.user)));
+    }
+    Ok(isolations)
 }

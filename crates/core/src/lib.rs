@@ -34,7 +34,7 @@ use crate::call_queues::CallQueues;
 use crate::driver::Driver;
 use crate::edges::Edges;
 use crate::event::Event;
-pub use crate::isolations::IsolationReply;
+pub use crate::isolations::{IsolationReply, REVOCATIONS_TO_REPEAT};
 use crate::isolations::{Isolations, Order};
 use crate::mailbox::{Bound, Mailbox};
 use crate::members::ClusterState;

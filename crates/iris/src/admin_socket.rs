@@ -218,10 +218,12 @@ async fn repeat_left_revocations(
     text: String,
 ) -> Result<String> {
     backup::repeat_revocations(&source.encrypted, core).await.with_context(|| text.clone())?;
+    // This makes the core notice at once which users it can serve again.
+    isolations(|reply| core.read_isolations(reply)).await.with_context(|| text.clone())?;
     if backup::has_revocations_to_repeat(&source.encrypted)? {
         return Ok(format!(
-            "{text}\nwarning: some revocations that the restore has undone are not in force yet; the log names their \
-             users, and each start tries again"
+            "{text}\nwarning: some revocations that the restore has undone are not repeated yet, so their users \
+             are refused; the log names them, and each start tries again"
         ));
     }
     Ok(text)

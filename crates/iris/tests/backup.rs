@@ -4,6 +4,7 @@
 mod support;
 
 use std::io::{BufRead as _, BufReader, Write as _};
+use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Child;
 
@@ -323,14 +324,11 @@ fn what_was_revoked_after_the_backup_stays_revoked_after_each_restore() {
     assert!(code == Some(0) && error.contains("repeat `iris admin revoke`"), "{error}");
 }
 
-#[test]
-fn revocation_of_a_damaged_user_prevents_an_import_and_is_repeated_by_the_repair() {
-    let folder = tempfile::tempdir().unwrap();
-    let to = folder.path().join("backups");
-    let to = to.to_str().unwrap();
-    let [mut server, mut other] = ["dev", "other"].map(|name| DevServer::start(&folder.path().join(name)));
+/// Returns a stopped server that was restored from the backups in `to`. Bob's device `stolen` was revoked after the backup.
+fn restored_after_a_revocation(directory: &Path, to: &str) -> DevServer {
+    let mut server = DevServer::start(directory);
     send(&mut server.chat("alice", "a"), "bob", numbered("message", 5));
-    assert_eq!((server.stop(), other.stop()), (Some(0), Some(0)));
+    assert_eq!(server.stop(), Some(0));
     done(&server, &["backup", "--to", to]);
     server.restart();
     server.chat("bob", "stolen").wait_for("synced");
@@ -338,6 +336,17 @@ fn revocation_of_a_damaged_user_prevents_an_import_and_is_repeated_by_the_repair
     server.kill();
     std::fs::remove_dir_all(server.data()).unwrap();
     done(&server, &["restore", to]);
+    server
+}
+
+#[test]
+fn revocation_of_a_damaged_user_prevents_an_import_and_is_repeated_by_the_repair() {
+    let folder = tempfile::tempdir().unwrap();
+    let to = folder.path().join("backups");
+    let to = to.to_str().unwrap();
+    let mut server = restored_after_a_revocation(&folder.path().join("dev"), to);
+    let mut other = DevServer::start(&folder.path().join("other"));
+    assert_eq!(other.stop(), Some(0));
     lose_first_pages(&server);
     let (code, _, error) =
         command(&other, &["admin", "import", "--from", server.directory().to_str().unwrap()]);
@@ -347,6 +356,42 @@ fn revocation_of_a_damaged_user_prevents_an_import_and_is_repeated_by_the_repair
     assert!(said.contains("repaired: runs/") && !said.contains("warning"), "{said}");
     let refusal = refusal(&server, "bob", "stolen");
     assert!(refusal.contains("device_revoked"), "{refusal}");
+}
+
+#[test]
+fn revoked_device_is_refused_when_damaged_rows_become_readable_before_the_revocation_is_repeated() {
+    let folder = tempfile::tempdir().unwrap();
+    let to = folder.path().join("backups");
+    let to = to.to_str().unwrap();
+    let mut server = restored_after_a_revocation(&folder.path().join("dev"), to);
+    // The files are kept open, because the server may delete one that it no longer needs.
+    let open = |path| std::fs::File::options().read(true).write(true).open(path).unwrap();
+    let run_files: Vec<_> = files(&server.data().join("runs")).into_iter().map(open).collect();
+    // Inverts the runs in each file and their copy in the parity, in place. A second call undoes the damage.
+    let invert = || {
+        for file in &run_files {
+            let mut header = [0; 56];
+            file.read_exact_at(&mut header, 0).unwrap();
+            let from = 56 + u64::from(u32::from_be_bytes(header[36..40].try_into().unwrap()));
+            let mut runs = vec![0; (u64::from_be_bytes(header[40..48].try_into().unwrap()) - from) as usize];
+            file.read_exact_at(&mut runs, from).unwrap();
+            runs.iter_mut().for_each(|byte| *byte = !*byte);
+            [from, from + 257 * 4_096].iter().for_each(|offset| file.write_all_at(&runs, *offset).unwrap());
+        }
+    };
+    invert();
+    server.restart();
+    invert();
+    server.chat("alice", "new").wait_for("synced");
+    assert_eq!(command(&server, &["admin", "lift", "--all"]).0, Some(1));
+    let mut stolen = server.chat("bob", "stolen");
+    stolen.wait_until_any(&["disconnected", "synced"], |_| true);
+    assert!(stolen.seen.iter().all(|event| event.get("synced").is_none()), "{:?}", stolen.seen);
+    drop(stolen);
+    assert!(!done(&server, &["repair", "--from", to]).contains("warning"));
+    let refusal = refusal(&server, "bob", "stolen");
+    assert!(refusal.contains("device_revoked"), "{refusal}");
+    server.chat("bob", "own").wait_for("synced");
 }
 
 #[test]

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
-use iris_core::Core;
+use iris_core::{Core, REVOCATIONS_TO_REPEAT};
 use iris_store::{Change, Compared, Engine};
 use iris_types::limits::{
     BACKUP_DIRECTORIES_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX, REVOCATIONS_RETRY_MS,
@@ -28,9 +28,6 @@ use crate::storage::Storage;
 /// Key of the register that lists the backup directories in which revocations are recorded. The most recently used path
 /// comes first, and zero bytes separate the paths.
 const DIRECTORIES: &str = "backups";
-/// Key prefix of the registers in which a restore stores the revocations made after its backup. The next start of the
-/// server applies them again.
-const TO_REPEAT: &str = "revocations/";
 
 /// Records the revocations of a running server in its backup directories, so that a restore cannot undo them.
 #[derive(Clone)]
@@ -177,10 +174,10 @@ pub(super) fn record_in(engine: &Engine, directory: &Path) -> Result<()> {
 /// Stores revocations made after the restored backup in new registers, so that the next start applies them again.
 /// Revocations stored earlier are kept.
 pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
-    let first = engine.registers.scan(TO_REPEAT)?.len();
+    let first = engine.registers.scan(REVOCATIONS_TO_REPEAT)?.len();
     for (number, part) in (first..).zip(revocations.chunks(REVOCATIONS_PER_REGISTER_MAX)) {
         let bytes = Revocation::encode_all(part);
-        set(engine, Change { key: format!("{TO_REPEAT}{number:06}"), expected: None, bytes })?;
+        set(engine, Change { key: format!("{REVOCATIONS_TO_REPEAT}{number:06}"), expected: None, bytes })?;
     }
     Ok(())
 }
@@ -188,14 +185,14 @@ pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
 /// Returns `true` if a restore has stored revocations that the server still has to apply again.
 pub(crate) fn has_revocations_to_repeat(engine: &Engine) -> Result<bool> {
     let none = Revocation::encode_all(&[]);
-    Ok(engine.registers.scan(TO_REPEAT)?.iter().any(|(_, value)| value.bytes != none))
+    Ok(engine.registers.scan(REVOCATIONS_TO_REPEAT)?.iter().any(|(_, value)| value.bytes != none))
 }
 
 /// Applies again the revocations that a restore has undone. The server calls this at startup, once the core is ready
 /// and before it serves clients. Revocations refused with `data_corrupt` stay stored for the next call, which follows a
-/// repair, the lifting of an isolation, or a restart.
+/// repair, the lifting of an isolation, or a restart. Until then the core refuses their users.
 pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<()> {
-    for (key, value) in engine.registers.scan(TO_REPEAT)? {
+    for (key, value) in engine.registers.scan(REVOCATIONS_TO_REPEAT)? {
         let all =
             Revocation::decode_all(value.bytes).with_context(|| format!("cannot read the register {key}"))?;
         let ask = |revocation: &Revocation| {
@@ -212,7 +209,7 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
             match answer.context(advice)?.context(advice)? {
                 AdminAnswer::Done | AdminAnswer::Devices(_) => {}
                 AdminAnswer::Refused(refusal) if refusal.code == iris_types::ErrorCode::DataCorrupt => {
-                    tracing::error!(user = %revocation.user, "a revocation waits until the user's data are repaired");
+                    tracing::error!(user = %revocation.user, "a revocation waits until the user's data are repaired; the user is refused until `iris repair` or a restart repeats it");
                     left.push(revocation.clone());
                 }
                 AdminAnswer::Refused(refusal) => {
