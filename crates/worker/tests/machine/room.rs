@@ -36,7 +36,10 @@ fn large_group_messages_wait_for_room_without_delaying_others() {
     world.release();
     let seqs: Vec<u64> = sends.iter().map(|id| sent(world.answer(*id).unwrap()).unwrap().seq.0).collect();
     assert_eq!(seqs, (2..32).collect::<Vec<_>>(), "none is refused, and each has its place");
-    assert_eq!(world.inbox(&names[99], 0).1.len(), 31);
+    for name in &names[1..] {
+        let entries = world.inbox(name, 0).1;
+        assert!(entries.len() == 31 && entries[1..].iter().all(|(_, found)| *found == text), "{name}");
+    }
 }
 
 /// The number of waiting messages is limited, too. Beyond it the client has to try again.
