@@ -15,6 +15,8 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     // libFuzzer is compiled with it.
     ("g++", "--version", "g++"),
     ("strace", "--version", "strace"),
+    // `iris doctor` advises this program.
+    ("ss", "--version", "iproute2"),
     ("python3", "--version", "python3"),
     ("node", "--version", "nodejs"),
     ("npm", "--version", "npm"),

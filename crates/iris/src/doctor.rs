@@ -21,6 +21,9 @@ use crate::dev::default_configuration;
 
 pub(crate) use verify::quarantine;
 
+/// Advice for a file or directory that cannot be read or written.
+const MEND_THE_DISK: &str = "mend the disk or its permissions";
+
 /// Result of a single check of `iris doctor`.
 #[derive(Debug)]
 pub(crate) struct Finding {

@@ -312,6 +312,15 @@ fn file_of_a_newer_version_is_not_taken_for_damage_by_any_command() {
             "{arguments:?}: {text}"
         );
     }
+    // There is no newer version to start, but the other way out can be tried.
+    assert!(verify(&server).1.contains("or restore a backup"));
+    move_away(&server);
+    follow(
+        &format!("`iris restore {backups} --dir {}`", server.directory().display()),
+        "restore",
+        folder.path(),
+    );
+    assert_eq!(verify(&server).0, Some(0));
 }
 
 /// Returns the number of users who can read the message that they have sent to the next one.

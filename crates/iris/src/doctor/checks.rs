@@ -1,15 +1,16 @@
 //! Checks of the machine: clock, disk, file descriptors and ports.
 
 use std::fs;
-use std::io::{Seek, SeekFrom, Write};
+use std::io::{ErrorKind, Seek, SeekFrom, Write};
 use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 use std::time::{Duration, Instant, SystemTime};
 
-use iris_types::limits::DESCRIPTORS_RESERVED;
+use iris_types::Timestamp;
+use iris_types::limits::{DESCRIPTORS_RESERVED, DISK_RESERVE_BYTES};
 use rustix::process::{Resource, getrlimit};
 
-use super::{Finding, Places, credentials, existing};
+use super::{Finding, MEND_THE_DISK, Places, credentials, existing};
 use crate::clock::{date, wall};
 use crate::config::Postgres;
 use crate::storage::check_database;
@@ -20,11 +21,11 @@ const DESCRIPTORS_WANTED: u64 = 10_000; // layout
 const FLUSHES: usize = 100; // layout
 
 pub(super) fn machine(places: &Places) -> Vec<Finding> {
-    let mut findings = vec![clock(places), descriptors()];
+    let mut findings = vec![clock(wall(), places.data()), descriptors()];
     findings.extend(places.listen.iter().flatten().map(|listen| port(*listen, places.is_running)));
     findings.extend(credentials::check(places));
     if let Some(data) = places.data() {
-        findings.extend([flush_latency(data), free_space(data)]);
+        findings.extend([flush_latency(data), free_space(data, places.storage.reserve_bytes)]);
         findings.extend(misplaced(data));
     }
     findings.extend(places.storage.postgres.as_ref().map(database));
@@ -37,29 +38,31 @@ fn database(postgres: &Postgres) -> Finding {
         Ok(seen) => Finding::good("database", seen),
         Err(error) => {
             let text = format!("{error:#}");
-            let (seen, advice) = text.split_once("\n  ").unwrap_or((&text, "see what the database logs"));
+            let (seen, advice) =
+                text.split_once("\n  ").unwrap_or((&text, "start the database, or see what it logs"));
             Finding::bad("database", seen, advice)
         }
     }
 }
 
 /// Checks that the clock is not set back. Message ids and logins contain times, and the server refuses wrong ones.
-fn clock(places: &Places) -> Finding {
-    let now = wall();
-    let newest = places.data().and_then(newest_change);
+fn clock(now: Timestamp, data: Option<&Path>) -> Finding {
+    const SET_THE_CLOCK: &str = "set the clock, and keep it right with an NTP client";
     // Iris was built in 2026 or later, so an earlier date is certainly wrong. This check needs no network.
     if now.0 < 1_767_225_600_000 {
-        return Finding::bad("clock", "before 2026", "set the clock: run an NTP client");
+        return Finding::bad("clock", "before 2026", SET_THE_CLOCK);
     }
-    match newest {
-        Some(newest) if newest > std::time::UNIX_EPOCH + Duration::from_millis(now.0 + 60_000) => {
-            Finding::bad(
-                "clock",
-                "earlier than the newest file of the data directory",
-                "the clock went back, or the data came from elsewhere: run an NTP client",
-            )
-        }
-        _ => Finding::good("clock", format!("{}, not before the data", date(now))),
+    let latest = std::time::UNIX_EPOCH + Duration::from_millis(now.0 + 60_000);
+    match data.filter(|data| newest_change(data).is_some_and(|newest| newest > latest)) {
+        Some(data) => Finding::bad(
+            "clock",
+            "earlier than the newest file of the data directory",
+            format!(
+                "{SET_THE_CLOCK}. If it is right, a wrong one has dated the files: `touch {}/*`",
+                data.display()
+            ),
+        ),
+        None => Finding::good("clock", format!("{}, not before the data", date(now))),
     }
 }
 
@@ -97,7 +100,7 @@ fn flush_latency(data: &Path) -> Finding {
             return Finding::bad(
                 "sync latency",
                 format!("cannot write in {}: {error}", folder.display()),
-                "mend the disk or its permissions",
+                MEND_THE_DISK,
             );
         }
     };
@@ -122,23 +125,32 @@ fn descriptors() -> Finding {
         "{told} open files; each connection takes one, and {DESCRIPTORS_RESERVED} are kept for other things"
     );
     if maximum.is_some_and(|maximum| maximum < DESCRIPTORS_WANTED) {
-        Finding::warning("descriptors", seen, "raise the limit: LimitNOFILE in a systemd unit, or ulimit -n")
+        let advice = format!(
+            "raise the hard limit: `LimitNOFILE={DESCRIPTORS_WANTED}` in a systemd unit, or `ulimit -n {DESCRIPTORS_WANTED}` \
+             in the shell of root that starts the server"
+        );
+        Finding::warning("descriptors", seen, advice)
     } else {
         Finding::good("descriptors", seen)
     }
 }
 
 fn port(listen: SocketAddr, is_running: bool) -> Finding {
+    const OTHER_ADDRESS: &str = "configure another address in `listen`";
     if is_running {
         return Finding::good("port", format!("{listen}: the server is running"));
     }
     match TcpListener::bind(listen) {
         Ok(_) => Finding::good("port", format!("{listen} is free")),
-        Err(error) => Finding::bad(
+        Err(error) if error.kind() == ErrorKind::AddrInUse => Finding::bad(
             "port",
             format!("{listen}: {error}"),
-            format!("see who has it with: ss -ltnp 'sport = :{}'", listen.port()),
+            format!(
+                "stop the program that `ss -ltnp 'sport = :{}'` shows, or {OTHER_ADDRESS}",
+                listen.port()
+            ),
         ),
+        Err(error) => Finding::bad("port", format!("{listen}: {error}"), OTHER_ADDRESS),
     }
 }
 
@@ -148,16 +160,18 @@ fn misplaced(data: &Path) -> Option<Finding> {
     data.starts_with("/etc").then(|| Finding::warning("data", format!("is in {}", data.display()), advice))
 }
 
-fn free_space(data: &Path) -> Finding {
+/// Compares the free space with the reserve, below which a server refuses sends. `configured` is `reserve_bytes` of the
+/// configuration.
+fn free_space(data: &Path, configured: Option<u64>) -> Finding {
     let folder = existing(data);
     let space = match rustix::fs::statvfs(folder) {
         Ok(space) => space,
         Err(error) => {
-            return Finding::bad("free space", format!("{}: {error}", folder.display()), "mend the disk");
+            return Finding::bad("free space", format!("{}: {error}", folder.display()), MEND_THE_DISK);
         }
     };
     let (free, total) = (space.f_bavail * space.f_frsize, space.f_blocks * space.f_frsize);
-    let reserve = (total / 20).min(iris_types::limits::DISK_RESERVE_BYTES);
+    let reserve = (total / 20).min(configured.unwrap_or(DISK_RESERVE_BYTES));
     let mib = |bytes: u64| bytes / 1_048_576;
     let seen = format!("{} MiB free of {} MiB in {}", mib(free), mib(total), folder.display());
     if free < reserve {
@@ -170,5 +184,28 @@ fn free_space(data: &Path) -> Finding {
         )
     } else {
         Finding::good("free space", seen)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+    use crate::doctor::Verdict;
+
+    /// A test must not set the machine's clock, so this one passes the time in.
+    #[test]
+    fn finding_about_a_late_clock_is_gone_when_the_clock_is_set() {
+        let data = tempfile::tempdir().unwrap();
+        fs::write(data.path().join("mark"), "").unwrap();
+        for late in [Timestamp(0), Timestamp(wall().0 - 3_600_000)] {
+            let finding = clock(late, Some(data.path()));
+            assert!(
+                finding.verdict == Verdict::Bad && finding.advice.starts_with("set the clock"),
+                "{finding}"
+            );
+        }
+        assert_eq!(clock(wall(), Some(data.path())).verdict, Verdict::Good);
     }
 }

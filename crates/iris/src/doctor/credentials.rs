@@ -57,7 +57,10 @@ fn node_certificate(cluster: &Cluster) -> Finding {
     match read_identity(cluster, &[]) {
         Ok((_, validity)) => {
             let file = cluster.certificate_file.display().to_string();
-            judge(WHAT, &file, validity, "run `iris admin certs renew`, then send the server SIGHUP")
+            let advice = format!(
+                "run `iris admin certs renew`, copy the new certificate to {file}, then send the server SIGHUP"
+            );
+            judge(WHAT, &file, validity, &advice)
         }
         Err(error) => failed(WHAT, &error),
     }
@@ -84,7 +87,7 @@ fn shown(places: &Places, listen: SocketAddr, is_for_browsers: bool) -> Option<F
     let shown = match served::certificate(listen, is_for_browsers, &places.proxies) {
         Ok(shown) => shown,
         Err(error) => {
-            let advice = "the server runs, but no TLS client gets in there: see its log";
+            let advice = "the server runs, but no TLS client gets in there: restart it if its configuration has changed, or see its log";
             return Some(Finding::bad(WHAT, format!("{listen}: {error}"), advice));
         }
     };

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, bail};
 use iris_console::print_line;
 use iris_store_local::{Config, OpenError, RealDisk, Reason};
 
-use super::Finding;
+use super::{Finding, MEND_THE_DISK};
 use crate::data_turn::DataTurn;
 use crate::owner;
 
@@ -26,7 +26,7 @@ pub(super) fn data(directory: &Path, server: &str) -> Finding {
     let disk = match RealDisk::open(directory) {
         Ok(disk) => disk,
         Err(error) => {
-            return Finding::bad(WHAT, format!("{folder}: {error}"), "mend the directory or its permissions");
+            return Finding::bad(WHAT, format!("{folder}: {error}"), MEND_THE_DISK);
         }
     };
     let report = match iris_store_local::verify(&disk) {
@@ -38,7 +38,7 @@ pub(super) fn data(directory: &Path, server: &str) -> Finding {
                 "stop the server to verify its data",
             );
         }
-        Err(error) => return Finding::bad(WHAT, format!("{folder}: {error}"), "mend the disk"),
+        Err(error) => return Finding::bad(WHAT, format!("{folder}: {error}"), MEND_THE_DISK),
     };
     let seen = format!("{} files, {} bytes in {folder}", report.files, report.bytes);
     let listed = |findings: &[iris_store_local::Finding]| -> String {

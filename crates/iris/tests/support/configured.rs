@@ -85,6 +85,13 @@ impl Configured {
         write_private(&self.file("server.key"), key.serialize_pem().as_bytes());
     }
 
+    /// Replaces the first occurrence of `old` in the configuration, as an operator would with an editor.
+    pub fn reconfigure(&mut self, old: &str, new: &str) {
+        assert!(self.configuration.contains(old), "{old} is not in the configuration");
+        self.configuration = self.configuration.replacen(old, new, 1);
+        self.write_configuration(&self.configuration);
+    }
+
     fn write_configuration(&self, text: &str) {
         std::fs::write(self.file("iris.toml"), text).unwrap();
     }
