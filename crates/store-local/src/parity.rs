@@ -134,15 +134,20 @@ impl<'a> Writer<'a> {
         }
         self.write_pages()?;
         let first = (self.written % self.layout.parity) as usize * PAGE_BYTES;
-        self.parity.rotate_left(first);
-        self.file.write_at(self.written * PAGE, &self.parity)
+        // The first parity page belongs to the group that follows that of the last written page.
+        let (later, earlier) = self.parity.split_at(first);
+        self.file.write_at(self.written * PAGE, &[earlier, later].concat())
     }
 
     fn write_pages(&mut self) -> Result<(), DiskError> {
         self.file.write_at(self.written * PAGE, &self.buffer)?;
         for page in self.buffer.chunks_exact(PAGE_BYTES) {
             let from = (self.written % self.layout.parity) as usize * PAGE_BYTES;
-            add(self.parity.get_mut(from..).unwrap_or_default(), page);
+            match self.parity.get_mut(from..from + PAGE_BYTES) {
+                // The first page of a group is copied, which is faster. Small files have no other pages.
+                Some(sum) if self.written < self.layout.parity => sum.copy_from_slice(page),
+                sum => add(sum.unwrap_or_default(), page),
+            }
             self.checksums.extend_from_slice(&crc32c::crc32c(page).to_be_bytes());
             self.written += 1;
         }
