@@ -36,7 +36,7 @@ from iris_frames import (
 Target = str | dict[str, str]  # a user's name, or {"group": id}
 LOGIN_ANSWER_S, PING_S, WAITING_PING_S, PONG_S_MAX = 15.0, 10.0, 5.0, 20.0
 ANSWERS = {"HistoryEnd", "Conversations", "Sent", "Devices", "Done", "Group", "Roster"}
-ANSWERS |= {"Receipts", "Settings", "Presences"}
+ANSWERS |= {"Receipts", "Settings", "Presences", "Queued"}
 LOOK_S, SENDING_LOOK_S = 0.1, 0.001  # how long to wait for the server before sending on
 @dataclass(frozen=True)
 class Settings:
@@ -60,8 +60,8 @@ def new_id(at_ms: int) -> str:
     return f"{bits:032x}"
 
 
-def backoff_s(attempt: int, at_least_ms: int) -> float:
-    return max(random.uniform(0, min(60.0, 0.5 * 2 ** min(attempt, 10))), at_least_ms / 1000)
+def backoff_s(attempt: int, at_least_ms: int, cap_s: float = 60.0) -> float:
+    return max(random.uniform(0, min(cap_s, 0.5 * 2 ** min(attempt, 10))), at_least_ms / 1000)
 
 
 class Link:
@@ -147,7 +147,10 @@ class Client:
         return self.ask("SendMessage", id=message_id, to=to, body=Body(kind, data))
 
     def result(self, request: Request) -> Frame:
-        """The answer (Sent for a message), or IrisError if it is refused for good."""
+        """The answer, or IrisError if it is refused for good.
+
+        A message gets Sent, or Queued: then QueuedSent or QueuedRefused follows among the events.
+        """
         self._until(lambda: request.answer)
         if isinstance(request.answer, IrisError):
             raise request.answer
@@ -179,7 +182,8 @@ class Client:
 
     def messages(self) -> Iterator[Frame]:
         """Of the events, those with messages and changes of groups."""
-        return (event for event in self.events() if "offset" in event and "id" in event)
+        entries = (event for event in self.events() if not event.name.startswith("Queued"))
+        return (event for event in entries if "offset" in event and "id" in event)
 
     def create_group(self, title: str, members: list[str], policy: int = 1) -> str:
         """The id of a new group, whose members are in it at once unless the policy says no."""
@@ -329,7 +333,7 @@ class Client:
             self._ahead_ms = error.server_time - now_ms()
             request["id"] = new_id(error.server_time)
         if error.retryable:
-            wait_s = backoff_s(0 if self._held else self._refusals, error.after_ms)
+            wait_s = backoff_s(0 if self._held else self._refusals, error.after_ms, cap_s=4.0)
             self._refusals += not self._held
             self._held, self._send_at = True, max(self._send_at, time.monotonic() + wait_s)
         else:

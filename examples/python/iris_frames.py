@@ -11,8 +11,10 @@ DIRECTIONS = "latest", "before", "after"
 KINDS = dict(enumerate(("Delivery", "OwnSent", "Sent"), 1))
 ENTRIES = "GroupDelivery", "Receipt", "GroupReceipt", "ConversationState", "SettingsEntry"
 KINDS |= dict(enumerate(ENTRIES, 16))  # with their length, so that unknown ones can be skipped
+KINDS |= {23: "QueuedSent", 24: "QueuedRefused"}
 CHANGES = "invite", "add", "remove", "accept", "leave", "rename", "describe", "role", "policy"
 FINGERPRINT = b"\1"  # the tag of the field, in Sync and in Ready
+DURABILITY, DURABILITIES = b"\1", {1: "best_effort", 2: "guaranteed"}  # of sends, and in Sent
 LATER = range(0xB0, 0xC0)  # entries of later versions: they begin with their offset
 
 # Every frame: opcode, name and fields, some to a line; then items.
@@ -58,6 +60,9 @@ TABLE = """
     9a Settings request:4 read_receipts:flag last_seen:1 typing:flag
     9b Presences request:4 items:Presence*; 9c Presence user:name state:1 last_seen:8
     9d TypingNotice conversation:id user:name on:flag
+    9e Accepted request:4 id:id; 9f Queued request:4 id:id
+    b3 QueuedSent offset:8 id:id conversation:id seq:8 sent_at:8
+    b4 QueuedRefused offset:8 id:id code:2
     a0 Batch items:Kind+; a1 HistoryBatch request:4 entries:Entry+; b0 LaterEntry offset:8
     00 Entry seq:8 id:id from:name sent_at:8 body:body
     00 Conversation conversation:id with:peer standing:1 last_seq:8 read:8 unread:8 flags:1 \
@@ -75,10 +80,10 @@ ERROR_TABLE = """
     104 timed_out 200 bad_token 201 token_expired 202 token_revoked 203 stale_timestamp
     204 nonce_replayed 205 replaced 206 invalid_name 207 too_many_devices 208 device_revoked
     209 unknown_device 210 wrong_device 300 invalid_body 301 id_conflict 302 id_too_old 303 id_in_future
-    304 out_of_order 305 invalid_id 400 cursor_ahead 401 not_member 402 group_full
+    304 out_of_order 305 invalid_id 306 expired 400 cursor_ahead 401 not_member 402 group_full
     403 not_allowed 404 unknown_member 405 not_accepted 406 unknown_conversation
     407 invalid_group 413 cursor_invalid 500 busy 501 storage_full 502 data_corrupt
-    503 draining 504 unavailable 505 rate_limited
+    503 draining 504 unavailable 505 rate_limited 506 not_replicated
 """
 ERRORS = {int(code): name for code, name in re.findall(r"(\d+) (\w+)", ERROR_TABLE)}
 
@@ -212,7 +217,7 @@ WRITE: dict[str, Callable[[Any], bytes]] = {
 def decode(data: bytes) -> Frame:
     """A server's frame, header included; one without a name if the opcode is not known."""
     source = Source(data[3:])
-    if data[0] in LATER:
+    if data[0] in LATER and NAMES.get(data[0], "LaterEntry") == "LaterEntry":
         return source.fields("LaterEntry")
     if data[0] not in NAMES:
         return Frame("")
@@ -221,6 +226,8 @@ def decode(data: bytes) -> Frame:
         value = source.take(source.number(2))
         if tag == FINGERPRINT and frame.name == "Ready":
             frame["fingerprint"] = value.hex()
+        if tag == DURABILITY and frame.name == "Sent" and value == b"\2":
+            frame["durability"] = DURABILITIES[2]
     return frame
 
 
@@ -233,4 +240,8 @@ def encode(frame: Frame) -> bytes:
     data = payload(frame, frame.name)
     if fingerprint := frame.get("fingerprint"):  # of Sync
         data += FINGERPRINT + WRITE["2"](4) + bytes.fromhex(fingerprint)
+    send = frame["items"][0] if frame.name == "SendBatch" else frame  # one durability for all items
+    for number, name in DURABILITIES.items():
+        if send.get("durability") == name:
+            data += DURABILITY + WRITE["2"](1) + bytes([number])
     return bytes([OPCODES[frame.name]]) + WRITE["2"](len(data)) + data

@@ -204,6 +204,11 @@ impl TestRecording {
         self.observed(Observation::Arrived { message })
     }
 
+    pub(crate) fn accepted(mut self, word: &str) -> Self {
+        let message = self.message(word);
+        self.observed(Observation::Accepted { message })
+    }
+
     pub(crate) fn must_pass(&self, invariant: Invariant) {
         let violations = check(&self.recording, invariant);
         assert!(violations.is_empty(), "legal, but: {violations:#?}");

@@ -31,6 +31,7 @@ pub const BUGS: &[Bug] = &[
     Bug::ClaimedWithoutSeal,
     Bug::ReleasedWithoutFlush,
     Bug::NeededLogCollected,
+    Bug::CriticalReadUnproven,
     Bug::LastOffsetNotFlushed,
     Bug::PageReadsRunsFirst,
     Bug::GapNotReported,

@@ -303,11 +303,11 @@ impl World {
     }
 
     pub(crate) fn send(&mut self, index: usize, to: Target, body: Body, id: Option<MessageId>) {
-        let now = self.device_now(index);
+        let (now, durability) = (self.device_now(index), self.some_durability(index));
         let process = &mut self.devices[index];
         // The application is not running.
         let Some(core) = &mut process.core else { return };
-        let message = NewMessage { to: to.clone(), body: body.clone(), id, reference: None };
+        let message = NewMessage { to: to.clone(), body: body.clone(), id, reference: None, durability };
         // The outbox is full.
         let Ok(number) = core.send(message, now) else { return };
         if let Some(inventory) = &mut process.inventory {

@@ -139,7 +139,7 @@ impl Connection<'_> {
                 Fact::Delivered(recorder.seen(offset.0, (*conversation, seq.0), *id, self.user, None))
             }
             // Only a server of a later version sends such an entry.
-            Entry::Unknown(_) => return,
+            Entry::Unknown(_) | Entry::QueuedSent(_) | Entry::QueuedRefused(_) => return,
         };
         self.fact(fact, recorder);
     }

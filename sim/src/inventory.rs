@@ -187,6 +187,7 @@ impl World {
                 let conversation = self.recorder.conversation(conversation);
                 RepeatFact::Ok { message, body, conversation, seq: seq.0 }
             }
+            Outcome::Accepted => return, // Repetitions have the default durability.
             Outcome::Failed(refusal) => RepeatFact::Fail { message, body, code: refusal.code as u16 },
         };
         self.recorder.fact(device, incarnation, Fact::Repeat(fact));

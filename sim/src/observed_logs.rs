@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use iris_history::Observation;
-use iris_store::{Appended, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
+use iris_store::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 use iris_types::{ChunkId, LogId, Position};
 use iris_vnode::{ChunkReader, Event};
 
@@ -130,6 +130,14 @@ impl Logs for ObservedLogs {
 
     fn resolve(&self, log: LogId, at: Position, chunk: ChunkId) -> Result<Resolved, StoreError> {
         self.logs.resolve(log, at, chunk)
+    }
+
+    fn await_copies(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {
+        let mut doubts = self.doubts.lock().unwrap_or_else(PoisonError::into_inner);
+        if doubts.random.u8(..100) < doubts.per_cent {
+            return Ok(Copies::Incomplete("a simulated standby is slow".to_owned()));
+        }
+        self.logs.await_copies(log, at)
     }
 
     fn seal(&self, log: LogId) -> Result<LogEnd, StoreError> {

@@ -87,6 +87,10 @@ pub struct Options {
     pub blocks: bool,
     /// `true` if users change their privacy settings.
     pub settings: bool,
+    /// `true` if some messages are best-effort or guaranteed, and some groups are critical.
+    pub durabilities: bool,
+    /// `true` if all direct conversations are critical.
+    pub critical_directs: bool,
 }
 
 impl Options {
@@ -95,6 +99,8 @@ impl Options {
         let mut random = fastrand::Rng::with_seed(seed ^ 0x6f70_7469_6f6e_7321);
         let days = random.u8(..5) == 0;
         let revokes = !days && random.u8(..4) == 0;
+        // These choices have a generator of their own, so that they do not change the others.
+        let mut apart = fastrand::Rng::with_seed(seed ^ 0x6475_7261_626c_6521);
         let options = Self {
             heartbeat_ms: 0,
             member_fault_every_ms: 0,
@@ -144,6 +150,8 @@ impl Options {
             settings: random.u8(..3) == 0,
             move_every_ms: often(&mut random, 2, 300..=3_000),
             message_reads_max: [2, 1_000, 1_000][random.usize(..3)],
+            durabilities: apart.u8(..3) == 0,
+            critical_directs: apart.u8(..5) == 0,
         };
         if random.u8(..3) == 0 {
             options.into_cluster(&mut random)

@@ -6,6 +6,7 @@ mod counters;
 mod edge;
 mod members;
 mod operators;
+mod promises;
 mod recording;
 mod restart;
 mod routes;
@@ -83,6 +84,7 @@ struct Process {
     queued_for_restart: Vec<(usize, Input)>,
     /// Requests that only read data and have no answer yet.
     reads: BTreeSet<(ConnectionId, RequestId)>,
+    promises: promises::Promises,
     /// Revocations of tokens that have no answer yet, by their number: the user, and the date up to which tokens are
     /// revoked.
     revocations: BTreeMap<u64, (UserId, u64)>,
@@ -107,6 +109,7 @@ impl Server {
             body_copies_bytes_max: options.body_copies_bytes_max,
             acknowledge_interval_ms: options.acknowledge_interval_ms,
             expiry_caution_ms: EXPIRY_CAUTION_MS,
+            critical_direct_conversations: options.critical_directs,
             ..WorkerLimits::default()
         };
         Self {
@@ -204,6 +207,7 @@ impl World {
             unfinished_calls: BTreeSet::new(),
             queued_for_restart: Vec::new(),
             reads: BTreeSet::new(),
+            promises: promises::Promises::default(),
             revocations: BTreeMap::new(),
         });
         self.schedule(self.now + 50, Event::Maintain { life });
@@ -256,6 +260,7 @@ impl World {
         let is_heartbeat = call.queue() == CallQueue::Heartbeat;
         let result = execute(call, &process.opened.engine, &process.cache);
         let observed = process.opened.observed.take();
+        process.promises.durable_chunks += observed.len();
         observed.into_iter().for_each(|chunk| chunk.record(&mut self.recorder));
         if self.storage.is_power_off() {
             return self.crash_server(true);

@@ -81,7 +81,7 @@ impl Chatters {
         let to = self.name_of_peer(index, peer).into();
         let sent = MessageTag { intended_us, sender: 0, number: 0 }.body(&self.filling).and_then(|body| {
             let unsettled = Unsettled { intended_us, peer, checksum: checksum(&body) };
-            Some((core.send(NewMessage { to, body, id: None, reference: None }, now).ok()?, unsettled))
+            Some((core.send(NewMessage::new(to, body), now).ok()?, unsettled))
         });
         self.tally.sent += u64::from(sent.is_some());
         self.tally.errors += u64::from(sent.is_none());

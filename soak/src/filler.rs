@@ -13,7 +13,7 @@ use iris_client_core::{
 };
 use iris_protocol::ServerFrame;
 use iris_types::request::HistoryFrom;
-use iris_types::{Body, ConversationId, MessageId, Seq, UserId};
+use iris_types::{Body, ConversationId, Durability, MessageId, Seq, UserId};
 
 /// Interval, in messages, at which a message is remembered. After the server's restart, remembered messages are read
 /// from the history and sent again.
@@ -134,7 +134,7 @@ impl Filler {
         self.send_message(
             index,
             core,
-            NewMessage { to: to.into(), body, id, reference: None },
+            NewMessage { to: to.into(), body, id, reference: None, durability: Durability::Quorum },
             (intended_us, remembered),
             now,
         )
@@ -145,7 +145,8 @@ impl Filler {
         let Some(Remembered { sender, to, body, id, .. }) = self.remembered.get(which).cloned() else {
             return;
         };
-        let message = NewMessage { to: to.into(), body, id: Some(id), reference: None };
+        let message =
+            NewMessage { to: to.into(), body, id: Some(id), reference: None, durability: Durability::Quorum };
         self.send_message(sender, core, message, (self.clock.micros(), Some(which)), now);
     }
 
@@ -200,7 +201,7 @@ impl Filler {
                     message.place = Some(place);
                 }
             }
-            Outcome::Failed(_) => {
+            Outcome::Accepted | Outcome::Failed(_) => {
                 self.tally.errors += 1;
                 self.forgotten += u64::from(which.is_some());
             }

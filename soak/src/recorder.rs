@@ -19,7 +19,7 @@ use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
 use iris_protocol::{ClientFrame, ServerFrame};
 use iris_types::request::{Answer, HistoryFrom, Request};
-use iris_types::{Body, ConversationId, DeviceId, InboxEntry, InboxItem, MessageId, Seq, UserId};
+use iris_types::{Body, ConversationId, DeviceId, Durability, InboxEntry, InboxItem, MessageId, Seq, UserId};
 
 /// Records what all simulated devices send and receive, and keeps their state.
 pub(crate) struct Recorder {
@@ -111,7 +111,7 @@ impl Recorder {
         body: &Body,
         now: Now,
     ) -> Option<Message> {
-        let new = NewMessage { to: to.into(), body: body.clone(), id: None, reference: None };
+        let new = NewMessage::new(to.into(), body.clone());
         let number = core.send(new, now).ok()?;
         let (message, to) = (self.history.unnamed_message(), self.history.user(to).into());
         self.devices.get_mut(index)?.sends.insert(number, Sending::First(message));
@@ -129,7 +129,13 @@ impl Recorder {
         now: Now,
     ) {
         let id = self.history.message_id(message).and_then(|id| MessageId::from_bytes(id).ok());
-        let new = NewMessage { to: to.into(), body: body.clone(), id, reference: None };
+        let new = NewMessage {
+            to: to.into(),
+            body: body.clone(),
+            id,
+            reference: None,
+            durability: Durability::Quorum,
+        };
         if let (Some(_), Ok(number)) = (id, core.send(new, now))
             && let Some(device) = self.devices.get_mut(index)
         {
@@ -248,12 +254,13 @@ impl Recorder {
 
     fn answered(&mut self, index: usize, message: Message, outcome: Outcome) {
         match outcome {
-            Outcome::Sent { conversation, seq, sent_at } => {
+            Outcome::Sent { conversation, seq, sent_at, .. } => {
                 self.count_acked(message);
                 let conversation = self.history.conversation(conversation);
                 let fact = SendFact::Ok { message, conversation, seq: seq.0, sent_at: sent_at.0 };
                 self.fact(index, Fact::Send(fact));
             }
+            Outcome::Accepted => self.fact(index, Fact::Send(SendFact::Info { message })),
             Outcome::Failed(refusal) => {
                 self.tally.refused += 1;
                 self.fact(index, Fact::Send(SendFact::Fail { message, code: refusal.code as u16 }));
@@ -276,6 +283,7 @@ impl Recorder {
                 let conversation = self.history.conversation(conversation);
                 RepeatFact::Ok { message, body, conversation, seq: seq.0 }
             }
+            Outcome::Accepted => return, // Repetitions have the default durability.
             Outcome::Failed(refusal) => RepeatFact::Fail { message, body, code: refusal.code as u16 },
         };
         self.fact(index, Fact::Repeat(fact));

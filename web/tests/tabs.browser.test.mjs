@@ -30,7 +30,7 @@ async function tab(context, user, device) {
       const { Iris } = await import('/files/sdk/index.js');
       window.told = [];
       window.iris = await Iris.connect({ url, user, device, token: () => token });
-      for (const name of ['message', 'sent', 'accepted', 'state']) {
+      for (const name of ['message', 'sent', 'stored', 'state']) {
         window.iris.on(name, (value) => window.told.push({ name, value }));
       }
     },

@@ -115,3 +115,28 @@ test('a draft is the same in all tabs, and gone from all once it is sent', LIMIT
   browser.assertNoErrors();
   await profile.close();
 });
+
+test('a message that the server queues is shown as queued, also after a reload', LIMIT, async () => {
+  const profile = await browser.profile();
+  const [SEND_BATCH, QUEUED] = [0x20, 0x9f];
+  // The real server queues nothing yet, so the test answers the send in its place.
+  await profile.routeWebSocket(/\/ws$/, (page) => {
+    const real = page.connectToServer();
+    page.onMessage((bytes) => {
+      for (let at = 0, end; at < bytes.length; at = end) {
+        end = at + 3 + bytes.readUInt16BE(at + 1);
+        if (bytes[at] === SEND_BATCH) page.send(Buffer.concat([Buffer.from([QUEUED, 0, 20]), bytes.subarray(at + 5, at + 25)]));
+        else real.send(bytes.subarray(at, end));
+      }
+    });
+  });
+  const page = await browser.open(profile, server, 'alice-queued');
+  await openChat(page, 'far-away');
+  await say(page, 'over the ocean');
+  await page.waitForSelector('.message .ticks-queued[aria-label="Queued"]');
+  await page.reload();
+  await page.waitForSelector('.chat-row .ticks-queued');
+  assert.equal(await page.locator('.ticks-sent').count(), 0);
+  browser.assertNoErrors();
+  await profile.close();
+});

@@ -66,7 +66,7 @@ pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
     }
     let vectors = root.join("target/web/vectors");
     let prepared = packages(root)?.and(module(root, &["--features", "vectors"], &vectors)?);
-    Ok(prepared.and(tests(root, &["model", "gaps", "sdk", "vectors", "scenarios"])?))
+    Ok(prepared.and(tests(root, &["model", "gaps", "sdk", "queued", "vectors", "scenarios"])?))
 }
 
 /// Tests the SDK and the web client in Chromium without a window.

@@ -152,7 +152,7 @@ fn send(
     let body = tag.body(filling).context("a body that is too short")?;
     let now = probe.generator.now();
     let Some(core) = probe.generator.core(index) else { bail!("member {index} is not there") };
-    let number = core.send(NewMessage { to: To::Group(group), body, id: None, reference: None }, now)?;
+    let number = core.send(NewMessage::new(To::Group(group), body), now)?;
     probe.generator.touch(index);
     Ok(number.0)
 }

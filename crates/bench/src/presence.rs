@@ -65,7 +65,7 @@ fn make_contacts(probe: &mut Probe, load: &Load) -> Result<()> {
         let Some(body) = tag.body(&filling) else { bail!("a body that is too short") };
         let now = probe.generator.now();
         let Some(core) = probe.generator.core(index) else { bail!("user {index} is not there") };
-        core.send(NewMessage { to: To::User(to), body, id: None, reference: None }, now)?;
+        core.send(NewMessage::new(To::User(to), body), now)?;
         probe.generator.touch(index);
     }
     let wanted = if size == 2 { 4 } else { 2 * size };

@@ -110,7 +110,7 @@ impl Traffic {
             return false; // The option `--body` always leaves room for the tag.
         };
         let to = self.users[peer].name.clone();
-        let message = NewMessage { to: to.into(), body, id: None, reference: None };
+        let message = NewMessage::new(to.into(), body);
         if core.send(message, now).is_err() {
             self.tally.errors += 1;
             return false;
@@ -162,7 +162,7 @@ impl Traffic {
                 }
                 self.tally.acknowledged(intended_us, at_us);
             }
-            Outcome::Failed(_) => self.tally.errors += 1,
+            Outcome::Accepted | Outcome::Failed(_) => self.tally.errors += 1,
         }
     }
 

@@ -1,12 +1,15 @@
 //! Processes events of the connection: answers, refusals, inbox entries, and the end of the connection.
 
 use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
+use iris_protocol::queued::{QueuedRefused, QueuedSent};
+use iris_protocol::read_inbox::OwnSent;
+use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
-use iris_types::{Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp};
+use iris_types::{Cursor, Durability, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp};
 
 use crate::backoff::RetryDelay;
 use crate::core::new_message_id;
-use crate::inbox::{CommittedSend, MissingEntries};
+use crate::inbox::MissingEntries;
 use crate::link::{AfterRefusal, after_refusal};
 use crate::pending_query::{Fate, SendLookupResult};
 use crate::request::RequestPurpose;
@@ -39,7 +42,8 @@ impl ClientCore {
     /// reason for the end, `None` if it is unknown.
     pub(crate) fn lose(&mut self, refusal: Option<Refusal>, now: Now) {
         self.forget_connection();
-        let Some(at) = self.link.lost(refusal, now.monotonic, &mut self.random) else {
+        let cap_ms = if self.outbox.has_unsent() { RETRY_WITH_UNSENT_CAP_MS } else { RETRY_CAP_MS };
+        let Some(at) = self.link.lost(refusal, now.monotonic, cap_ms, &mut self.random) else {
             return; // The client has stopped, so no connection follows.
         };
         if self.link.must_report_loss() {
@@ -63,6 +67,7 @@ impl ClientCore {
             self.give_up(None, now);
         }
         self.outbox.open_lanes(at);
+        self.outbox.repeat_committed(at);
         self.typing_users.expire(at, &mut self.outputs);
     }
 
@@ -78,7 +83,7 @@ impl ClientCore {
             ConnectionEvent::Refused { request, refusal, server_time } => {
                 self.refused(request, refusal, server_time, now)
             }
-            ConnectionEvent::Entries { gap, entries } => self.take_entries(gap, entries)?,
+            ConnectionEvent::Entries { gap, entries } => self.take_entries(gap, entries, now)?,
             ConnectionEvent::PageEnd { live, .. } => self.inbox.page_end(live, &mut self.outputs),
             ConnectionEvent::SyncNeeded => self.inbox.need_sync(),
             ConnectionEvent::Answered { request, answer } => {
@@ -147,6 +152,7 @@ impl ClientCore {
         &mut self,
         gap: Option<(Offset, Offset)>,
         entries: Vec<Entry>,
+        now: Now,
     ) -> Result<(), MissingEntries> {
         for entry in &entries {
             if let Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. }) = entry {
@@ -154,7 +160,11 @@ impl ClientCore {
             }
         }
         let own = self.inbox.take(gap, entries, &mut self.conversations, &mut self.outputs)?;
-        own.iter().for_each(|own| self.own_entry(own));
+        own.iter().for_each(|own| self.own_entry(own, now));
+        if gap.is_some() {
+            // The results of queued messages may have been among the expired entries.
+            self.outbox.repeat_queued(&mut self.outputs);
+        }
         Ok(())
     }
 
@@ -166,6 +176,13 @@ impl ClientCore {
                 let found = self.queries.answered(query, answer, &self.config.user, &mut self.outputs);
                 found.into_iter().for_each(|found| self.looked_up(found, now));
             }
+            (Some(RequestPurpose::Send(number)), Answer::Accepted(_)) => {
+                let retry = self.retry(ErrorCode::Unavailable.into(), now);
+                self.outbox.accepted(number, retry, &mut self.outputs);
+            }
+            (Some(RequestPurpose::Send(number)), Answer::Queued(_)) => {
+                self.outbox.queued(number, &mut self.outputs)
+            }
             (Some(RequestPurpose::ReadMark(target)), Answer::Done) => {
                 self.read_marks.done(&target, now.monotonic, &mut self.outputs);
             }
@@ -175,11 +192,9 @@ impl ClientCore {
     }
 
     fn sent(&mut self, request: RequestId, sent: Sent) -> Result<(), MissingEntries> {
-        let Sent { id, conversation, seq, sent_at, offset } = sent;
+        let Sent { id, offset, .. } = sent;
         match self.requests.answered(request) {
-            Some(RequestPurpose::Send(number)) => {
-                self.settle_sent(number, &CommittedSend { conversation, seq, id, sent_at });
-            }
+            Some(RequestPurpose::Send(number)) => self.settle_sent(number, &sent),
             Some(RequestPurpose::Query(query)) => {
                 self.queries.answered(query, Answer::Sent(sent), &self.config.user, &mut self.outputs);
             }
@@ -188,11 +203,43 @@ impl ClientCore {
         offset.map_or(Ok(()), |offset| self.inbox.take_own_entry(offset, id, &mut self.outputs))
     }
 
-    /// Settles a message of this device as sent, because its entry has arrived in the user's inbox. This also works if
-    /// the server's answer to the send was lost.
-    fn own_entry(&mut self, own: &CommittedSend) {
-        if let Some(number) = self.outbox.find(own.id, own.conversation, &self.config.user) {
-            self.settle_sent(number, own);
+    /// Processes an inbox entry that tells the result of a message of this device. It settles the message even if the
+    /// server's answer to the send was lost.
+    fn own_entry(&mut self, entry: &Entry, now: Now) {
+        let user = &self.config.user;
+        match *entry {
+            Entry::OwnSent(OwnSent { id, conversation, seq, sent_at, .. }) => {
+                if let Some(number) = self.outbox.find(id, conversation, user) {
+                    let durability = Durability::Quorum;
+                    self.settle_sent(
+                        number,
+                        &Sent { id, conversation, seq, sent_at, offset: None, durability },
+                    );
+                }
+            }
+            Entry::QueuedSent(QueuedSent { id, conversation, seq, sent_at, .. }) => {
+                let queued = self.outbox.find_queued(id, |to| to.conversation(user) == conversation);
+                let unanswered = || Some((self.outbox.find(id, conversation, user)?, Durability::Quorum));
+                if let Some((number, asked)) = queued.or_else(unanswered) {
+                    let durability = asked.max(Durability::Quorum);
+                    self.settle_sent(
+                        number,
+                        &Sent { id, conversation, seq, sent_at, offset: None, durability },
+                    );
+                }
+            }
+            Entry::QueuedRefused(QueuedRefused { id, code, .. }) => {
+                match self.outbox.find_queued(id, |_| true) {
+                    Some((number, _)) if code.is_retryable() => {
+                        let retry = self.retry(code.into(), now);
+                        self.outbox.queued_refused(number, retry, &mut self.outputs);
+                    }
+                    Some((number, _)) => self.fail(number, code.into()),
+                    // The message is settled, or is being repeated and will get another result.
+                    None => {}
+                }
+            }
+            Entry::Whole(_) | Entry::Unknown(_) => {}
         }
     }
 
@@ -224,6 +271,7 @@ impl ClientCore {
         let retry = self.retry(refusal, now);
         match refusal.code {
             ErrorCode::OutOfOrder => self.outbox.refused_order(number, retry),
+            ErrorCode::NotReplicated => self.outbox.not_replicated(number, retry),
             ErrorCode::IdInFuture => self.rename(number, refusal, server_time, now),
             ErrorCode::IdTooOld => {
                 self.clock.correct(server_time, now);
@@ -253,8 +301,8 @@ impl ClientCore {
     fn looked_up(&mut self, found: SendLookupResult, now: Now) {
         let SendLookupResult { number, id, fate } = found;
         match fate {
-            Fate::Settled(Outcome::Sent { conversation, seq, sent_at }) => {
-                self.settle_sent(number, &CommittedSend { conversation, seq, id, sent_at });
+            Fate::Settled(Outcome::Sent { conversation, seq, sent_at, durability }) => {
+                self.settle_sent(number, &Sent { conversation, seq, id, sent_at, offset: None, durability });
             }
             Fate::Settled(Outcome::Failed(refusal)) => self.fail(number, refusal),
             Fate::Missing => {
@@ -263,7 +311,7 @@ impl ClientCore {
                     self.fail(number, ErrorCode::IdTooOld.into());
                 }
             }
-            Fate::Unknown => self.fail(number, ErrorCode::IdTooOld.into()),
+            Fate::Unknown | Fate::Settled(Outcome::Accepted) => self.fail(number, ErrorCode::IdTooOld.into()),
         }
     }
 
@@ -282,6 +330,7 @@ impl ClientCore {
     fn refused_sync(&mut self, refusal: Refusal, now: Now) {
         let is_restored = matches!(refusal.code, ErrorCode::CursorInvalid | ErrorCode::CursorAhead);
         if is_restored && self.inbox.start_over(&mut self.outputs) {
+            self.outbox.repeat_queued(&mut self.outputs);
             return self.read_marks.clear(refusal, &mut self.outputs);
         }
         if !refusal.code.is_retryable() {
@@ -292,6 +341,8 @@ impl ClientCore {
     }
 
     fn retry(&mut self, refusal: Refusal, now: Now) -> RetryDelay {
-        RetryDelay::draw(now.monotonic, refusal.retry_after_ms, &mut self.random)
+        // A sync is also repeated after a final refusal, whose reason lasts until an operator acts.
+        let cap_ms = if refusal.code.is_retryable() { REQUEST_RETRY_CAP_MS } else { RETRY_CAP_MS };
+        RetryDelay::draw(now.monotonic, refusal.retry_after_ms, cap_ms, &mut self.random)
     }
 }

@@ -4,12 +4,12 @@ use bytes::Bytes;
 use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientConfig, ClientConnection};
 use iris_types::limits::NONCE_BYTES;
-use iris_types::request::Request;
+use iris_types::request::{Request, Sent};
 use iris_types::{ConversationId, MessageId, Monotonic, Offset, Target};
 
 use crate::clock::ServerClock;
 use crate::conversations::Conversations;
-use crate::inbox::{CommittedSend, Inbox};
+use crate::inbox::Inbox;
 use crate::link::Link;
 use crate::outbox::Outbox;
 use crate::pending_query::PendingQueries;
@@ -139,7 +139,7 @@ impl ClientCore {
         }
     }
 
-    /// Adds a message to the outbox. This also works without a connection. The event [`ClientEvent::Accepted`] tells
+    /// Adds a message to the outbox. This also works without a connection. The event [`ClientEvent::Stored`] tells
     /// that the message is stored on the device, [`ClientEvent::Settled`] that it was sent or has failed.
     ///
     /// # Errors
@@ -291,9 +291,9 @@ impl ClientCore {
     }
 
     /// Settles a message of this device that the server has committed, and adds it to its conversation in the database.
-    pub(crate) fn settle_sent(&mut self, number: MessageNumber, own: &CommittedSend) {
-        let CommittedSend { conversation, seq, id, sent_at } = *own;
-        let outcome = Outcome::Sent { conversation, seq, sent_at };
+    pub(crate) fn settle_sent(&mut self, number: MessageNumber, sent: &Sent) {
+        let Sent { conversation, seq, id, sent_at, durability, .. } = *sent;
+        let outcome = Outcome::Sent { conversation, seq, sent_at, durability };
         let Some(unsent) = self.outbox.settle(number, outcome, &mut self.outputs) else {
             return; // The answer and the inbox entry both show the message. The first one has settled it.
         };
@@ -316,9 +316,9 @@ impl ClientCore {
     fn run_after_stored(&mut self, after: AfterStored) {
         match after {
             AfterStored::Event(event) => self.outputs.event(event),
-            AfterStored::Accepted(number) => {
+            AfterStored::MessageStored(number) => {
                 self.outbox.row_stored(number);
-                self.outputs.event(ClientEvent::Accepted { number });
+                self.outputs.event(ClientEvent::Stored { number });
             }
             AfterStored::IdStored(number) => self.outbox.row_stored(number),
             AfterStored::Cursor(cursor) => self.inbox.stored(cursor),

@@ -1,9 +1,10 @@
 //! Outputs of the client core: work for the driver, and events for the application.
 
+use bytes::Bytes;
 use iris_types::{
     ConversationId, ConversationState, ConversationSummary, DeviceSummary, GroupReceipt, GroupSummary,
-    HistoryEntry, InboxItem, InboxMessage, Monotonic, Offset, Presence, Receipt, ReceiptPage, Refusal,
-    RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
+    HistoryEntry, InboxItem, InboxMessage, MessageId, Monotonic, Offset, Presence, Receipt, ReceiptPage,
+    Refusal, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
 };
 
 use crate::{MessageNumber, SettledMessage, StoreOperation, StoreToken};
@@ -38,8 +39,12 @@ pub enum ClientEvent {
     /// The application has got all entries that were in the inbox at the login. Occurs once on each connection.
     Synced,
     /// A message passed to `ClientCore::send` is now durable in the outbox. The client retries it until it is settled.
-    Accepted { number: MessageNumber },
-    /// The server has committed a message of the outbox, or has refused it for good. Occurs once for each message.
+    Stored { number: MessageNumber },
+    /// The server has a message of the outbox, which waits for the region of its conversation. The message is not sent
+    /// yet, and stays in the outbox until it is settled. The event is not repeated after a restart.
+    Queued { number: MessageNumber, to: Target, id: MessageId, reference: Option<Bytes> },
+    /// The server has committed a message of the outbox, accepted it as best effort, or refused it for good. Occurs
+    /// once for each message.
     Settled(SettledMessage),
     /// A message from another user or another device of this user, or a change of a group (see
     /// [`iris_types::Change::from_body`]). Occurs once for each message. The messages of a conversation come ascending

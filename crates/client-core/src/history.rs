@@ -3,7 +3,7 @@
 
 use iris_types::limits::{HISTORY_HELD_BYTES_MAX, ID_AHEAD_MS_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory};
-use iris_types::{ErrorCode, HistoryEntry, MessageId, Seq, Target, Timestamp, UserId};
+use iris_types::{Durability, ErrorCode, HistoryEntry, MessageId, Seq, Target, Timestamp, UserId};
 
 use crate::outbox::InDoubt;
 use crate::pending_query::{Fate, SendLookupResult};
@@ -190,7 +190,12 @@ pub(crate) fn search_page(
             return found(Fate::Settled(Outcome::Failed(ErrorCode::IdConflict.into())));
         }
         let conversation = page.conversation;
-        let sent = Outcome::Sent { conversation, seq: entry.seq, sent_at: entry.sent_at };
+        let sent = Outcome::Sent {
+            conversation,
+            seq: entry.seq,
+            sent_at: entry.sent_at,
+            durability: Durability::Quorum,
+        };
         return found(Fate::Settled(sent));
     }
     let first = page.entries.first();
@@ -303,7 +308,7 @@ mod tests {
         let entry = HistoryEntry { seq: Seq(3), id, from: alice.clone(), sent_at, body: body(b"first")? };
         let conversation = ConversationId::direct(&alice, &bob);
         let page = HistoryPage { conversation, entries: vec![entry], more: false };
-        let sent = Outcome::Sent { conversation, seq: Seq(3), sent_at };
+        let sent = Outcome::Sent { conversation, seq: Seq(3), sent_at, durability: Durability::Quorum };
         let conflict = Outcome::Failed(ErrorCode::IdConflict.into());
         for (text, outcome) in [(&b"first"[..], sent), (b"other", conflict)] {
             let with = Target::from(&bob);

@@ -8,9 +8,7 @@ use iris_types::limits::{
 };
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::RequestId;
-use iris_types::{
-    ConversationId, Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset, Seq, Timestamp,
-};
+use iris_types::{Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset};
 
 use crate::backoff::RetryDelay;
 use crate::conversations::Conversations;
@@ -71,15 +69,6 @@ enum Sync {
 /// reconnects, and gets the missing entries with the next sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MissingEntries;
-
-/// A message sent by this device, with the `seq` and the time at which the server has committed it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct CommittedSend {
-    pub(crate) conversation: ConversationId,
-    pub(crate) seq: Seq,
-    pub(crate) id: MessageId,
-    pub(crate) sent_at: Timestamp,
-}
 
 impl Inbox {
     pub(crate) fn new(cursor: Cursor, base: Offset) -> Self {
@@ -197,7 +186,7 @@ impl Inbox {
         entries: Vec<Entry>,
         conversations: &mut Conversations,
         outputs: &mut TurnOutputs,
-    ) -> Result<Vec<CommittedSend>, MissingEntries> {
+    ) -> Result<Vec<Entry>, MissingEntries> {
         let mut own = Vec::new();
         self.is_accepted = true;
         if let Some((first, last)) = gap {
@@ -210,12 +199,7 @@ impl Inbox {
             }
             match entry {
                 Entry::Whole(entry) => self.deliver(offset, entry.item, conversations, outputs),
-                Entry::OwnSent(sent) => own.push(CommittedSend {
-                    conversation: sent.conversation,
-                    seq: sent.seq,
-                    id: sent.id,
-                    sent_at: sent.sent_at,
-                }),
+                Entry::OwnSent(_) | Entry::QueuedSent(_) | Entry::QueuedRefused(_) => own.push(entry),
                 // This version does not know the kind of the entry. It has an offset, but the application gets no
                 // event.
                 Entry::Unknown(_) => {}
@@ -387,6 +371,8 @@ const fn fingerprint_of(entry: &Entry) -> Option<Fingerprint> {
     match entry {
         Entry::Whole(entry) => Some(entry.item.fingerprint()),
         Entry::OwnSent(sent) => Some(Fingerprint::of_message(sent.id)),
+        Entry::QueuedSent(sent) => Some(Fingerprint::of_message(sent.id)),
+        Entry::QueuedRefused(refused) => Some(Fingerprint::of_message(refused.id)),
         Entry::Unknown(_) => None,
     }
 }

@@ -11,7 +11,7 @@
 //!
 //! # Guarantees
 //!
-//! - After the event [`ClientEvent::Accepted`], the message is in the local database. The client sends it with the same
+//! - After the event [`ClientEvent::Stored`], the message is in the local database. The client sends it with the same
 //!   id until the server has committed or finally refused it, also after reconnects and restarts.
 //! - A received message is stored before it is acknowledged. The application gets it until it reports it as processed
 //!   ([`ClientCore::handled`]). So each message is processed exactly once, with one exception that no library can

@@ -125,10 +125,12 @@ impl Link {
     }
 
     /// Records that the connection has ended. Returns the time to connect again, `None` if the client has stopped.
+    /// `cap_ms` limits the random delay.
     pub(crate) fn lost(
         &mut self,
         refusal: Option<Refusal>,
         now: Monotonic,
+        cap_ms: u64,
         random: &mut fastrand::Rng,
     ) -> Option<Monotonic> {
         if self.is_stopped() {
@@ -140,7 +142,7 @@ impl Link {
             self.failures = 0;
         }
         let least_ms = refusal.map_or(0, |refusal| refusal.retry_after_ms);
-        let at = RetryDelay::draw(now, least_ms, random).at(self.failures);
+        let at = RetryDelay::draw(now, least_ms, cap_ms, random).at(self.failures);
         self.failures = self.failures.saturating_add(1);
         Some(self.leave_at.take().map_or(at, |leave_at| leave_at.max(now)))
     }

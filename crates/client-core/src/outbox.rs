@@ -5,14 +5,18 @@
 //! lane, so that the server cannot commit it first. If the server refuses a message temporarily, its lane is closed
 //! until the retry. The other lanes are not affected.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
+mod lane;
+mod taken;
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use foldhash::fast::FixedState;
 use iris_types::limits::{OUTBOX_BYTES_MAX, OUTBOX_SENDS_MAX, REFERENCE_BYTES_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::SendMessage;
-use iris_types::{Body, ConversationId, MessageId, Monotonic, Target, UserId};
+use iris_types::{Body, ConversationId, Durability, MessageId, Monotonic, Target, UserId};
 
+use self::lane::{Lane, LaneState};
 use crate::backoff::RetryDelay;
 use crate::defect::defect;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
@@ -32,6 +36,10 @@ pub(crate) struct Outbox {
     queue: BTreeSet<MessageNumber>,
     /// Lanes that may not send for some time after a refusal, with the time at which they open again.
     timers: BTreeSet<(Monotonic, Target)>,
+    /// Messages in the state [`State::Committed`], with the time at which each is repeated.
+    repeats: BTreeSet<(Monotonic, MessageNumber)>,
+    /// Messages in the state [`State::Queued`], by their ids.
+    queued: BTreeSet<(MessageId, MessageNumber)>,
     /// Number of messages that count against the send window: those in flight, and those whose id is being stored.
     in_window: usize,
     body_bytes: usize,
@@ -62,30 +70,16 @@ enum State {
     /// The server has refused the id as too old. The client searches the conversation's history to find out if an
     /// earlier attempt was committed.
     LookedUp,
+    /// The server has committed a guaranteed message, but not all copies have it. The message waits to be repeated.
+    Committed,
+    /// The server has answered Queued. The message waits for the inbox entry with its result.
+    Queued,
 }
 
 impl State {
     const fn uses_window(self) -> bool {
         matches!(self, Self::StoringId | Self::InFlight)
     }
-}
-
-#[derive(Debug, Default)]
-struct Lane {
-    /// Numbers of the messages in the lane, ascending.
-    sends: VecDeque<MessageNumber>,
-    state: LaneState,
-    /// Number of refusals since a message of the lane was last settled. It determines the retry delay.
-    refusals: u32,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum LaneState {
-    #[default]
-    Open,
-    ClosedUntil(Monotonic),
-    /// The lane is closed while the client searches the history for one of its messages.
-    Closed,
 }
 
 /// The request that sends a message now, or the reason why the message has to wait.
@@ -116,7 +110,9 @@ impl Outbox {
         let unprocessed = settled.iter().map(|settled| settled.number).collect();
         let mut outbox = Self { unprocessed, last_number, ..Self::default() };
         for unsent in unsent {
-            outbox.insert(unsent, State::Waiting);
+            let queued = unsent.id.filter(|_| unsent.is_queued).map(|id| (id, unsent.number));
+            outbox.queued.extend(queued);
+            outbox.insert(unsent, if queued.is_some() { State::Queued } else { State::Waiting });
         }
         outbox
     }
@@ -147,10 +143,12 @@ impl Outbox {
             return Err(SendError::ReferenceTooLong(REFERENCE_BYTES_MAX));
         }
         let number = MessageNumber(self.last_number.0 + 1);
-        let NewMessage { to, body, id, reference } = message;
-        let unsent = UnsentMessage { number, to, body, id: id.or(new_id), id_given: id.is_some(), reference };
+        let NewMessage { to, body, id, reference, durability } = message;
+        let (id, id_given) = (id.or(new_id), id.is_some());
+        let unsent =
+            UnsentMessage { number, to, body, id, id_given, reference, durability, is_queued: false };
         outputs.store(StoreOperation::PutUnsent(unsent.clone()));
-        outputs.then(AfterStored::Accepted(number));
+        outputs.then(AfterStored::MessageStored(number));
         self.insert(unsent, State::Accepting);
         Ok(number)
     }
@@ -244,6 +242,7 @@ impl Outbox {
 
     /// Returns the number of the unsettled message with this id in `conversation`, `None` if there is none, or if the
     /// application has chosen the id.
+    /// Guaranteed messages are not found either, because an inbox entry does not prove that all copies have them.
     pub(crate) fn find(
         &self,
         id: MessageId,
@@ -254,7 +253,7 @@ impl Outbox {
         let unsent = &self.sends.get(number)?.unsent;
         // An application may use an id for two messages. The inbox entry does not tell which of them it is.
         let is_this = !unsent.id_given && unsent.to.conversation(user) == conversation;
-        is_this.then_some(*number)
+        (is_this && unsent.durability != Durability::Guaranteed).then_some(*number)
     }
 
     /// Processes an `OutOfOrder` refusal: the predecessor that the request named is not committed. If the predecessor
@@ -335,9 +334,10 @@ impl Outbox {
         true
     }
 
-    /// Returns the time at which the next lane opens that was closed by a refusal, `None` if no lane waits for a retry.
+    /// Returns the time of the next retry: a lane opens, or a guaranteed message is repeated. `None` if none is planned.
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
-        self.timers.first().map(|(at, _)| *at)
+        let (lane, repeat) = (self.timers.first(), self.repeats.first());
+        lane.map(|(at, _)| *at).into_iter().chain(repeat.map(|(at, _)| *at)).min()
     }
 
     /// Opens the lanes that were closed until `now` or an earlier time.
@@ -370,6 +370,9 @@ impl Outbox {
         self.body_bytes -= unsent.body.bytes().len();
         self.queue.remove(&number);
         self.forget_id(unsent.id, number);
+        if let (State::Queued, Some(id)) = (state, unsent.id) {
+            self.queued.remove(&(id, number));
+        }
         let Some(lane) = self.lanes.get_mut(&unsent.to) else {
             defect("a send has no lane");
             return Some(unsent);
@@ -409,8 +412,9 @@ impl Outbox {
         };
         pending.was_sent = true;
         pending.previous = previous;
-        let UnsentMessage { to, body, .. } = &pending.unsent;
-        MessageAttempt::Transmit(SendMessage { id, to: to.clone(), previous, body: body.clone() })
+        let UnsentMessage { to, body, durability, .. } = &pending.unsent;
+        let (to, body, durability) = (to.clone(), body.clone(), *durability);
+        MessageAttempt::Transmit(SendMessage { id, to, previous, body, durability })
     }
 
     /// Gives a message the new id `id`, and stores it in the local database before the message is sent again.
@@ -475,23 +479,5 @@ impl Outbox {
         let waits =
             |number: &&MessageNumber| self.sends.get(number).is_some_and(|s| s.state == State::Waiting);
         self.queue.extend(lane.sends.iter().filter(waits));
-    }
-}
-
-impl Lane {
-    /// Returns the message that directly precedes `number` in the lane, `None` if `number` is the first.
-    fn before(&self, number: MessageNumber) -> Option<MessageNumber> {
-        let at = self.sends.binary_search(&number).ok()?;
-        self.sends.get(at.checked_sub(1)?).copied()
-    }
-
-    /// Returns `true` if this closed lane should reopen now that one of its messages is settled. `state` is the last
-    /// state of that message. `failed` is `true` if the server has refused it for good.
-    fn opens_early(&self, state: State, failed: bool) -> bool {
-        match self.state {
-            LaneState::Open => false,
-            LaneState::ClosedUntil(_) => failed,
-            LaneState::Closed => state == State::LookedUp,
-        }
     }
 }

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use iris_types::{
-    Body, ConversationId, Cursor, InboxItem, MessageId, Offset, Refusal, Seq, Target, Timestamp,
+    Body, ConversationId, Cursor, Durability, InboxItem, MessageId, Offset, Refusal, Seq, Target, Timestamp,
 };
 
 /// Number of an [`crate::Output::Store`], for [`crate::ClientCore::stored`]. Later outputs have greater numbers.
@@ -28,6 +28,15 @@ pub struct NewMessage {
     /// Data for the application, for example to recognise the message. The client does not read it, and returns it with
     /// the result, even after a restart.
     pub reference: Option<Bytes>,
+    pub durability: Durability,
+}
+
+impl NewMessage {
+    /// Returns a message with the default durability, without a chosen id and without a reference.
+    #[must_use]
+    pub const fn new(to: Target, body: Body) -> Self {
+        Self { to, body, id: None, reference: None, durability: Durability::Quorum }
+    }
 }
 
 /// A message in the outbox: the server has not committed it, and not refused it for good.
@@ -42,6 +51,10 @@ pub struct UnsentMessage {
     /// `true` if the application has chosen the message id.
     pub id_given: bool,
     pub reference: Option<Bytes>,
+    pub durability: Durability,
+    /// `true` if the server has answered Queued. The client does not repeat the message, but waits for the inbox entry
+    /// with its result.
+    pub is_queued: bool,
 }
 
 /// A message that has left the outbox, with its final result: committed by the server, or refused for good.
@@ -58,7 +71,10 @@ pub struct SettledMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// The server has committed the message.
-    Sent { conversation: ConversationId, seq: Seq, sent_at: Timestamp },
+    Sent { conversation: ConversationId, seq: Seq, sent_at: Timestamp, durability: Durability },
+    /// The server has taken a message with [`Durability::BestEffort`], but had not committed it. The message may be lost,
+    /// so it must not be shown as sent. It has no `seq`, and is not stored in the device's copy of the conversation.
+    Accepted,
     /// The server has refused the message for good, and it is no longer in the outbox.
     Failed(Refusal),
 }

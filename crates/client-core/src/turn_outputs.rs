@@ -10,8 +10,8 @@ use crate::{ClientEvent, MessageNumber, Output, StoreOperation, StoreToken};
 #[derive(Debug)]
 pub(crate) enum AfterStored {
     Event(ClientEvent),
-    /// A new message is durable in the outbox. Report `ClientEvent::Accepted`, and queue the message for sending.
-    Accepted(MessageNumber),
+    /// A new message is durable in the outbox. Report `ClientEvent::Stored`, and queue the message for sending.
+    MessageStored(MessageNumber),
     /// The id of a message in the outbox is durable. Queue the message for sending.
     IdStored(MessageNumber),
     /// The device has stored all inbox entries up to this offset, so it can acknowledge them.

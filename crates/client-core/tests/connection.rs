@@ -11,7 +11,7 @@ use iris_client_core::{ClientEvent, HistoryQuery, Now, Output, QueryError, Query
 use iris_protocol::{DrainHint, Versions};
 use iris_types::limits::{LOGIN_REPEATS_MAX, PING_INTERVAL_MS, PROBE_MS_MAX, QUERIES_MAX, RETRY_BASE_MS};
 use iris_types::request::{HistoryFrom, SendMessage};
-use iris_types::{ErrorCode, MessageId, Refusal, Seq, Timestamp};
+use iris_types::{Durability, ErrorCode, MessageId, Refusal, Seq, Timestamp};
 use world::{START, World, message, text, user};
 
 fn connected() -> (World, usize) {
@@ -175,8 +175,13 @@ fn fill(world: &mut World, count: u64) {
         let mut random = [0; 10];
         random[2..].copy_from_slice(&number.to_be_bytes());
         let id = MessageId::from_parts(Timestamp(START), random);
-        let send =
-            SendMessage { id, to: user("alice").into(), previous: None, body: text(&number.to_string()) };
+        let send = SendMessage {
+            id,
+            to: user("alice").into(),
+            previous: None,
+            body: text(&number.to_string()),
+            durability: Durability::Quorum,
+        };
         let (_, pushes) = world.server.commit(&user("bob"), None, &send);
         world.push(&pushes);
     }

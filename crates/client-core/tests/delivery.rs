@@ -10,7 +10,7 @@ use iris_client_core::{ClientEvent, HandledUpTo};
 use iris_protocol::Versions;
 use iris_types::limits::{ACKNOWLEDGE_DELAY_MS, UNDELIVERED_ENTRIES_MAX};
 use iris_types::request::SendMessage;
-use iris_types::{MessageId, Offset, Timestamp};
+use iris_types::{Durability, MessageId, Offset, Timestamp};
 use world::{Death, START, World, message, seed, text, user};
 
 const VERSIONS: [(Versions, Versions); 3] =
@@ -150,7 +150,7 @@ fn conversation_over_death(at: usize, death: Death) -> World {
     }
     world.drain();
     assert!(
-        devices.iter().all(|at| world.devices[*at].count(|e| matches!(e, ClientEvent::Accepted { .. })) >= 3)
+        devices.iter().all(|at| world.devices[*at].count(|e| matches!(e, ClientEvent::Stored { .. })) >= 3)
     );
     world.is_down = false;
     let shift = |seen: usize, number: usize| seen + number;
@@ -270,8 +270,13 @@ fn arrive(world: &mut World, number: u64) {
     let mut random = [0; 10];
     random[2..].copy_from_slice(&number.to_be_bytes());
     let id = MessageId::from_parts(Timestamp(START), random);
-    let send =
-        SendMessage { id, to: user("alice").into(), previous: None, body: text(&format!("m{number}")) };
+    let send = SendMessage {
+        id,
+        to: user("alice").into(),
+        previous: None,
+        body: text(&format!("m{number}")),
+        durability: Durability::Quorum,
+    };
     let (_, pushes) = world.server.commit(&user("bob"), None, &send);
     world.push(&pushes);
 }

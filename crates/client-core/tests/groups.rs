@@ -90,7 +90,7 @@ fn group_is_created_changed_and_used_in_every_version() {
         assert_eq!(answer(&world, alice, role), changed(role, Some(5)));
         let refusal = ErrorCode::UnknownMember.into();
         assert_eq!(answer(&world, alice, stranger), ClientEvent::QueryFailed { query: stranger, refusal });
-        world.send(bob, NewMessage { to: group.into(), body: text("hello"), id: None, reference: None });
+        world.send(bob, NewMessage::new(group.into(), text("hello")));
         world.settle();
         let all = [
             "1 alice created Tea",
@@ -198,7 +198,7 @@ fn group_history_skips_messages_that_the_user_may_not_see() {
     let group = created(&world, alice, made);
     for number in 2..=30 {
         let (to, body) = (group.into(), text(&number.to_string()));
-        world.send(alice, NewMessage { to, body, id: None, reference: None });
+        world.send(alice, NewMessage::new(to, body));
     }
     world.settle();
     world.server.hidden.insert(group, 8..=21);
@@ -233,7 +233,7 @@ fn removed_member_is_told_and_cannot_send() {
     let made = ask(&mut world, alice, tea(&["bob"], Policy::ADMINS_ADD));
     world.settle();
     let group = created(&world, alice, made);
-    let to_group = |body| NewMessage { to: group.into(), body: text(body), id: None, reference: None };
+    let to_group = |body| NewMessage::new(group.into(), text(body));
     world.send(bob, to_group("I am in"));
     world.settle();
     ask(&mut world, alice, Query::ChangeGroup { group, change: GroupChange::Remove(user("bob")) });

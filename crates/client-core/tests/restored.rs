@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use iris_client_core::{ClientEvent, StoreOperation};
 use iris_protocol::Versions;
 use iris_types::request::{MarkRead, Request, SendMessage};
-use iris_types::{ErrorCode, MessageId, Offset, Seq, Timestamp};
+use iris_types::{Durability, ErrorCode, MessageId, Offset, Seq, Timestamp};
 use world::{Death, START, World, message, text, user};
 
 /// Sends a message to bob. The sender has no device in this world.
@@ -19,7 +19,13 @@ fn write(world: &mut World, line: &str) {
     // The fingerprint of an entry is the last part of the message id.
     random.iter_mut().rev().zip(line.bytes()).for_each(|(place, byte)| *place = byte);
     let id = MessageId::from_parts(Timestamp(START), random);
-    let send = SendMessage { id, to: user("bob").into(), previous: None, body: text(line) };
+    let send = SendMessage {
+        id,
+        to: user("bob").into(),
+        previous: None,
+        body: text(line),
+        durability: Durability::Quorum,
+    };
     let (_, pushes) = world.server.commit(&user("carol"), None, &send);
     world.push(&pushes);
 }

@@ -11,7 +11,7 @@ use iris_types::limits::{
     BODY_BYTES_MAX, CLIENT_WINDOW, DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX, OUTBOX_BYTES_MAX, OUTBOX_SENDS_MAX,
     REFERENCE_BYTES_MAX,
 };
-use iris_types::{ErrorCode, MessageId, Refusal, Seq, Timestamp};
+use iris_types::{Durability, ErrorCode, MessageId, Refusal, Seq, Timestamp};
 use world::{START, World, message, text, user};
 
 const DAY_MS: u64 = 24 * 3_600_000;
@@ -65,7 +65,7 @@ fn offline_send_gets_its_id_at_the_first_attempt() {
     }
     world.drain();
     assert_eq!(world.devices[alice].ids_unsent(), [None, None, None]);
-    assert_eq!(world.devices[alice].count(|event| matches!(event, ClientEvent::Accepted { .. })), 3);
+    assert_eq!(world.devices[alice].count(|event| matches!(event, ClientEvent::Stored { .. })), 3);
     world.pass_ms(10 * DAY_MS);
     world.is_down = false;
     world.settle();
@@ -218,8 +218,13 @@ fn inbox_entry_settles_no_other_send_with_its_id() {
     let number = world.send(alice, NewMessage { id: Some(id), ..message("bob", "other") });
     world.drain();
     // This device has sent the message before, and has lost its database since.
-    let send =
-        iris_types::request::SendMessage { id, to: user("bob").into(), previous: None, body: text("first") };
+    let send = iris_types::request::SendMessage {
+        id,
+        to: user("bob").into(),
+        previous: None,
+        body: text("first"),
+        durability: Durability::Quorum,
+    };
     let device = world.devices[alice].name.clone();
     world.server.commit(&user("alice"), Some(&device), &send);
     world.server.refuse_sends.push_back(Some(Refusal::after(ErrorCode::Busy, 5_000)));
@@ -251,6 +256,7 @@ fn in_doubt_for_a_week(committed: bool) -> (World, usize) {
             to: user("bob").into(),
             previous: None,
             body: text("doubtful"),
+            durability: Durability::Quorum,
         };
         world.server.commit(&user("alice"), None, &send);
     }
@@ -261,6 +267,7 @@ fn in_doubt_for_a_week(committed: bool) -> (World, usize) {
             to: user("alice").into(),
             previous: None,
             body: text("later"),
+            durability: Durability::Quorum,
         };
         world.pass_ms(DAY_MS / 2);
         world.server.commit(&user("bob"), None, &send);

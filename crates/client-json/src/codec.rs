@@ -1,5 +1,6 @@
 //! Converts events of the client core into JSON events.
 
+use bytes::Bytes;
 use iris_client_core::{ClientEvent, Outcome, OwnMessage, SettledMessage};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary, ConversationTitle,
@@ -9,9 +10,9 @@ use iris_types::{
 };
 
 use crate::event::{
-    self, ChangeFields, Content, ErrorEvent, Event, Last, Marks, Member, Message, SettingsFields,
+    self, ChangeFields, Content, ErrorEvent, Event, Last, Marks, Member, Message, SettingsFields, Taken,
 };
-use crate::values::{policy_names, reference_value, target_fields};
+use crate::values::{durability_name, policy_names, reference_value, target_fields};
 
 /// Converts events of the client core into JSON events, for one device.
 #[derive(Clone, Debug)]
@@ -40,12 +41,12 @@ impl EventCodec {
         Self { user, device }
     }
 
-    /// Returns the JSON events for an event of the client core, in order. [`ClientEvent::Accepted`] and
+    /// Returns the JSON events for an event of the client core, in order. [`ClientEvent::Stored`] and
     /// [`ClientEvent::Refused`] have none, because the application need not react to them.
     #[must_use]
     pub fn events(&self, event: &ClientEvent) -> Vec<Event> {
         let event = match event {
-            ClientEvent::Accepted { .. } | ClientEvent::Refused(_) => return Vec::new(),
+            ClientEvent::Stored { .. } | ClientEvent::Refused(_) => return Vec::new(),
             ClientEvent::HistoryPage { conversation, with, entries, .. } => {
                 return entries.iter().map(|entry| self.history_entry(*conversation, with, entry)).collect();
             }
@@ -58,6 +59,9 @@ impl EventCodec {
             ClientEvent::Synced => Event::Synced {},
             ClientEvent::Disconnected => Event::Disconnected {},
             ClientEvent::Settled(settled) => self.settled(settled),
+            ClientEvent::Queued { to, id, reference, .. } => {
+                Event::Queued(taken(to, Some(*id), reference.as_ref()))
+            }
             ClientEvent::Message { message, .. } => self.message(message),
             ClientEvent::Receipt { receipt, .. } => Event::Receipt(receipt.into()),
             ClientEvent::GroupReceipt { receipt, .. } => Event::GroupReceipt(receipt.into()),
@@ -143,14 +147,12 @@ impl EventCodec {
         })
     }
 
-    /// Returns the JSON event for the result of a sent message: `sent` or `error`.
+    /// Returns the JSON event for the result of a sent message: `sent`, `accepted` or `error`.
     #[must_use]
     pub fn settled(&self, settled: &SettledMessage) -> Event {
-        let id = settled.id.map(|id| id.to_string());
-        let (to, group) = target_fields(&settled.to);
-        let reference = settled.reference.as_ref().and_then(reference_value);
+        let Taken { id, to, group, reference } = taken(&settled.to, settled.id, settled.reference.as_ref());
         match settled.outcome {
-            Outcome::Sent { conversation, seq, sent_at } => Event::Sent(event::Sent {
+            Outcome::Sent { conversation, seq, sent_at, durability } => Event::Sent(event::Sent {
                 id,
                 conversation: conversation.to_string(),
                 seq: seq.0,
@@ -158,7 +160,9 @@ impl EventCodec {
                 to,
                 group,
                 reference,
+                durability: durability_name(durability),
             }),
+            Outcome::Accepted => Event::Accepted(Taken { id, to, group, reference }),
             Outcome::Failed(refusal) => {
                 Event::Error(ErrorEvent { id, to, group, reference, ..refusal.into() })
             }
@@ -270,6 +274,12 @@ fn change_fields(by: &UserId, change: &Change) -> ChangeFields {
         Change::Invited(_) | Change::Added(_) | Change::Joined | Change::Removed(_) => {}
     }
     fields
+}
+
+/// Returns the fields by which events name a message of this device.
+fn taken(to: &Target, id: Option<MessageId>, reference: Option<&Bytes>) -> Taken {
+    let (to, group) = target_fields(to);
+    Taken { id: id.map(|id| id.to_string()), to, group, reference: reference.and_then(reference_value) }
 }
 
 fn settings_event(settings: Settings, at: Option<Timestamp>) -> Event {

@@ -3,7 +3,7 @@
 use iris_client_core::{Query, replace_lone_surrogates};
 use iris_types::message::{Body, InvalidBody, MessageId};
 use iris_types::request::{MarkRead, Request, SetFlags};
-use iris_types::{ConversationId, Flags, Seq, Target, UserId};
+use iris_types::{ConversationId, Durability, Flags, Seq, Target, UserId};
 use serde_json::{Map, Value};
 
 use crate::fields::command;
@@ -55,6 +55,7 @@ pub enum Command {
         to: Target,
         body: Body,
         id: Option<MessageId>,
+        durability: Durability,
     },
     Ask(Query),
     About(Place, About),

@@ -21,6 +21,11 @@ pub enum Event {
     #[serde(skip_deserializing)]
     Synced {},
     Sent(Sent),
+    /// Result of a best-effort message: the server has taken it, but it may be lost.
+    Accepted(Taken),
+    /// The server has the message, which waits for the region of its conversation. `sent` or `error` follows.
+    #[serde(skip_deserializing)]
+    Queued(Taken),
     Message(Message),
     Member(Member),
     /// The end of the answer to a `history` command. The conversation is named by `with` (the other user) or `group`
@@ -108,6 +113,8 @@ names! {
     Ready "ready",
     Synced "synced",
     Sent "sent",
+    Accepted "accepted",
+    Queued "queued",
     Message "message",
     Member "member",
     HistoryEnd "history_end",
@@ -144,6 +151,22 @@ pub struct Sent {
     pub conversation: String,
     pub seq: u64,
     pub sent_at: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
+    #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<Value>,
+    /// `guaranteed` if every copy has the message. Left out if a quorum has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub durability: Option<String>,
+}
+
+/// A message that the server has taken, but has not committed in its conversation.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct Taken {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -11,7 +11,9 @@ use serde_json::Value;
 
 use crate::command::{About, BadCommand, Command};
 use crate::event::Content;
-use crate::values::{Names, bad, body, description, device, id, place, policy, target, title, user};
+use crate::values::{
+    Names, bad, body, description, device, durability, id, place, policy, target, title, user,
+};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -22,6 +24,7 @@ struct Send {
     kind: Option<u8>,
     bytes: Option<String>,
     id: Option<String>,
+    durability: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -265,7 +268,8 @@ impl Send {
     fn command(self) -> Result<Command, BadCommand> {
         let id = self.id.as_deref().map(MessageId::parse).transpose().map_err(|error| bad("id", error))?;
         let body = body(Content { text: self.text, kind: self.kind, bytes: self.bytes })?;
-        Ok(Command::Send { to: target("to", self.to, self.group)?, body, id })
+        let durability = durability(self.durability.as_deref())?;
+        Ok(Command::Send { to: target("to", self.to, self.group)?, body, id, durability })
     }
 }
 

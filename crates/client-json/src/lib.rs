@@ -17,7 +17,7 @@ pub use codec::EventCodec;
 pub use command::{About, BadCommand, Command, Line, NAMES, Place};
 pub use event::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,
-    Marks, Member, Message, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary,
+    Marks, Member, Message, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken,
 };
 pub use stored::{InvalidRow, UnsentRow, With, known_target, settled_send, undelivered_entry};
 pub use values::{reference_bytes, reference_value};

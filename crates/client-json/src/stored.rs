@@ -13,8 +13,8 @@ use serde_json::Value;
 use crate::BadCommand;
 use crate::event::{ChangeFields, Content, Event, Marks, Member, Message, SettingsFields};
 use crate::values::{
-    Names, bad, body, description, id, policy, reference_bytes, reference_value, target, target_fields,
-    title, user,
+    Names, bad, body, description, durability, durability_name, id, policy, reference_bytes, reference_value,
+    target, target_fields, title, user,
 };
 
 /// Reason why a row of a local database is damaged. It contains no values from the row, because they may be private.
@@ -49,6 +49,11 @@ pub struct UnsentRow {
     id_given: bool,
     #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
     reference: Option<Value>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    durability: Option<String>,
+    /// `true` if the server has answered Queued. Left out otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    queued: bool,
 }
 
 impl From<&Target> for With {
@@ -82,6 +87,8 @@ impl From<&UnsentMessage> for UnsentRow {
             id: unsent.id.map(|id| id.to_string()),
             id_given: unsent.id_given,
             reference: unsent.reference.as_ref().and_then(reference_value),
+            durability: durability_name(unsent.durability),
+            queued: unsent.is_queued,
         }
     }
 }
@@ -97,6 +104,8 @@ impl TryFrom<UnsentRow> for UnsentMessage {
             id: row.id.as_deref().map(message_id).transpose()?,
             id_given: row.id_given,
             reference: row.reference.as_ref().map(reference_bytes),
+            durability: durability(row.durability.as_deref())?,
+            is_queued: row.queued,
         })
     }
 }
@@ -153,18 +162,20 @@ pub fn undelivered_entry(offset: Offset, event: Event) -> Result<UndeliveredEntr
     Ok(UndeliveredEntry::Item { offset, item })
 }
 
-/// Returns the result of the message `number`, from the `sent` or `error` event that was stored for it.
+/// Returns the result of the message `number`, from the `sent`, `accepted` or `error` event that was stored for it.
 ///
 /// # Errors
-/// [`InvalidRow`] if the event has an invalid field, or is neither `sent` nor `error`.
+/// [`InvalidRow`] if the event has an invalid field, or is none of these three.
 pub fn settled_send(number: MessageNumber, event: Event) -> Result<SettledMessage, InvalidRow> {
     let (id_text, to, group, reference, outcome) = match event {
         Event::Sent(sent) => {
             let conversation = id("conversation", &sent.conversation)?;
             let (seq, sent_at) = (Seq(sent.seq), Timestamp(sent.sent_at));
-            let outcome = Outcome::Sent { conversation, seq, sent_at };
+            let durability = durability(sent.durability.as_deref())?;
+            let outcome = Outcome::Sent { conversation, seq, sent_at, durability };
             (sent.id, sent.to, sent.group, sent.reference, outcome)
         }
+        Event::Accepted(taken) => (taken.id, taken.to, taken.group, taken.reference, Outcome::Accepted),
         Event::Error(error) => {
             let code = ErrorCode::from_number(error.code).ok_or_else(|| bad("code", "unknown code"))?;
             let outcome = Outcome::Failed(Refusal::after(code, error.retry_after_ms));

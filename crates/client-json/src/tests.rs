@@ -6,8 +6,8 @@ use std::num::NonZeroU64;
 use iris_client_core::{ConversationsQuery, HistoryQuery, NewGroup, Query, RosterQuery};
 use iris_types::request::{BlockUser, HistoryFrom, RenameDevice, Request, RevokeDevice};
 use iris_types::{
-    Audience, Body, BodyKind, ConversationId, DeviceId, DeviceLabel, Flags, GroupChange, GroupDescription,
-    GroupTitle, MessageId, Policy, Role, Seq, SettingsChange, Target, UserId,
+    Audience, Body, BodyKind, ConversationId, DeviceId, DeviceLabel, Durability, Flags, GroupChange,
+    GroupDescription, GroupTitle, MessageId, Policy, Role, Seq, SettingsChange, Target, UserId,
 };
 use serde_json::{Value, json};
 
@@ -38,17 +38,26 @@ fn every_command_is_read() {
     let cases = [
         (
             json!({"send": {"to": "bob", "text": "hé", "id": id}}),
-            Command::Send { to: user("bob").into(), body: body.clone(), id: MessageId::parse(id).ok() },
+            Command::Send {
+                to: user("bob").into(),
+                body: body.clone(),
+                id: MessageId::parse(id).ok(),
+                durability: Durability::Quorum,
+            },
         ),
         (
             json!({"send": {"to": "bob", "kind": 7, "bytes": "00fF"}}),
             Command::Send {
+                durability: Durability::Quorum,
                 to: user("bob").into(),
                 body: Body::new(BodyKind(7), vec![0, 255].into()).unwrap(),
                 id: None,
             },
         ),
-        (json!({"send": {"group": hex, "text": "hé"}}), Command::Send { to: group.into(), body, id: None }),
+        (
+            json!({"send": {"group": hex, "text": "hé", "durability": "guaranteed"}}),
+            Command::Send { to: group.into(), body, id: None, durability: Durability::Guaranteed },
+        ),
         (json!({"history": {"with": "bob", "limit": 5}}), history(user("bob").into(), HistoryFrom::Latest)),
         (
             json!({"history": {"with": "bob", "limit": 5, "before": 9}}),
@@ -171,7 +180,10 @@ fn every_command_is_read() {
 fn half_an_emoji_becomes_a_replacement_character() {
     let line = Line::parse(r#"{"send": {"to": "bob", "text": "Great \ud83d"}, "ref": "\udc00"}"#);
     let body = Body::new(BodyKind::TEXT, "Great \u{fffd}".into()).unwrap();
-    assert_eq!(line.command, Ok(Command::Send { to: user("bob").into(), body, id: None }));
+    assert_eq!(
+        line.command,
+        Ok(Command::Send { to: user("bob").into(), body, id: None, durability: Durability::Quorum })
+    );
     assert_eq!(line.reference, Some(json!("\u{fffd}")));
 }
 

@@ -2,7 +2,8 @@
 
 use bytes::Bytes;
 use iris_types::{
-    Body, BodyKind, ConversationId, DeviceId, Flags, GroupDescription, GroupTitle, Policy, Target, UserId,
+    Body, BodyKind, ConversationId, DeviceId, Durability, Flags, GroupDescription, GroupTitle, Policy,
+    Target, UserId,
 };
 use serde::Deserialize;
 use serde_json::Value;
@@ -134,6 +135,17 @@ pub(crate) fn policy(names: Names) -> Result<Policy, BadCommand> {
             bad("policy", all.join(", "))
         })
     })
+}
+
+/// Returns the durability with this name, or the default without a name.
+pub(crate) fn durability(name: Option<&str>) -> Result<Durability, BadCommand> {
+    let known = name.map_or(Some(Durability::Quorum), Durability::from_name);
+    known.ok_or_else(|| bad("durability", Durability::ALL.map(Durability::name).join(", ")))
+}
+
+/// Returns the name of a durability, or `None` for the default, which JSON leaves out.
+pub(crate) fn durability_name(durability: Durability) -> Option<String> {
+    (durability != Durability::Quorum).then(|| durability.name().to_owned())
 }
 
 pub(crate) fn policy_names(policy: Policy) -> Vec<String> {

@@ -44,9 +44,9 @@ pub fn commands() -> impl Iterator<Item = &'static str> {
 pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, CommandError> {
     let Line { command, reference } = Line::parse(text);
     match command? {
-        Command::Send { to, body, id } => {
+        Command::Send { to, body, id, durability } => {
             let reference = reference.as_ref().map(reference_bytes);
-            Ok(core.send(NewMessage { to, body, id, reference }, now)?.0)
+            Ok(core.send(NewMessage { to, body, id, reference, durability }, now)?.0)
         }
         Command::Ask(query) => Ok(core.ask(query)?.0),
         Command::About(place, about) => {

@@ -20,7 +20,11 @@ pub enum OutputJson {
         operations: Vec<OperationRow>,
     },
     /// The message for which the command `send` returned this number is now durable in the outbox.
-    Accepted {
+    Stored {
+        number: u64,
+    },
+    /// The server has the message with this number, which waits for the region of its conversation.
+    Queued {
         number: u64,
     },
     /// The server has refused the login or closed the connection. The client connects again by itself.
@@ -66,7 +70,8 @@ impl OutputJson {
                 token: token.0,
                 operations: operations.iter().map(|operation| OperationRow::new(operation, codec)).collect(),
             },
-            Output::Event(ClientEvent::Accepted { number }) => Self::Accepted { number: number.0 },
+            Output::Event(ClientEvent::Stored { number }) => Self::Stored { number: number.0 },
+            Output::Event(ClientEvent::Queued { number, .. }) => Self::Queued { number: number.0 },
             Output::Event(ClientEvent::Refused(refusal)) => Self::Refused { error: (*refusal).into() },
             Output::Event(ClientEvent::Stopped(refusal)) => Self::Stopped { error: (*refusal).into() },
             Output::Event(event) => {

@@ -54,7 +54,7 @@ pub enum OperationRow {
     },
 }
 
-/// Result of a message that this device has sent, stored as the event `sent` or `error`.
+/// Result of a message that this device has sent, stored as the event `sent`, `accepted` or `error`.
 #[derive(Serialize, Deserialize)]
 pub struct SettledRow {
     number: u64,

@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use iris_client_core::{MessageNumber, Output, OwnMessage, StoreOperation, StoreToken, UnsentMessage};
 use iris_client_json::EventCodec;
 use iris_client_web::{Machine, OutputJson};
-use iris_types::{Cursor, DeviceId, Fingerprint, MessageId, Monotonic, Offset, Seq, Target};
+use iris_types::{Cursor, DeviceId, Durability, Fingerprint, MessageId, Monotonic, Offset, Seq, Target};
 use serde_json::{Value, json};
 
 use samples::{AT, GROUP, client_events, id, items, settled, text, user};
@@ -29,6 +29,8 @@ fn operations() -> Vec<StoreOperation> {
         id,
         id_given: id.is_some(),
         reference: reference.clone(),
+        durability: if id.is_some() { Durability::Guaranteed } else { Durability::Quorum },
+        is_queued: id.is_some(),
     };
     let mut operations = vec![
         StoreOperation::PutUnsent(unsent(&to, None)),

@@ -60,7 +60,7 @@ impl Client {
     /// Those of [`Self::send`], and [`ClientError::Body`] if the text is empty or too long.
     pub async fn send_text(&self, to: impl Into<Target>, text: &str) -> Result<MessageNumber, ClientError> {
         let body = Body::new(BodyKind::TEXT, Bytes::copy_from_slice(text.as_bytes()))?;
-        self.send(NewMessage { to: to.into(), body, id: None, reference: None }).await
+        self.send(NewMessage::new(to.into(), body)).await
     }
 
     /// Sends a message. This also works without a connection. When this method returns, the message is stored on the

@@ -253,7 +253,7 @@ impl Driver {
                 self.unstored.extend(operations);
                 self.unstored_token = token;
             }
-            Output::Event(ClientEvent::Accepted { number }) => {
+            Output::Event(ClientEvent::Stored { number }) => {
                 if let Some(reply) = self.accepting.remove(&number) {
                     // The caller may have stopped waiting. The message is sent all the same.
                     let _ = reply.send(Ok(number));

@@ -112,10 +112,11 @@ pub use iris_types::request::{
 };
 pub use iris_types::{
     Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary,
-    ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, ErrorCode, Flags, GroupChange, GroupDescription,
-    GroupReceipt, GroupSummary, GroupTitle, HistoryEntry, InboxMessage, InvalidText, MembershipStatus,
-    MessageId, Offset, Policy, Presence, PresenceState, PresenceTarget, Preview, Receipt, ReceiptMarkers,
-    ReceiptPage, Refusal, Role, RosterItem, Seq, Settings, SettingsChange, Target, Timestamp, Typing, UserId,
+    ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, Durability, ErrorCode, Flags, GroupChange,
+    GroupDescription, GroupReceipt, GroupSummary, GroupTitle, HistoryEntry, InboxMessage, InvalidText,
+    MembershipStatus, MessageId, Offset, Policy, Presence, PresenceState, PresenceTarget, Preview, Receipt,
+    ReceiptMarkers, ReceiptPage, Refusal, Role, RosterItem, Seq, Settings, SettingsChange, Target, Timestamp,
+    Typing, UserId,
 };
 pub use options::{Options, Trust};
 pub use token::TokenSource;

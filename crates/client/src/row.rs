@@ -7,9 +7,12 @@
 //! target   1 · user text, or 2 · group [16]
 //! peer     1 · user text, or 2 · title text
 //! marks    delivered u64 · read u64
-//! unsent   to target · kind u8 · id optional [16] · id given flag · reference optional text · body (the rest)
+//! unsent   to target · kind u8 · id optional [16] · state u8 · reference optional text · body (the rest)
+//!          state: 1 id given, 2 queued, 4 best effort, 8 guaranteed
 //! settled  to target · id optional [16] · reference optional text · 1 · conversation [16] · seq u64 · sent at u64
 //!          to target · id optional [16] · reference optional text · 2 · code u16 · retry after u32
+//!          the same with 3 in place of 1                                                  sent and guaranteed
+//!          to target · id optional [16] · reference optional text · 4                     accepted
 //! message  1 · id [16] · from text · with peer · origin optional text · sent at u64 · kind u8 · body (the rest)
 //!          2 · id [16] · to target · sent at u64 · kind u8 · body (the rest)            sent by this device
 //! waiting  1 · conversation [16] · seq u64        a message that the application has not received yet

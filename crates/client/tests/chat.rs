@@ -54,6 +54,7 @@ async fn sent(events: &mut Events) -> Seq {
     find(events, |event| match event {
         ClientEvent::Settled(settled) => match settled.outcome {
             Outcome::Sent { seq, .. } => Some(seq),
+            Outcome::Accepted => panic!("a message with the default durability is only accepted"),
             Outcome::Failed(refusal) => panic!("{refusal}"),
         },
         _ => None,

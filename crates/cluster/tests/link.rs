@@ -19,9 +19,9 @@ use iris_types::request::{
     TokenInfo,
 };
 use iris_types::{
-    Body, BodyKind, ConversationId, DeviceId, Epoch, ErrorCode, InboxEntry, InboxItem, InboxMessage,
-    MessageId, Monotonic, Offset, Presence, PresenceState, PresenceTarget, Seq, Timestamp, Typing, UserId,
-    VnodeId,
+    Body, BodyKind, ConversationId, DeviceId, Durability, Epoch, ErrorCode, InboxEntry, InboxItem,
+    InboxMessage, MessageId, Monotonic, Offset, Presence, PresenceState, PresenceTarget, Seq, Timestamp,
+    Typing, UserId, VnodeId,
 };
 
 const CLOCK: Timestamp = Timestamp(1_800_000_000_000);
@@ -338,6 +338,7 @@ fn core_that_processes_nothing_makes_the_edge_refuse_requests() {
             to: user("bob").into(),
             previous: None,
             body: body.clone(),
+            durability: Durability::Quorum,
         };
         request(1, id, Request::SendMessage(message))
     };

@@ -41,6 +41,7 @@ pub(crate) struct CallQueues {
     pages: Arc<JobQueue>,
     writes: Arc<JobQueue>,
     heartbeats: Arc<JobQueue>,
+    copies: Arc<JobQueue>,
     background: Arc<JobQueue>,
 }
 
@@ -65,6 +66,7 @@ impl CallQueues {
             pages: Arc::default(),
             writes: Arc::default(),
             heartbeats: Arc::default(),
+            copies: Arc::default(),
             background: Arc::default(),
         }
     }
@@ -76,6 +78,7 @@ impl CallQueues {
             CallQueue::Read => &self.reads,
             CallQueue::Write => &self.writes,
             CallQueue::Heartbeat => &self.heartbeats,
+            CallQueue::Copies => &self.copies,
             CallQueue::Background => &self.background,
         };
         queue.put(job);
@@ -93,7 +96,14 @@ impl CallQueues {
     }
 
     fn all(&self) -> impl Iterator<Item = &Arc<JobQueue>> {
-        self.logs.iter().chain([&self.reads, &self.pages, &self.writes, &self.heartbeats, &self.background])
+        self.logs.iter().chain([
+            &self.reads,
+            &self.pages,
+            &self.writes,
+            &self.heartbeats,
+            &self.copies,
+            &self.background,
+        ])
     }
 }
 
@@ -172,6 +182,7 @@ pub(crate) fn start(
         start(format!("write-{number}"), &queues.writes, 0)?;
     }
     start("heartbeat".to_owned(), &queues.heartbeats, 0)?;
+    start("copies".to_owned(), &queues.copies, 0)?;
     start("background".to_owned(), &queues.background, BACKGROUND_NICENESS)?;
     Ok(threads)
 }

@@ -252,7 +252,10 @@ impl Driver {
                 Output::Cluster(status) => {
                     peers.iter_mut().for_each(|peers| peers.update(&self.shared, &status))
                 }
-                Output::Warning(text) => peers.iter_mut().for_each(|peers| peers.warn(&text)),
+                Output::Warning(text) => match peers {
+                    Some(peers) => peers.warn(&text),
+                    None => tracing::warn!("{text}"),
+                },
                 Output::Stop { reason } => self.stopped = Some(reason),
             }
         }

@@ -16,7 +16,8 @@ use iris_types::request::{
     Answer, ConnectionId, CursorCheck, Login, Request, RequestId, SendMessage, TokenInfo,
 };
 use iris_types::{
-    Body, BodyKind, DeviceId, ErrorCode, InboxItem, MessageId, Monotonic, Offset, Timestamp, UserId,
+    Body, BodyKind, DeviceId, Durability, ErrorCode, InboxItem, MessageId, Monotonic, Offset, Timestamp,
+    UserId,
 };
 use iris_worker::{Isolation, Lift, StopReason, WorkerLimits};
 
@@ -163,7 +164,8 @@ impl Server {
     fn send_bytes(&self, user: &UserId, slot: u32, number: u8, bytes: Bytes) {
         let body = Body::new(BodyKind::TEXT, bytes).unwrap();
         let id = MessageId::from_parts(NOW, [number; 10]);
-        let send = SendMessage { id, to: user.clone().into(), previous: None, body };
+        let send =
+            SendMessage { id, to: user.clone().into(), previous: None, body, durability: Durability::Quorum };
         self.request(user, slot, Request::SendMessage(send));
     }
 

@@ -5,7 +5,9 @@ use iris_protocol::client::{ClientConfig, ClientConnection, ClientEvent};
 use iris_protocol::server::SYNC_REQUEST;
 use iris_protocol::{Capabilities, Versions};
 use iris_types::request::{Attached, InboxPage, SendMessage};
-use iris_types::{Body, BodyKind, ConversationId, MessageId, Offset, Presence, PresenceState, Typing};
+use iris_types::{
+    Body, BodyKind, ConversationId, Durability, MessageId, Offset, Presence, PresenceState, Typing,
+};
 
 use super::*;
 
@@ -100,6 +102,7 @@ impl Pair {
             to: UserId::new("bob").unwrap().into(),
             previous: None,
             body: Body::new(BodyKind::TEXT, Bytes::from_static(b"hi")).unwrap(),
+            durability: Durability::Quorum,
         };
         self.client.send(RequestId(8), &message);
         self.run();

@@ -185,6 +185,8 @@ pub(crate) struct Worker {
     pub(crate) block_cache_bytes: usize,
     /// Time in milliseconds for which a chunk waits for further events, even if no other chunk is being written.
     pub(crate) linger_ms: u64,
+    /// `true` if the messages and reads of all direct conversations are linearizable.
+    pub(crate) critical_direct_conversations: bool,
 }
 
 impl Default for Worker {
@@ -200,6 +202,7 @@ impl Default for Worker {
             state_cache_bytes: limits::STATE_CACHE_BYTES,
             block_cache_bytes: limits::BLOCK_CACHE_BYTES,
             linger_ms: 0,
+            critical_direct_conversations: false,
         }
     }
 }

@@ -405,6 +405,7 @@ fn start_core(
                 log_tail_bytes_max: worker.log_tail_bytes.min(log_tail_bytes_max),
                 state_cache_bytes: worker.state_cache_bytes,
                 linger_ms: worker.linger_ms,
+                critical_direct_conversations: worker.critical_direct_conversations,
                 group_members_max: config.limits.group_members,
                 messages: Rate {
                     per_minute: config.limits.messages_per_minute,

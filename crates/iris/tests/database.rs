@@ -54,6 +54,45 @@ fn chat_survives_the_death_of_server_and_database() {
     assert!(!server.data().exists(), "nothing is in files");
 }
 
+/// ARC-3: a missing standby holds up guaranteed messages, and nothing else.
+#[test]
+fn guaranteed_message_waits_for_a_stopped_standby_while_the_chat_goes_on() {
+    let folder = tempfile::tempdir().unwrap();
+    let primary = PostgresServer::start("");
+    primary.configure("synchronous_standby_names = 'ANY 1 (one, two)'");
+    let [_one, mut two] = ["one", "two"].map(|name| primary.standby(name));
+    primary.reload();
+    primary.wait_until("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'", "2");
+    let section =
+        format!("[storage.postgres]\n{}\n[admin]", settings(&primary).replace("single_database = true", ""));
+    let mut server = Configured::new(folder.path(), &[("directory = \"data\"\n", ""), ("[admin]", &section)]);
+    server.start();
+    let (mut alice, mut bob) = (server.chat("alice", "a"), server.chat("bob", "b"));
+    let send = |text: &str, durability: &str| json!({"to": "bob", "text": text, "durability": durability});
+    assert_eq!(alice.ask("send", send("all", "guaranteed"), "sent")["durability"], "guaranteed");
+
+    two.kill();
+    alice.command(&json!({"send": send("held", "guaranteed"), "ref": "held"}));
+    server.wait_for_log("the standby two is not connected", 1);
+    let plain = alice.ask("send", send("plain", "quorum"), "sent");
+    assert_eq!((&plain["seq"], plain.get("durability")), (&json!(3), None));
+    assert_eq!(alice.ask("send", send("loose", "best_effort"), "accepted").get("code"), None);
+    bob.wait_until("message", |message| message["text"] == "loose");
+    assert!(alice.seen.iter().all(|event| event["sent"]["ref"] != "held"), "{:?}", alice.seen);
+
+    two.restart();
+    let held = alice.wait_until("sent", |sent| sent["ref"] == "held");
+    assert_eq!((&held["seq"], &held["durability"]), (&json!(2), &json!("guaranteed")));
+    assert_eq!(
+        alice.seen.iter().filter(|event| event.get("sent").is_some()).count(),
+        3,
+        "not the accepted one"
+    );
+    alice.ask("send", send("last", "quorum"), "sent");
+    bob.wait_until("message", |message| message["text"] == "last");
+    assert_eq!(bob.texts(), ["all", "held", "plain", "loose", "last"]);
+}
+
 fn get(server: &Configured, path: &str) -> String {
     use std::io::{Read as _, Write as _};
     let mut stream = std::net::TcpStream::connect(server.addresses[2]).unwrap();

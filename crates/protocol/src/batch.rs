@@ -3,7 +3,7 @@
 
 use iris_types::request::{RequestId, Sent};
 
-use crate::entry::{Entry, EntryEncoder, EntryKind, UnknownEntry, UnknownEntryForm, has_length};
+use crate::entry::{Entry, EntryKind, UnknownEntry, UnknownEntryForm, has_length};
 use crate::frame::{opcode, put_frame};
 use crate::read_inbox::OWN_BYTES;
 use crate::send_message::{SENT_BYTES, put_sent, read_sent};
@@ -20,7 +20,8 @@ use crate::wire::{DecodeError, Reader, put_u16};
 /// Items whose first byte (their kind) is 16 or more contain their length, so that a client can skip unknown kinds:
 ///
 /// ```text
-/// 0  1  16: GroupDelivery, 17: Receipt, 18: GroupReceipt, 19: ConversationState, 20: SettingsEntry
+/// 0  1  16: GroupDelivery, 17: Receipt, 18: GroupReceipt, 19: ConversationState, 20: SettingsEntry,
+///       23: QueuedSent, 24: QueuedRefused
 /// 1  2  length of the rest
 /// 3     that frame's fields, beginning with the offset of an entry; tagged fields
 /// ```
@@ -57,9 +58,7 @@ pub(crate) fn decode(payload: &[u8]) -> Result<Vec<BatchItem>, DecodeError> {
 impl BatchItem {
     fn put(&self, out: &mut Vec<u8>) {
         match self {
-            Self::Entry(Entry::Whole(entry)) => EntryEncoder::Whole(entry).put_item(out),
-            Self::Entry(Entry::OwnSent(own)) => EntryEncoder::Own(*own).put_item(out),
-            Self::Entry(Entry::Unknown(later)) => later.encode(out),
+            Self::Entry(entry) => entry.put_item(out),
             Self::Sent(request, sent) => {
                 out.push(KIND_SENT);
                 put_sent(out, *request, sent);

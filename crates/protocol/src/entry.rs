@@ -7,6 +7,7 @@ use bytes::Bytes;
 use iris_types::{BodyKind, ConversationTitle, DeviceId, InboxEntry, InboxItem, InboxMessage, Offset};
 
 use crate::frame::{opcode, put_frame};
+use crate::queued::{QueuedRefused, QueuedSent};
 use crate::read_inbox::{OWN_BYTES, OwnSent, message_len, put_message, put_own, read_message};
 use crate::read_receipts::{
     GROUP_RECEIPT_BYTES, put_group_receipt, put_receipt, read_group_receipt, read_receipt, receipt_len,
@@ -26,6 +27,8 @@ pub(crate) enum EntryKind {
     GroupReceipt,
     ConversationState,
     Settings,
+    QueuedSent,
+    QueuedRefused,
 }
 
 impl EntryKind {
@@ -39,6 +42,8 @@ impl EntryKind {
             opcode::GROUP_RECEIPT => Self::GroupReceipt,
             opcode::CONVERSATION_STATE => Self::ConversationState,
             opcode::SETTINGS_ENTRY => Self::Settings,
+            opcode::QUEUED_SENT => Self::QueuedSent,
+            opcode::QUEUED_REFUSED => Self::QueuedRefused,
             _ => return None,
         })
     }
@@ -52,6 +57,8 @@ impl EntryKind {
             Self::GroupReceipt => opcode::GROUP_RECEIPT,
             Self::ConversationState => opcode::CONVERSATION_STATE,
             Self::Settings => opcode::SETTINGS_ENTRY,
+            Self::QueuedSent => opcode::QUEUED_SENT,
+            Self::QueuedRefused => opcode::QUEUED_REFUSED,
         }
     }
 
@@ -66,6 +73,8 @@ impl EntryKind {
             Self::GroupReceipt => 18,
             Self::ConversationState => 19,
             Self::Settings => 20,
+            Self::QueuedSent => 23,
+            Self::QueuedRefused => 24,
         }
     }
 
@@ -78,6 +87,8 @@ impl EntryKind {
             18 => Self::GroupReceipt,
             19 => Self::ConversationState,
             20 => Self::Settings,
+            23 => Self::QueuedSent,
+            24 => Self::QueuedRefused,
             _ => return None,
         })
     }
@@ -102,6 +113,10 @@ pub enum Entry {
     Whole(InboxEntry),
     /// An entry for a message that this device has sent. The body is missing, because the device has it.
     OwnSent(OwnSent),
+    /// An entry that says that a queued message is committed.
+    QueuedSent(QueuedSent),
+    /// An entry that says that a queued message was refused.
+    QueuedRefused(QueuedRefused),
     /// An entry of a kind that only newer software knows. The client can read its offset, and so can still acknowledge
     /// it.
     Unknown(UnknownEntry),
@@ -131,18 +146,22 @@ impl Entry {
         match self {
             Self::Whole(entry) => entry.offset,
             Self::OwnSent(own) => own.offset,
+            Self::QueuedSent(sent) => sent.offset,
+            Self::QueuedRefused(refused) => refused.offset,
             Self::Unknown(later) => later.offset,
         }
     }
 
     /// Decodes the frame of an entry. Returns `None` if frames with this opcode contain no entry.
     pub(crate) fn decode(opcode: u8, payload: &[u8]) -> Option<Result<Self, DecodeError>> {
-        if opcode::LATER_ENTRIES.contains(&opcode) {
-            return Some(
-                UnknownEntry::read(UnknownEntryForm::Frame(opcode), Reader::new(payload)).map(Self::Unknown),
-            );
+        let reader = Reader::new(payload);
+        match EntryKind::of_opcode(opcode) {
+            Some(kind) => Some(Self::whole(kind, reader)),
+            None if opcode::LATER_ENTRIES.contains(&opcode) => {
+                Some(UnknownEntry::read(UnknownEntryForm::Frame(opcode), reader).map(Self::Unknown))
+            }
+            None => None,
         }
-        EntryKind::of_opcode(opcode).map(|kind| Self::whole(kind, Reader::new(payload)))
     }
 
     /// Reads an inbox entry of the given `kind` that fills all of `reader`. Tagged fields after the entry are skipped.
@@ -165,6 +184,8 @@ impl Entry {
             EntryKind::GroupReceipt => InboxItem::GroupReceipt(read_group_receipt(reader)?),
             EntryKind::ConversationState => InboxItem::State(read_state(reader)?),
             EntryKind::Settings => InboxItem::Settings(read_settings(reader)?, reader.timestamp()?),
+            EntryKind::QueuedSent => return QueuedSent::read(offset, reader).map(Self::QueuedSent),
+            EntryKind::QueuedRefused => return QueuedRefused::read(offset, reader).map(Self::QueuedRefused),
         };
         Ok(Self::Whole(InboxEntry { offset, item }))
     }
@@ -173,6 +194,21 @@ impl Entry {
         match self {
             Self::Whole(entry) => EntryEncoder::Whole(entry).encode(out),
             Self::OwnSent(own) => EntryEncoder::Own(*own).encode(out),
+            Self::QueuedSent(sent) => put_frame(out, opcode::QUEUED_SENT, |out| sent.put(out)),
+            Self::QueuedRefused(refused) => put_frame(out, opcode::QUEUED_REFUSED, |out| refused.put(out)),
+            Self::Unknown(later) => later.encode(out),
+        }
+    }
+
+    /// Appends the entry as an item of a Batch.
+    pub(crate) fn put_item(&self, out: &mut Vec<u8>) {
+        match self {
+            Self::Whole(entry) => EntryEncoder::Whole(entry).put_item(out),
+            Self::OwnSent(own) => EntryEncoder::Own(*own).put_item(out),
+            Self::QueuedSent(sent) => put_item(out, EntryKind::QueuedSent.number(), |out| sent.put(out)),
+            Self::QueuedRefused(refused) => {
+                put_item(out, EntryKind::QueuedRefused.number(), |out| refused.put(out))
+            }
             Self::Unknown(later) => later.encode(out),
         }
     }

@@ -85,12 +85,16 @@ pub mod opcode {
     pub const PRESENCES: u8 = 0x9b;
     pub const PRESENCE: u8 = 0x9c;
     pub const TYPING_NOTICE: u8 = 0x9d;
+    pub const ACCEPTED: u8 = 0x9e;
+    pub const QUEUED: u8 = 0x9f;
     /// Opcode of a frame in which the server sends several inbox entries and Sent answers. Exists from protocol version
     /// 2 on.
     pub const BATCH: u8 = 0xa0;
     /// Opcode of a frame in which the server sends several messages of a page of history. Exists from protocol version
     /// 2 on.
     pub const HISTORY_BATCH: u8 = 0xa1;
+    pub const QUEUED_SENT: u8 = 0xb3;
+    pub const QUEUED_REFUSED: u8 = 0xb4;
     /// Opcodes for kinds of entries that later versions may add. Such frames begin with the entry's offset, so that
     /// older clients can count and acknowledge entries that they do not understand.
     pub const LATER_ENTRIES: std::ops::RangeInclusive<u8> = 0xb0..=0xbf;
@@ -98,7 +102,7 @@ pub mod opcode {
     /// Returns `true` if `opcode` is that of a known frame from server to client.
     #[must_use]
     pub const fn is_of_server(opcode: u8) -> bool {
-        matches!(opcode, SERVER_HELLO..=TYPING_NOTICE | BATCH | HISTORY_BATCH)
+        matches!(opcode, SERVER_HELLO..=HISTORY_BATCH | QUEUED_SENT | QUEUED_REFUSED)
     }
 
     /// Returns `false` if `opcode` is that of a batch frame and the protocol `version` is below 2, which introduced
@@ -155,7 +159,7 @@ pub struct FrameTooLong;
 /// Appends the frame of a request to `out`. The caller has to check that the frame does not exceed the maximum size.
 pub(crate) fn encode_request(id: RequestId, request: &Request, out: &mut Vec<u8>) {
     match request {
-        Request::SendMessage(send) => put(opcode::SEND_MESSAGE, id, send, out),
+        Request::SendMessage(send) => send_message::encode(id, send, out),
         Request::ReadInbox { after, check } => {
             let after = Cursor { offset: *after, fingerprint: check.fingerprint() };
             read_inbox::encode_sync(id, after, out);
@@ -186,7 +190,9 @@ pub(crate) fn encode_request(id: RequestId, request: &Request, out: &mut Vec<u8>
 /// and pages of an inbox or a history, because other functions write their frames.
 pub(crate) fn encode_answer(id: RequestId, answer: &Answer, out: &mut Vec<u8>) {
     match answer {
-        Answer::Sent(sent) => put(opcode::SENT, id, sent, out),
+        Answer::Sent(sent) => send_message::encode_sent(id, sent, out),
+        Answer::Accepted(message) => put(opcode::ACCEPTED, id, message, out),
+        Answer::Queued(message) => put(opcode::QUEUED, id, message, out),
         Answer::Conversations(page) => put(opcode::CONVERSATIONS, id, page, out),
         Answer::Devices(items) => put(opcode::DEVICES, id, items, out),
         Answer::Done => put(opcode::DONE, id, &(), out),
@@ -241,7 +247,9 @@ fn decode_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, Request), De
             let up_to = acknowledge::decode(payload)?;
             Ok((ACKNOWLEDGE_REQUEST, Request::Acknowledge { up_to }))
         }
-        opcode::SEND_MESSAGE => read(payload, Request::SendMessage),
+        opcode::SEND_MESSAGE => {
+            send_message::decode(payload).map(|(id, send)| (id, Request::SendMessage(send)))
+        }
         opcode::READ_HISTORY => read(payload, Request::ReadHistory),
         opcode::LIST_CONVERSATIONS => read(payload, Request::ListConversations),
         opcode::LIST_DEVICES => read(payload, |()| Request::ListDevices),
@@ -330,7 +338,9 @@ impl ServerFrame {
 
 fn decode_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, Answer), DecodeError> {
     match opcode {
-        opcode::SENT => read(payload, Answer::Sent),
+        opcode::SENT => send_message::decode_sent(payload).map(|(id, sent)| (id, Answer::Sent(sent))),
+        opcode::ACCEPTED => read(payload, Answer::Accepted),
+        opcode::QUEUED => read(payload, Answer::Queued),
         opcode::CONVERSATIONS => read(payload, Answer::Conversations),
         opcode::DEVICES => read(payload, Answer::Devices),
         opcode::DONE => read(payload, |()| Answer::Done),

@@ -33,6 +33,7 @@ mod payload;
 pub mod ping;
 pub mod presence;
 pub mod proxy;
+pub mod queued;
 pub mod read_group;
 pub mod read_history;
 pub mod read_inbox;

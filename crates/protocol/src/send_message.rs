@@ -1,15 +1,21 @@
-//! The requests SendMessage and SendBatch, with which clients send messages, and the answer Sent.
+//! The requests SendMessage and SendBatch, with which clients send messages, and the answers Sent, Accepted and Queued.
 
 use bytes::Bytes;
 use iris_types::request::{RequestId, SendMessage, Sent};
-use iris_types::{Body, BodyKind, ErrorCode, Offset};
+use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Offset};
 
-use crate::frame::{opcode, put_frame};
+use crate::frame::{opcode, put_frame, refused};
 use crate::payload::{Fields, Payload};
 use crate::wire::{
     DecodeError, RawTarget, Reader, body_len, message_id, put_body, put_target, put_u16, put_u32, put_u64,
     target_len,
 };
+
+/// Number of the tagged field with a durability, in SendMessage, SendBatch and Sent. The field has one byte, and is left
+/// out for `quorum`.
+const TAG_DURABILITY: u8 = 1;
+const BEST_EFFORT: u8 = 1;
+const GUARANTEED: u8 = 2;
 
 /// Fields of a SendMessage frame. An item of SendBatch has the same layout, without tagged fields.
 ///
@@ -22,7 +28,7 @@ use crate::wire::{
 /// 21+p+t 1  kind of the body; 1 is text; 0 is refused, because only the server writes bodies of this kind
 /// 22+p+t 2  length of the body, b
 /// 24+p+t b  body
-///           tagged fields
+///           tagged fields: 1 = durability (1 byte): 1 best effort, 2 guaranteed
 /// ```
 impl Payload for SendMessage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -63,7 +69,58 @@ fn check(
         previous,
         to,
         body: Body::new(kind, Bytes::copy_from_slice(body)).map_err(|_| ErrorCode::InvalidBody)?,
+        durability: Durability::Quorum,
     })
+}
+
+/// Appends a SendMessage frame.
+pub(crate) fn encode(request: RequestId, message: &SendMessage, out: &mut Vec<u8>) {
+    put_frame(out, opcode::SEND_MESSAGE, |out| {
+        put_send(out, request, message);
+        put_durability(out, message.durability);
+    });
+}
+
+/// Reads the payload of a SendMessage frame.
+pub(crate) fn decode(payload: &[u8]) -> Result<(RequestId, SendMessage), DecodeError> {
+    let mut reader = Reader::new(payload);
+    let (request, mut send) = (reader.request()?, SendMessage::read(&mut reader)?);
+    set_durability(&mut send, read_durability(reader)?);
+    send.map(|send| (request, send)).map_err(|code| refused(request, code))
+}
+
+fn put_durability(out: &mut Vec<u8>, durability: Durability) {
+    match durability {
+        Durability::BestEffort => out.extend_from_slice(&[TAG_DURABILITY, 0, 1, BEST_EFFORT]),
+        Durability::Quorum => {}
+        Durability::Guaranteed => out.extend_from_slice(&[TAG_DURABILITY, 0, 1, GUARANTEED]),
+    }
+}
+
+/// Reads the tagged fields at the end of a frame, and returns the durability that they name. Returns `None` for a
+/// durability that this version does not know.
+fn read_durability(reader: Reader<'_>) -> Result<Option<Durability>, DecodeError> {
+    let mut durability = Some(Durability::Quorum);
+    reader.finish_with(|tag, bytes| {
+        durability = match (tag, bytes) {
+            (TAG_DURABILITY, [BEST_EFFORT]) => Some(Durability::BestEffort),
+            (TAG_DURABILITY, [GUARANTEED]) => Some(Durability::Guaranteed),
+            (TAG_DURABILITY, [_]) => None,
+            (TAG_DURABILITY, _) => return Err(DecodeError::Value),
+            _ => durability,
+        };
+        Ok(())
+    })?;
+    Ok(durability)
+}
+
+/// Gives a valid message its durability. An unknown durability refuses the message, because the server cannot promise it.
+fn set_durability(send: &mut Result<SendMessage, ErrorCode>, durability: Option<Durability>) {
+    match (send.as_mut(), durability) {
+        (Ok(send), Some(durability)) => send.durability = durability,
+        (Ok(_), None) => *send = Err(ErrorCode::BadFrame),
+        (Err(_), _) => {}
+    }
 }
 
 /// An item of a SendBatch frame: its request id, and either the message or the error code with which the server refuses
@@ -74,11 +131,14 @@ const SEND_BYTES_MIN: usize = 25;
 
 /// Appends a SendBatch frame: the number of items (2 bytes), then the items. Items that hold an error code instead of a
 /// message are left out. The caller has to check that the frame does not exceed the maximum size.
+///
+/// The frame has one durability for all items: the greatest that one of them asks for.
 pub(crate) fn encode_batch(items: &[BatchedSend], out: &mut Vec<u8>) {
     let sends = || items.iter().filter_map(|(request, send)| Some((*request, send.as_ref().ok()?)));
     put_frame(out, opcode::SEND_BATCH, |out| {
         put_u16(out, sends().count() as u16);
         sends().for_each(|(request, send)| put_send(out, request, send));
+        put_durability(out, sends().map(|(_, send)| send.durability).max().unwrap_or_default());
     });
 }
 
@@ -86,8 +146,12 @@ pub(crate) fn encode_batch(items: &[BatchedSend], out: &mut Vec<u8>) {
 /// becomes an error code in its own item, and does not affect the others.
 pub(crate) fn decode_batch(payload: &[u8]) -> Result<Vec<BatchedSend>, DecodeError> {
     let mut reader = Reader::new(payload);
-    let items = reader.batch(SEND_BYTES_MIN, |reader| Ok((reader.request()?, SendMessage::read(reader)?)))?;
-    reader.finish()?;
+    let mut items =
+        reader.batch(SEND_BYTES_MIN, |reader| Ok((reader.request()?, SendMessage::read(reader)?)))?;
+    let durability = read_durability(reader)?;
+    if durability != Some(Durability::Quorum) {
+        items.iter_mut().for_each(|(_, send)| set_durability(send, durability));
+    }
     Ok(items)
 }
 
@@ -113,7 +177,7 @@ pub(crate) fn put_send(out: &mut Vec<u8>, request: RequestId, message: &SendMess
 /// 36  8  seq: the message's place in the conversation
 /// 44  8  time at which the server accepted the message, Unix milliseconds
 /// 52  8  offset of the message in the sender's own inbox, or 0: then the device gets that entry by push or sync
-/// 60     tagged fields
+/// 60     tagged fields: 1 = durability (1 byte): 2 guaranteed
 /// ```
 impl Payload for Sent {
     fn put(&self, out: &mut Vec<u8>) {
@@ -145,18 +209,53 @@ pub(crate) fn read_sent(reader: &mut Reader<'_>) -> Result<Sent, DecodeError> {
         seq: reader.seq()?,
         sent_at: reader.timestamp()?,
         offset: Some(reader.offset()?).filter(|offset| *offset != Offset::ZERO),
+        durability: Durability::Quorum,
     })
+}
+
+/// Appends a Sent frame.
+pub(crate) fn encode_sent(request: RequestId, sent: &Sent, out: &mut Vec<u8>) {
+    put_frame(out, opcode::SENT, |out| {
+        put_sent(out, request, sent);
+        put_durability(out, sent.durability);
+    });
+}
+
+/// Reads the payload of a Sent frame. A durability of a later version counts as `quorum`, which every Sent promises.
+pub(crate) fn decode_sent(payload: &[u8]) -> Result<(RequestId, Sent), DecodeError> {
+    let mut reader = Reader::new(payload);
+    let (request, sent) = (reader.request()?, read_sent(&mut reader)?);
+    match read_durability(reader)?.unwrap_or_default() {
+        Durability::BestEffort => Err(DecodeError::Value),
+        durability => Ok((request, Sent { durability, ..sent })),
+    }
+}
+
+/// Fields of the frames Accepted and Queued, the answers to a message that is not committed in its conversation yet.
+///
+/// ```text
+/// 0   4  request
+/// 4   16 message id
+/// 20     tagged fields
+/// ```
+impl Payload for MessageId {
+    fn put(&self, out: &mut Vec<u8>) {
+        out.extend_from_slice(&self.to_bytes());
+    }
+
+    fn read(reader: &mut Reader<'_>) -> Fields<Self> {
+        reader.message_id().map(Ok)
+    }
 }
 
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
     use iris_types::request::Request;
-    use iris_types::{ConversationId, MessageId, Target, Timestamp};
+    use iris_types::{ConversationId, Target, Timestamp};
 
     use super::*;
     use crate::ClientFrame;
-    use crate::frame::refused;
     use crate::wire::put_name;
 
     fn payload(id: u8, to: &[u8], kind: u8, body: &[u8]) -> Vec<u8> {
@@ -201,6 +300,25 @@ mod tests {
         let items = decode_batch(&batch).unwrap();
         assert_eq!(items.iter().map(|(_, send)| send.is_ok()).collect::<Vec<_>>(), [true, false, true]);
         assert_eq!(decode_batch(&batch[..batch.len() - 1]), Err(DecodeError::Truncated));
+    }
+
+    #[test]
+    fn tagged_field_gives_a_message_or_a_whole_batch_its_durability() {
+        let send = payload(0x71, b"bob", 1, b"hi");
+        for (tagged, expected) in [
+            (&[][..], Ok(Durability::Quorum)),
+            (&[1, 0, 1, 1], Ok(Durability::BestEffort)),
+            (&[1, 0, 1, 2, 9, 0, 0], Ok(Durability::Guaranteed)),
+            (&[1, 0, 1, 0], Err(ErrorCode::BadFrame)),
+            (&[1, 0, 1, 3], Err(ErrorCode::BadFrame)),
+        ] {
+            let alone = decode(&[&send, tagged].concat()).map(|send| send.durability);
+            assert_eq!(alone, expected.map_err(|code| refused(RequestId(9), code)));
+            let batch = decode_batch(&[&[0, 2][..], &send, &send, tagged].concat()).unwrap();
+            let batch: Vec<_> = batch.into_iter().map(|(_, send)| send.map(|send| send.durability)).collect();
+            assert_eq!(batch, [expected; 2]);
+        }
+        assert_eq!(decode(&[&send[..], &[1, 0, 2, 2, 2]].concat()), Err(DecodeError::Value));
     }
 
     #[test]

@@ -16,8 +16,8 @@ use iris_types::request::{
 };
 use iris_types::{
     Audience, ChangeGroup, ConversationId, ConversationState, ConversationSummary, ConversationTitle,
-    CreateGroup, ErrorCode, Flags, GroupChange, GroupDescription, GroupReceipt, GroupTitle, InboxEntry,
-    InboxItem, MembershipStatus, Offset, Policy, PresenceState, PresenceTarget, Preview, Receipt,
+    CreateGroup, Durability, ErrorCode, Flags, GroupChange, GroupDescription, GroupReceipt, GroupTitle,
+    InboxEntry, InboxItem, MembershipStatus, Offset, Policy, PresenceState, PresenceTarget, Preview, Receipt,
     ReceiptMarkers, Role, Seq, Settings, SettingsChange, Target, Timestamp,
 };
 use scripted::{Pair, START, answered, conversation, message, message_id, text, user};
@@ -348,7 +348,14 @@ fn answer_of_another_kind_closes_the_connection() {
     let page = ConversationPage { items: Vec::new(), more: false };
     let sent = |offset| {
         let (id, seq) = (message_id(1), Seq(1));
-        Answer::Sent(Sent { id, conversation: group(), seq, sent_at: Timestamp(START), offset })
+        Answer::Sent(Sent {
+            id,
+            conversation: group(),
+            seq,
+            sent_at: Timestamp(START),
+            offset,
+            durability: Durability::Quorum,
+        })
     };
     let told = [
         Answer::Done,

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, PoisonError};
 
-use iris_store::{Appended, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
+use iris_store::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 use iris_types::{ChunkId, LogId, Position, limits};
 
 use crate::durable::{self, lock};
@@ -65,6 +65,15 @@ impl Logs for LocalEngine {
             return Ok(Resolved::Open);
         }
         Err(StoreError::NoSuchPosition { log, position: at })
+    }
+
+    fn await_copies(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {
+        let found = self.shared.log(log).ok_or(StoreError::NoSuchLog(log))?;
+        // The only copy is on this disk, and each append has synced it.
+        if lock(&found.state).end().last < at {
+            return Err(StoreError::NoSuchPosition { log, position: at });
+        }
+        Ok(Copies::Complete)
     }
 
     fn seal(&self, log: LogId) -> Result<LogEnd, StoreError> {

@@ -4,7 +4,9 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use iris_store::{Engine, StoreError};
-use iris_types::limits::{DATABASE_CONNECTIONS_AHEAD, DATABASE_READERS_MAX, DATABASE_WRITERS_MAX};
+use iris_types::limits::{
+    DATABASE_CONNECTIONS_AHEAD, DATABASE_COPY_WATCHERS_MAX, DATABASE_READERS_MAX, DATABASE_WRITERS_MAX,
+};
 
 use crate::check::History;
 use crate::config::Config;
@@ -25,6 +27,8 @@ pub(crate) struct Shared {
     /// Pool of connections for reads of run blocks. It is separate so that these frequent reads cannot use up the
     /// connections that appends need.
     pub(crate) readers: Pool,
+    /// Connections that wait until all standbys have a commit.
+    pub(crate) copy_watchers: Pool,
     pub(crate) kept: Mutex<KeptChunks>,
     /// Connection that holds the advisory lock which keeps other Iris servers from using the database (`lease.rs`).
     /// `None` while this process does not hold the lock.
@@ -58,6 +62,7 @@ impl PostgresEngine {
         Ok(Self(Arc::new(Shared {
             writers,
             readers: Pool::new(Arc::clone(&servers), DATABASE_READERS_MAX),
+            copy_watchers: Pool::new(Arc::clone(&servers), DATABASE_COPY_WATCHERS_MAX),
             kept: Mutex::default(),
             lease: Mutex::default(),
             compared: Mutex::new(servers.newest()),

@@ -18,6 +18,7 @@
 mod append;
 mod check;
 mod config;
+mod copies;
 mod engine;
 mod error;
 mod kept;

@@ -1,7 +1,7 @@
 //! Implementation of the `Logs` trait on PostgreSQL. Each log is a row of `iris.log`, and each chunk a row of
 //! `iris.chunk`.
 
-use iris_store::{Appended, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
+use iris_store::{Appended, Copies, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{ChunkId, LogId, Position};
 use tokio_postgres::Row;
@@ -104,6 +104,10 @@ impl Logs for PostgresEngine {
 
     fn resolve(&self, log: LogId, at: Position, chunk: ChunkId) -> Result<Resolved, StoreError> {
         self.outcome(log, at, chunk)
+    }
+
+    fn await_copies(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {
+        self.await_standbys(log, at)
     }
 
     fn seal(&self, log: LogId) -> Result<LogEnd, StoreError> {

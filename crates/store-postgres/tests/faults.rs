@@ -3,7 +3,7 @@
 
 mod support;
 
-use iris_store::{Appended, Doubt, Engine, LogEnd, Resolved, StoreError};
+use iris_store::{Appended, Copies, Doubt, Engine, LogEnd, Resolved, StoreError};
 use iris_store_postgres::Config;
 use iris_testkit::postgres::PostgresServer;
 use iris_types::{ChunkId, LogId, Position};
@@ -90,6 +90,26 @@ fn append_is_in_doubt_until_a_standby_has_it() {
     standby.resume();
     append_all(&engine, 2..=3);
     check(&engine, 3);
+}
+
+#[test]
+fn copies_are_complete_only_when_every_named_standby_has_the_chunk() {
+    let (primary, [_first, second]) = quorum();
+    primary.query("CREATE ROLE plain LOGIN; GRANT CREATE ON DATABASE postgres TO plain");
+    let engine = open(Config { user: "plain".to_owned(), ..safe(&[&primary]) }).engine();
+    engine.logs.create(LOG).unwrap();
+    append_all(&engine, 1..=1);
+    let copies = |at| engine.logs.await_copies(LOG, Position(at));
+    let lacks = |at, text| matches!(copies(at), Ok(Copies::Incomplete(reason)) if reason.contains(text));
+    let becomes_complete = |at| (0..ATTEMPTS).any(|_| copies(at) == Ok(Copies::Complete));
+    assert!(lacks(1, "GRANT pg_read_all_stats"), "{:?}", copies(1));
+    primary.query("GRANT pg_read_all_stats TO plain");
+    assert!(becomes_complete(1), "{:?}", copies(1));
+    second.freeze();
+    append_all(&engine, 2..=2);
+    assert!(lacks(2, "standby1 has not caught up"), "{:?}", copies(2));
+    second.resume();
+    assert!(becomes_complete(2), "{:?}", copies(2));
 }
 
 #[test]

@@ -19,7 +19,7 @@ pub mod registers;
 pub mod runs;
 
 pub use error::StoreError;
-pub use logs::{Appended, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved};
+pub use logs::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved};
 pub use registers::{Change, Compared, Registers, Value, Version};
 pub use runs::{NewRun, RunInfo, Runs};
 

@@ -28,6 +28,15 @@ pub trait Logs: Send + Sync {
     /// Any [`StoreError`]. The append is still in doubt.
     fn resolve(&self, log: LogId, at: Position, chunk: ChunkId) -> Result<Resolved, StoreError>;
 
+    /// Waits until every copy that the deployment names has the committed chunk at position `at`, and everything else
+    /// that the engine had made durable before this call, in any log or run. An append waits only for a quorum of the
+    /// copies. This call waits for about [`iris_types::limits::COPIES_WAIT_MS_MAX`] at most, and delays no other call.
+    ///
+    /// # Errors
+    /// [`StoreError::NoSuchLog`], [`StoreError::NoSuchPosition`] if the log ends before `at`, or any other
+    /// [`StoreError`]. The caller can repeat the call.
+    fn await_copies(&self, log: LogId, at: Position) -> Result<Copies, StoreError>;
+
     /// Seals a log, so that no process can append to it any more. Returns the position and id of its last chunk.
     /// Sealing a sealed log returns the same result. If no log has this id, an empty, sealed one is created.
     ///
@@ -133,4 +142,13 @@ pub struct LogInfo {
     pub sealed: bool,
     /// Space that the log takes in the storage, in bytes.
     pub bytes: u64,
+}
+
+/// Result of [`Logs::await_copies`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Copies {
+    /// Every copy that the deployment names has the data on its disk.
+    Complete,
+    /// A copy lacks the data. The text names the copy and the reason, for the operator.
+    Incomplete(String),
 }

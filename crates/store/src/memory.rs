@@ -63,6 +63,11 @@ impl MemoryEngine {
         self.state().faults.failures.push((operation, error));
     }
 
+    /// Makes [`crate::Logs::await_copies`] report a missing copy from now on, or no longer.
+    pub fn set_copy_missing(&self, is_missing: bool) {
+        self.state().faults.is_copy_missing = is_missing;
+    }
+
     fn state(&self) -> MutexGuard<'_, State> {
         // A panic of another thread cannot leave half a change, because every change is a single step.
         self.state.lock().unwrap_or_else(PoisonError::into_inner)

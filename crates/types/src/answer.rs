@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::{
-    ConversationId, ConversationSummary, DeviceSummary, Fingerprint, GroupSummary, HistoryEntry, InboxEntry,
-    MessageId, Offset, Presence, ReceiptPage, Refusal, RosterPage, Seq, Settings, Timestamp,
+    ConversationId, ConversationSummary, DeviceSummary, Durability, Fingerprint, GroupSummary, HistoryEntry,
+    InboxEntry, MessageId, Offset, Presence, ReceiptPage, Refusal, RosterPage, Seq, Settings, Timestamp,
 };
 
 /// Answer to a login or a request.
@@ -12,6 +12,13 @@ use crate::{
 pub enum Answer {
     Attached(Attached),
     Sent(Sent),
+    /// The server has decided to commit the message with this id, but has not committed it yet, so a failure can lose
+    /// it. Only messages with [`Durability::BestEffort`] get this answer.
+    Accepted(MessageId),
+    /// The message with this id is durable in the sender's region, and waits for the region of its conversation. An
+    /// inbox entry tells the result later. Clients understand this answer, but this version of the server never gives
+    /// it.
+    Queued(MessageId),
     InboxPage(InboxPage),
     HistoryPage(HistoryPage),
     Conversations(ConversationPage),
@@ -100,6 +107,8 @@ pub struct Sent {
     /// another worker holds that inbox. In these cases the sending device learns the offset when it gets the entry by
     /// push or sync.
     pub offset: Option<Offset>,
+    /// Durability that the message has reached: [`Durability::Quorum`] or [`Durability::Guaranteed`].
+    pub durability: Durability,
 }
 
 /// A page of a user's inbox.

@@ -90,6 +90,9 @@ catalogue! {
     304 OutOfOrder "out_of_order" retry,
     /// The message id is not a UUID version 7.
     305 InvalidId "invalid_id" final,
+    /// The message was queued, and has waited 7 days for the region of its conversation. It was not committed. This
+    /// version of the server queues no messages.
+    306 Expired "expired" final,
     /// The device's cursor is beyond the end of the inbox.
     400 CursorAhead "cursor_ahead" final,
     /// The user is not a member of the group, or the group does not exist.
@@ -121,6 +124,9 @@ catalogue! {
     504 Unavailable "unavailable" retry,
     /// The user, or the client's IP address, has exceeded a rate limit.
     505 RateLimited "rate_limited" retry,
+    /// A message with the durability `guaranteed` is committed and is being delivered, but one of the copies that the
+    /// deployment names does not have it yet. The client repeats it with the same id.
+    506 NotReplicated "not_replicated" retry,
 }
 
 impl fmt::Display for ErrorCode {

@@ -64,20 +64,24 @@ impl Policy {
     pub const ONLY_ADMINS_WRITE: Self = Self(16);
     /// New members may read the messages that were written before they joined.
     pub const OPEN_HISTORY: Self = Self(32);
+    /// Messages and reads of the group are linearizable: the server answers only after it has proved that it still owns
+    /// the group.
+    pub const CRITICAL: Self = Self(64);
     /// Each setting with its name in JSON and in messages to users.
-    pub const NAMES: [(Self, &'static str); 6] = [
+    pub const NAMES: [(Self, &'static str); 7] = [
         (Self::ADMINS_ADD, "admins_add"),
         (Self::MEMBERS_ADD, "members_add"),
         (Self::MEMBERS_INVITE, "members_invite"),
         (Self::MEMBERS_DESCRIBE, "members_describe"),
         (Self::ONLY_ADMINS_WRITE, "only_admins_write"),
         (Self::OPEN_HISTORY, "open_history"),
+        (Self::CRITICAL, "critical"),
     ];
 
     /// Returns the policy with these bits. `None` if a bit without a meaning is set.
     #[must_use]
     pub const fn from_bits(bits: u8) -> Option<Self> {
-        if bits < 64 { Some(Self(bits)) } else { None }
+        if bits < 128 { Some(Self(bits)) } else { None }
     }
 
     #[must_use]
@@ -297,7 +301,7 @@ mod tests {
         for change in changes {
             assert_eq!(Change::from_body(&change.to_body()), Ok(change));
         }
-        for bad in [&[0][..], &[1], &[2, b' '], &[4, 1], &[9, 4, b'b'], &[10, 64], &[11]] {
+        for bad in [&[0][..], &[1], &[2, b' '], &[4, 1], &[9, 4, b'b'], &[10, 128], &[11]] {
             let body = Body::of_change(Bytes::copy_from_slice(bad));
             assert_eq!(Change::from_body(&body), Err(InvalidChange), "{bad:?}");
         }
@@ -311,7 +315,7 @@ mod tests {
         for (policy, _) in Policy::NAMES {
             assert_eq!(Policy::from_bits(policy.bits()), Some(policy));
         }
-        assert_eq!(Policy::from_bits(64), None);
+        assert_eq!(Policy::from_bits(128), None);
         assert!(Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY).allows(Policy::OPEN_HISTORY));
         assert!(!Policy::ADMINS_ADD.allows(Policy::MEMBERS_ADD));
         for role in [Role::Member, Role::Admin, Role::Owner] {

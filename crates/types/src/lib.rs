@@ -13,6 +13,7 @@
 mod answer;
 pub mod conversation;
 pub mod counter;
+pub mod durability;
 pub mod error;
 pub mod group;
 pub mod inbox;
@@ -29,6 +30,7 @@ pub mod user;
 
 pub use conversation::{ConversationId, ConversationTitle, Target};
 pub use counter::{Epoch, Monotonic, Offset, Position, Seq, Timestamp, VnodeId};
+pub use durability::Durability;
 pub use error::{ErrorCode, Refusal};
 pub use group::{
     Change, ChangeGroup, CreateGroup, GroupChange, GroupSummary, InvalidChange, Policy, Role, RosterItem,

@@ -3,6 +3,7 @@
 mod clients;
 mod database;
 mod defects;
+mod durability;
 mod links;
 mod members;
 mod memory;
@@ -12,6 +13,7 @@ mod restores;
 pub use clients::*;
 pub use database::*;
 pub use defects::*;
+pub use durability::*;
 pub use links::*;
 pub use members::*;
 pub use memory::*;

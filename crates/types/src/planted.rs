@@ -46,6 +46,8 @@ pub enum Bug {
     ReleasedWithoutFlush,
     /// Planted bug: a sealed log is trimmed although a vnode still needs it.
     NeededLogCollected,
+    /// Planted bug: a read of a critical conversation is answered without a commit that proves the ownership.
+    CriticalReadUnproven,
     /// Planted bug: a flush that skips a user's acknowledged inbox entries also skips the row with the inbox's last
     /// offset.
     LastOffsetNotFlushed,

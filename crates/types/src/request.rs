@@ -9,8 +9,8 @@ pub use crate::answer::{Answer, AnswerKind, Attached, ConversationPage, HistoryP
 use crate::limits::{NAME_BYTES_MAX, NONCE_BYTES};
 use crate::placement::VnodeCount;
 use crate::{
-    Body, BodyKind, ChangeGroup, ConversationId, CreateGroup, DeviceId, DeviceLabel, Fingerprint, Flags,
-    GroupChange, GroupDescription, GroupTitle, MessageId, Offset, Policy, PresenceTarget, Seq,
+    Body, BodyKind, ChangeGroup, ConversationId, CreateGroup, DeviceId, DeviceLabel, Durability, Fingerprint,
+    Flags, GroupChange, GroupDescription, GroupTitle, MessageId, Offset, Policy, PresenceTarget, Seq,
     SettingsChange, Target, Timestamp, UserId, VnodeId,
 };
 
@@ -250,9 +250,10 @@ impl Request {
         let body = valid(Body::new(BodyKind::TEXT, Bytes::from_static(b"hi")));
         let change = SettingsChange { typing: Some(false), ..SettingsChange::default() };
         let (after, limit) = (Some(bob.clone()), 10);
+        let durability = Durability::Guaranteed;
         let watched = vec![PresenceTarget { user: bob.clone(), group: Some(group) }];
         vec![
-            Self::SendMessage(SendMessage { id, to: target.clone(), previous: Some(id), body }),
+            Self::SendMessage(SendMessage { id, to: target.clone(), previous: Some(id), body, durability }),
             Self::ReadInbox { after: Offset(5), check: CursorCheck::Claimed(None) },
             Self::Acknowledge { up_to: Offset(5) },
             Self::ReadHistory(ReadHistory { with: target.clone(), from: HistoryFrom::Before(seq), limit }),
@@ -343,6 +344,7 @@ pub struct SendMessage {
     /// server refuses the new message until it has accepted the previous one, so that retries cannot reorder them.
     pub previous: Option<MessageId>,
     pub body: Body,
+    pub durability: Durability,
 }
 
 /// Request for a page of a conversation's history. The messages in the page are ascending by `seq`.

@@ -4,7 +4,7 @@
 use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{SendMessage, Sent};
-use iris_types::{Body, ErrorCode, MessageId, Seq, Timestamp};
+use iris_types::{Body, Durability, ErrorCode, MessageId, Seq, Timestamp};
 
 use crate::ChunkNumber;
 use crate::conversation::{AcceptedMessage, Author, Conversation, UncommittedSend};
@@ -102,7 +102,14 @@ pub(crate) fn repeated_answer(
         let refusal = conversation.may_write(author).err().filter(|_| message.author != *author);
         return Some((Err(refusal.unwrap_or(ErrorCode::IdConflict)), after));
     }
-    let sent = Sent { id, conversation: conversation.id, seq: *seq, sent_at: message.sent_at, offset: None };
+    let sent = Sent {
+        id,
+        conversation: conversation.id,
+        seq: *seq,
+        sent_at: message.sent_at,
+        offset: None,
+        durability: Durability::Quorum,
+    };
     Some((Ok(sent), after))
 }
 
@@ -151,7 +158,14 @@ pub(crate) fn append(
     conversation.set_last_id(&author, id);
     let message = MessageRow { author, id, sent_at, body: body.clone() };
     conversation.uncommitted.push_back(UncommittedSend { accepted: AcceptedMessage { seq, message }, chunk });
-    let sent = Sent { id, conversation: conversation.id, seq, sent_at, offset: None };
+    let sent = Sent {
+        id,
+        conversation: conversation.id,
+        seq,
+        sent_at,
+        offset: None,
+        durability: Durability::Quorum,
+    };
     let body = body.clone();
     (MessageEvent { conversation: conversation.id, authorship, seq, id, sent_at, body }, sent)
 }

@@ -1,8 +1,10 @@
 //! Sends answers and refusals of requests. Each is sent only after all state on which it is based is committed.
 
+use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, ConnectionId, Request, RequestId};
-use iris_types::{ErrorCode, Refusal, VnodeId};
+use iris_types::{ErrorCode, Policy, Refusal, VnodeId};
 use iris_vnode::ChunkNumber;
+use iris_vnode::conversation::Conversation;
 
 use crate::admin::AdminAnswer;
 use crate::commands::{Caller, UserCommand};
@@ -126,9 +128,35 @@ impl Context {
     /// sealed. Otherwise a worker that has lost its vnodes without noticing could refuse a valid request because of
     /// outdated state.
     pub(crate) fn refuse_after_ownership_check(&mut self, caller: &Caller, refusal: Refusal) {
+        let chunk = self.prove_ownership();
+        self.refuse(caller, refusal, chunk);
+    }
+
+    /// Returns a chunk that is appended after this call, even if it has no events. Its commit proves that no other worker
+    /// had taken over this worker's vnodes at the time of the call.
+    pub(crate) fn prove_ownership(&mut self) -> ChunkNumber {
         let chunk = self.log.open_chunk(&self.config.limits);
         self.log.force(self.mono);
-        self.refuse(caller, refusal, chunk);
+        chunk
+    }
+
+    /// Returns `true` if the messages and reads of a conversation have to be linearizable.
+    pub(crate) fn is_critical(&self, conversation: &Conversation) -> bool {
+        match conversation.group() {
+            Some(group) => group.info.policy.allows(Policy::CRITICAL),
+            None => self.config.limits.critical_direct_conversations,
+        }
+    }
+
+    /// Returns the chunk after whose commit an answer that reports the state of a conversation may leave. This is `seen`,
+    /// the last chunk whose changes the answer contains. For a critical conversation it is a later chunk that proves the
+    /// ownership, because a worker that was replaced without noticing has an old state.
+    pub(crate) fn chunk_for_read(&mut self, conversation: &Conversation, seen: ChunkNumber) -> ChunkNumber {
+        if !self.is_critical(conversation) || is_planted(Bug::CriticalReadUnproven) {
+            return seen;
+        }
+        self.log.critical_reads += 1;
+        self.prove_ownership()
     }
 
     /// Refuses a request. If `code` depends on the state of a conversation, which a new owner may have changed, the

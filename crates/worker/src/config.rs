@@ -119,6 +119,8 @@ pub struct WorkerLimits {
     /// new time may be wrong. Expiry also pauses after a start, for at most
     /// [`iris_types::limits::EXPIRY_START_CAUTION_MS`].
     pub expiry_caution_ms: u64,
+    /// `true` if all direct conversations are critical, like groups with [`iris_types::Policy::CRITICAL`].
+    pub critical_direct_conversations: bool,
 }
 
 impl Default for WorkerLimits {
@@ -141,6 +143,7 @@ impl Default for WorkerLimits {
             messages: Rate::GENEROUS,
             acknowledge_interval_ms: ACKNOWLEDGE_INTERVAL_MS_MIN,
             expiry_caution_ms: EXPIRY_CAUTION_MS,
+            critical_direct_conversations: false,
         }
     }
 }

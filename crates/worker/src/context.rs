@@ -15,6 +15,7 @@ use crate::delivery::state::{StreamTransport, WaitingForwards};
 use crate::engine::call::{Call, CallId, Work};
 use crate::ids::IdGenerator;
 use crate::loading::state::{LoadPurpose, Loading};
+use crate::log::guarantees::Guarantees;
 use crate::log::state::CommitLog;
 use crate::output::{Output, StopReason};
 use crate::owners::Owners;
@@ -42,6 +43,7 @@ pub(crate) enum Phase {
 pub(crate) enum CallPurpose {
     Append,
     Resolve,
+    AwaitCopies,
     Takeover,
     Load(Vec<LoadPurpose>),
     Flush,
@@ -83,6 +85,7 @@ pub(crate) struct Context {
     pub(crate) flush_wanted: bool,
     pub(crate) names: IdGenerator,
     pub(crate) log: CommitLog,
+    pub(crate) guarantees: Guarantees,
     pub(crate) due_acks: DueAcks,
     pub(crate) group_receipts: GroupReceipts,
     pub(crate) presence_queries: PresenceQueries,
@@ -136,6 +139,7 @@ impl Context {
             flush_wanted: false,
             names,
             log,
+            guarantees: Guarantees::default(),
             due_acks: DueAcks::default(),
             group_receipts: GroupReceipts::default(),
             presence_queries: PresenceQueries::default(),

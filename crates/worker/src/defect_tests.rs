@@ -10,8 +10,9 @@ use iris_types::request::{
     Answer, ConnectionId, HistoryFrom, Login, ReadHistory, Request, RequestId, SendMessage, TokenInfo,
 };
 use iris_types::{
-    Body, BodyKind, ConversationId, ConversationTitle, DeviceId, ErrorCode, InboxItem, MessageId, Monotonic,
-    Offset, Position, PresenceTarget, ReceiptMarkers, RunName, Seq, Target, Timestamp, UserId, VnodeId,
+    Body, BodyKind, ConversationId, ConversationTitle, DeviceId, Durability, ErrorCode, InboxItem, MessageId,
+    Monotonic, Offset, Position, PresenceTarget, ReceiptMarkers, RunName, Seq, Target, Timestamp, UserId,
+    VnodeId,
 };
 use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::rows::PendingWork;
@@ -136,7 +137,7 @@ fn body() -> Body {
 
 fn message(number: u8) -> SendMessage {
     let id = MessageId::from_parts(NOW, [number; 10]);
-    SendMessage { id, to: user("bob").into(), previous: None, body: body() }
+    SendMessage { id, to: user("bob").into(), previous: None, body: body(), durability: Durability::Quorum }
 }
 
 fn item() -> StoredMessage {

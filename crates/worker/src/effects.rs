@@ -23,6 +23,7 @@ use crate::tasks::Effect;
 pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) {
     match effect {
         Effect::Answer { session, id, answer } => cx.send_answer(session, id, answer),
+        Effect::AwaitCopies(send) => cx.await_copies(*send),
         Effect::Attach { user, session, device, token, cursor } => {
             let session = Session { id: session, device, token, logged_in_at: cx.now };
             register(vnodes, cx, &user, session, cursor);

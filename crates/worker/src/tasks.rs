@@ -13,6 +13,7 @@ use crate::admin::AdminAnswer;
 use crate::admin::AdminId;
 use crate::commands::Waiter;
 use crate::ephemeral::Ephemeral;
+use crate::log::guarantees::GuaranteedSend;
 use crate::memory::refs::{ConversationRef, NeededRows, UserRef};
 use crate::messages::{Confirm, MessageAnswer, MessageQuery};
 
@@ -23,6 +24,8 @@ pub(crate) enum Effect {
         id: RequestId,
         answer: Answer,
     },
+    /// Lets the answer to a guaranteed message wait until every copy of the store has the message.
+    AwaitCopies(Box<GuaranteedSend>),
     /// Adds the session of an accepted login to its user's sessions, and answers the login. `cursor` is the device's
     /// cursor.
     Attach {

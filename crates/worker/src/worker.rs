@@ -165,6 +165,7 @@ impl Worker {
     pub fn deadline(&self) -> Option<Monotonic> {
         let deadlines = [
             self.cx.chunk_deadline(),
+            self.cx.guarantees.deadline(),
             // When the log is full, acknowledgements wait for the next commit, which begins a turn.
             self.cx.due_acks.deadline().filter(|_| !self.cx.log.is_full(&self.cx.config.limits)),
             self.cx
@@ -220,6 +221,7 @@ impl Worker {
         run_tasks(vnodes, cx);
         send_confirms(vnodes, cx);
         cx.start_chunk();
+        cx.ask_for_copies();
         issue_loads(vnodes, cx);
         if cx.is_serving() {
             evict(vnodes, cx);
@@ -303,6 +305,7 @@ impl Worker {
         if matches!(self.cx.phase, Phase::Draining)
             && self.cx.due_acks.is_empty()
             && self.cx.log.is_idle()
+            && self.cx.guarantees.is_empty()
             && self.storage.is_clean(&self.vnodes, &self.cx)
         {
             self.cx.phase = Phase::Drained;
@@ -332,6 +335,7 @@ impl Worker {
         match (context, outcome) {
             (CallPurpose::Append, Outcome::Appended(outcome)) => appended(vnodes, cx, outcome),
             (CallPurpose::Resolve, Outcome::Resolved(outcome)) => resolved(vnodes, cx, outcome),
+            (CallPurpose::AwaitCopies, Outcome::Copies(result)) => cx.copies_awaited(result),
             (CallPurpose::Load(targets), Outcome::Loaded(read)) => loaded(vnodes, cx, targets, read),
             (CallPurpose::Flush, Outcome::Flushed(result)) => storage.flushed(cx, result),
             (CallPurpose::Merge, Outcome::Merged(result)) => storage.merged(cx, result),

@@ -5,7 +5,7 @@ use bytes::Bytes;
 use iris_protocol::{ClientFrame, DecodeError, ServerFrame, frame, opcode};
 use iris_types::limits::FRAME_PAYLOAD_BYTES_MAX;
 use iris_types::request::{RequestId, SendMessage};
-use iris_types::{Body, BodyKind, MessageId, Timestamp, UserId};
+use iris_types::{Body, BodyKind, Durability, MessageId, Timestamp, UserId};
 
 use super::vectors::{self, From};
 
@@ -91,5 +91,6 @@ pub(crate) fn send(kind: BodyKind, body: &[u8]) -> Option<SendMessage> {
         to: UserId::new("bob").ok()?.into(),
         previous: None,
         body: Body::new(kind, Bytes::copy_from_slice(body)).ok()?,
+        durability: Durability::Quorum,
     })
 }

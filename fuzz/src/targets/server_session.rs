@@ -16,10 +16,10 @@ use iris_types::request::{
     Sent,
 };
 use iris_types::{
-    Body, BodyKind, Change, ConversationId, ConversationState, ConversationTitle, DeviceId, ErrorCode,
-    Fingerprint, Flags, GroupDescription, GroupReceipt, GroupSummary, GroupTitle, InboxEntry, InboxItem,
-    InboxMessage, MessageId, Monotonic, Offset, Policy, Presence, PresenceState, Receipt, ReceiptMarkers,
-    ReceiptPage, Refusal, RosterPage, Seq, Settings, Timestamp, Typing, UserId,
+    Body, BodyKind, Change, ConversationId, ConversationState, ConversationTitle, DeviceId, Durability,
+    ErrorCode, Fingerprint, Flags, GroupDescription, GroupReceipt, GroupSummary, GroupTitle, InboxEntry,
+    InboxItem, InboxMessage, MessageId, Monotonic, Offset, Policy, Presence, PresenceState, Receipt,
+    ReceiptMarkers, ReceiptPage, Refusal, RosterPage, Seq, Settings, Timestamp, Typing, UserId,
 };
 
 use super::{Script, frames};
@@ -254,6 +254,7 @@ fn sent(seq: u64) -> Sent {
         seq: Seq(seq),
         sent_at: Timestamp(10),
         offset: None,
+        durability: Durability::Quorum,
     }
 }
 

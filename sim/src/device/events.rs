@@ -99,11 +99,13 @@ impl World {
             (None, None) => return,
         };
         let fact = match settled.outcome {
-            Outcome::Sent { conversation, seq, sent_at } => {
+            Outcome::Sent { conversation, seq, sent_at, .. } => {
                 process.counters.acked += 1;
                 let conversation = self.recorder.conversation(conversation);
                 SendFact::Ok { message, conversation, seq: seq.0, sent_at: sent_at.0 }
             }
+            // The checkers demand nothing of such a message, except that all see the same of it.
+            Outcome::Accepted => SendFact::Info { message },
             Outcome::Failed(refusal) => {
                 process.counters.refused += 1;
                 SendFact::Fail { message, code: refusal.code as u16 }

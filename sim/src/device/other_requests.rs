@@ -3,8 +3,8 @@
 use iris_client_core::{NewGroup, Query};
 use iris_types::request::{BlockUser, MarkRead, Request, SetFlags};
 use iris_types::{
-    Audience, ConversationId, Flags, GroupChange, GroupDescription, GroupTitle, InboxMessage, Policy,
-    PresenceTarget, Role, Seq, SettingsChange, Target, UserId,
+    Audience, ConversationId, Durability, Flags, GroupChange, GroupDescription, GroupTitle, InboxMessage,
+    Policy, PresenceTarget, Role, Seq, SettingsChange, Target, UserId,
 };
 
 use crate::device::user_name;
@@ -117,12 +117,23 @@ impl World {
         }
     }
 
+    /// Returns the durability of a device's next message. The repetitions at the end of a run need `seq` in their answers.
+    pub(super) fn some_durability(&mut self, index: usize) -> Durability {
+        let is_free = self.options.durabilities && self.devices[index].inventory.is_none();
+        if is_free { Durability::ALL[self.random.usize(..3)] } else { Durability::Quorum }
+    }
+
     fn some_policy(&mut self) -> Policy {
         // Most groups get a policy by which members may be added, so that memberships change often.
         let bits = self.random.u8(..64) | self.random.u8(..4);
         let quiet = if self.random.u8(..4) == 0 { Policy::ONLY_ADMINS_WRITE.bits() } else { 0 };
         let bits = bits & !Policy::ONLY_ADMINS_WRITE.bits() | quiet;
-        Policy::from_bits(bits).unwrap_or_default()
+        let policy = Policy::from_bits(bits).unwrap_or_default();
+        if self.options.durabilities && self.random.u8(..3) == 0 {
+            policy.with(Policy::CRITICAL)
+        } else {
+            policy
+        }
     }
 
     fn some_change(&mut self, index: usize) -> Option<Query> {

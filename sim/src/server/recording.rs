@@ -18,6 +18,9 @@ impl World {
             let message = self.recorder.message(*id);
             self.recorder.observe(Observation::Arrived { message });
         }
+        if let Some(process) = &mut self.server.process {
+            process.promises.arrived((*session, *id), request, self.options.critical_directs);
+        }
         let properties = request.properties();
         let is_read = properties.access == Access::Read && properties.answer != AnswerKind::None;
         if let Some(process) = self.server.process.as_mut().filter(|_| is_read) {
@@ -28,8 +31,17 @@ impl World {
     pub(super) fn observe_answer(&mut self, session: ConnectionId, id: RequestId, answer: &Answer) {
         let was_read =
             self.server.process.as_mut().is_some_and(|process| process.reads.remove(&(session, id)));
+        let process = self.server.process.as_mut();
+        if let Some(broken) = process.and_then(|process| process.promises.broken_by((session, id), answer)) {
+            self.defect(|| broken);
+        }
         match answer {
             Answer::Sent(sent) => self.observe_left(sent.conversation, sent.seq.0, sent.id),
+            Answer::Accepted(id) => {
+                let message = self.recorder.message(*id);
+                self.recorder.observe(Observation::Accepted { message });
+            }
+            Answer::Queued(_) => self.defect(|| "a server with one region has queued a message".to_owned()),
             Answer::InboxPage(page) => {
                 for entry in &page.entries {
                     if let InboxItem::Message(message) = &entry.item {

@@ -333,7 +333,7 @@ function settle(transaction, settled) {
         unsent.delete(number);
     }
     transaction.objectStore('settled').put(settled);
-    const key = ('error' in event ? event.error : event.sent).ref?.key;
+    const key = ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
     const sends = transaction.objectStore('sends');
     if (key !== undefined)
         sends.put({ number, key, outcome: event });

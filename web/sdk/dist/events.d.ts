@@ -4,7 +4,9 @@
  */
 export type Role = 'owner' | 'admin' | 'member';
 /** An action that a group allows to more than its owner and admins. */
-export type Policy = 'admins_add' | 'members_add' | 'members_invite' | 'members_describe' | 'only_admins_write' | 'open_history';
+export type Policy = 'admins_add' | 'members_add' | 'members_invite' | 'members_describe' | 'only_admins_write' | 'open_history' | 'critical';
+/** Number of copies that must have a message before the server answers. The default is `quorum`. */
+export type Durability = 'best_effort' | 'quorum' | 'guaranteed';
 /** The conversation to which a message goes. */
 export type Target = {
     to: string;
@@ -81,6 +83,11 @@ export type Sent = Target & {
     conversation: string;
     seq: number;
     sent_at: number;
+    durability?: 'guaranteed';
+};
+/** A send that the server has taken, but has not committed in its conversation. */
+export type Taken = Target & {
+    id: string;
 };
 /** A refusal, with the code and the name of the protocol's section 11. */
 export interface Refusal {
@@ -196,6 +203,12 @@ export interface JsonEvents<Reference = unknown> {
     };
     synced: Record<string, never>;
     sent: Sent & {
+        ref?: Reference;
+    };
+    accepted: Taken & {
+        ref?: Reference;
+    };
+    queued: Taken & {
         ref?: Reference;
     };
     message: Message;

@@ -99,7 +99,7 @@ export class Host {
         const { ref, ...fields } = message;
         const number = this.#driver.command({ send: { ...fields, id }, ref: { key, ref } });
         await new Promise((resolve, reject) => this.#accepting.set(number, { resolve, reject }));
-        this.#queueEvent({ name: 'accepted', value: { ...message, number, failed: null } }, undefined, null);
+        this.#queueEvent({ name: 'stored', value: { ...message, number, queued: false, failed: null } }, undefined, null);
         return number;
     }
     #ask({ command, fields }) {
@@ -135,9 +135,12 @@ export class Host {
     }
     #take(report) {
         switch (report.type) {
-            case 'accepted':
+            case 'stored':
                 this.#accepting.get(report.number)?.resolve(report.number);
                 this.#accepting.delete(report.number);
+                break;
+            case 'queued':
+                this.#queueEvent({ name: 'queued', value: { number: report.number } }, undefined, null);
                 break;
             case 'refused':
                 this.#change({ reason: IrisError.refused(report.error).plain() });

@@ -45,6 +45,7 @@ export class Iris {
         this.groups = new Groups((event, command, fields) => this.#ask(event, command, fields));
         this.presence = new Presence((event, command, fields) => this.#ask(event, command, fields), (users, group) => this.#presenceOf(users, group));
         this.#emitter.on('sent', (sent) => this.#settle(sent.number, { sent }));
+        this.#emitter.on('accepted', (accepted) => this.#settle(accepted.number, { accepted }));
         this.#emitter.on('error', (error) => this.#settle(error.number, { error }));
         const locks = options.locks === undefined ? globalThis.navigator?.locks : options.locks;
         this.#factory = options.indexedDB ?? indexedDB;
@@ -118,8 +119,8 @@ export class Iris {
     async outbox() {
         const [unsent, failed] = await Promise.all([this.#database.unsent(), this.#database.failed()]);
         const all = [
-            ...unsent.map((send) => ({ ...messageOf(send), number: send.number, failed: null })),
-            ...failed.map(({ unsent: send, refusal }) => ({ ...messageOf(send), number: send.number, failed: refusal })),
+            ...unsent.map((send) => ({ ...messageOf(send), number: send.number, queued: send.queued ?? false, failed: null })),
+            ...failed.map(({ unsent: send, refusal }) => ({ ...messageOf(send), number: send.number, queued: false, failed: refusal })),
         ];
         return all.sort((one, other) => one.number - other.number);
     }
@@ -243,7 +244,7 @@ export class Iris {
         if (!known?.outcome)
             return;
         const event = outcomeEvent(known.number, known.outcome);
-        this.#settle(number, event.name === 'sent' ? { sent: event.value } : { error: event.value });
+        this.#settle(number, { [event.name]: event.value });
     }
 }
 /** Returns the fields of the event of that name. */

@@ -4,7 +4,7 @@
  * The shapes are those of `crates/client-web/src/output.rs` and `rows.rs`, around the events of `events.ts`.
  * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
  */
-import type { Content, Failed, JsonEvent, Refusal, Sent, Target, With } from './events.js';
+import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
 /** Kept with a send. */
 export interface SendReference {
     /** Names the send for its tab, so that a send that is asked for twice is still sent once. */
@@ -19,11 +19,18 @@ export type Unsent = Target & Content & {
     /** Null until the first attempt. */
     id: string | null;
     id_given: boolean;
+    durability?: Durability;
+    /** The server has the message, which waits for another region. */
+    queued?: true;
     ref?: SendReference;
 };
 /** The outcome of a send, as an event. */
 export type Outcome = {
     sent: Sent & {
+        ref?: SendReference;
+    };
+} | {
+    accepted: Taken & {
         ref?: SendReference;
     };
 } | {
@@ -115,7 +122,12 @@ export interface EventsOutput {
 export type Report = EventsOutput
 /** A message is in the local database. */
  | {
-    type: 'accepted';
+    type: 'stored';
+    number: number;
+}
+/** The server has the message, which waits for another region. */
+ | {
+    type: 'queued';
     number: number;
 }
 /** The login or the connection was refused. The machine tries again by itself. */

@@ -5,7 +5,7 @@
  * entries after it are in the shared database.
  */
 import { type Calls, type HostOptions } from './host.js';
-import type { NamedEvent, State } from './types.js';
+import { type NamedEvent, type State } from './types.js';
 export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
     /** The browser's locks. Without them this is the only tab. */
     locks: LockManager | undefined;

@@ -8,6 +8,7 @@ import { asIrisError, IrisError } from './error.js';
 import { entryEvent } from './events.js';
 import { Host, rememberOutcome } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
+import { isOutcome } from './types.js';
 export class Tab {
     #options;
     #id = crypto.randomUUID();
@@ -215,7 +216,7 @@ export class Tab {
         this.#told.offset = Math.max(this.#told.offset ?? 0, upTo);
     }
     async #tell(event) {
-        if (event.name === 'sent' || event.name === 'error')
+        if (isOutcome(event))
             rememberOutcome(this.#told.outcomes, event.value.number);
         if (event.name === 'state') {
             const leads = this.#leader === this.#id;

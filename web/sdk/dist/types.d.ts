@@ -1,20 +1,25 @@
 /** What applications see beside the events of `docs/chat-json.md`. */
-import type { Content, Entry, Failed, JsonEvents, Refusal, Sent, Target } from './events.js';
+import type { Content, Durability, Entry, Failed, JsonEvents, Refusal, Sent, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
 import type { Outcome as StoredOutcome, Unsent } from './machine.js';
-export type { Change, Content, Device, Entry, Failed, Flags, Group, Last, Marks, Member, Message, Policy, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Target, With, } from './events.js';
+export type { Change, Content, Device, Durability, Entry, Failed, Flags, Group, Last, Marks, Member, Message, Policy, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Taken, Target, With, } from './events.js';
 /** A message to send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
 export type NewMessage = Target & Content & {
+    durability?: Durability;
     ref?: unknown;
 };
 /** A send that waits for the server, or that has failed. `failed` is null while it waits. */
 export type Outgoing = NewMessage & {
     number: number;
+    /** The server has the message, which waits for another region. */
+    queued: boolean;
     failed: Refusal | null;
 };
-/** The outcome of a send: a `sent` or an `error` event. */
+/** The outcome of a send: a `sent`, an `accepted` or an `error` event. */
 export type Outcome = {
     sent: Events['sent'];
+} | {
+    accepted: Events['accepted'];
 } | {
     error: Events['error'];
 };
@@ -54,7 +59,16 @@ type SharedEvents = Pick<JsonEvents, 'message' | 'member' | 'conversation' | 're
 /** Events for the application, by name. `number` is that of a send in the outbox. */
 export interface Events extends SharedEvents {
     /** A message is in the outbox, sent by this tab or another one. */
-    accepted: Outgoing;
+    stored: Outgoing;
+    /** The server has a message, which waits for another region. It stays in the outbox until `sent` or `error`. */
+    queued: {
+        number: number;
+    };
+    /** The server has taken a message with the durability `best_effort`. It may be lost, so it must not be shown as sent. */
+    accepted: Taken & {
+        number: number;
+        ref?: unknown;
+    };
     /** A message is durable on the server. */
     sent: Sent & {
         number: number;
@@ -80,9 +94,13 @@ export type NamedEvent = {
         value: Events[Name];
     };
 }[EventName];
-/** Returns the message of an unsettled send, with the application's own reference. */
-export declare function messageOf({ number: _, id: __, id_given: ___, ref, ...message }: Unsent): NewMessage;
-/** Returns the event for the outcome of a send, with the application's own reference. */
-export declare function outcomeEvent(number: number, outcome: StoredOutcome): Extract<NamedEvent, {
-    name: 'sent' | 'error';
+/** An event that tells the outcome of a send. */
+export type OutcomeEvent = Extract<NamedEvent, {
+    name: 'sent' | 'accepted' | 'error';
 }>;
+/** Returns true if the event tells the outcome of a send. */
+export declare function isOutcome(event: NamedEvent): event is OutcomeEvent;
+/** Returns the message of an unsettled send, with the application's own reference. */
+export declare function messageOf({ number: _, id: __, id_given: ___, queued: ____, ref, ...message }: Unsent): NewMessage;
+/** Returns the event for the outcome of a send, with the application's own reference. */
+export declare function outcomeEvent(number: number, outcome: StoredOutcome): OutcomeEvent;

@@ -1,6 +1,10 @@
 /** What applications see beside the events of `docs/chat-json.md`. */
+/** Returns true if the event tells the outcome of a send. */
+export function isOutcome(event) {
+    return event.name === 'sent' || event.name === 'accepted' || event.name === 'error';
+}
 /** Returns the message of an unsettled send, with the application's own reference. */
-export function messageOf({ number: _, id: __, id_given: ___, ref, ...message }) {
+export function messageOf({ number: _, id: __, id_given: ___, queued: ____, ref, ...message }) {
     return { ...message, ref: ref?.ref };
 }
 /** Returns the event for the outcome of a send, with the application's own reference. */
@@ -8,6 +12,10 @@ export function outcomeEvent(number, outcome) {
     if ('sent' in outcome) {
         const { ref, ...sent } = outcome.sent;
         return { name: 'sent', value: { ...sent, number, ref: ref?.ref } };
+    }
+    if ('accepted' in outcome) {
+        const { ref, ...accepted } = outcome.accepted;
+        return { name: 'accepted', value: { ...accepted, number, ref: ref?.ref } };
     }
     const { ref, ...error } = outcome.error;
     return { name: 'error', value: { ...error, number, ref: ref?.ref } };

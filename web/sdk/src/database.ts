@@ -369,7 +369,7 @@ function settle(transaction: IDBTransaction, settled: Settled): void {
     unsent.delete(number);
   }
   transaction.objectStore('settled').put(settled);
-  const key = ('error' in event ? event.error : event.sent).ref?.key;
+  const key = ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
   const sends = transaction.objectStore('sends');
   if (key !== undefined) sends.put({ number, key, outcome: event } satisfies KnownSend);
   if (number > SETTLED_KEYS_MAX) forgetSends(sends, number - SETTLED_KEYS_MAX);

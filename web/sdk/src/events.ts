@@ -12,7 +12,11 @@ export type Policy =
   | 'members_invite'
   | 'members_describe'
   | 'only_admins_write'
-  | 'open_history';
+  | 'open_history'
+  | 'critical';
+
+/** Number of copies that must have a message before the server answers. The default is `quorum`. */
+export type Durability = 'best_effort' | 'quorum' | 'guaranteed';
 
 /** The conversation to which a message goes. */
 export type Target = { to: string } | { group: string };
@@ -71,7 +75,10 @@ export type Member = Change & {
 export type Entry = Message | Member;
 
 /** A send that is durable on the server. */
-export type Sent = Target & { id: string; conversation: string; seq: number; sent_at: number };
+export type Sent = Target & { id: string; conversation: string; seq: number; sent_at: number; durability?: 'guaranteed' };
+
+/** A send that the server has taken, but has not committed in its conversation. */
+export type Taken = Target & { id: string };
 
 /** A refusal, with the code and the name of the protocol's section 11. */
 export interface Refusal {
@@ -182,6 +189,8 @@ export interface JsonEvents<Reference = unknown> {
   ready: { user: string; device: string };
   synced: Record<string, never>;
   sent: Sent & { ref?: Reference };
+  accepted: Taken & { ref?: Reference };
+  queued: Taken & { ref?: Reference };
   message: Message;
   member: Member;
   history_end: With & { count: number; more: boolean };

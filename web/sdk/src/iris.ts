@@ -103,6 +103,7 @@ export class Iris {
       (users, group) => this.#presenceOf(users, group),
     );
     this.#emitter.on('sent', (sent) => this.#settle(sent.number, { sent }));
+    this.#emitter.on('accepted', (accepted) => this.#settle(accepted.number, { accepted }));
     this.#emitter.on('error', (error) => this.#settle(error.number, { error }));
     const locks = options.locks === undefined ? globalThis.navigator?.locks : options.locks;
     this.#factory = options.indexedDB ?? indexedDB;
@@ -185,8 +186,8 @@ export class Iris {
   async outbox(): Promise<Outgoing[]> {
     const [unsent, failed] = await Promise.all([this.#database.unsent(), this.#database.failed()]);
     const all = [
-      ...unsent.map((send): Outgoing => ({ ...messageOf(send), number: send.number, failed: null })),
-      ...failed.map(({ unsent: send, refusal }): Outgoing => ({ ...messageOf(send), number: send.number, failed: refusal })),
+      ...unsent.map((send): Outgoing => ({ ...messageOf(send), number: send.number, queued: send.queued ?? false, failed: null })),
+      ...failed.map(({ unsent: send, refusal }): Outgoing => ({ ...messageOf(send), number: send.number, queued: false, failed: refusal })),
     ];
     return all.sort((one, other) => one.number - other.number);
   }
@@ -331,7 +332,7 @@ export class Iris {
     const known = await this.#database.sendOf(key).catch(() => undefined);
     if (!known?.outcome) return;
     const event = outcomeEvent(known.number, known.outcome);
-    this.#settle(number, event.name === 'sent' ? { sent: event.value } : { error: event.value });
+    this.#settle(number, { [event.name]: event.value } as Outcome);
   }
 }
 

@@ -5,7 +5,7 @@
  * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
  */
 
-import type { Content, Failed, JsonEvent, Refusal, Sent, Target, With } from './events.js';
+import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
 import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
 
 /** Kept with a send. */
@@ -25,11 +25,17 @@ export type Unsent = Target &
     /** Null until the first attempt. */
     id: string | null;
     id_given: boolean;
+    durability?: Durability;
+    /** The server has the message, which waits for another region. */
+    queued?: true;
     ref?: SendReference;
   };
 
 /** The outcome of a send, as an event. */
-export type Outcome = { sent: Sent & { ref?: SendReference } } | { error: Failed & { ref?: SendReference } };
+export type Outcome =
+  | { sent: Sent & { ref?: SendReference } }
+  | { accepted: Taken & { ref?: SendReference } }
+  | { error: Failed & { ref?: SendReference } };
 
 export interface Settled {
   number: number;
@@ -89,7 +95,9 @@ export interface EventsOutput {
 export type Report =
   | EventsOutput
   /** A message is in the local database. */
-  | { type: 'accepted'; number: number }
+  | { type: 'stored'; number: number }
+  /** The server has the message, which waits for another region. */
+  | { type: 'queued'; number: number }
   /** The login or the connection was refused. The machine tries again by itself. */
   | { type: 'refused'; error: Refusal }
   /** The server refused the device for good. */

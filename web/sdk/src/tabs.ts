@@ -10,7 +10,7 @@ import { asIrisError, IrisError, type PlainError } from './error.js';
 import { entryEvent } from './events.js';
 import { Host, rememberOutcome, type Calls, type HostOptions, type Told } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
-import type { NamedEvent, State } from './types.js';
+import { isOutcome, type NamedEvent, type State } from './types.js';
 
 export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
   /** The browser's locks. Without them this is the only tab. */
@@ -238,7 +238,7 @@ export class Tab {
   }
 
   async #tell(event: NamedEvent): Promise<void> {
-    if (event.name === 'sent' || event.name === 'error') rememberOutcome(this.#told.outcomes, event.value.number);
+    if (isOutcome(event)) rememberOutcome(this.#told.outcomes, event.value.number);
     if (event.name === 'state') {
       const leads = this.#leader === this.#id;
       this.#state = { ...event.value, leads };

@@ -1,6 +1,6 @@
 /** What applications see beside the events of `docs/chat-json.md`. */
 
-import type { Content, Entry, Failed, JsonEvents, Refusal, Sent, Target } from './events.js';
+import type { Content, Durability, Entry, Failed, JsonEvents, Refusal, Sent, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
 import type { Outcome as StoredOutcome, Unsent } from './machine.js';
 
@@ -8,6 +8,7 @@ export type {
   Change,
   Content,
   Device,
+  Durability,
   Entry,
   Failed,
   Flags,
@@ -25,18 +26,24 @@ export type {
   Sent,
   Settings,
   Summary,
+  Taken,
   Target,
   With,
 } from './events.js';
 
 /** A message to send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
-export type NewMessage = Target & Content & { ref?: unknown };
+export type NewMessage = Target & Content & { durability?: Durability; ref?: unknown };
 
 /** A send that waits for the server, or that has failed. `failed` is null while it waits. */
-export type Outgoing = NewMessage & { number: number; failed: Refusal | null };
+export type Outgoing = NewMessage & {
+  number: number;
+  /** The server has the message, which waits for another region. */
+  queued: boolean;
+  failed: Refusal | null;
+};
 
-/** The outcome of a send: a `sent` or an `error` event. */
-export type Outcome = { sent: Events['sent'] } | { error: Events['error'] };
+/** The outcome of a send: a `sent`, an `accepted` or an `error` event. */
+export type Outcome = { sent: Events['sent'] } | { accepted: Events['accepted'] } | { error: Events['error'] };
 
 /** A part of a conversation, ascending by `seq`. */
 export interface Page {
@@ -91,7 +98,11 @@ type SharedEvents = Pick<
 /** Events for the application, by name. `number` is that of a send in the outbox. */
 export interface Events extends SharedEvents {
   /** A message is in the outbox, sent by this tab or another one. */
-  accepted: Outgoing;
+  stored: Outgoing;
+  /** The server has a message, which waits for another region. It stays in the outbox until `sent` or `error`. */
+  queued: { number: number };
+  /** The server has taken a message with the durability `best_effort`. It may be lost, so it must not be shown as sent. */
+  accepted: Taken & { number: number; ref?: unknown };
   /** A message is durable on the server. */
   sent: Sent & { number: number; ref?: unknown };
   /** A message has failed for good. It stays in the outbox until it is sent again or discarded. */
@@ -107,16 +118,28 @@ export type EventName = keyof Events;
 /** An event with its name, as iterators and other tabs see it. */
 export type NamedEvent = { [Name in EventName]: { name: Name; value: Events[Name] } }[EventName];
 
+/** An event that tells the outcome of a send. */
+export type OutcomeEvent = Extract<NamedEvent, { name: 'sent' | 'accepted' | 'error' }>;
+
+/** Returns true if the event tells the outcome of a send. */
+export function isOutcome(event: NamedEvent): event is OutcomeEvent {
+  return event.name === 'sent' || event.name === 'accepted' || event.name === 'error';
+}
+
 /** Returns the message of an unsettled send, with the application's own reference. */
-export function messageOf({ number: _, id: __, id_given: ___, ref, ...message }: Unsent): NewMessage {
+export function messageOf({ number: _, id: __, id_given: ___, queued: ____, ref, ...message }: Unsent): NewMessage {
   return { ...message, ref: ref?.ref };
 }
 
 /** Returns the event for the outcome of a send, with the application's own reference. */
-export function outcomeEvent(number: number, outcome: StoredOutcome): Extract<NamedEvent, { name: 'sent' | 'error' }> {
+export function outcomeEvent(number: number, outcome: StoredOutcome): OutcomeEvent {
   if ('sent' in outcome) {
     const { ref, ...sent } = outcome.sent;
     return { name: 'sent', value: { ...sent, number, ref: ref?.ref } };
+  }
+  if ('accepted' in outcome) {
+    const { ref, ...accepted } = outcome.accepted;
+    return { name: 'accepted', value: { ...accepted, number, ref: ref?.ref } };
   }
   const { ref, ...error } = outcome.error;
   return { name: 'error', value: { ...error, number, ref: ref?.ref } };

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use iris_types::limits::ID_AHEAD_MS_MAX;
 use iris_types::request::{Answer, ReadRoster, Sent};
 use iris_types::{
-    Change, ChangeGroup, ConversationId, ConversationTitle, CreateGroup, DeviceId, ErrorCode, GroupChange,
-    GroupDescription, GroupSummary, GroupTitle, InboxItem, InboxMessage, MessageId, Policy, Role, RosterItem,
-    RosterPage, Seq, Timestamp, UserId,
+    Change, ChangeGroup, ConversationId, ConversationTitle, CreateGroup, DeviceId, Durability, ErrorCode,
+    GroupChange, GroupDescription, GroupSummary, GroupTitle, InboxItem, InboxMessage, MessageId, Policy,
+    Role, RosterItem, RosterPage, Seq, Timestamp, UserId,
 };
 
 use super::{Pushes, Server};
@@ -196,7 +196,14 @@ impl Server {
             let message = InboxMessage { conversation: group, seq, id, from, with, origin, sent_at, body };
             self.append(&owner, InboxItem::Message(message), pushes);
         }
-        let answer = Answer::Sent(Sent { id, conversation: group, seq, sent_at, offset: None });
+        let answer = Answer::Sent(Sent {
+            id,
+            conversation: group,
+            seq,
+            sent_at,
+            offset: None,
+            durability: Durability::Quorum,
+        });
         if let Some(group) = self.groups.get_mut(&group) {
             group.known.insert((user.clone(), id), answer.clone());
         }

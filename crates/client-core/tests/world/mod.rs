@@ -33,7 +33,7 @@ pub(crate) fn text(text: &str) -> Body {
 }
 
 pub(crate) fn message(to: &str, body: &str) -> NewMessage {
-    NewMessage { to: user(to).into(), body: text(body), id: None, reference: None }
+    NewMessage::new(user(to).into(), text(body))
 }
 
 /// Returns the seed of this run: `TEST_SEED` or a constant. Prints it, so that a failure can be repeated.

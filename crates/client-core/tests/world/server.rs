@@ -15,9 +15,9 @@ use iris_types::request::{
     ReadHistory, RenameDevice, Request, RevokeDevice, SendMessage, Sent,
 };
 use iris_types::{
-    Body, ConversationId, ConversationSummary, ConversationTitle, DeviceId, DeviceSummary, ErrorCode,
-    HistoryEntry, InboxEntry, InboxItem, InboxMessage, MembershipStatus, MessageId, Offset, Presence,
-    Preview, Refusal, Seq, Settings, Target, Timestamp, UserId,
+    Body, ConversationId, ConversationSummary, ConversationTitle, DeviceId, DeviceSummary, Durability,
+    ErrorCode, HistoryEntry, InboxEntry, InboxItem, InboxMessage, MembershipStatus, MessageId, Offset,
+    Presence, Preview, Refusal, Seq, Settings, Target, Timestamp, UserId,
 };
 
 use groups::Group;
@@ -169,7 +169,7 @@ impl Server {
             let place = self.append(&owner, InboxItem::Message(message), &mut pushes);
             offset = offset.or(Some(place).filter(|_| is_own));
         }
-        let sent = Sent { id, conversation, seq, sent_at, offset: None };
+        let sent = Sent { id, conversation, seq, sent_at, offset: None, durability: Durability::Quorum };
         self.dedup.insert((conversation, from.clone(), id), (sent, body));
         (Sent { offset: offset.filter(|_| !self.hides_offsets), ..sent }, pushes)
     }

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use iris_client_core::{ClientEvent, MessageNumber, Outcome, QueryNumber, SettledMessage};
 use iris_types::{
     Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary,
-    ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, ErrorCode, Flags, GroupDescription,
+    ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, Durability, ErrorCode, Flags, GroupDescription,
     GroupReceipt, GroupSummary, GroupTitle, HistoryEntry, InboxItem, InboxMessage, MembershipStatus,
     MessageId, Offset, Policy, Presence, PresenceState, Preview, Receipt, ReceiptMarkers, ReceiptPage,
     Refusal, Role, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
@@ -95,7 +95,7 @@ pub(crate) fn items() -> Vec<InboxItem> {
 
 /// Returns the outcomes of sends.
 pub(crate) fn settled() -> Vec<SettledMessage> {
-    let sent = Outcome::Sent { conversation: GROUP, seq: Seq(3), sent_at: AT };
+    let sent = |durability| Outcome::Sent { conversation: GROUP, seq: Seq(3), sent_at: AT, durability };
     let failed = Outcome::Failed(Refusal::after(ErrorCode::Busy, 200));
     let settled = |to, outcome| SettledMessage {
         number: MessageNumber(1),
@@ -106,8 +106,10 @@ pub(crate) fn settled() -> Vec<SettledMessage> {
     };
     let (bob, group) = (Target::User(user("bob")), Target::Group(GROUP));
     vec![
-        settled(bob.clone(), sent),
-        settled(group.clone(), sent),
+        settled(bob.clone(), sent(Durability::Quorum)),
+        settled(group.clone(), sent(Durability::Guaranteed)),
+        settled(bob.clone(), Outcome::Accepted),
+        settled(group.clone(), Outcome::Accepted),
         settled(bob, failed),
         settled(group, failed),
     ]
@@ -198,7 +200,7 @@ fn other_events() -> Vec<ClientEvent> {
     let mut events = vec![
         ClientEvent::Ready,
         ClientEvent::Synced,
-        ClientEvent::Accepted { number: MessageNumber(1) },
+        ClientEvent::Stored { number: MessageNumber(1) },
         ClientEvent::Gap { first: Offset(1), last: Offset(4) },
         ClientEvent::ServerRestored { offset: Offset(5) },
         ClientEvent::Presence(Presence { user: user("bob"), state: PresenceState::Online }),
@@ -207,6 +209,8 @@ fn other_events() -> Vec<ClientEvent> {
         ClientEvent::Stopped(refusal),
         ClientEvent::Disconnected,
     ];
+    let queued = |to| ClientEvent::Queued { number: MessageNumber(1), to, id: id(), reference: reference() };
+    events.extend([Target::User(user("bob")), Target::Group(GROUP)].map(queued));
     events.extend(settled().into_iter().map(ClientEvent::Settled));
     events.extend(items().into_iter().map(|item| match item {
         InboxItem::Message(message) => ClientEvent::Message { offset: Offset(5), message },

@@ -75,6 +75,8 @@ impl Choices {
                 let id = id.filter(|_| self.below(2) == 0);
                 let body = self.message(step).body;
                 StoreOperation::PutUnsent(UnsentMessage {
+                    durability: iris_types::Durability::Quorum,
+                    is_queued: false,
                     number,
                     to,
                     body,

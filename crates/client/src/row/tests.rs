@@ -5,9 +5,9 @@
 use bytes::Bytes;
 use iris_client_core::{MessageNumber, Outcome, SettledMessage, UnsentMessage};
 use iris_types::{
-    Audience, Body, BodyKind, ConversationId, ConversationState, ConversationTitle, DeviceId, ErrorCode,
-    Flags, GroupReceipt, GroupTitle, InboxItem, InboxMessage, MessageId, Offset, Receipt, ReceiptMarkers,
-    Refusal, Seq, Settings, Target, Timestamp, UserId,
+    Audience, Body, BodyKind, ConversationId, ConversationState, ConversationTitle, DeviceId, Durability,
+    ErrorCode, Flags, GroupReceipt, GroupTitle, InboxItem, InboxMessage, MessageId, Offset, Receipt,
+    ReceiptMarkers, Refusal, Seq, Settings, Target, Timestamp, UserId,
 };
 
 use super::*;
@@ -56,10 +56,21 @@ fn sends_are_read_back() {
                 id,
                 id_given,
                 reference: reference.clone(),
+                durability: Durability::Quorum,
+                is_queued: id_given,
             };
-            check(unsent.clone(), encode_unsent(&unsent), 3, |row| decode_unsent(number, row));
-            let sent = Outcome::Sent { conversation: group(), seq: Seq(8), sent_at: Timestamp(9) };
-            for outcome in [sent, Outcome::Failed(Refusal::after(ErrorCode::IdTooOld, 5))] {
+            for unsent in Durability::ALL.map(|durability| UnsentMessage { durability, ..unsent.clone() }) {
+                check(unsent.clone(), encode_unsent(&unsent), 3, |row| decode_unsent(number, row));
+            }
+            let sent = |durability| Outcome::Sent {
+                conversation: group(),
+                seq: Seq(8),
+                sent_at: Timestamp(9),
+                durability,
+            };
+            let failed = Outcome::Failed(Refusal::after(ErrorCode::IdTooOld, 5));
+            for outcome in [sent(Durability::Quorum), sent(Durability::Guaranteed), Outcome::Accepted, failed]
+            {
                 let settled =
                     SettledMessage { number, to: to.clone(), id, reference: reference.clone(), outcome };
                 check(settled.clone(), encode_settled(&settled), 0, |row| decode_settled(number, row));

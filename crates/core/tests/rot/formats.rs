@@ -14,8 +14,8 @@ use iris_types::request::{
     ReadRoster, Request, SendMessage, SetFlags,
 };
 use iris_types::{
-    Body, BodyKind, ConversationId, ConversationTitle, CreateGroup, FORMAT, Flags, GroupDescription,
-    GroupTitle, HistoryEntry, InboxItem, MessageId, Offset, Policy, Seq, Target, Timestamp,
+    Body, BodyKind, ConversationId, ConversationTitle, CreateGroup, Durability, FORMAT, Flags,
+    GroupDescription, GroupTitle, HistoryEntry, InboxItem, MessageId, Offset, Policy, Seq, Target, Timestamp,
 };
 use iris_worker::{Cell, ClusterId, Generation, Isolation};
 
@@ -86,7 +86,13 @@ fn write(disk: &SimDisk) {
 
 fn to_group(number: u8, text: &str) -> Request {
     let body = Body::new(BodyKind::TEXT, Bytes::copy_from_slice(text.as_bytes())).unwrap();
-    Request::SendMessage(SendMessage { id: id(number), to: Target::Group(group()), previous: None, body })
+    Request::SendMessage(SendMessage {
+        id: id(number),
+        to: Target::Group(group()),
+        previous: None,
+        body,
+        durability: Durability::Quorum,
+    })
 }
 
 /// Returns what all users see, in words that do not change with the code.

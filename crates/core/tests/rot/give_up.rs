@@ -8,8 +8,8 @@ use iris_store_local::{Disk as _, SimDisk, verify};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, CursorCheck, ListConversations, Request, SendMessage};
 use iris_types::{
-    Body, BodyKind, ChangeGroup, ConversationId, CreateGroup, ErrorCode, GroupChange, GroupDescription,
-    GroupTitle, InboxItem, MessageId, Offset, Policy, RunName, Seq, Target, Timestamp,
+    Body, BodyKind, ChangeGroup, ConversationId, CreateGroup, Durability, ErrorCode, GroupChange,
+    GroupDescription, GroupTitle, InboxItem, MessageId, Offset, Policy, RunName, Seq, Target, Timestamp,
 };
 use iris_worker::{GiveUp, Loss, runs};
 
@@ -42,7 +42,13 @@ fn id(server: &mut Server) -> MessageId {
 
 fn to_group(server: &mut Server, name: &str) -> Result<Seq, ErrorCode> {
     let body = Body::new(BodyKind::TEXT, Bytes::from_static(b"to all")).unwrap();
-    let send = SendMessage { id: id(server), to: Target::Group(group()), previous: None, body };
+    let send = SendMessage {
+        id: id(server),
+        to: Target::Group(group()),
+        previous: None,
+        body,
+        durability: Durability::Quorum,
+    };
     sent(server.ask(name, Request::SendMessage(send))).map(|sent| sent.seq)
 }
 

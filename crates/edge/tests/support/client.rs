@@ -7,7 +7,7 @@ use bytes::Bytes;
 use iris_protocol::client::{ClientConfig, ClientConnection, ClientEvent};
 use iris_protocol::{Capabilities, Versions};
 use iris_types::request::{RequestId, SendMessage};
-use iris_types::{Body, BodyKind, DeviceId, ErrorCode, MessageId, Monotonic, Offset, UserId};
+use iris_types::{Body, BodyKind, DeviceId, Durability, ErrorCode, MessageId, Monotonic, Offset, UserId};
 use rustls::RootCertStore;
 use rustls::crypto::{CryptoProvider, aws_lc_rs};
 
@@ -137,6 +137,7 @@ pub fn message(to: &str, number: u64, body: &[u8]) -> SendMessage {
         to: UserId::new(to).unwrap().into(),
         previous: None,
         body: Body::new(BodyKind(7), Bytes::copy_from_slice(body)).unwrap(),
+        durability: Durability::Quorum,
     }
 }
 

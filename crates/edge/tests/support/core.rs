@@ -8,8 +8,8 @@ use iris_types::request::{
     Answer, Attached, ConnectionId, InboxPage, Login, Request, RequestId, SendMessage, Sent,
 };
 use iris_types::{
-    Body, ConversationId, DeviceId, ErrorCode, InboxEntry, InboxItem, InboxMessage, MessageId, Offset,
-    Refusal, Seq, Target, UserId,
+    Body, ConversationId, DeviceId, Durability, ErrorCode, InboxEntry, InboxItem, InboxMessage, MessageId,
+    Offset, Refusal, Seq, Target, UserId,
 };
 
 use super::{PATIENCE, START};
@@ -187,7 +187,7 @@ impl State {
         log.push(Arc::clone(&entry));
         let to = self.sessions.iter().filter(|(_, (user, _))| *user == to).map(|(session, _)| *session);
         out.extend(to.map(|session| ToEdge::Push { session, entry: Arc::clone(&entry) }));
-        Sent { id, conversation, seq, sent_at: START, offset: None }
+        Sent { id, conversation, seq, sent_at: START, offset: None, durability: Durability::Quorum }
     }
 
     fn page(&self, user: &UserId, after: Offset) -> InboxPage {

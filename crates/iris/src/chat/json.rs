@@ -153,9 +153,9 @@ impl Script {
                     self.writer.error(BadCommand::NotConfirming, reference.as_ref())?;
                 }
             }
-            Ok(Command::Send { to, body, id }) => {
+            Ok(Command::Send { to, body, id, durability }) => {
                 let bytes = reference.as_ref().map(reference_bytes);
-                let sent = self.client.send(NewMessage { to, body, id, reference: bytes }).await;
+                let sent = self.client.send(NewMessage { to, body, id, reference: bytes, durability }).await;
                 if let Err(error) = sent {
                     self.refused(error, reference)?;
                 }

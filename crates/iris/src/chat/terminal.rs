@@ -204,6 +204,7 @@ impl Screen {
                 print_line!("* connection lost; what you type is kept");
             }
             ClientEvent::Settled(settled) => settle(&settled),
+            ClientEvent::Queued { to, .. } => print_line!("  … {to}: queued for another region"),
             ClientEvent::Message { message, .. } => {
                 let peer = match (&message.with, message.from == self.user) {
                     (ConversationTitle::User(with), true) => format!("you to {with}"),
@@ -300,6 +301,7 @@ fn show_device(item: &DeviceSummary) {
 fn settle(settled: &SettledMessage) {
     match settled.outcome {
         Outcome::Sent { .. } => print_line!("  ✓ {}", settled.to),
+        Outcome::Accepted => print_line!("  ? {}: accepted, and may be lost", settled.to),
         Outcome::Failed(refusal) => print_line!("! not sent to {}: {refusal}", settled.to),
     }
 }

@@ -181,7 +181,7 @@ impl Screen {
                 Effect::Bell => io::stdout().write_all(b"\x07")?,
                 Effect::Typing { target, on } => self.client.typing(target, on).await?,
                 Effect::Send { ticket, to, body } => {
-                    let sent = self.client.send(NewMessage { to, body, id: None, reference: None }).await;
+                    let sent = self.client.send(NewMessage::new(to, body)).await;
                     match self.taken(sent)? {
                         Some(number) => self.app.sent(ticket, number),
                         None => self.app.not_sent(ticket),

@@ -57,6 +57,7 @@ pub enum ClientEvent {
     SyncNeeded,
     /// The answer to any request except a sync or one that is answered by `Sent`.
     /// [`iris_types::request::Request::properties`] tells which kind of answer each request gets.
+    /// The answers [`Answer::Accepted`] and [`Answer::Queued`] to a message are reported by this event, too.
     Answered {
         request: RequestId,
         answer: Answer,

@@ -94,6 +94,9 @@ impl FrameHandler<'_> {
         match frame {
             ServerFrame::Batch(items) => items.into_iter().try_for_each(|item| self.item(item)),
             ServerFrame::Answer(id, Answer::Sent(sent)) => self.sent(id, sent),
+            ServerFrame::Answer(id, answer @ (Answer::Accepted(_) | Answer::Queued(_))) => {
+                self.uncommitted(id, answer)
+            }
             ServerFrame::Answer(id, answer) => self.answer(id, answer),
             ServerFrame::Entry(entry) => self.entry(entry),
             ServerFrame::Gap(gap) => self.gap(gap),
@@ -180,6 +183,18 @@ impl FrameHandler<'_> {
             self.advance(offset)?;
         }
         self.event(ClientEvent::Sent { request, sent })
+    }
+
+    /// Processes the answer Accepted or Queued, which only messages get.
+    fn uncommitted(&mut self, request: RequestId, answer: Answer) -> FrameResult {
+        let connection = &mut self.connection;
+        if connection.expected_answers.contains_key(&request)
+            || connection.history_pages.contains_key(&request)
+        {
+            return Err(WRONG_STATE);
+        }
+        connection.sends_unanswered = connection.sends_unanswered.saturating_sub(1);
+        self.event(ClientEvent::Answered { request, answer })
     }
 
     fn entry(&mut self, entry: Entry) -> FrameResult {

@@ -1,11 +1,11 @@
 //! Requests that a client's connection sends.
 
 use iris_types::request::{AnswerKind, Request, RequestId, SendMessage};
-use iris_types::{Cursor, Target};
+use iris_types::{Cursor, Durability, Target};
 
 use super::{ClientConnection, Stage};
-use crate::frame::{FrameTooLong, check_length, encode_request, opcode, put_frame};
-use crate::send_message::{put_send, send_len};
+use crate::frame::{FrameTooLong, check_length, encode_request, opcode};
+use crate::send_message::{self, put_send, send_len};
 use crate::typing;
 
 impl ClientConnection {
@@ -38,8 +38,9 @@ impl ClientConnection {
             return;
         }
         self.sends_unanswered += 1;
-        if self.version == 1 {
-            put_frame(self.output.frames(), opcode::SEND_MESSAGE, |out| put_send(out, id, message));
+        // All items of a SendBatch have the same durability, so only those with the default share frames.
+        if self.version == 1 || message.durability != Durability::Quorum {
+            send_message::encode(id, message, self.output.frames());
         } else {
             put_send(self.output.item(opcode::SEND_BATCH, send_len(message)), id, message);
         }

@@ -2,7 +2,7 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, InboxPage, RequestId, Sent};
-use iris_types::{ErrorCode, Offset, Refusal, Timestamp};
+use iris_types::{Durability, ErrorCode, Offset, Refusal, Timestamp};
 
 use super::push_flow::PushDecision;
 use super::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST, ServerConnection, Stage};
@@ -71,7 +71,8 @@ fn put_sent(connection: &mut ServerConnection, id: RequestId, mut sent: Sent) {
     {
         sent.offset = place;
     }
-    if connection.version == 1 {
+    // An item of a Batch has no tagged fields, so it cannot name a durability.
+    if connection.version == 1 || sent.durability != Durability::Quorum {
         encode_answer(id, &Answer::Sent(sent), connection.output.frames());
     } else {
         let out = connection.output.item(opcode::BATCH, 1 + SENT_BYTES);

@@ -88,6 +88,8 @@ impl FrameHandler<'_> {
                 connection.refuse_login(Refusal::new(refused.code), iris_types::Timestamp(0));
             }
             (opcode::AUTHENTICATE, _) => connection.close(ErrorCode::WrongState),
+            // A typing notice is never answered. The client would take a refusal for that of an acknowledgement.
+            (opcode::TYPING, Stage::Ready) => {}
             (_, Stage::Ready) => refuse(connection, refused.request, refused.code),
             _ => connection.close(ErrorCode::WrongState),
         }

@@ -152,7 +152,7 @@ fn unknown<F>(side: impl Fn(u8, &[u8]) -> Result<F, DecodeError>) -> impl Fn(&u8
 
 #[test]
 fn server_frame_from_a_client_closes_the_connection() {
-    let is_later = |opcode: &u8| opcode::LATER_ENTRIES.contains(opcode);
+    let is_later = |opcode: &u8| opcode::LATER_ENTRIES.contains(opcode) && !opcode::is_of_server(*opcode);
     let is_unknown = unknown(ServerFrame::decode);
     for opcode in (0..=u8::MAX).filter(|opcode| !is_unknown(opcode) && !is_later(opcode)) {
         check(State::Ready, &[opcode, 0, 0], Some(ErrorCode::WrongState));
@@ -161,7 +161,7 @@ fn server_frame_from_a_client_closes_the_connection() {
 
 #[test]
 fn unknown_opcode_is_answered_and_the_connection_lives() {
-    let is_later = |opcode: &u8| opcode::LATER_ENTRIES.contains(opcode);
+    let is_later = |opcode: &u8| opcode::LATER_ENTRIES.contains(opcode) && !opcode::is_of_server(*opcode);
     let (to_client, to_server) = (unknown(ServerFrame::decode), unknown(ClientFrame::decode));
     let opcodes = (0..=u8::MAX).filter(|opcode| to_server(opcode) && (to_client(opcode) || is_later(opcode)));
     for opcode in opcodes {
@@ -219,7 +219,9 @@ fn truncated_or_overlong_payload_closes_the_connection() {
     for (at, frame) in every_frame().iter().enumerate() {
         let state = states.get(at).copied().unwrap_or(State::Ready);
         let whole = bytes(frame);
-        for length in 0..whole.len() - 3 {
+        // A message is complete without its last 4 bytes if they are the tagged field with its durability.
+        let has_durability = whole[0] == opcode::SEND_MESSAGE && whole.ends_with(&[1, 0, 1, 2]);
+        for length in (0..whole.len() - 3).filter(|length| !has_durability || 3 + length + 4 != whole.len()) {
             let mut cut = whole[..3 + length].to_vec();
             cut[1..3].copy_from_slice(&(length as u16).to_be_bytes());
             check(state, &cut, Some(ErrorCode::BadFrame));
@@ -254,16 +256,12 @@ fn impossible_field_value_closes_the_connection() {
 
 /// Checks that only the request is refused, that the core does not get it, and that the connection stays open.
 fn refuses(sent: &[u8], code: ErrorCode) {
-    refuses_under(RequestId(1), sent, code);
-}
-
-fn refuses_under(request: RequestId, sent: &[u8], code: ErrorCode) {
     let mut server = server_in(State::Ready, Versions::ALL);
     let mut events = Vec::new();
     server.receive(sent, NOW, &mut events);
     assert!(
         matches!(&told(&mut server)[..], [ServerFrame::Refused(refused)]
-            if refused.refusal.code == code && refused.request == request),
+            if refused.refusal.code == code && refused.request == RequestId(1)),
         "{code}"
     );
     assert!(events.is_empty() && server.is_ready());

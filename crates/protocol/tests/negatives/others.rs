@@ -1,16 +1,16 @@
 //! Frames of groups, receipts, presence and settings.
 
-use iris_protocol::ClientFrame;
 use iris_protocol::server::ACKNOWLEDGE_REQUEST;
+use iris_protocol::{ClientFrame, Versions};
 use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, WATCHED_MAX};
-use iris_types::request::{BlockUser, MarkRead, ReadReceipts, ReadRoster, Request, RequestId, SetFlags};
+use iris_types::request::{BlockUser, MarkRead, ReadReceipts, ReadRoster, Request, SetFlags};
 use iris_types::{
     ChangeGroup, ConversationId, CreateGroup, ErrorCode, Flags, GroupChange, GroupDescription, GroupTitle,
     Policy, PresenceTarget, Role, Seq, SettingsChange, Target,
 };
 
 use crate::scripted::{message_id, user};
-use crate::{State, bytes, check, refuses, refuses_under, request, with_tail};
+use crate::{NOW, State, bytes, check, refuses, request, server_in, told, with_tail};
 
 const GROUP: ConversationId = ConversationId([7; 16]);
 
@@ -69,7 +69,7 @@ fn with_bytes(frame: &ClientFrame, at: usize, new: &[u8]) -> Vec<u8> {
 fn invalid_group_field_refuses_only_its_request() {
     let create = create_group(2);
     refuses(&with_bytes(&create, 4 + 6, &[0x41]), ErrorCode::InvalidId);
-    refuses(&with_bytes(&create, 20, &[64]), ErrorCode::InvalidGroup);
+    refuses(&with_bytes(&create, 20, &[128]), ErrorCode::InvalidGroup);
     refuses(&with_bytes(&create, 22, b"T\na"), ErrorCode::InvalidGroup);
     refuses(&with_bytes(&create, 22, b"T\xffa"), ErrorCode::InvalidGroup);
     refuses(&with_bytes(&create, 27, b"at\tfive"), ErrorCode::InvalidGroup);
@@ -92,7 +92,7 @@ fn invalid_group_field_refuses_only_its_request() {
     refuses(&with_bytes(&role, 37, &[4]), ErrorCode::BadFrame);
     refuses(&with_bytes(&role, 37, &[0]), ErrorCode::BadFrame);
     let policy = change_group(GroupChange::SetPolicy(Policy::default()));
-    refuses(&with_bytes(&policy, 37, &[64]), ErrorCode::InvalidGroup);
+    refuses(&with_bytes(&policy, 37, &[128]), ErrorCode::InvalidGroup);
     // Lengths that the layout allows and the rules do not.
     let front = &bytes(&rename)[..3 + 37];
     for title in [0_u8, 101] {
@@ -135,9 +135,14 @@ fn invalid_field_about_others_refuses_only_its_request() {
         check(State::Ready, &frame(&fits), None);
         refuses(&frame(&many), ErrorCode::BadFrame);
     }
-    // Typing has no request id, so it is refused like an acknowledgement.
-    let typing = typing(Target::User(user("bob")));
-    refuses_under(RequestId(0), &with_bytes(&typing, 1, b"b b"), ErrorCode::InvalidName);
+}
+
+#[test]
+fn typing_notice_with_an_invalid_name_is_dropped_without_an_answer() {
+    let (mut server, mut events) = (server_in(State::Ready, Versions::ALL), Vec::new());
+    server.receive(&with_bytes(&typing(Target::User(user("bob"))), 1, b"b b"), NOW, &mut events);
+    assert_eq!(told(&mut server), []);
+    assert!(events.is_empty() && server.is_ready(), "{events:?}");
 }
 
 #[test]

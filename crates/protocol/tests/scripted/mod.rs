@@ -15,8 +15,8 @@ use iris_types::request::{
     Request, RequestId, RevokeDevice, SendMessage, Sent,
 };
 use iris_types::{
-    Body, BodyKind, ConversationId, ConversationSummary, DeviceId, DeviceSummary, ErrorCode, Flags,
-    HistoryEntry, InboxEntry, InboxItem, InboxMessage, MembershipStatus, MessageId, Monotonic, Offset,
+    Body, BodyKind, ConversationId, ConversationSummary, DeviceId, DeviceSummary, Durability, ErrorCode,
+    Flags, HistoryEntry, InboxEntry, InboxItem, InboxMessage, MembershipStatus, MessageId, Monotonic, Offset,
     Preview, Refusal, Seq, Settings, Target, Timestamp, UserId,
 };
 
@@ -40,7 +40,13 @@ pub(crate) fn message_id(number: u8) -> MessageId {
 }
 
 pub(crate) fn message(number: u8, body: &str) -> SendMessage {
-    SendMessage { id: message_id(number), to: user("bob").into(), previous: None, body: text(body) }
+    SendMessage {
+        id: message_id(number),
+        to: user("bob").into(),
+        previous: None,
+        body: text(body),
+        durability: Durability::Quorum,
+    }
 }
 
 pub(crate) fn conversation() -> ConversationId {
@@ -182,6 +188,7 @@ impl Core {
             seq: message.seq,
             sent_at: message.sent_at,
             offset: self.folds_offsets.then_some(entry.offset),
+            durability: Durability::Quorum,
         };
         // The server connection drops this push, because the answer stands for the entry.
         (Some(Answer::Sent(sent)), vec![Arc::clone(&entry)])

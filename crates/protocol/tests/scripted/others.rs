@@ -5,9 +5,9 @@ use std::sync::Arc;
 use iris_types::request::{Answer, MarkRead, ReadReceipts, ReadRoster, Request, Sent, SetFlags};
 use iris_types::{
     Body, Change, ChangeGroup, ConversationId, ConversationState, ConversationTitle, CreateGroup, DeviceId,
-    ErrorCode, Flags, GroupChange, GroupDescription, GroupSummary, GroupTitle, HistoryEntry, InboxEntry,
-    InboxItem, InboxMessage, MessageId, Policy, Presence, PresenceState, PresenceTarget, ReceiptMarkers,
-    ReceiptPage, Role, RosterItem, RosterPage, Seq, Target, Timestamp, UserId,
+    Durability, ErrorCode, Flags, GroupChange, GroupDescription, GroupSummary, GroupTitle, HistoryEntry,
+    InboxEntry, InboxItem, InboxMessage, MessageId, Policy, Presence, PresenceState, PresenceTarget,
+    ReceiptMarkers, ReceiptPage, Role, RosterItem, RosterPage, Seq, Target, Timestamp, UserId,
 };
 
 use super::{Core, START, conversation, refusal, user};
@@ -118,7 +118,17 @@ impl Core {
         let entry = self.commit_to_group("alice", Some("phone"), id, change.to_body());
         let InboxItem::Message(message) = &entry.item else { panic!("{entry:?}") };
         let InboxMessage { conversation, seq, sent_at, .. } = *message;
-        (Some(Answer::Sent(Sent { id, conversation, seq, sent_at, offset: None })), vec![entry])
+        (
+            Some(Answer::Sent(Sent {
+                id,
+                conversation,
+                seq,
+                sent_at,
+                offset: None,
+                durability: Durability::Quorum,
+            })),
+            vec![entry],
+        )
     }
 
     /// Commits a message to the group and to alice's inbox.

@@ -7,6 +7,7 @@ use iris_protocol::drain::{Closed, Drain};
 use iris_protocol::entry::Entry;
 use iris_protocol::hello::{ClientHello, ServerHello};
 use iris_protocol::ping::{Ping, Pong};
+use iris_protocol::queued::{QueuedRefused, QueuedSent};
 use iris_protocol::read_history::{HistoryBatch, HistoryEnd, HistoryItem};
 use iris_protocol::read_inbox::{Gap, OwnSent, PageEnd, SyncNeeded};
 use iris_protocol::refusal::Refused;
@@ -18,8 +19,9 @@ use iris_types::request::{
 };
 use iris_types::{
     Body, BodyKind, Change, ConversationId, ConversationSummary, ConversationTitle, DeviceId, DeviceLabel,
-    DeviceSummary, ErrorCode, Fingerprint, Flags, GroupTitle, HistoryEntry, InboxEntry, InboxItem,
-    InboxMessage, MembershipStatus, MessageId, Offset, Preview, Refusal, Seq, Target, Timestamp, UserId,
+    DeviceSummary, Durability, ErrorCode, Fingerprint, Flags, GroupTitle, HistoryEntry, InboxEntry,
+    InboxItem, InboxMessage, MembershipStatus, MessageId, Offset, Preview, Refusal, Seq, Target, Timestamp,
+    UserId,
 };
 
 use crate::group_frames;
@@ -45,6 +47,8 @@ pub(crate) const EXTENDED: &[(&str, &str, &str)] = &[
     ("GroupDelivery", "server", "07000101"),
     ("Group", "server", "07000101"),
     ("Presence", "server", "07000101"),
+    ("Accepted", "server", "07000101"),
+    ("QueuedSent", "server", "07000101"),
 ];
 
 /// Description of the fault, side, and bytes.
@@ -74,6 +78,11 @@ pub(crate) const MALFORMED: &[(&str, &str, &str)] = &[
     ("an item of a Batch that ends before its length", "server", "a00006000114001300"),
     ("an unknown entry without an offset", "server", "b000070000000000000a"),
     ("a presence that is online and was last seen", "server", "9c000d03626f62010000000000000001"),
+    (
+        "a durability that there is not",
+        "client",
+        "05002200000002019b76daa802720282020202020202020003626f62010002686901000103",
+    ),
 ];
 
 pub(crate) fn user(name: &str) -> UserId {
@@ -117,7 +126,7 @@ pub(crate) fn answer(id: u32, answer: Answer) -> ServerFrame {
 }
 
 fn message_to(number: u8, to: Target, previous: Option<MessageId>, body: Body) -> SendMessage {
-    SendMessage { id: id(number), to, previous, body }
+    SendMessage { id: id(number), to, previous, body, durability: Durability::Quorum }
 }
 
 fn send(number: u8, previous: Option<MessageId>, body: Body) -> ClientFrame {
@@ -132,6 +141,7 @@ fn sent(number: u8, offset: Option<u64>) -> Sent {
         seq: Seq(41 + u64::from(number)),
         sent_at: Timestamp(START + 1_000),
         offset: offset.map(Offset),
+        durability: Durability::Quorum,
     }
 }
 
@@ -229,7 +239,39 @@ pub(crate) fn client() -> Vec<ClientFrame> {
     ]
     .into_iter()
     .chain(group_frames::client())
+    .chain(sends_with_durability())
     .collect()
+}
+
+fn sends_with_durability() -> [ClientFrame; 3] {
+    let send = |number, durability| SendMessage {
+        durability,
+        ..message_to(number, user("bob").into(), None, text("hi"))
+    };
+    let item = |number: u8| (RequestId(number.into()), Ok(send(number, Durability::Guaranteed)));
+    [
+        request(60, Request::SendMessage(send(60, Durability::BestEffort))),
+        request(61, Request::SendMessage(send(61, Durability::Guaranteed))),
+        ClientFrame::SendBatch(vec![item(62), item(63)]),
+    ]
+}
+
+/// Returns the frames for guaranteed, best-effort and queued messages.
+fn other_results_of_sends() -> [ServerFrame; 7] {
+    let Sent { conversation, seq, sent_at, .. } = sent(64, None);
+    let committed =
+        Entry::QueuedSent(QueuedSent { offset: Offset(40), id: id(64), conversation, seq, sent_at });
+    let expired =
+        Entry::QueuedRefused(QueuedRefused { offset: Offset(41), id: id(65), code: ErrorCode::Expired });
+    [
+        answer(60, Answer::Accepted(id(60))),
+        answer(61, Answer::Sent(Sent { durability: Durability::Guaranteed, ..sent(61, None) })),
+        refused(62, Refusal::after(ErrorCode::NotReplicated, 1_000), 0, None),
+        answer(64, Answer::Queued(id(64))),
+        ServerFrame::Entry(committed.clone()),
+        ServerFrame::Entry(expired.clone()),
+        ServerFrame::Batch(vec![BatchItem::Entry(committed), BatchItem::Entry(expired)]),
+    ]
 }
 
 fn ready(fingerprint: Option<Fingerprint>) -> Ready {
@@ -351,6 +393,7 @@ pub(crate) fn server() -> Vec<ServerFrame> {
     ]
     .into_iter()
     .chain(group_frames::server())
+    .chain(other_results_of_sends())
     .collect()
 }
 

@@ -3,13 +3,14 @@
 use bytes::Bytes;
 use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
+use iris_protocol::queued::{QueuedRefused, QueuedSent};
 use iris_protocol::read_inbox::OwnSent;
 use iris_types::request::{RequestId, SendMessage, Sent};
 use iris_types::{
-    Audience, Body, BodyKind, ConversationId, ConversationState, ConversationTitle, DeviceId, ErrorCode,
-    Fingerprint, Flags, GroupDescription, GroupReceipt, GroupTitle, HistoryEntry, InboxEntry, InboxItem,
-    InboxMessage, MessageId, Offset, Receipt, ReceiptMarkers, Refusal, Seq, Settings, Target, Timestamp,
-    UserId,
+    Audience, Body, BodyKind, ConversationId, ConversationState, ConversationTitle, DeviceId, Durability,
+    ErrorCode, Fingerprint, Flags, GroupDescription, GroupReceipt, GroupTitle, HistoryEntry, InboxEntry,
+    InboxItem, InboxMessage, MessageId, Offset, Receipt, ReceiptMarkers, Refusal, Seq, Settings, Target,
+    Timestamp, UserId,
 };
 use serde_json::{Value, json};
 
@@ -48,6 +49,19 @@ pub(crate) fn item_from_json(item: &Fields<'_>) -> BatchItem {
 pub(crate) fn entry_to_json(entry: &Entry) -> (&'static str, Value) {
     let (name, mut fields) = match entry {
         Entry::OwnSent(own) => ("OwnSent", own_to_json(own)),
+        Entry::QueuedSent(QueuedSent { offset, id, conversation, seq, sent_at }) => {
+            let own = OwnSent {
+                offset: *offset,
+                conversation: *conversation,
+                seq: *seq,
+                id: *id,
+                sent_at: *sent_at,
+            };
+            ("QueuedSent", own_to_json(&own))
+        }
+        Entry::QueuedRefused(refused) => {
+            ("QueuedRefused", json!({"id": hex(&refused.id.to_bytes()), "code": refused.code as u16}))
+        }
         Entry::Unknown(_) => ("LaterEntry", json!({})),
         Entry::Whole(entry) => match &entry.item {
             InboxItem::Message(message) => message_to_json(message),
@@ -68,6 +82,18 @@ pub(crate) fn entry_to_json(entry: &Entry) -> (&'static str, Value) {
 pub(crate) fn entry_from_json(name: &str, fields: &Fields<'_>) -> Entry {
     let item = match name {
         "OwnSent" => return Entry::OwnSent(own_from_json(fields)),
+        "QueuedSent" => {
+            let OwnSent { offset, conversation, seq, id, sent_at } = own_from_json(fields);
+            return Entry::QueuedSent(QueuedSent { offset, id, conversation, seq, sent_at });
+        }
+        "QueuedRefused" => {
+            let code = ErrorCode::from_number(fields.u16("code")).unwrap();
+            return Entry::QueuedRefused(QueuedRefused {
+                offset: fields.offset("offset"),
+                id: fields.id("id"),
+                code,
+            });
+        }
         "Delivery" => {
             InboxItem::Message(message_from_json(fields, ConversationTitle::User(fields.user("with"))))
         }
@@ -163,27 +189,47 @@ pub(crate) fn peer_to_json(peer: &ConversationTitle) -> Value {
 }
 
 pub(crate) fn send_to_json(message: &SendMessage) -> Value {
-    json!({
+    let fields = json!({
         "id": hex(&message.id.to_bytes()),
         "previous": message.previous.map(|previous| hex(&previous.to_bytes())),
         "to": target_to_json(&message.to),
         "body": body_to_json(&message.body),
-    })
+    });
+    with_durability(fields, message.durability)
+}
+
+/// Adds the durability to the fields of a frame, unless it is the default.
+fn with_durability(mut fields: Value, durability: Durability) -> Value {
+    if durability != Durability::Quorum {
+        fields["durability"] = json!(durability.name());
+    }
+    fields
+}
+
+fn durability_of(fields: &Fields<'_>) -> Durability {
+    fields.0["durability"].as_str().map_or(Durability::Quorum, |name| Durability::from_name(name).unwrap())
 }
 
 pub(crate) fn send_from_json(fields: &Fields<'_>) -> SendMessage {
     let previous = (!fields.0["previous"].is_null()).then(|| fields.id("previous"));
-    SendMessage { id: fields.id("id"), to: fields.target("to"), previous, body: fields.body() }
+    SendMessage {
+        id: fields.id("id"),
+        to: fields.target("to"),
+        previous,
+        body: fields.body(),
+        durability: durability_of(fields),
+    }
 }
 
 pub(crate) fn sent_to_json(sent: &Sent) -> Value {
-    json!({
+    let fields = json!({
         "id": hex(&sent.id.to_bytes()),
         "conversation": hex(&sent.conversation.0),
         "seq": sent.seq.0,
         "sent_at": sent.sent_at.0,
         "offset": sent.offset.map_or(0, |offset| offset.0),
-    })
+    });
+    with_durability(fields, sent.durability)
 }
 
 pub(crate) fn sent_from_json(fields: &Fields<'_>) -> Sent {
@@ -193,6 +239,7 @@ pub(crate) fn sent_from_json(fields: &Fields<'_>) -> Sent {
         seq: Seq(fields.u64("seq")),
         sent_at: Timestamp(fields.u64("sent_at")),
         offset: Some(fields.offset("offset")).filter(|offset| *offset != Offset::ZERO),
+        durability: durability_of(fields),
     }
 }
 

@@ -151,8 +151,8 @@ fn vector_with_unknown_tagged_fields_reads_the_same() {
         let bytes = unhex(vector["bytes"].as_str().unwrap());
         let (read, fields) = decoded(from, &bytes).unwrap();
         assert_eq!((read, &fields), (name, &vector["fields"]));
-        let is_later = bytes[0] == opcode::BATCH && fields.to_string().contains("LaterEntry")
-            || opcode::LATER_ENTRIES.contains(&bytes[0]);
+        let is_later =
+            bytes[0] == opcode::BATCH && fields.to_string().contains("LaterEntry") || name == "LaterEntry";
         assert!(is_later || encoded(from, name, &fields).len() < bytes.len());
     }
 }
@@ -188,7 +188,7 @@ fn every_opcode_has_a_vector() {
     for opcode in 0..=u8::MAX {
         let is_known = ClientFrame::decode(opcode, &[]) != Err(DecodeError::UnknownOpcode(opcode))
             || ServerFrame::decode(opcode, &[]) != Err(DecodeError::UnknownOpcode(opcode));
-        let is_known = is_known && !opcode::LATER_ENTRIES.contains(&opcode);
+        let is_known = is_known && (opcode::is_of_server(opcode) || !opcode::LATER_ENTRIES.contains(&opcode));
         assert_eq!(covered.contains(&opcode), is_known, "opcode {opcode:#04x}");
     }
 }

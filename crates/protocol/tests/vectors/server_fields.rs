@@ -128,6 +128,8 @@ pub(crate) fn server_to_json(frame: &ServerFrame) -> (&'static str, Value) {
 fn answer_to_json(answer: &Answer) -> (&'static str, Value) {
     match answer {
         Answer::Sent(sent) => ("Sent", sent_to_json(sent)),
+        Answer::Accepted(id) => ("Accepted", json!({"id": hex(&id.to_bytes())})),
+        Answer::Queued(id) => ("Queued", json!({"id": hex(&id.to_bytes())})),
         Answer::Conversations(page) => {
             let items: Vec<_> = page.items.iter().map(summary_to_json).collect();
             ("Conversations", json!({"more": page.more, "items": items}))
@@ -223,8 +225,10 @@ pub(crate) fn server_from_json(name: &str, fields: &Value) -> ServerFrame {
             server_time: Timestamp(fields.u64("server_time")),
             opcode: fields.0["opcode"].as_u64().map(|opcode| opcode as u8),
         }),
-        "Sent" | "Conversations" | "Devices" | "Done" | "Group" | "Roster" | "Receipts" | "Settings"
-        | "Presences" => ServerFrame::Answer(fields.request(), answer_from_json(name, &fields)),
+        "Sent" | "Accepted" | "Queued" | "Conversations" | "Devices" | "Done" | "Group" | "Roster"
+        | "Receipts" | "Settings" | "Presences" => {
+            ServerFrame::Answer(fields.request(), answer_from_json(name, &fields))
+        }
         "Gap" => ServerFrame::Gap(Gap { first: fields.offset("first"), last: fields.offset("last") }),
         "PageEnd" => ServerFrame::PageEnd(PageEnd {
             request: fields.request(),
@@ -268,6 +272,8 @@ pub(crate) fn server_from_json(name: &str, fields: &Value) -> ServerFrame {
 fn answer_from_json(name: &str, fields: &Fields<'_>) -> Answer {
     match name {
         "Sent" => Answer::Sent(sent_from_json(fields)),
+        "Accepted" => Answer::Accepted(fields.id("id")),
+        "Queued" => Answer::Queued(fields.id("id")),
         "Conversations" => Answer::Conversations(ConversationPage {
             items: fields.list("items").map(|item| summary_from_json(&item)).collect(),
             more: fields.flag("more"),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use iris_types::{ChunkId, LogId, Position};
 
 use super::cipher::{Keys, Kind, NONCE_BYTES, Subkeys};
-use crate::{Appended, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
+use crate::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 
 pub(super) struct EncryptedLogs {
     inner: Arc<dyn Logs>,
@@ -45,6 +45,10 @@ impl Logs for EncryptedLogs {
 
     fn resolve(&self, log: LogId, at: Position, chunk: ChunkId) -> Result<Resolved, StoreError> {
         self.inner.resolve(log, at, chunk)
+    }
+
+    fn await_copies(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {
+        self.inner.await_copies(log, at)
     }
 
     fn seal(&self, log: LogId) -> Result<LogEnd, StoreError> {

@@ -23,6 +23,7 @@ pub enum DoubtOutcome {
 pub enum Operation {
     CreateLog,
     Resolve,
+    AwaitCopies,
     Seal,
     Replay,
     Trim,
@@ -44,6 +45,7 @@ pub(super) enum AppendFault {
 pub(super) struct Faults {
     pub(super) appends: VecDeque<AppendFault>,
     pub(super) failures: Vec<(Operation, StoreError)>,
+    pub(super) is_copy_missing: bool,
 }
 
 impl Faults {

@@ -6,7 +6,7 @@ use iris_types::{ChunkId, LogId, Position};
 
 use super::faults::{AppendFault, DoubtOutcome, Operation};
 use super::{MemoryEngine, State};
-use crate::{Appended, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
+use crate::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 
 pub(super) type LogMap = BTreeMap<LogId, MemoryLog>;
 
@@ -146,6 +146,19 @@ impl Logs for MemoryEngine {
         let mut state = self.state();
         state.faults.check(Operation::Resolve)?;
         state.log(log)?.resolve(log, at, chunk)
+    }
+
+    fn await_copies(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {
+        let mut state = self.state();
+        state.faults.check(Operation::AwaitCopies)?;
+        if state.log(log)?.last < at {
+            return Err(StoreError::NoSuchPosition { log, position: at });
+        }
+        Ok(if state.faults.is_copy_missing {
+            Copies::Incomplete("a copy is missing".to_owned())
+        } else {
+            Copies::Complete
+        })
     }
 
     fn seal(&self, log: LogId) -> Result<LogEnd, StoreError> {

@@ -1,6 +1,6 @@
 //! Rules that commit logs have to follow.
 
-use iris_store::{Appended, Doubt, Engine, LogEnd, Logs, Resolved, StoreError};
+use iris_store::{Appended, Copies, Doubt, Engine, LogEnd, Logs, Resolved, StoreError};
 use iris_types::{ChunkId, LogId, Position};
 
 use super::Rule;
@@ -17,6 +17,7 @@ pub(super) const RULES: &[Rule] = &[
     ("an append to an absent log is a misuse", absent_append),
     ("the identical chunk may be repeated", repeated),
     ("a chunk that was appended resolves as committed, also when sealed since", resolve),
+    ("all copies get a committed chunk, and none gets a chunk that was not appended", copies),
     ("replay starts where it is told", replay_from),
     ("the visitor's error ends the replay", visitor_error),
     ("logs do not mix", two_logs),
@@ -68,6 +69,24 @@ fn replayed_as_appended(engine: &Engine) {
     fill(logs, LOG, 1, 40);
     assert_eq!(logs.seal(LOG), Ok(end(40)));
     assert_eq!(replay(logs, LOG, 1), Ok((1..=40).collect()));
+}
+
+fn copies(engine: &Engine) {
+    let logs = &*engine.logs;
+    assert_eq!(logs.await_copies(LOG, Position(1)), Err(StoreError::NoSuchLog(LOG)));
+    logs.create(LOG).unwrap();
+    fill(logs, LOG, 1, 3);
+    let check = || {
+        for at in 1..=3 {
+            assert_eq!(logs.await_copies(LOG, Position(at)), Ok(Copies::Complete), "at {at}");
+        }
+        let position = Position(4);
+        assert_eq!(logs.await_copies(LOG, position), Err(StoreError::NoSuchPosition { log: LOG, position }));
+    };
+    check();
+    logs.seal(LOG).unwrap();
+    logs.trim(LOG, Position(4)).unwrap();
+    check();
 }
 
 fn sizes(engine: &Engine) {

@@ -3,8 +3,15 @@
 /// Upper limit in milliseconds of the random wait before the first retry of a connection, or of a refused message. The
 /// limit doubles with each further retry.
 pub const RETRY_BASE_MS: u64 = 500;
-/// Upper limit in milliseconds of the random wait before any retry of a connection or message.
+/// Upper limit in milliseconds of the random wait before a client connects again. It is long, because all clients
+/// reconnect after an outage, and each login costs the server a handshake.
 pub const RETRY_CAP_MS: u64 = 60_000;
+/// Upper limit in milliseconds of the random wait before a client with unsent messages connects again. Few clients have
+/// any, and their users are waiting.
+pub const RETRY_WITH_UNSENT_CAP_MS: u64 = 10_000;
+/// Upper limit in milliseconds of the random wait before a connected client repeats a request that the server has
+/// refused temporarily.
+pub const REQUEST_RETRY_CAP_MS: u64 = 4_000;
 /// Milliseconds that a connection has to last before the client starts again with the shortest wait between retries.
 pub const STABLE_CONNECTION_MS: u64 = 10_000;
 /// Maximum number of logins that a client repeats without a delay because the server refused their time or their nonce.

@@ -17,3 +17,6 @@ pub const DATABASE_BATCH_BYTES: usize = 4 * 1_024 * 1_024;
 /// Bytes of each log's newest chunks that stay in memory, to be written again if a fail-over of PostgreSQL loses the
 /// last commits. A standby that is about to take over lacks at most the commits of a few hundred milliseconds.
 pub const DATABASE_KEPT_BYTES_MAX: usize = 8 * 1_024 * 1_024;
+/// Connections to PostgreSQL with which one server waits for all standbys. They are apart from the others, so that a slow
+/// standby delays nothing else.
+pub const DATABASE_COPY_WATCHERS_MAX: usize = 1;

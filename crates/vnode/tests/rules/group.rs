@@ -8,8 +8,8 @@ use iris_tables::Table;
 use iris_types::limits::GROUP_MEMBERS_MAX;
 use iris_types::request::SendMessage;
 use iris_types::{
-    ChangeGroup, ConversationId, CreateGroup, Epoch, ErrorCode, GroupChange, GroupDescription, GroupTitle,
-    MembershipStatus, MessageId, Policy, Role, Seq, Target, Timestamp, UserId, VnodeId,
+    ChangeGroup, ConversationId, CreateGroup, Durability, Epoch, ErrorCode, GroupChange, GroupDescription,
+    GroupTitle, MembershipStatus, MessageId, Policy, Role, Seq, Target, Timestamp, UserId, VnodeId,
 };
 use iris_vnode::change_group::{self, DecidedChange, Decision};
 use iris_vnode::conversation::AcceptedMessage;
@@ -151,7 +151,13 @@ impl Sample {
     /// Sends a message as the worker does.
     pub(crate) fn send(&mut self, who: &str, text: &str) -> Result<u64, ErrorCode> {
         let id = self.id();
-        let send = SendMessage { id, to: Target::Group(self.one.id), previous: None, body: body(text) };
+        let send = SendMessage {
+            id,
+            to: Target::Group(self.one.id),
+            previous: None,
+            body: body(text),
+            durability: Durability::Quorum,
+        };
         let (lookups, (now, chunk)) = (self.lookups(id), self.times());
         let author = Author::Member(user(who));
         match send_message::decide(&mut self.one, &author, &send, lookups, now, chunk) {

@@ -77,6 +77,8 @@ const MATRIX: &str = "
     only_admins_write invite new      - -  - -  n y y
     open_history      read history    - -  y y  y y y
     open_history      accept          - -  y -  = = =
+    critical          send            - -  - -  y y y
+    critical          policy 0        - -  - -  n y y
 ";
 
 fn policy_of(name: &str) -> Policy {

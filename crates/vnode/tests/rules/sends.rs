@@ -1,7 +1,7 @@
 //! Messages of a direct conversation: new, repeated and refused ones.
 
 use iris_types::request::SendMessage;
-use iris_types::{ConversationId, ErrorCode, Seq, Timestamp};
+use iris_types::{ConversationId, Durability, ErrorCode, Seq, Timestamp};
 use iris_vnode::conversation::AcceptedMessage;
 use iris_vnode::events::Authorship;
 use iris_vnode::rows::MessageRow;
@@ -32,7 +32,13 @@ fn conversation() -> Conversation {
 
 fn send(number: u8, text: &str, previous: Option<u8>) -> SendMessage {
     let previous = previous.map(|number| id(number, NOW));
-    SendMessage { id: id(number, NOW), to: user("b").into(), previous, body: body(text) }
+    SendMessage {
+        id: id(number, NOW),
+        to: user("b").into(),
+        previous,
+        body: body(text),
+        durability: Durability::Quorum,
+    }
 }
 
 /// Returns the seq or the refusal, and the chunk after which the answer may leave.

@@ -1,6 +1,7 @@
 //! Decides the commands of a conversation in order, as soon as their state is loaded.
 
 use iris_tables::TableError;
+use iris_types::limits::CRITICAL_READS_MAX;
 use iris_types::{ErrorCode, Refusal, Timestamp, UserId};
 use iris_vnode::ChunkNumber;
 use iris_vnode::send_message::DedupLookup;
@@ -53,6 +54,11 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
                 prepare_change(vnodes, cx, slot)
             }
             _ if is_revoked => Readiness::Refused(Refusal::new(ErrorCode::DeviceRevoked)),
+            _ if cx.log.critical_reads >= CRITICAL_READS_MAX
+                && state.conversation.as_ref().is_some_and(|conversation| cx.is_critical(conversation)) =>
+            {
+                Readiness::Refused(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS))
+            }
             _ => Readiness::Ready(DedupLookup::default()),
         };
         if matches!(readiness, Readiness::Waiting) {

@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_store::{Appended, Change, Compared, LogEnd, LogInfo, Resolved, RunInfo, StoreError, Value};
+use iris_store::{Appended, Change, Compared, Copies, LogEnd, LogInfo, Resolved, RunInfo, StoreError, Value};
 use iris_tables::{
     BuiltRun, Direction, Limit, MemTable, MergePlan, RunMeta, RunSet, Table, TableError, Window, WrittenRun,
 };
@@ -48,6 +48,8 @@ pub enum CallQueue {
     /// Heartbeats of a member of a cluster. They have their own queue, because other members would suspect this one if
     /// slow calls delayed them.
     Heartbeat,
+    /// Waits for all copies of the store. Such a call takes seconds if a copy is slow, and must delay no other call.
+    Copies,
     /// Merges, expiries and other calls that no request waits for.
     Background,
 }
@@ -76,6 +78,7 @@ impl Call {
         match self.0 {
             Work::Append { .. } | Work::Resolve { .. } => CallQueue::Log,
             Work::Load { .. } => CallQueue::Read,
+            Work::AwaitCopies { .. } => CallQueue::Copies,
             Work::Heartbeat(_) => CallQueue::Heartbeat,
             Work::Merge(_)
             | Work::Expire(_)
@@ -100,6 +103,7 @@ impl Call {
             Work::CreateLog(_) => "create log",
             Work::Append { .. } => "append",
             Work::Resolve { .. } => "resolve",
+            Work::AwaitCopies { .. } => "await copies",
             Work::Survey => "survey",
             Work::Seal(_) => "seal",
             Work::Recover(_) => "recover",
@@ -136,6 +140,10 @@ pub(crate) enum Work {
         log: LogId,
         at: Position,
         chunk: ChunkId,
+    },
+    AwaitCopies {
+        log: LogId,
+        at: Position,
     },
     /// Lists all logs, runs and directory entries.
     Survey,
@@ -338,6 +346,7 @@ pub(crate) enum Outcome {
     Done(Result<(), StoreError>),
     Appended(Appended),
     Resolved(Result<Resolved, StoreError>),
+    Copies(Result<Copies, StoreError>),
     Survey(Result<Survey, StoreError>),
     Sealed(Result<Vec<LogEnd>, StoreError>),
     Recovered(Result<Recovered, StoreError>),

@@ -57,6 +57,7 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::CreateLog(log) => Outcome::Done(logs.create(log)),
         Work::Append { log, at, chunk, bytes } => Outcome::Appended(logs.append(log, at, chunk, &bytes)),
         Work::Resolve { log, at, chunk } => Outcome::Resolved(logs.resolve(log, at, chunk)),
+        Work::AwaitCopies { log, at } => Outcome::Copies(logs.await_copies(log, at)),
         Work::Survey => Outcome::Survey(survey(engine)),
         Work::Seal(ids) => Outcome::Sealed(ids.iter().map(|id| logs.seal(*id)).collect()),
         Work::Recover(work) => Outcome::Recovered(recover::recover(work, engine)),

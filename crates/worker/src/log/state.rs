@@ -41,6 +41,8 @@ pub(crate) struct CommitLog {
     /// `true` if the next chunk has to be appended even without events, because its commit proves that the log is not
     /// sealed.
     forced: bool,
+    /// Number of reads of critical conversations that wait for the open chunk to be appended.
+    pub(crate) critical_reads: usize,
 }
 
 /// Events that are committed together, and the effects that wait for the commit.
@@ -123,6 +125,7 @@ impl CommitLog {
             spare: ChunkContents::default(),
             since: None,
             forced: false,
+            critical_reads: 0,
         }
     }
 
@@ -204,6 +207,7 @@ impl CommitLog {
             None => {
                 self.since = None;
                 self.forced = false;
+                self.critical_reads = 0;
                 self.replace_open()
             }
         };

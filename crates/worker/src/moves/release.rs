@@ -90,6 +90,7 @@ impl Moves {
             if let Release::Flushing { last } = release {
                 let is_committed = cx.log.committed >= *last || cx.log.is_idle();
                 if is_committed && !cx.reads_rows_of(*vnode) && storage.release(vnodes, cx, *vnode) {
+                    cx.guarantees.forget(*vnode);
                     *release = Release::Publishing;
                 }
             }

@@ -47,7 +47,7 @@ pub(crate) fn decide_block(
         send_block(vnodes, cx, vnode, &caller.user, &block.user, block.on, chunk);
     }
     let seen = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref());
-    let seen = seen.map_or(chunk, |conversation| conversation.last_change);
+    let seen = seen.map_or(chunk, |conversation| cx.chunk_for_read(conversation, conversation.last_change));
     cx.answer(caller, Answer::Done, seen);
 }
 

@@ -75,7 +75,11 @@ fn act_on_change(
             cx.statistics.duplicates += 1;
             cx.answer(caller, Answer::Sent(sent), after);
         }
-        Decision::Nothing { after } => cx.answer(caller, Answer::Done, after),
+        Decision::Nothing { after } => {
+            let conversation = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref());
+            let after = conversation.map_or(after, |conversation| cx.chunk_for_read(conversation, after));
+            cx.answer(caller, Answer::Done, after);
+        }
         Decision::Refused { code, after } => cx.refuse_by_state(caller, code, after),
     }
 }

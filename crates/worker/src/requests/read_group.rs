@@ -19,7 +19,7 @@ pub(crate) fn run_read_group(vnodes: &mut Vnodes, cx: &mut Context, slot: Conver
     else {
         return cx.refuse(caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
     };
-    let seen = conversation.last_change;
+    let seen = cx.chunk_for_read(conversation, conversation.last_change);
     match read_group::summary(conversation, &caller.user) {
         Ok(summary) => cx.answer(caller, Answer::Group(summary), seen),
         Err(code) => cx.refuse_by_state(caller, code, seen),

@@ -35,6 +35,7 @@ pub(crate) fn run_history(
     let (id, vnode, seen) = (state.id, state.vnode, conversation.last_change);
     // Pages have committed messages only. The permission to read those of a group has to be committed, too.
     let may_read = if conversation.group().is_some() { seen } else { ChunkNumber::default() };
+    let may_read = cx.chunk_for_read(conversation, may_read);
     let plan = match read_history::plan(conversation, &caller.user, read) {
         Ok(Some(plan)) => plan,
         Ok(None) => {

@@ -60,7 +60,7 @@ pub(crate) fn run_read_receipts(
     else {
         return cx.refuse(caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
     };
-    let seen = conversation.last_change;
+    let seen = cx.chunk_for_read(conversation, conversation.last_change);
     match read_receipts::page(conversation, &caller.user, read, shows_reads) {
         Ok(page) => cx.answer(caller, Answer::Receipts(page), seen),
         Err(code) => cx.refuse_by_state(caller, code, seen),

@@ -2,7 +2,7 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, SendMessage, Sent};
-use iris_types::{ConversationTitle, InboxItem, UserId};
+use iris_types::{ConversationTitle, Durability, InboxItem, UserId};
 use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::send_message::{Decision, DedupLookup, decide};
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, StoredMessage};
@@ -14,10 +14,12 @@ use crate::context::Context;
 use crate::delivery::group::deliver_group_message;
 use crate::delivery::inbox::{DeliveredEntry, deliver};
 use crate::log::commit::commit;
+use crate::log::guarantees::GuaranteedSend;
 use crate::log::state::CommittedPosition;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
+use crate::tasks::Effect;
 
 pub(crate) fn send_message(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, send: SendMessage) {
     let target = send.to.clone();
@@ -39,13 +41,44 @@ pub(crate) fn decide_send(
     let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
         return cx.defect("a send to a conversation that is not loaded");
     };
+    let durability = match send.durability {
+        Durability::BestEffort if cx.is_critical(conversation) => Durability::Quorum,
+        asked => asked,
+    };
     match decide(conversation, author, send, lookups, now, chunk) {
-        Decision::New { event, sent } => commit_send(vnodes, cx, slot, caller, event, sent, chunk),
+        Decision::New { event, sent } => {
+            commit_send(vnodes, cx, slot, caller, event, Sent { durability, ..sent }, chunk);
+        }
         Decision::Duplicate { sent, after } => {
             cx.statistics.duplicates += 1;
-            cx.answer(caller, Answer::Sent(sent), after);
+            // The message may be in the log of an earlier owner. A copy that has a new chunk has that log, too.
+            let after = if durability == Durability::Guaranteed { cx.prove_ownership() } else { after };
+            answer_send(vnodes, cx, slot, caller, Sent { durability, ..sent }, after);
         }
         Decision::Refused { code, after } => cx.refuse_by_state(caller, code, after),
+    }
+}
+
+/// Answers a message once it has the durability that `sent` names. `chunk` is the chunk that commits the message.
+fn answer_send(
+    vnodes: &Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    caller: &Caller,
+    sent: Sent,
+    chunk: ChunkNumber,
+) {
+    match sent.durability {
+        Durability::Quorum => cx.answer(caller, Answer::Sent(sent), chunk),
+        Durability::BestEffort => cx.answer(caller, Answer::Accepted(sent.id), ChunkNumber::default()),
+        Durability::Guaranteed => {
+            let Some(vnode) = vnodes.conversations.get(slot).map(|state| state.vnode) else {
+                return cx.defect("an answer for a conversation that is not in memory");
+            };
+            let send =
+                GuaranteedSend { session: caller.session, id: caller.id, vnode, sent, deadline: cx.mono };
+            cx.after_commit(chunk, Effect::AwaitCopies(Box::new(send)));
+        }
     }
 }
 
@@ -74,11 +107,12 @@ fn commit_send(
         }
         Authorship::Group { .. } => deliver_group_message(vnodes, cx, slot, Some(caller), event, None, chunk),
     };
-    let own = vnodes.user_index.get(&caller.user).copied();
+    // Only an answer that leaves with the commit can take the place of the entry in the sender's inbox.
+    let own = vnodes.user_index.get(&caller.user).copied().filter(|_| sent.durability == Durability::Quorum);
     let is_own = |delivered: &&DeliveredEntry| Some(delivered.slot) == own;
     let offset = delivered.iter().find(is_own).map(|delivered| delivered.entry.offset());
     let after = if is_planted(Bug::AckBeforeCommit) { ChunkNumber::default() } else { chunk };
-    cx.answer(caller, Answer::Sent(Sent { offset, ..sent }), after);
+    answer_send(vnodes, cx, slot, caller, Sent { offset, ..sent }, after);
     for delivered in delivered {
         let except = (Some(delivered.slot) == own).then_some(caller.session);
         cx.push_entry(delivered, except, chunk);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use iris_store::{Appended, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
+use iris_store::{Appended, Copies, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 use iris_types::request::{Answer, Request};
 use iris_types::{ChunkId, ConversationId, ErrorCode, Policy, Position, Target, VnodeId};
 use iris_worker::WorkerLimits;
@@ -29,6 +29,10 @@ impl Logs for CutLogs {
 
     fn resolve(&self, log: iris_types::LogId, at: Position, chunk: ChunkId) -> Result<Resolved, StoreError> {
         self.inner.resolve(log, at, chunk)
+    }
+
+    fn await_copies(&self, log: iris_types::LogId, at: Position) -> Result<Copies, StoreError> {
+        self.inner.await_copies(log, at)
     }
 
     fn seal(&self, log: iris_types::LogId) -> Result<LogEnd, StoreError> {

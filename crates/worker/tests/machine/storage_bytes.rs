@@ -4,7 +4,7 @@ use fastrand::Rng;
 use iris_store::Runs as _;
 use iris_types::limits::BODY_BYTES_MAX;
 use iris_types::request::{Answer, SendMessage};
-use iris_types::{Body, BodyKind, Policy};
+use iris_types::{Body, BodyKind, Durability, Policy};
 use iris_worker::WorkerLimits;
 
 use crate::groups::refs;
@@ -76,7 +76,13 @@ fn measure(scale: &Scale, is_away: fn(usize) -> bool, body: fn(&mut Rng) -> Body
             continue; // Users who are away write nothing.
         }
         let body = body(&mut random);
-        let send = SendMessage { id: world.id(), to: user(&name(to)).into(), previous: None, body };
+        let send = SendMessage {
+            id: world.id(),
+            to: user(&name(to)).into(),
+            previous: None,
+            body,
+            durability: Durability::Quorum,
+        };
         world.begin(&name(from), send);
         world.run();
         sent += 1;

@@ -19,6 +19,8 @@ fn shown(answer: Answer) -> String {
     match answer {
         Answer::Attached(_) => "attached".to_owned(),
         Answer::Sent(sent) => format!("sent {}", sent.seq),
+        Answer::Accepted(_) => "accepted".to_owned(),
+        Answer::Queued(_) => "queued".to_owned(),
         Answer::InboxPage(page) => format!("inbox {}", page.entries.len()),
         Answer::HistoryPage(page) => format!("history {}", page.entries.len()),
         Answer::Conversations(page) => format!("conversations {}", page.items.len()),

@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use iris_types::request::{Answer, ConnectionId, SendMessage, Sent};
 use iris_types::{
-    Body, BodyKind, Change, ConversationId, CreateGroup, DeviceId, ErrorCode, GroupChange, GroupDescription,
-    GroupTitle, InboxEntry, InboxItem, MessageId, Policy, Role, Target, UserId,
+    Body, BodyKind, Change, ConversationId, CreateGroup, DeviceId, Durability, ErrorCode, GroupChange,
+    GroupDescription, GroupTitle, InboxEntry, InboxItem, MessageId, Policy, Role, Target, UserId,
 };
 use iris_worker::WorkerLimits;
 
@@ -32,11 +32,17 @@ pub(crate) fn body(text: &str) -> Body {
 }
 
 pub(crate) fn message(id: MessageId, to: &str, text: &str) -> SendMessage {
-    SendMessage { id, to: user(to).into(), previous: None, body: body(text) }
+    SendMessage { id, to: user(to).into(), previous: None, body: body(text), durability: Durability::Quorum }
 }
 
 pub(crate) fn to_group(id: MessageId, group: ConversationId, text: &str) -> SendMessage {
-    SendMessage { id, to: Target::Group(group), previous: None, body: body(text) }
+    SendMessage {
+        id,
+        to: Target::Group(group),
+        previous: None,
+        body: body(text),
+        durability: Durability::Quorum,
+    }
 }
 
 pub(crate) fn creation(id: MessageId, policy: Policy, members: &[&str]) -> CreateGroup {

@@ -112,7 +112,10 @@ export class App {
     const arrivals = new Arrivals(this);
     iris.on('message', (message) => arrivals.take(message));
     iris.on('member', (change) => arrivals.take(change));
-    iris.on('accepted', (outgoing) => this.#waits(outgoing));
+    iris.on('stored', (outgoing) => this.#waits(outgoing));
+    iris.on('queued', ({ number }) => this.#queued(number));
+    // This page sends no best-effort messages, but another program of the same origin may.
+    iris.on('accepted', ({ number }) => this.#forget(number));
     iris.on('sent', (sent) => this.#sent(sent));
     iris.on('error', (error) => this.#notSent(error));
     iris.on('discarded', ({ number }) => this.#forget(number));
@@ -300,6 +303,13 @@ export class App {
     chat.touch();
   }
 
+  #queued(number: number): void {
+    for (const chat of this.chats.value.values()) {
+      const outgoing = chat.waiting.value.find((waiting) => waiting.number === number);
+      if (outgoing) this.#waits({ ...outgoing, queued: true });
+    }
+  }
+
   #sent(sent: Events['sent']): void {
     const chat = this.#of(sent);
     const { id, conversation, seq, sent_at } = sent;
@@ -308,7 +318,7 @@ export class App {
       chat.waiting.value = chat.waiting.value.filter(({ number }) => number !== sent.number);
       chat.conversation = conversation;
       if (outgoing) {
-        const { number: _, ref: __, failed: ___, ...message } = outgoing;
+        const { number: _, ref: __, failed: ___, queued: ____, ...message } = outgoing;
         chat.add({ ...message, id, conversation, seq, sent_at, from: this.user }, true);
         this.remember(chat);
       }

@@ -41,6 +41,7 @@ const SENTENCES: Record<string, string> = {
   draining: 'The server is restarting. Try again soon.',
   unavailable: 'The server cannot be reached. Try again soon.',
   rate_limited: 'That was too often in a short time. Try again in a minute.',
+  not_replicated: 'The message is stored, but not on every machine yet. Trying again.',
   bad_command: 'Iris cannot take this. Look again at what you typed: it may be too long.',
   closed: 'Iris was closed in this tab. Load the page again.',
   database_failed: 'This browser cannot keep your messages: its storage is full, switched off or was deleted.',

@@ -118,13 +118,14 @@ function Content({ text, kind }: { text: string | undefined; kind: number | unde
 
 /** A message that is not at the server yet, or was refused. */
 export function Waiting({ app, outgoing, opens }: { app: App; outgoing: Outgoing; opens: boolean }) {
-  const { number, text, kind, failed } = outgoing;
+  const { number, text, kind, queued, failed } = outgoing;
   return (
     <div class={`message is-own is-waiting closes${opens ? ' opens' : ''}${failed ? ' is-failed' : ''}`}>
       <div class="bubble">
         <Content text={text} kind={kind} />
         <span class="bubble-meta">
-          <Ticks state={failed ? 'failed' : 'waiting'} />
+          {queued && !failed && <span aria-hidden="true">Queued</span>}
+          <Ticks state={failed ? 'failed' : queued ? 'queued' : 'waiting'} />
         </span>
       </div>
       {failed && (

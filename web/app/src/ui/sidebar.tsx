@@ -121,7 +121,7 @@ function Preview({ app, chat }: { app: App; chat: Chat }) {
   if (waiting) {
     return (
       <span class={`chat-row-preview${waiting.failed ? ' is-failed' : ''}`}>
-        <Ticks state={waiting.failed ? 'failed' : 'waiting'} />
+        <Ticks state={waiting.failed ? 'failed' : waiting.queued ? 'queued' : 'waiting'} />
         {waiting.failed ? 'Not sent' : waiting.text}
       </span>
     );

@@ -96,8 +96,8 @@ export class Machine {
         return ret !== 0;
     }
     /**
-     * Creates the client from the content of its local database. Throws a text if a name is not valid or the database
-     * is damaged.
+     * Creates the client. `restored` is the content of its local database as JSON, and `seed` is a new random number.
+     * Throws a string if the user or device name is invalid, or if the database is damaged.
      * @param {string} user
      * @param {string} device
      * @param {string} restored

@@ -223,6 +223,7 @@ impl App {
             ClientEvent::Refused(refusal) => self.link = Link::Lost(Some(refusal.to_string())),
             ClientEvent::Message { message, .. } => self.message(&message),
             ClientEvent::Settled(settled) => self.settled(settled),
+            ClientEvent::Queued { number, .. } => self.queued(number),
             ClientEvent::Gap { .. } => {
                 self.threads.values_mut().for_each(Thread::forget);
                 self.show_notice("You were away for long: older messages are read from the history.");
@@ -323,6 +324,14 @@ impl App {
         self.mark_read();
     }
 
+    fn queued(&mut self, number: MessageNumber) {
+        let Some((id, ticket)) = self.sends.get(&number) else {
+            return; // An earlier start of the program has sent the message, so it is not shown.
+        };
+        let pending = self.threads.get_mut(id).into_iter().flat_map(|thread| &mut thread.pending);
+        pending.filter(|pending| pending.ticket == *ticket).for_each(|pending| pending.is_queued = true);
+    }
+
     fn settled(&mut self, settled: SettledMessage) {
         let id = settled.to.conversation(&self.me);
         let known = self.sends.remove(&settled.number);
@@ -344,6 +353,8 @@ impl App {
                     self.load_newest(id);
                 }
             }
+            // Only a script that has used the same state directory sends best-effort messages.
+            (Outcome::Accepted, _) => self.show_notice("A message was accepted, and may be lost."),
             (Outcome::Failed(refusal), Some(at)) => {
                 if let Some(pending) = thread.pending.get_mut(at) {
                     pending.failed = Some(refusal);

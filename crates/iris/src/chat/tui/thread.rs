@@ -69,6 +69,8 @@ pub(super) struct Pending {
     pub(super) text: String,
     pub(super) at: Timestamp,
     pub(super) failed: Option<Refusal>,
+    /// `true` if the server has the message, which waits for another region.
+    pub(super) is_queued: bool,
 }
 
 /// Delivery state of a message that the user has sent.

@@ -49,7 +49,7 @@ impl App {
         }
         self.tickets += 1;
         let (ticket, to) = (self.tickets, thread.target.clone());
-        thread.pending.push(Pending { ticket, text, at: self.calendar.now, failed: None });
+        thread.pending.push(Pending { ticket, text, at: self.calendar.now, failed: None, is_queued: false });
         thread.unread_from = None;
         self.compose.take();
         self.scroll = 0;

@@ -115,6 +115,7 @@ fn notice_lines<'a>(sentence: &str, columns: usize) -> Vec<Line<'a>> {
 fn pending_lines<'a>(app: &App, pending: &Pending, columns: usize) -> Vec<Line<'a>> {
     let sign = match pending.failed {
         Some(refusal) => Span::from(format!(" ✗ {refusal}")).fg(Color::Red),
+        None if pending.is_queued => Span::from(" … queued").dim(),
         None => Span::from(" …").dim(),
     };
     message(&app.calendar.clock(pending.at), "you", Color::Reset, &pending.text, sign, columns)

@@ -129,7 +129,12 @@ fn ticks_tell_how_far_a_message_is() {
     screen.line("one more");
     assert!(screen.shows("you: one more …"));
     let (number, to, _) = screen.sends[0].clone();
-    let sent = Outcome::Sent { conversation: direct("bob"), seq: Seq(5), sent_at: Timestamp(NOW) };
+    let sent = Outcome::Sent {
+        conversation: direct("bob"),
+        seq: Seq(5),
+        sent_at: Timestamp(NOW),
+        durability: iris_types::Durability::Quorum,
+    };
     screen.tell(settled(number, to, sent));
     assert!(screen.rows().iter().any(|row| row.ends_with("you: one more ✓")));
     for (delivered, read, colour) in

@@ -134,6 +134,18 @@ fn a_message_that_is_refused_can_be_sent_again() {
 }
 
 #[test]
+fn queued_message_is_shown_as_queued_until_it_expires() {
+    let mut screen = open_bob();
+    screen.line("hello");
+    let (number, to, _) = screen.sends[0].clone();
+    let id = iris_types::MessageId::from_parts(iris_types::Timestamp(1), [1; 10]);
+    screen.tell(ClientEvent::Queued { number, to: to.clone(), id, reference: None });
+    assert!(screen.shows("you: hello … queued"), "{:?}", screen.rows());
+    screen.tell(settled(number, to, Outcome::Failed(ErrorCode::Expired.into())));
+    assert!(screen.shows("you: hello ✗ expired") && !screen.shows("queued"), "{:?}", screen.rows());
+}
+
+#[test]
 fn resending_keeps_the_message_if_the_user_has_to_join_first() {
     let mut screen = TestScreen::with_list(80, 24, list());
     let (group, title) = tea();

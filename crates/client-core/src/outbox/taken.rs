@@ -1,0 +1,105 @@
+//! Messages that the server has taken without answering Sent: accepted ones, guaranteed ones that lack a copy, and queued
+//! ones. The last two stay in their lanes, but do not close them: later messages are sent, and name them as predecessors.
+
+use iris_types::{Durability, MessageId, Monotonic, Target};
+
+use super::{Outbox, State};
+use crate::backoff::RetryDelay;
+use crate::turn_outputs::{AfterStored, TurnOutputs};
+use crate::{ClientEvent, MessageNumber, Outcome, StoreOperation, UnsentMessage};
+
+impl Outbox {
+    /// Returns `true` if the outbox has a message that the client has to send or repeat.
+    pub(crate) fn has_unsent(&self) -> bool {
+        self.sends.len() > self.queued.len()
+    }
+
+    /// Processes the answer Accepted. It settles a best-effort message. Any other message is repeated, because the answer
+    /// promises less than the application has asked for.
+    pub(crate) fn accepted(&mut self, number: MessageNumber, retry: RetryDelay, outputs: &mut TurnOutputs) {
+        if self.sends.get(&number).is_some_and(|pending| pending.unsent.durability == Durability::BestEffort)
+        {
+            self.settle(number, Outcome::Accepted, outputs);
+        } else {
+            self.refused(number, retry);
+        }
+    }
+
+    /// Processes the refusal `not_replicated`. The message has its place in the conversation, so it is repeated alone.
+    pub(crate) fn not_replicated(&mut self, number: MessageNumber, retry: RetryDelay) {
+        let is_guaranteed = |pending: &super::Pending| pending.unsent.durability == Durability::Guaranteed;
+        if self.state(number) != Some(State::InFlight) || !self.sends.get(&number).is_some_and(is_guaranteed)
+        {
+            return self.refused(number, retry);
+        }
+        self.set_state(number, State::Committed);
+        // The longest delay is used from the start, because the server has already waited for the copy.
+        self.repeats.insert((retry.at(u32::MAX), number));
+    }
+
+    /// Puts the guaranteed messages whose time to be repeated has come into the queue for sending.
+    pub(crate) fn repeat_committed(&mut self, now: Monotonic) {
+        while self.repeats.first().is_some_and(|(at, _)| *at <= now)
+            && let Some((_, number)) = self.repeats.pop_first()
+        {
+            self.set_state(number, State::Waiting);
+            self.queue.insert(number);
+        }
+    }
+
+    /// Processes the answer Queued. The application is told once the device has stored the new state.
+    pub(crate) fn queued(&mut self, number: MessageNumber, outputs: &mut TurnOutputs) {
+        let pending = self.sends.get(&number).filter(|pending| pending.state == State::InFlight);
+        let Some(UnsentMessage { to, id: Some(id), reference, .. }) = pending.map(|one| one.unsent.clone())
+        else {
+            return; // The inbox has already settled the message.
+        };
+        self.queued.insert((id, number));
+        self.store_state(number, State::Queued, outputs);
+        outputs.then(AfterStored::Event(ClientEvent::Queued { number, to, id, reference }));
+    }
+
+    /// Returns the number and the durability of the oldest queued message with this id whose recipient `is_wanted`
+    /// accepts. `None` if there is none.
+    pub(crate) fn find_queued(
+        &self,
+        id: MessageId,
+        is_wanted: impl Fn(&Target) -> bool,
+    ) -> Option<(MessageNumber, Durability)> {
+        let numbers = self.queued.range((id, MessageNumber(0))..=(id, MessageNumber(u64::MAX)));
+        let mut messages =
+            numbers.filter_map(|(_, number)| self.sends.get(number)).map(|pending| &pending.unsent);
+        messages.find(|unsent| is_wanted(&unsent.to)).map(|unsent| (unsent.number, unsent.durability))
+    }
+
+    /// Processes a temporary refusal of a queued message. Closes its lane until the message is sent again.
+    pub(crate) fn queued_refused(
+        &mut self,
+        number: MessageNumber,
+        retry: RetryDelay,
+        outputs: &mut TurnOutputs,
+    ) {
+        if let Some(id) = self.sends.get(&number).and_then(|pending| pending.unsent.id) {
+            self.queued.remove(&(id, number));
+            self.store_state(number, State::Waiting, outputs);
+            self.close_lane(number, retry);
+        }
+    }
+
+    /// Sends all queued messages again with their ids, because the entries with their results may be lost.
+    pub(crate) fn repeat_queued(&mut self, outputs: &mut TurnOutputs) {
+        for (_, number) in std::mem::take(&mut self.queued) {
+            self.store_state(number, State::Waiting, outputs);
+            self.queue.insert(number);
+        }
+    }
+
+    /// Changes the state of a message, and stores on the device if it is queued now.
+    fn store_state(&mut self, number: MessageNumber, state: State, outputs: &mut TurnOutputs) {
+        self.set_state(number, state);
+        if let Some(pending) = self.sends.get_mut(&number) {
+            pending.unsent.is_queued = state == State::Queued;
+            outputs.store(StoreOperation::PutUnsent(pending.unsent.clone()));
+        }
+    }
+}

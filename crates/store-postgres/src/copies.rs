@@ -1,0 +1,163 @@
+//! Waits until every standby that `synchronous_standby_names` names has flushed a commit.
+//!
+//! A commit waits only for some of the standbys. PostgreSQL has one write-ahead log for all data, and tells how far each
+//! standby has flushed it. So a standby that has reached the primary's present position has every earlier commit.
+
+use std::time::Duration;
+
+use iris_store::{Copies, StoreError};
+use iris_types::limits::COPIES_WAIT_MS_MAX;
+use iris_types::{LogId, Position};
+use tokio_postgres::types::Type;
+
+use crate::engine::PostgresEngine;
+use crate::error::Failure;
+use crate::logs::counter;
+use crate::session::{Session, value};
+use crate::wait::now;
+
+/// Query for the last position of a log, the position up to which the primary has flushed its write-ahead log, and the
+/// setting that names the standbys. The log's position shows that no fail-over has lost the chunk.
+const TARGET: &str = "
+SELECT position, (pg_current_wal_flush_lsn() - '0/0')::int8, current_setting('synchronous_standby_names')
+FROM iris.log WHERE log = $1";
+
+/// Query for the name and the flushed position of each connected standby, and for the role's right to see positions.
+const STANDBYS: &str = "
+SELECT application_name, (flush_lsn - '0/0')::int8, pg_has_role('pg_read_all_stats', 'USAGE')
+FROM pg_stat_replication WHERE state IS DISTINCT FROM 'backup'";
+
+/// First pause between two queries for the standbys. Each further pause is twice as long, up to [`LONGEST_PAUSE`].
+const FIRST_PAUSE: Duration = Duration::from_millis(1);
+/// Longest pause between two queries for the standbys.
+const LONGEST_PAUSE: Duration = Duration::from_millis(32);
+
+/// A standby that is connected to the primary.
+struct Standby {
+    name: String,
+    /// Position up to which the standby has flushed the write-ahead log. `None` if it has not reported one yet.
+    flushed: Option<i64>,
+}
+
+/// Reason why a named standby does not have a commit.
+#[derive(Debug, PartialEq, Eq)]
+enum Lack {
+    NotConnected(String),
+    Behind(String),
+}
+
+impl PostgresEngine {
+    /// Carries out [`iris_store::Logs::await_copies`]. All queries use one connection, so all positions are those of
+    /// one primary.
+    pub(crate) fn await_standbys(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {
+        let is_single = self.0.servers.config().is_single;
+        self.0.copy_watchers.with(|session| {
+            let rows = session.query(TARGET, &[(&&log.0[..], Type::BYTEA)], 0)?;
+            let Some(row) = rows.first() else { return Ok(Err(StoreError::NoSuchLog(log))) };
+            if counter(row, 0)? < at.0 {
+                return Ok(Err(StoreError::NoSuchPosition { log, position: at }));
+            }
+            let names = standby_names(&value::<String>(row, 2)?);
+            Ok(Ok(match names[..] {
+                [] if is_single => Copies::Complete,
+                [] => Copies::Incomplete("synchronous_standby_names names no standby".to_owned()),
+                _ => wait_for(session, &names, value(row, 1)?)?,
+            }))
+        })?
+    }
+}
+
+/// Waits until the standbys with these names have flushed the write-ahead log up to `target`. Does not wait for a standby
+/// that is not connected.
+fn wait_for(session: &Session, names: &[String], target: i64) -> Result<Copies, Failure> {
+    let (began, mut pause) = (now(), FIRST_PAUSE);
+    loop {
+        let mut standbys = Vec::new();
+        for row in session.query(STANDBYS, &[], 0)? {
+            if !value::<bool>(&row, 2)? {
+                let advice =
+                    "the role of Iris may not see the standbys: GRANT pg_read_all_stats TO that role";
+                return Ok(Copies::Incomplete(advice.to_owned()));
+            }
+            standbys.push(Standby { name: value(&row, 0)?, flushed: value(&row, 1)? });
+        }
+        let reason = match lack(names, &standbys, target) {
+            None => return Ok(Copies::Complete),
+            Some(Lack::NotConnected(name)) => format!("the standby {name} is not connected"),
+            Some(Lack::Behind(name)) if began.elapsed() >= Duration::from_millis(COPIES_WAIT_MS_MAX) => {
+                format!("the standby {name} has not caught up within {COPIES_WAIT_MS_MAX} ms")
+            }
+            Some(Lack::Behind(_)) => {
+                std::thread::park_timeout(pause);
+                pause = (2 * pause).min(LONGEST_PAUSE);
+                continue;
+            }
+        };
+        return Ok(Copies::Incomplete(reason));
+    }
+}
+
+/// Returns a named standby that has not flushed up to `target`, or `None` if all have. As in PostgreSQL, names are
+/// compared without regard to case, and `*` names every standby that is connected.
+fn lack(names: &[String], standbys: &[Standby], target: i64) -> Option<Lack> {
+    let matches = |name: &str, standby: &Standby| name == "*" || name.eq_ignore_ascii_case(&standby.name);
+    if let Some(name) = names.iter().find(|name| !standbys.iter().any(|standby| matches(name, standby))) {
+        return Some(Lack::NotConnected(name.clone()));
+    }
+    let mut named = standbys.iter().filter(|standby| names.iter().any(|name| matches(name, standby)));
+    named.find(|standby| standby.flushed < Some(target)).map(|standby| Lack::Behind(standby.name.clone()))
+}
+
+/// Returns the names in a value of `synchronous_standby_names`: `a, b`, or `[FIRST | ANY] 1 (a, b)`. A name may be in
+/// double quotes, inside which two quotes stand for one. PostgreSQL has checked the syntax.
+fn standby_names(setting: &str) -> Vec<String> {
+    let (mut names, mut name, mut is_quoted) = (Vec::new(), String::new(), false);
+    let mut letters = setting.chars().peekable();
+    while let Some(letter) = letters.next() {
+        match letter {
+            '"' if is_quoted && letters.next_if_eq(&'"').is_some() => name.push('"'),
+            '"' => is_quoted = !is_quoted,
+            _ if is_quoted => name.push(letter),
+            // The text before the parenthesis is the method and the number of standbys.
+            '(' => name.clear(),
+            ',' | ')' => names.push(std::mem::take(&mut name)),
+            _ if letter.is_ascii_whitespace() => {}
+            _ => name.push(letter),
+        }
+    }
+    names.extend((!name.is_empty()).then_some(name));
+    names
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_found_in_every_form_of_the_setting() {
+        let cases: [(&str, &[&str]); 7] = [
+            ("", &[]),
+            ("db2", &["db2"]),
+            ("db2, db3", &["db2", "db3"]),
+            ("2 (a,b , c)", &["a", "b", "c"]),
+            ("FIRST 1(*)", &["*"]),
+            (r#"ANY 1 ("db-2", "db-3") "#, &["db-2", "db-3"]),
+            (r#""a, (b)","say ""c""""#, &["a, (b)", r#"say "c""#]),
+        ];
+        for (setting, names) in cases {
+            assert_eq!(standby_names(setting), names, "{setting}");
+        }
+    }
+
+    #[test]
+    fn every_named_standby_has_to_be_connected_and_caught_up() {
+        let standby = |name: &str, flushed| Standby { name: name.to_owned(), flushed };
+        let standbys = [standby("A", Some(9)), standby("b", Some(7)), standby("new", None)];
+        let lack_of = |setting, target| lack(&standby_names(setting), &standbys, target);
+        assert_eq!(lack_of("a, b", 7), None);
+        assert_eq!(lack_of("a, b", 8), Some(Lack::Behind("b".to_owned())));
+        assert_eq!(lack_of("b, c", 8), Some(Lack::NotConnected("c".to_owned())));
+        assert_eq!(lack_of("*", 7), Some(Lack::Behind("new".to_owned())));
+        assert_eq!(lack(&standby_names("*"), &[], 0), Some(Lack::NotConnected("*".to_owned())));
+    }
+}
