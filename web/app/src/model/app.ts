@@ -113,12 +113,12 @@ export class App {
     iris.on('message', (message) => arrivals.take(message));
     iris.on('member', (change) => arrivals.take(change));
     iris.on('stored', (outgoing) => this.#waits(outgoing));
-    iris.on('queued', ({ number }) => this.#queued(number));
+    iris.on('queued', ({ number }) => this.chats.value.forEach((chat) => chat.markQueued(number)));
     // This page sends no best-effort messages, but another program of the same origin may.
-    iris.on('accepted', ({ number }) => this.#forget(number));
+    iris.on('accepted', ({ number }) => this.chats.value.forEach((chat) => chat.dropWaiting(number)));
     iris.on('sent', (sent) => this.#sent(sent));
     iris.on('error', (error) => this.#notSent(error));
-    iris.on('discarded', ({ number }) => this.#forget(number));
+    iris.on('discarded', ({ number }) => this.chats.value.forEach((chat) => chat.dropWaiting(number)));
     iris.on('receipt', ({ conversation, delivered, read }) => this.#marks(conversation, delivered, read));
     iris.on('group_receipt', ({ group, everybody }) => this.#marks(group, everybody.delivered, everybody.read));
     iris.on('conversation', ({ conversation, read, unread, ...flags }) => {
@@ -303,13 +303,6 @@ export class App {
     chat.touch();
   }
 
-  #queued(number: number): void {
-    for (const chat of this.chats.value.values()) {
-      const outgoing = chat.waiting.value.find((waiting) => waiting.number === number);
-      if (outgoing) this.#waits({ ...outgoing, queued: true });
-    }
-  }
-
   #sent(sent: Events['sent']): void {
     const chat = this.#of(sent);
     const { id, conversation, seq, sent_at } = sent;
@@ -332,15 +325,6 @@ export class App {
     const outgoing = chat.waiting.value.find(({ number }) => number === error.number);
     if (outgoing) this.#waits({ ...outgoing, failed: error });
     announce(`A message to ${chat.name.value} could not be sent`);
-  }
-
-  #forget(number: number): void {
-    for (const chat of this.chats.value.values()) {
-      const kept = chat.waiting.value.filter((waiting) => waiting.number !== number);
-      if (kept.length === chat.waiting.value.length) continue;
-      chat.waiting.value = kept;
-      chat.touch();
-    }
   }
 
   openChat(chat: Chat | undefined): void {

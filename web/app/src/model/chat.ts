@@ -75,6 +75,21 @@ export class Chat {
     return Math.max(this.last.value?.sent_at ?? 0, this.openedAt);
   }
 
+  /** Shows the waiting message with this number as queued, if it is in this chat. */
+  markQueued(number: number): void {
+    if (!this.waiting.value.some((outgoing) => outgoing.number === number)) return;
+    this.waiting.value = this.waiting.value.map((outgoing) => (outgoing.number === number ? { ...outgoing, queued: true } : outgoing));
+    this.touch();
+  }
+
+  /** Removes the waiting message with this number, if it is in this chat. */
+  dropWaiting(number: number): void {
+    const kept = this.waiting.value.filter((outgoing) => outgoing.number !== number);
+    if (kept.length === this.waiting.value.length) return;
+    this.waiting.value = kept;
+    this.touch();
+  }
+
   touch(): void {
     this.changed.value += 1;
   }
