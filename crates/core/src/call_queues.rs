@@ -9,7 +9,7 @@ use std::sync::{Arc, Condvar, Mutex};
 use std::thread::JoinHandle;
 
 use iris_store::Engine;
-use iris_worker::{Call, CallId, CallQueue, SharedCache, WorkerIndex, execute};
+use iris_worker::{Call, CallId, CallQueue, WorkerIndex, execute};
 use rustix::process::setpriority_process;
 
 use crate::event::Event;
@@ -152,19 +152,18 @@ impl JobQueue {
 pub(crate) fn start(
     shared: &Arc<CoreState>,
     engine: &Engine,
-    cache: &Arc<SharedCache>,
     report: &EventHandler,
 ) -> std::io::Result<Vec<JoinHandle<()>>> {
     let mut threads = Vec::new();
     let mut start = |name: String, queue: &Arc<JobQueue>, niceness: i32| {
         let (queue, shared) = (Arc::clone(queue), Arc::clone(shared));
-        let (engine, cache) = (engine.clone(), Arc::clone(cache));
+        let engine = engine.clone();
         threads.push(spawn(name, report, move || {
             // On Linux, this changes only the calling thread (setpriority(2), "C library/kernel differences"). If it
             // fails, the thread keeps its normal priority.
             let _ = setpriority_process(None, niceness);
             while let Some(job) = queue.take() {
-                carry_out(job, &shared, &engine, &cache);
+                carry_out(job, &shared, &engine);
             }
         })?);
         Ok::<_, std::io::Error>(())
@@ -187,9 +186,9 @@ pub(crate) fn start(
     Ok(threads)
 }
 
-fn carry_out(job: Job, shared: &CoreState, engine: &Engine, cache: &SharedCache) {
+fn carry_out(job: Job, shared: &CoreState, engine: &Engine) {
     let queue = job.call.queue();
-    let result = execute(job.call, engine, cache);
+    let result = execute(job.call, engine, &shared.block_cache);
     if let Some(mailbox) = shared.mailbox(job.worker) {
         // The mailbox is closed once the core has stopped. Then nobody needs the result.
         let _ = mailbox.push_internal(Event::Done { call: job.id, queue, result });

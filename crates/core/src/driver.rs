@@ -100,7 +100,7 @@ impl Driver {
         };
         Self {
             index,
-            worker,
+            worker: worker.with_block_cache(shared.block_cache.clone()),
             peers: member.map(Peers::new),
             mailbox,
             outbox: Outbox::new(Arc::clone(&shared.edges)),

@@ -98,6 +98,7 @@ pub(crate) struct CoreState {
     pub(crate) edges: Arc<Edges>,
     pub(crate) cluster: ClusterState,
     pub(crate) call_queues: CallQueues,
+    block_cache: SharedCache,
     pub(crate) statistics: Vec<Mutex<Statistics>>,
     pub(crate) isolations: Mailbox<Order>,
     pub(crate) on_revocation: OnceLock<RevocationHandler>,
@@ -127,6 +128,7 @@ impl Core {
             edges: Arc::new(Edges::new(config.edges)),
             cluster: ClusterState::new(config.member.is_some()),
             call_queues: CallQueues::new(workers),
+            block_cache: SharedCache::new(config.block_cache_bytes),
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
             isolations: Mailbox::new(bound),
             on_revocation: OnceLock::new(),
@@ -134,8 +136,7 @@ impl Core {
             next_admin: AtomicU64::new(1),
         });
         let isolations = Isolations::read(&config.engine, &shared).map_err(std::io::Error::other)?;
-        let cache = Arc::new(SharedCache::new(config.block_cache_bytes));
-        let mut threads = call_queues::start(&shared, &config.engine, &cache, &config.report)?;
+        let mut threads = call_queues::start(&shared, &config.engine, &config.report)?;
         threads.push(spawn("isolations".to_owned(), &config.report, move || isolations.run())?);
         let progress = Arc::new(driver::Progress::new(workers, Arc::clone(&config.report)));
         for ((index, mailbox), seed) in (0..workers).zip(&shared.mailboxes).zip(config.seeds) {

@@ -5,7 +5,7 @@ use iris_types::limits::RUN_BYTES_MAX;
 use iris_types::{BlockRef, RunName};
 
 use crate::block::BlockWriter;
-use crate::compression::{pack, unpack};
+use crate::compression::{Packer, pack, pack_plain, unpack};
 use crate::filter::PrefixHash;
 use crate::index::{NodeWriter, put_node};
 use crate::prefix::prefix_of;
@@ -83,6 +83,7 @@ pub(crate) struct PartBuilder {
     lower: NodeWriter,
     upper: NodeWriter,
     first_key: Vec<u8>,
+    packer: Packer,
 }
 
 impl PartBuilder {
@@ -96,6 +97,7 @@ impl PartBuilder {
             lower: NodeWriter::default(),
             upper: NodeWriter::default(),
             first_key: Vec::new(),
+            packer: Packer::default(),
         }
     }
 
@@ -145,13 +147,13 @@ impl PartBuilder {
         };
         let mut root = root::encode(&self.meta, &self.first_key, self.rows.last_key(), levels);
         root.append(&mut node);
-        self.meta.root_bytes = self.store(&root).length;
+        self.meta.root_bytes = self.store(pack(&root)).length;
         BuiltRun { meta: self.meta, blocks: self.blocks }
     }
 
     fn close_rows(&mut self) {
-        let rows = self.rows.take();
-        let block = self.store(&rows);
+        let rows = self.packer.pack(&self.rows.take());
+        let block = self.store(rows);
         if !self.lower.is_empty() && !self.lower.has_room(&self.separator, self.prefixes.len()) {
             self.close_lower();
         }
@@ -161,12 +163,12 @@ impl PartBuilder {
     fn close_lower(&mut self) {
         let mut node = Vec::new();
         self.lower.take(&mut node);
-        let block = self.store(&node);
+        // Most of the node is a filter, whose bits are random.
+        let block = self.store(pack_plain(&node));
         self.upper.push(&self.lower.separator, block, &mut Vec::new());
     }
 
-    fn store(&mut self, plain: &[u8]) -> BlockRef {
-        let stored = pack(plain);
+    fn store(&mut self, stored: Bytes) -> BlockRef {
         let meta = &mut self.meta;
         let length = stored.len() as u32;
         let block = BlockRef { run: meta.name, number: meta.blocks, offset: meta.bytes, length };

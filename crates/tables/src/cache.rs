@@ -17,9 +17,6 @@ type BlockId = (RunName, u32);
 ///
 /// It evicts blocks by the clock algorithm: a hand moves around the cache and removes each block that was not requested
 /// since it last passed. Blocks of a run's index survive one more pass than blocks of rows.
-///
-/// Dropping a run leaves its blocks in the cache. Nobody requests them again, because names of runs are not reused, so
-/// they are soon evicted.
 #[derive(Debug)]
 pub struct BlockCache {
     capacity: usize,
@@ -81,6 +78,17 @@ impl BlockCache {
         }
         self.places.insert(id, place);
         self.bytes += size;
+    }
+
+    /// Removes the blocks of the runs for which `is_dropped` returns `true`, so that they do not displace useful blocks.
+    pub fn remove_runs(&mut self, is_dropped: impl Fn(RunName) -> bool) {
+        for (place, slot) in self.entries.iter_mut().enumerate() {
+            if let Some(entry) = slot.take_if(|entry| is_dropped(entry.id.0)) {
+                self.bytes -= entry.block.len() + ENTRY_OVERHEAD_BYTES;
+                self.places.remove(&entry.id);
+                self.free.push(place);
+            }
+        }
     }
 
     /// Returns the memory that the blocks take, in bytes.

@@ -15,6 +15,8 @@ const PLAIN: u8 = 0;
 const LZ4: u8 = 1;
 /// Length in bytes of the header before LZ4 data. It contains the codec's number and the length of the plain bytes.
 const LZ4_HEADER_BYTES: usize = 5;
+/// Number of blocks that [`Packer`] does not try to compress after an attempt has failed.
+const SKIPPED_BLOCKS: u8 = 7;
 
 /// Converts a block to the form in which it is stored. The block is compressed if that saves at least an eighth of its
 /// size. Otherwise, as with encrypted message bodies, it is stored as it is.
@@ -24,6 +26,32 @@ pub(crate) fn pack(plain: &[u8]) -> Bytes {
         // A copy, because the buffer has room for the worst case, and a merge keeps many blocks in memory.
         return Bytes::copy_from_slice(&compressed);
     }
+    pack_plain(plain)
+}
+
+/// Compresses the blocks of one run. After a block that did not become smaller, the next few are stored without an
+/// attempt, because the blocks of a run are alike.
+#[derive(Default)]
+pub(crate) struct Packer {
+    /// Number of further blocks that are stored without an attempt to compress them.
+    to_skip: u8,
+}
+
+impl Packer {
+    /// Converts the next block of rows to the form in which it is stored.
+    pub(crate) fn pack(&mut self, plain: &[u8]) -> Bytes {
+        if let Some(left) = self.to_skip.checked_sub(1) {
+            self.to_skip = left;
+            return pack_plain(plain);
+        }
+        let stored = pack(plain);
+        self.to_skip = if stored.first() == Some(&PLAIN) { SKIPPED_BLOCKS } else { 0 };
+        stored
+    }
+}
+
+/// Converts a block to the form in which it is stored, without compressing it.
+pub(crate) fn pack_plain(plain: &[u8]) -> Bytes {
     let mut stored = Vec::with_capacity(1 + plain.len());
     stored.push(PLAIN);
     stored.extend_from_slice(plain);
@@ -84,6 +112,15 @@ mod tests {
             assert_eq!((stored[0], unpack(&stored).unwrap()), (codec, Bytes::copy_from_slice(plain)));
             assert!(stored.len() <= plain.len() + 1);
         }
+    }
+
+    #[test]
+    fn compression_is_tried_again_a_few_blocks_after_it_has_failed() {
+        let (mut packer, mut random) = (Packer::default(), fastrand::Rng::with_seed(1));
+        let noise: Vec<u8> = std::iter::repeat_with(|| random.u8(..)).take(9_000).collect();
+        assert_eq!(packer.pack(&noise)[0], PLAIN);
+        let codecs: Vec<u8> = (0..9).map(|_| packer.pack(&[7; 1_000])[0]).collect();
+        assert_eq!(codecs, [[PLAIN; 7].as_slice(), &[LZ4; 2]].concat());
     }
 
     #[test]

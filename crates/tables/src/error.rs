@@ -10,6 +10,14 @@ pub trait Blocks {
     /// Reads several blocks. Returns, in the same order, the plain contents of each block (see [`crate::unpack`]) or an
     /// error.
     fn read(&self, blocks: &[BlockRef], kind: BlockKind) -> Vec<Result<Bytes, BlockError>>;
+
+    /// Reads a single block. A cache overrides this method to answer without allocating.
+    ///
+    /// # Errors
+    /// [`BlockError`] if the block cannot be read.
+    fn read_one(&self, block: BlockRef, kind: BlockKind) -> Result<Bytes, BlockError> {
+        self.read(&[block], kind).pop().unwrap_or(Err(BlockError::Missing))
+    }
 }
 
 /// Type of a block's contents. A cache keeps blocks of an index longer than blocks of rows.

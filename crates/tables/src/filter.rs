@@ -64,12 +64,11 @@ pub(crate) fn build(hashes: &[PrefixHash]) -> Vec<u8> {
 /// Returns `false` if the Bloom filter certainly does not contain the prefix with this hash. A filter of zero bytes
 /// returns `true` for every prefix.
 pub(crate) fn may_contain(filter: &[u8], hash: PrefixHash) -> bool {
-    let lines = filter.len() / LINE_BYTES;
-    if lines == 0 {
-        return true;
-    }
-    let start = hash.line(lines) * LINE_BYTES;
-    hash.bits().all(|bit| filter.get(start + bit / 8).is_none_or(|byte| byte & (1 << (bit % 8)) != 0))
+    let (lines, _) = filter.as_chunks::<LINE_BYTES>();
+    let Some(line) = lines.get(hash.line(lines.len())) else { return true };
+    // All bits are tested, because the processor cannot predict at which one a loop would stop. It can then fetch the
+    // filter of the next run while it waits for this one.
+    hash.bits().fold(1, |all, bit| all & (line[bit / 8] >> (bit % 8))) == 1
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@
 
 use iris_types::RunName;
 use iris_types::limits::{
-    APPENDED_MERGE_RUNS_MIN, CLOSED_MERGE_RATIO_MAX, MERGE_BYTES_MAX, MERGE_RUNS_MAX,
+    APPENDED_MERGE_RUNS_MIN, CLOSED_MERGE_RATIO_MAX, MERGE_BYTES_MAX, MERGE_RUNS_MAX, POINT_BLOCK_BYTES,
     REPLACED_MERGE_RATIO_MAX, REPLACED_MERGE_RUNS_MIN, RUN_BYTES_MAX,
 };
 
@@ -100,7 +100,9 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
 /// `None` if no merge is due.
 fn plan_replaced<'a, 'b>(sequences: &'a [Parts<'b>]) -> Option<&'a [Parts<'b>]> {
     let (oldest, newer) = sequences.split_first()?;
-    if weight(newer) >= oldest.bytes / REPLACED_MERGE_RATIO_MAX {
+    // A merge of a few tiny runs saves hardly any space, and writes one more run.
+    let is_tiny = sequences.len() < REPLACED_MERGE_RUNS_MIN && weight(sequences) < POINT_BLOCK_BYTES as u64;
+    if !is_tiny && weight(newer) >= oldest.bytes / REPLACED_MERGE_RATIO_MAX {
         Some(bounded(sequences))
     } else {
         plan_level(newer, REPLACED_MERGE_RUNS_MIN)

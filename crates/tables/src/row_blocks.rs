@@ -58,17 +58,18 @@ impl<'a> RowBlocks<'a> {
     }
 
     fn read(&mut self) -> Result<(), TableError> {
-        let mut next: Vec<BlockRef> = self.next_child()?.into_iter().collect();
-        let count = if self.reads_ahead { READ_AHEAD_BLOCKS } else { 1 };
-        while let Some(lowest) = self.path.last_mut().filter(|_| !next.is_empty() && next.len() < count) {
+        let Some(first) = self.next_child()? else { return Ok(()) }; // The range has no further block.
+        if !std::mem::replace(&mut self.reads_ahead, true) {
+            self.ready.push_back((first, self.blocks.read_one(first, BlockKind::Rows)));
+            return Ok(());
+        }
+        let mut next = vec![first];
+        while let Some(lowest) = self.path.last_mut().filter(|_| next.len() < READ_AHEAD_BLOCKS) {
             let Some(child) = lowest.take(self.run, &self.range)? else { break }; // The next call goes up.
             next.push(child);
         }
-        self.reads_ahead = true;
-        if !next.is_empty() {
-            let read = self.blocks.read(&next, BlockKind::Rows);
-            self.ready.extend(next.into_iter().zip(read));
-        }
+        let read = self.blocks.read(&next, BlockKind::Rows);
+        self.ready.extend(next.into_iter().zip(read));
         Ok(())
     }
 

@@ -9,7 +9,7 @@ use crate::block::{Malformed, Rows};
 use crate::filter::PrefixHash;
 use crate::index::{Node, read_child};
 use crate::root::Root;
-use crate::{BlockError, BlockKind, Blocks, BuiltRun, RunMeta, TableError};
+use crate::{BlockKind, Blocks, BuiltRun, RunMeta, TableError};
 
 /// A run that a manifest lists. Its root, which contains the top of its index, is read at the first use.
 #[derive(Debug)]
@@ -163,6 +163,5 @@ impl Run {
 }
 
 fn read_block(block: BlockRef, kind: BlockKind, blocks: &dyn Blocks) -> Result<Bytes, TableError> {
-    let read = blocks.read(&[block], kind).pop().unwrap_or(Err(BlockError::Missing));
-    read.map_err(|error| TableError::of_block(block, error))
+    blocks.read_one(block, kind).map_err(|error| TableError::of_block(block, error))
 }

@@ -29,6 +29,27 @@ struct Inner {
     manifest: Manifest,
     /// All runs, sorted by table, window, age and part, as in the manifest.
     runs: Vec<Arc<Run>>,
+    /// All sequences, in the order of `runs`. A lookup finds those of its table here without visiting any other run.
+    sequences: Vec<SequenceEntry>,
+}
+
+/// Table and time window of a sequence, and the indexes of its runs in [`Inner::runs`].
+#[derive(Debug)]
+struct SequenceEntry {
+    table: Table,
+    window: Window,
+    runs: std::ops::Range<u32>,
+}
+
+/// Groups the runs of a manifest into sequences.
+fn list_sequences(manifest: &Manifest) -> Vec<SequenceEntry> {
+    let mut end = 0;
+    let entry = |parts: &[RunMeta]| {
+        let (start, RunMeta { table, window, .. }) = (end, parts.first()?);
+        end += parts.len() as u32;
+        Some(SequenceEntry { table: *table, window: *window, runs: start..end })
+    };
+    manifest.runs().chunk_by(continues).filter_map(entry).collect()
 }
 
 impl RunSet {
@@ -49,7 +70,7 @@ impl RunSet {
             _ => Arc::new(Run::new(*meta)),
         };
         let runs = manifest.runs().iter().map(take).collect();
-        Self { inner: Arc::new(Inner { manifest, runs }) }
+        Self { inner: Arc::new(Inner { sequences: list_sequences(&manifest), manifest, runs }) }
     }
 
     #[must_use]
@@ -157,11 +178,13 @@ impl RunSet {
         table: Table,
         window: Option<Window>,
     ) -> impl Iterator<Item = Sequence<'_>> {
-        let runs = &self.inner.runs;
+        let Inner { runs, sequences, .. } = &*self.inner;
         let (first, last) = window.map_or((Window(0), Window(u32::MAX)), |window| (window, window));
-        let start = runs.partition_point(|run| (run.meta.table, run.meta.window) < (table, first));
-        let end = runs.partition_point(|run| (run.meta.table, run.meta.window) <= (table, last));
-        let runs = runs.get(start..end).unwrap_or_default();
-        runs.chunk_by(|run, next| continues(&run.meta, &next.meta)).rev().map(|parts| Sequence { parts })
+        let end = sequences.partition_point(|entry| (entry.table, entry.window) <= (table, last));
+        let newest_first = sequences.iter().take(end).rev();
+        newest_first
+            .take_while(move |entry| (entry.table, entry.window) >= (table, first))
+            .filter_map(|entry| runs.get(entry.runs.start as usize..entry.runs.end as usize))
+            .map(|parts| Sequence { parts })
     }
 }

@@ -329,10 +329,10 @@ pub const SEGMENT_BYTES: u64 = 16 * 1_024 * 1_024;
 pub const LOG_TAIL_BYTES_MAX: u64 = 128 * 1_024 * 1_024;
 /// Bytes of a vnode's memory tables above which the vnode is flushed.
 pub const FLUSH_BYTES: usize = 1_024 * 1_024;
-/// Milliseconds after which a vnode with unflushed rows is flushed (15 minutes). A long interval makes fewer runs, and
+/// Milliseconds after which a vnode with unflushed rows is flushed (30 minutes). A long interval makes fewer runs, and
 /// inbox entries that are acknowledged within it are never written to a run. [`LOG_TAIL_BYTES_MAX`] keeps the replay at
 /// a start short nevertheless.
-pub const FLUSH_INTERVAL_MS: u64 = 900_000;
+pub const FLUSH_INTERVAL_MS: u64 = 1_800_000;
 /// Maximum size in bytes of the memory tables in one flush. It is limited, because a flush copies their rows.
 pub const FLUSH_CYCLE_BYTES_MAX: usize = 16 * 1_024 * 1_024;
 /// Milliseconds without a commit after which a worker counts as idle, and may flush early (`QUIET_FLUSH_BYTES`).

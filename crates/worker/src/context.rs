@@ -12,6 +12,7 @@ use crate::config::WorkerConfig;
 use crate::defects::{Decision, Defects};
 use crate::delivery::parked_forwards::Parked;
 use crate::delivery::state::{StreamTransport, WaitingForwards};
+use crate::engine::blocks::SharedCache;
 use crate::engine::call::{Call, CallId, Work};
 use crate::ids::IdGenerator;
 use crate::loading::state::{LoadPurpose, Loading};
@@ -115,6 +116,8 @@ pub(crate) struct Context {
     /// cause.
     pub(crate) deciding: Option<Decision>,
     pub(crate) defects: Defects,
+    /// Cache from which users and conversations are loaded at once if it has their blocks.
+    pub(crate) block_cache: SharedCache,
     pub(crate) outputs: Vec<Output>,
     pub(crate) tasks: Tasks,
     /// Effects whose chunk has just been committed. The worker runs them in order before it finishes the current input.
@@ -136,6 +139,7 @@ impl Context {
             owners: Owners::fixed(config.vnodes, config.placement),
             relays: Relays::default(),
             has_log: false,
+            block_cache: SharedCache::default(),
             flush_wanted: false,
             names,
             log,

@@ -49,7 +49,7 @@ impl Worker {
         self.cx.referring_pages = old.cx.referring_pages.emptied();
         self.cx.statistics =
             Statistics { sessions: 0, restarts: old.cx.statistics.restarts + 1, ..old.cx.statistics };
-        self.cx.defects = old.cx.defects;
+        (self.cx.defects, self.cx.block_cache) = (old.cx.defects, old.cx.block_cache);
         self.cx.relays = Relays::after(old.cx.relays.last);
         match old.membership {
             Some(membership) => self.become_member(membership.restarted(mono)),

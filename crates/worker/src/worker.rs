@@ -21,6 +21,7 @@ use crate::delivery::parked::{deliver_parked, deliver_readable};
 use crate::delivery::streams::{confirmed, send_confirms, send_frames, take_frame};
 use crate::dispatch::{admin, attach, loaded, refuse_waiter, register, take_ephemeral, user_command, wake};
 use crate::effects::run_effect;
+use crate::engine::blocks::SharedCache;
 use crate::engine::call::{CallId, CallResult, Outcome};
 use crate::engine::isolation::Isolation;
 use crate::input::Input;
@@ -87,6 +88,14 @@ impl Worker {
         cx.relays = Relays::after(first);
         worker.become_member(Membership::new(member, process, mono));
         worker
+    }
+
+    /// Lets the worker look into the block cache with which its calls are carried out. A user or conversation whose
+    /// blocks are cached is then loaded without a call, and requests need not wait for another thread.
+    #[must_use]
+    pub fn with_block_cache(mut self, cache: SharedCache) -> Self {
+        self.cx.block_cache = cache;
+        self
     }
 
     pub(crate) fn become_member(&mut self, membership: Membership) {

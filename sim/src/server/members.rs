@@ -113,7 +113,7 @@ impl World {
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let (worker, read_only) = (process.workers.len(), process.read_only);
-        process.workers.push(machine);
+        process.workers.push(machine.with_block_cache(process.cache.clone()));
         process.to_worker_at.push(0);
         process.to_edge_at.push(0);
         process.cluster.iter_mut().for_each(|cluster| {

@@ -1,6 +1,7 @@
 //! Blocks of runs, read from the engine through a cache.
 
-use std::sync::{Mutex, PoisonError};
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use bytes::Bytes;
 use iris_store::{Runs, StoreError};
@@ -9,10 +10,13 @@ use iris_types::{BlockRef, RunName};
 
 const CACHE_SHARDS: usize = 16;
 
-/// Decoded blocks of runs, shared by the threads that carry out calls.
-#[derive(Debug)]
+/// Cache of decoded run blocks. The threads that carry out calls fill it. A worker looks into it before it asks for a
+/// read, through [`Blocks`]: a block that is not cached is reported as missing, so the worker never waits for the disk.
+///
+/// Clones share the same blocks. The default is a cache that keeps nothing.
+#[derive(Clone, Debug, Default)]
 pub struct SharedCache {
-    shards: Vec<Mutex<BlockCache>>,
+    shards: Arc<[Mutex<BlockCache>]>,
 }
 
 impl SharedCache {
@@ -21,6 +25,14 @@ impl SharedCache {
     pub fn new(bytes_max: usize) -> Self {
         let shard = |_| Mutex::new(BlockCache::new(bytes_max / CACHE_SHARDS));
         Self { shards: (0..CACHE_SHARDS).map(shard).collect() }
+    }
+
+    /// Removes the blocks of runs that are deleted.
+    pub(crate) fn remove_runs(&self, names: &[RunName]) {
+        let names: BTreeSet<RunName> = names.iter().copied().collect();
+        for shard in self.shards.iter() {
+            shard.lock().unwrap_or_else(PoisonError::into_inner).remove_runs(|run| names.contains(&run));
+        }
     }
 
     fn shard(&self, run: RunName, block: u32) -> Option<&Mutex<BlockCache>> {
@@ -37,6 +49,16 @@ impl SharedCache {
         if let Some(shard) = self.shard(run, block) {
             shard.lock().unwrap_or_else(PoisonError::into_inner).insert(run, block, kind, bytes);
         }
+    }
+}
+
+impl Blocks for SharedCache {
+    fn read(&self, blocks: &[BlockRef], kind: BlockKind) -> Vec<Result<Bytes, BlockError>> {
+        blocks.iter().map(|at| self.read_one(*at, kind)).collect()
+    }
+
+    fn read_one(&self, at: BlockRef, _kind: BlockKind) -> Result<Bytes, BlockError> {
+        self.lookup(at.run, at.number).ok_or(BlockError::Missing)
     }
 }
 
@@ -59,6 +81,13 @@ impl Blocks for EngineBlocks<'_> {
             None => read.next().unwrap_or(Err(BlockError::Missing)),
         };
         cached.into_iter().map(one).collect()
+    }
+
+    fn read_one(&self, at: BlockRef, kind: BlockKind) -> Result<Bytes, BlockError> {
+        match self.cache.and_then(|cache| cache.lookup(at.run, at.number)) {
+            Some(block) => Ok(block),
+            None => self.keep(at, kind, self.runs.get(&[at]).pop().ok_or(BlockError::Missing)?),
+        }
     }
 }
 

@@ -78,7 +78,7 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::Flush(work) => Outcome::Flushed(flush(work, engine)),
         Work::Merge(work) => Outcome::Merged(merge::merge_all(work, engine, &uncached)),
         Work::Expire(work) => Outcome::Expired(expire(work, engine, &uncached, &blocks)),
-        Work::DropRuns(names) => Outcome::Done(drop_runs(&names, engine)),
+        Work::DropRuns(names) => Outcome::Done(drop_runs(&names, engine, cache)),
         Work::Discard(tables) => {
             drop(tables);
             Outcome::Done(Ok(()))
@@ -371,7 +371,8 @@ fn trim(
     Ok((mem, users))
 }
 
-fn drop_runs(names: &[RunName], engine: &Engine) -> Result<(), StoreError> {
+fn drop_runs(names: &[RunName], engine: &Engine, cache: &SharedCache) -> Result<(), StoreError> {
+    cache.remove_runs(names);
     engine.runs.drop_runs(names)?;
     engine.runs.compact()
 }

@@ -109,7 +109,7 @@ fn load_conversation(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
             (hosted.rows(table, range.clone(), Direction::Forward, ROSTER.rows), ROSTER)
         }
     };
-    match hosted.scan_without_blocks(table, range, Direction::Forward, limit) {
+    match hosted.scan_cached(table, range, limit, &cx.block_cache) {
         Some(stored) => {
             conversation_found(vnodes, cx, slot, newest(memory, stored));
         }

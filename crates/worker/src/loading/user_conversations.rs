@@ -1,7 +1,7 @@
 //! Loading, caching and changing of user conversations. One is loaded when it is needed, for example when the user
 //! writes a message in it, moves its read marker or sets a flag.
 
-use iris_tables::{Direction, Limit, Table, TableError};
+use iris_tables::{Limit, Table, TableError};
 use iris_types::limits::{USER_CONVERSATIONS_CACHED_MAX, USER_CONVERSATIONS_WHILE_READING_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{ConversationId, ErrorCode, MembershipStatus, Seq};
@@ -112,7 +112,7 @@ fn load_user_conversation(
     let memory =
         hosted.rows_in_memory(table, &kinds.map(|kind| rows::list_key(&user.user, conversation, kind)));
     let keys = rows::list_item_keys(&user.user, conversation);
-    let stored = hosted.scan_without_blocks(table, &keys.start..&keys.end, Direction::Forward, ITEM);
+    let stored = hosted.scan_cached(table, &keys.start..&keys.end, ITEM, &cx.block_cache);
     if let Some(stored) = stored
         && vnodes.user_conversation_found(slot, conversation, newest(memory.clone(), stored)).is_ok()
     {

@@ -1,6 +1,6 @@
 //! Loading of users. Memory tables are searched first, then runs.
 
-use iris_tables::{Direction, Limit, Table, TableError};
+use iris_tables::{Limit, Table, TableError};
 use iris_types::{ErrorCode, UserId};
 use iris_vnode::page::Row;
 use iris_vnode::{ChunkNumber, rows};
@@ -58,7 +58,7 @@ fn load_user(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let (table, vnode, runs_version, keys) =
         (Table::Users, *vnode, hosted.runs_version, rows::user_range(user));
     let memory = hosted.rows_in_memory(table, &rows::user_keys(user));
-    match hosted.scan_without_blocks(table, &keys.start..&keys.end, Direction::Forward, USER) {
+    match hosted.scan_cached(table, &keys.start..&keys.end, USER, &cx.block_cache) {
         Some(stored) => user_found(vnodes, cx, slot, newest(memory, stored)),
         _ => {
             let what = ReadWhat::state(table, keys, USER);

@@ -15,6 +15,7 @@ use iris_vnode::stream_ends::StreamEnds;
 use iris_vnode::streams::{Incoming, Outgoing};
 use iris_vnode::{Event, Map};
 
+use crate::engine::blocks::SharedCache;
 use crate::memory::refs::UserRef;
 use crate::receipts::owed::OwedReceipts;
 
@@ -170,6 +171,18 @@ impl Vnode {
         let mut rows = overlay(rows(&self.active), frozen, direction);
         rows.truncate(count);
         rows
+    }
+
+    /// Returns the rows of a key range in the runs, if all blocks that are needed are in the block cache. Returns `None`
+    /// if a block has to be read from the engine.
+    pub(crate) fn scan_cached(
+        &self,
+        table: Table,
+        range: Range<&[u8]>,
+        limit: Limit,
+        cache: &SharedCache,
+    ) -> Option<Vec<Row>> {
+        self.runs.scan(table, range.start, range.end, Direction::Forward, limit, cache).ok()
     }
 
     /// Returns the rows of a key range in the runs, if that is possible without reading from the engine, for example
