@@ -26,8 +26,8 @@ use iris_types::placement::VnodeCount;
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{UserId, VnodeId};
 use iris_worker::{
-    Call, CallId, CallQueue, Input, Placement, SharedCache, StopReason, Worker, WorkerConfig, WorkerIndex,
-    WorkerLimits, execute,
+    Call, CallId, CallQueue, Input, Pacing, Placement, SharedCache, StopReason, Worker, WorkerConfig,
+    WorkerIndex, WorkerLimits, execute,
 };
 
 pub(crate) use self::counters::ServerCounters;
@@ -41,6 +41,9 @@ use crate::world::{Event, World};
 /// Time in milliseconds for which the server deletes no expired data after its clock has jumped by days. It is short
 /// here, because a run takes only seconds.
 const EXPIRY_CAUTION_MS: u64 = 300;
+/// Pacing of the members of a cluster: that of a database, with sizes that the few rows of a simulation reach.
+const SMALL_PACING: Pacing =
+    Pacing { busy_chunk_bytes: 1_000, flush_bytes: 4_000, merge_bytes: 2_000, ..Pacing::DATABASE };
 /// Lifetime of a token in milliseconds.
 const TOKEN_LIFE_MS: u64 = 24 * 3_600_000;
 
@@ -110,6 +113,7 @@ impl Server {
             acknowledge_interval_ms: options.acknowledge_interval_ms,
             expiry_caution_ms: EXPIRY_CAUTION_MS,
             critical_direct_conversations: options.critical_directs,
+            pacing: if options.is_cluster() { SMALL_PACING } else { Pacing::FILES },
             ..WorkerLimits::default()
         };
         Self {

@@ -20,6 +20,8 @@ use crate::options::Cluster;
 
 /// Number of messages per second, if the options give no rate.
 const RATE: f64 = 6_000.0;
+/// Time in seconds after which the scenario fails if a core has not joined the cluster.
+const JOIN_SECONDS_MAX: f64 = 60.0;
 /// Names of the database servers. The first is the primary.
 const DATABASES: [&str; 3] = ["db-1", "db-2", "db-3"];
 
@@ -56,7 +58,7 @@ pub(crate) fn cluster(options: &Cluster, iris: &Path) -> Result<Report> {
     );
     let target = Target::start(server)?;
     print_error!("waiting until all vnodes are where they belong");
-    let before = status(iris, &directory)?;
+    let before = status_with_all_cores(iris, &directory, options.cores)?;
     let parts = Parts::find(&directory.join("cluster"), options.cores, target.pid())?;
     let (clock, mut samples) = (Stopwatch::start(), Vec::new());
     let mut report = load::latency_of(&load, &target, || {
@@ -82,6 +84,18 @@ fn status(iris: &Path, directory: &Path) -> Result<Value> {
     let output = Command::new(iris).args(arguments).arg(directory).output()?;
     ensure!(output.status.success(), "`iris admin status`: {}", String::from_utf8_lossy(&output.stderr));
     Ok(serde_json::from_slice(&output.stdout)?)
+}
+
+/// Returns [`status`] once all `cores` have joined. The vnodes are also settled while the first core is alone.
+fn status_with_all_cores(iris: &Path, directory: &Path, cores: u8) -> Result<Value> {
+    let clock = Stopwatch::start();
+    loop {
+        let status = status(iris, directory)?;
+        if status["cores"].as_array().is_some_and(|joined| joined.len() == usize::from(cores)) {
+            return Ok(status);
+        }
+        ensure!(clock.seconds() < JOIN_SECONDS_MAX, "not all {cores} cores have joined: {}", status["cores"]);
+    }
 }
 
 /// Returns the number of vnodes with another owner or epoch. It is 0 unless an overloaded core was taken for dead.

@@ -406,6 +406,7 @@ fn start_core(
                 state_cache_bytes: worker.state_cache_bytes,
                 linger_ms: worker.linger_ms,
                 critical_direct_conversations: worker.critical_direct_conversations,
+                pacing: storage.pacing(),
                 group_members_max: config.limits.group_members,
                 messages: Rate {
                     per_minute: config.limits.messages_per_minute,

@@ -103,6 +103,14 @@ impl Storage {
         }
     }
 
+    /// Returns the sizes of writes, and the pauses between them, that suit the store's engine.
+    pub(crate) const fn pacing(&self) -> iris_worker::Pacing {
+        match self {
+            Self::Files(_) => iris_worker::Pacing::FILES,
+            Self::Database(_) => iris_worker::Pacing::DATABASE,
+        }
+    }
+
     /// Returns the keys of all registers, except the one with the data key, which is not encrypted like the others.
     pub(crate) fn registers(&self) -> Result<Vec<String>> {
         let stored = match self {

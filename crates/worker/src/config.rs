@@ -9,6 +9,8 @@ use iris_types::limits::{
 use iris_types::placement::VnodeCount;
 use iris_vnode::token_bucket::Rate;
 
+use crate::pacing::Pacing;
+
 /// Number of a worker in a deployment, counted from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WorkerIndex(pub u16);
@@ -77,6 +79,7 @@ pub struct WorkerLimits {
     pub gathered_bytes_max: usize,
     /// Milliseconds that a chunk waits for more events before it is appended, when no other chunk is being appended.
     pub linger_ms: u64,
+    pub pacing: Pacing,
     /// Size in bytes at which a vnode's memory table is flushed.
     pub flush_bytes: usize,
     /// Longest time in milliseconds for which rows stay in a vnode's memory table. Then the table is flushed even if it
@@ -129,6 +132,7 @@ impl Default for WorkerLimits {
             chunk_bytes_max: CHUNK_BYTES_MAX,
             gathered_bytes_max: UNCOMMITTED_BYTES_MAX,
             linger_ms: 0,
+            pacing: Pacing::FILES,
             flush_bytes: FLUSH_BYTES,
             flush_interval_ms: FLUSH_INTERVAL_MS,
             dirty_bytes_max: DIRTY_BYTES_MAX,

@@ -20,3 +20,16 @@ pub const DATABASE_KEPT_BYTES_MAX: usize = 8 * 1_024 * 1_024;
 /// Connections to PostgreSQL with which one server waits for all standbys. They are apart from the others, so that a slow
 /// standby delays nothing else.
 pub const DATABASE_COPY_WATCHERS_MAX: usize = 1;
+/// Size in bytes from which a chunk that is appended to a database shows that the worker is busy: about eight messages.
+pub const DATABASE_BUSY_CHUNK_BYTES: usize = 4 * 1_024;
+/// Least time in milliseconds between two appends of a busy worker to a database. A commit costs the three servers
+/// about as much processor time as thirty messages.
+pub const DATABASE_APPEND_INTERVAL_MS: u64 = 25;
+/// Bytes of memory tables that one flush writes to a database, unless flushing is urgent.
+pub const DATABASE_FLUSH_BYTES: usize = 1_024 * 1_024;
+/// Bytes that the merges of one call read from a database, unless a single merge is larger.
+pub const DATABASE_MERGE_BYTES: u64 = 512 * 1_024;
+/// Length of the pause after a flush or merge on a database, as a multiple of the time that it took.
+pub const DATABASE_PAUSE_FACTOR: u64 = 3;
+/// Longest pause after a flush or merge, in milliseconds. One that waited for a fail-over causes no long pause.
+pub const PAUSE_MS_MAX: u64 = 1_000;

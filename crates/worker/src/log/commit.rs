@@ -125,9 +125,7 @@ impl Context {
 
     /// Appends the next chunk if none is in flight and there is something to commit.
     pub(crate) fn start_chunk(&mut self) {
-        let lingers = self.log.since.is_some_and(|since| {
-            self.log.queued.is_empty() && self.mono.millis_since(since) < self.config.limits.linger_ms
-        });
+        let lingers = self.log.queued.is_empty() && self.append_due().is_some_and(|due| self.mono < due);
         if self.log.in_flight.is_some() || !self.log.has_next() || lingers || !self.may_append() {
             return;
         }
@@ -136,6 +134,7 @@ impl Context {
         };
         let Chunk { number, writer, contents, .. } = self.log.next_chunk();
         let (id, bytes) = (self.names.chunk(), writer.finish());
+        self.log.next_append = self.config.limits.pacing.next_append(bytes.len(), self.mono);
         self.statistics.chunks += 1;
         self.statistics.chunk_bytes += bytes.len() as u64;
         self.log.in_flight = Some(InFlight { number, at, id, bytes, contents, doubt: InDoubt::Asking });
@@ -163,8 +162,13 @@ impl Context {
         match self.log.in_flight.as_ref().map(|chunk| chunk.doubt) {
             Some(InDoubt::Repeat(at) | InDoubt::Resolve(at)) => Some(at),
             Some(InDoubt::Asking) => None,
-            None => self.log.since.map(|since| since.plus_millis(self.config.limits.linger_ms)),
+            None => self.append_due(),
         }
+    }
+
+    /// Returns the time from which on the open chunk is appended although it is not full. `None` if it is empty.
+    fn append_due(&self) -> Option<Monotonic> {
+        Some(self.log.since?.plus_millis(self.config.limits.linger_ms).max(self.log.next_append))
     }
 
     fn set_doubt(&mut self, doubt: InDoubt) {

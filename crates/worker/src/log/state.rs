@@ -38,6 +38,8 @@ pub(crate) struct CommitLog {
     /// Time since which the open chunk has been waiting to be appended: since its first event, or since `force` was
     /// called. `None` if neither has happened.
     pub(super) since: Option<Monotonic>,
+    /// Earliest time at which a chunk that is not full is appended: see [`crate::Pacing::append_interval_ms`].
+    pub(super) next_append: Monotonic,
     /// `true` if the next chunk has to be appended even without events, because its commit proves that the log is not
     /// sealed.
     forced: bool,
@@ -124,6 +126,7 @@ impl CommitLog {
             last_bytes: 0,
             spare: ChunkContents::default(),
             since: None,
+            next_append: Monotonic::ZERO,
             forced: false,
             critical_reads: 0,
         }

@@ -19,7 +19,7 @@ use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::storage::Storage;
-use crate::storage::manifests::{ManifestChange, ManifestEdit};
+use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 
 /// Milliseconds until a failed flush is repeated.
 const RETRY_MS: u64 = iris_types::limits::FLUSH_RETRY_MS;
@@ -35,6 +35,8 @@ const LOOKS_PER_INTERVAL: u64 = 16;
 pub(crate) struct Flusher {
     next_look: Monotonic,
     retry_at: Option<Monotonic>,
+    /// End of the pause after the last flush. Only an urgent flush begins earlier.
+    pause_end: Monotonic,
     running: Option<RunningFlush>,
 }
 
@@ -46,13 +48,14 @@ struct RunningFlush {
     position: Position,
     /// Bytes of the log up to `position`.
     log_bytes: u64,
+    began: Monotonic,
     is_publishing: bool,
 }
 
 impl Flusher {
     pub(crate) const fn new(mono: Monotonic, interval_ms: u64) -> Self {
         let next_look = mono.plus_millis(look_ms(interval_ms));
-        Self { next_look, retry_at: None, running: None }
+        Self { next_look, retry_at: None, pause_end: mono, running: None }
     }
 }
 
@@ -119,6 +122,13 @@ fn elide(
     Some((name.clone(), up_to))
 }
 
+/// Returns `true` if flushes must not be paced, because a stop or a move of a vnode waits for them, or because the tail
+/// of the log is close to its limit.
+fn is_urgent(vnodes: &Vnodes, cx: &Context) -> bool {
+    let tail_max = cx.config.limits.log_tail_bytes_max;
+    cx.is_draining() || !vnodes.leaving.is_empty() || log_tail_bytes(vnodes, cx) > tail_max - tail_max / 8
+}
+
 impl Storage {
     pub(crate) fn flush_deadline(&self, cx: &Context) -> Option<Monotonic> {
         match (&self.flush.running, self.flush.retry_at) {
@@ -147,13 +157,19 @@ impl Storage {
         let is_pressed = cx.room.is_wanted() || cx.dirty_bytes > cx.config.limits.dirty_bytes_max / 2;
         let is_quiet = cx.is_quiet();
         let is_due = cx.flush_wanted || is_pressed || is_quiet || self.flush.next_look <= cx.mono;
-        if is_due || cx.is_draining() {
-            cx.flush_wanted = false;
-            self.flush.next_look = cx.mono.plus_millis(look_ms(cx.config.limits.flush_interval_ms));
-            self.begin_flush(vnodes, cx, is_pressed || is_quiet);
-            if is_quiet {
-                forget_conversations(vnodes, cx);
-            }
+        if !is_due && !cx.is_draining() {
+            return;
+        }
+        let is_pressed = is_pressed || is_quiet;
+        if cx.mono < self.flush.pause_end && !is_pressed && !is_urgent(vnodes, cx) {
+            self.flush.next_look = self.flush.pause_end;
+            return;
+        }
+        cx.flush_wanted = false;
+        self.flush.next_look = cx.mono.plus_millis(look_ms(cx.config.limits.flush_interval_ms));
+        self.begin_flush(vnodes, cx, is_pressed);
+        if is_quiet {
+            forget_conversations(vnodes, cx);
         }
     }
 
@@ -173,7 +189,8 @@ impl Storage {
             return;
         }
         let frozen: Vec<FlushVnode> = due.into_iter().filter_map(|vnode| freeze(vnodes, cx, vnode)).collect();
-        self.flush.running = Some(RunningFlush { vnodes: frozen, position, log_bytes, is_publishing: false });
+        self.flush.running =
+            Some(RunningFlush { vnodes: frozen, position, log_bytes, began: cx.mono, is_publishing: false });
         if is_planted(Bug::CheckpointMovedEarly) {
             self.publish_flush(cx, Vec::new());
         }
@@ -181,19 +198,21 @@ impl Storage {
     }
 
     /// Returns the vnodes to flush next, those with the oldest rows first. If `is_pressed` is `true`, memory should be
-    /// freed, and vnodes with few or recent rows are included. The result is cut off at `FLUSH_CYCLE_BYTES_MAX` to
-    /// bound memory use, and the remaining vnodes follow in the next flush.
+    /// freed, and vnodes with few or recent rows are included. The result is cut off to bound the size of a
+    /// write and its memory, and the remaining vnodes follow in the next flush.
     fn due_vnodes(&mut self, vnodes: &mut Vnodes, cx: &mut Context, is_pressed: bool) -> Vec<VnodeId> {
         let is_due =
             |one: &&Vnode| self.is_flush_due(cx, one, is_pressed || vnodes.leaving.contains(&one.id));
         let due = vnodes.unflushed().filter(is_due);
         let mut due: Vec<_> = due.map(|one| (one.oldest, one.id, one.active.bytes())).collect();
         due.sort_unstable();
+        let is_paced = !is_pressed && !is_urgent(vnodes, cx);
+        let bytes_max = if is_paced { cx.config.limits.pacing.flush_bytes } else { FLUSH_CYCLE_BYTES_MAX };
         let mut bytes = 0;
         let fits = |(_, _, size): &&(Option<Monotonic>, VnodeId, usize)| {
             let is_first = bytes == 0;
             bytes += size;
-            is_first || bytes <= FLUSH_CYCLE_BYTES_MAX
+            is_first || bytes <= bytes_max
         };
         let taken: Vec<VnodeId> = due.iter().take_while(fits).map(|(_, vnode, _)| *vnode).collect();
         cx.flush_wanted |= taken.len() < due.len();
@@ -295,6 +314,7 @@ impl Storage {
             |one: &FlushVnode| vnodes.get(one.vnode).is_some_and(|hosted| hosted.frozen.is_some());
         let still = self.flush.running.iter().flat_map(|running| &running.vnodes).any(is_frozen);
         if let Some(running) = self.flush.running.take_if(|_| !still) {
+            self.flush.pause_end = cx.config.limits.pacing.pause_end(running.began, cx.mono);
             let tables = running.vnodes.into_iter().map(|one| one.mem).collect();
             // On another thread, because dropping large tables takes a while.
             cx.call(Work::Discard(tables), CallPurpose::Discard);

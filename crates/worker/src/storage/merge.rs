@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use iris_store::StoreError;
 use iris_tables::{MergePlan, Table, TableError, Window, plan_merges};
-use iris_types::limits::MERGE_BATCH_BYTES;
 use iris_types::{Monotonic, VnodeId};
 
 use crate::context::{CallPurpose, Context};
@@ -34,6 +33,10 @@ pub(crate) struct MergeScheduler {
     /// Time windows with an unreadable run. They are neither merged nor expired, because an operator has to repair the
     /// run first.
     blocked: BTreeSet<(VnodeId, Table, Window)>,
+    /// Time at which the running or last call began.
+    began: Monotonic,
+    /// End of the pause after the last call. No merge begins earlier.
+    pause_end: Monotonic,
     retry_at: Option<Monotonic>,
     next_look: Monotonic,
 }
@@ -46,6 +49,8 @@ impl MergeScheduler {
             unpublished: BTreeSet::new(),
             paused: BTreeSet::new(),
             blocked: BTreeSet::new(),
+            began: mono,
+            pause_end: mono,
             retry_at: None,
             next_look: mono,
         }
@@ -111,6 +116,10 @@ impl Storage {
         if !self.merging.running.is_empty() || cx.read_only || cx.is_full {
             return;
         }
+        if cx.mono < self.merging.pause_end {
+            self.merging.next_look = self.merging.next_look.min(self.merging.pause_end);
+            return;
+        }
         let mut plans = Vec::new();
         for vnode in std::mem::take(&mut self.merging.candidates) {
             if self.merging.unpublished.contains(&vnode) {
@@ -124,7 +133,7 @@ impl Storage {
                 plan_merges(hosted.runs.manifest()).into_iter().filter(is_possible).map(|plan| (vnode, plan)),
             );
         }
-        let postponed = postpone(&mut plans);
+        let postponed = postpone(&mut plans, cx.config.limits.pacing.merge_bytes);
         self.merging.candidates.extend(postponed.iter().map(|(vnode, _)| vnode));
         let mut merges = Vec::with_capacity(plans.len());
         for (vnode, plan) in plans {
@@ -136,12 +145,14 @@ impl Storage {
             merges.push(Merge { vnode, runs, plan, names, stream_ends });
         }
         if !merges.is_empty() {
+            self.merging.began = cx.mono;
             cx.call(Work::Merge(merges), CallPurpose::Merge);
         }
     }
 
     pub(crate) fn merged(&mut self, cx: &mut Context, result: Result<Vec<Merged>, StoreError>) {
         let running = std::mem::take(&mut self.merging.running);
+        self.merging.pause_end = cx.config.limits.pacing.pause_end(self.merging.began, cx.mono);
         match result {
             Ok(merged) => {
                 for ((vnode, plan), merged) in running.into_iter().zip(merged) {
@@ -195,18 +206,18 @@ impl Storage {
     }
 }
 
-/// Removes the merges that exceed `MERGE_BATCH_BYTES` from `plans`, and returns them. The cheapest merges stay,
+/// Removes the merges that exceed `bytes_max` from `plans`, and returns them. The cheapest merges stay,
 /// measured in bytes read per run removed, and are sorted by vnode. At least one stays.
 ///
 /// Under full load there is not enough time for all merges, and every further run slows down the look-ups of its vnode.
 /// Choosing by vnode number instead would starve the last vnodes.
-fn postpone(plans: &mut Vec<(VnodeId, MergePlan)>) -> Vec<(VnodeId, MergePlan)> {
+fn postpone(plans: &mut Vec<(VnodeId, MergePlan)>, bytes_max: u64) -> Vec<(VnodeId, MergePlan)> {
     plans.sort_by_key(|(_, plan)| plan.bytes / (plan.inputs.len() as u64).saturating_sub(1).max(1));
     let mut bytes = 0;
     let fits = |(_, plan): &&(VnodeId, MergePlan)| {
         let is_first = bytes == 0;
         bytes += plan.bytes.max(1);
-        is_first || bytes <= MERGE_BATCH_BYTES
+        is_first || bytes <= bytes_max
     };
     let count = plans.iter().take_while(fits).count();
     let postponed = plans.split_off(count);
@@ -217,6 +228,7 @@ fn postpone(plans: &mut Vec<(VnodeId, MergePlan)>) -> Vec<(VnodeId, MergePlan)> 
 #[cfg(test)]
 mod tests {
     use iris_types::RunName;
+    use iris_types::limits::MERGE_BATCH_BYTES;
 
     use super::*;
 
@@ -232,7 +244,7 @@ mod tests {
             has_oldest: false,
         };
         let mut plans: Vec<_> = (0..).map(VnodeId).zip(merges.iter().copied().map(plan)).collect();
-        assert_eq!(postpone(&mut plans).len() + plans.len(), merges.len());
+        assert_eq!(postpone(&mut plans, MERGE_BATCH_BYTES).len() + plans.len(), merges.len());
         plans.iter().map(|(vnode, _)| vnode.0).collect()
     }
 

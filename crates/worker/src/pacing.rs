@@ -1,0 +1,58 @@
+//! Pacing: how a worker divides its writes to the engine over time.
+//!
+//! A database sends all writes to its standbys in one stream, so a commit of messages waits behind every run that was
+//! written before it. Each commit also costs three servers a sync. So a worker on a database writes runs in small
+//! pieces with pauses between them, and appends larger chunks less often. Files need neither.
+
+use iris_types::Monotonic;
+use iris_types::limits::{
+    DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES, DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES,
+    DATABASE_PAUSE_FACTOR, FLUSH_CYCLE_BYTES_MAX, MERGE_BATCH_BYTES, PAUSE_MS_MAX,
+};
+
+/// Sizes of a worker's writes to the engine, and the pauses between them.
+#[derive(Clone, Copy, Debug)]
+pub struct Pacing {
+    /// Size in bytes from which a chunk shows that many requests arrive at the same time.
+    pub busy_chunk_bytes: usize,
+    /// Least number of milliseconds from the append of such a chunk to the next append, unless the next chunk is full.
+    /// After a smaller chunk nothing waits, so a server with little load answers at once.
+    pub append_interval_ms: u64,
+    /// Bytes of memory tables that one flush writes, unless flushing is urgent. A flush takes at least one vnode.
+    pub flush_bytes: usize,
+    /// Bytes that the merges of one call read. A call takes at least one merge.
+    pub merge_bytes: u64,
+    /// Length of the pause after a flush or a call of merges, as a multiple of the time that it took. An urgent flush
+    /// does not wait for the end of a pause.
+    pub pause_factor: u64,
+}
+
+impl Pacing {
+    /// Large writes without pauses, because creating and syncing a file costs more than writing it.
+    pub const FILES: Self = Self {
+        busy_chunk_bytes: usize::MAX,
+        append_interval_ms: 0,
+        flush_bytes: FLUSH_CYCLE_BYTES_MAX,
+        merge_bytes: MERGE_BATCH_BYTES,
+        pause_factor: 0,
+    };
+
+    /// Small writes of runs with pauses, and few appends under load.
+    pub const DATABASE: Self = Self {
+        busy_chunk_bytes: DATABASE_BUSY_CHUNK_BYTES,
+        append_interval_ms: DATABASE_APPEND_INTERVAL_MS,
+        flush_bytes: DATABASE_FLUSH_BYTES,
+        merge_bytes: DATABASE_MERGE_BYTES,
+        pause_factor: DATABASE_PAUSE_FACTOR,
+    };
+
+    /// Returns the end of the pause after a flush or a call of merges that began at `began` and has ended `now`.
+    pub(crate) fn pause_end(&self, began: Monotonic, now: Monotonic) -> Monotonic {
+        now.plus_millis(now.millis_since(began).saturating_mul(self.pause_factor).min(PAUSE_MS_MAX))
+    }
+
+    /// Returns the earliest time for the next append, after a chunk of `bytes` whose append begins `now`.
+    pub(crate) const fn next_append(&self, bytes: usize, now: Monotonic) -> Monotonic {
+        if bytes >= self.busy_chunk_bytes { now.plus_millis(self.append_interval_ms) } else { now }
+    }
+}

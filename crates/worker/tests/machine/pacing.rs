@@ -1,0 +1,61 @@
+//! Pacing of appends, flushes and merges on a database.
+
+use iris_worker::{Input, Pacing, WorkerLimits};
+
+use crate::world::*;
+
+fn flushes(world: &World) -> u64 {
+    world.statistics(|statistics| statistics.flushes)
+}
+
+/// Returns a worker with a flush under way that has taken 100 ms, and with more vnodes to flush.
+fn after_a_slow_flush() -> World {
+    let pacing = Pacing { flush_bytes: 1, busy_chunk_bytes: usize::MAX, ..Pacing::DATABASE };
+    let mut world = World::new(1, WorkerLimits { pacing, ..WorkerLimits::default() });
+    (0..40).for_each(|number| drop(world.send("alice", &format!("user-{number}"), "hello")));
+    world.hold = vec!["flush"];
+    world.pass(world.limits.flush_interval_ms);
+    assert_eq!(world.held.len(), 1);
+    world.pass(100);
+    world.finish_held(0);
+    assert_eq!((flushes(&world), world.held.len()), (1, 0));
+    world
+}
+
+#[test]
+fn next_flush_follows_after_a_pause_that_grows_with_the_last_one() {
+    let mut world = after_a_slow_flush();
+    world.pass(100 * Pacing::DATABASE.pause_factor - 1);
+    assert_eq!(world.held.len(), 0);
+    world.pass(1);
+    assert_eq!(world.held.len(), 1);
+    world.release();
+    assert!(flushes(&world) > 10, "each flush takes one vnode");
+    assert_eq!(world.statistics(|statistics| statistics.dirty_bytes), 0);
+}
+
+#[test]
+fn stop_flushes_everything_at_once_during_a_pause() {
+    let mut world = after_a_slow_flush();
+    world.hold.clear();
+    world.tell_all(|| Input::Drain);
+    assert_eq!((flushes(&world), world.drained), (2, 1));
+}
+
+#[test]
+fn append_waits_only_after_a_large_chunk() {
+    let mut world = World::new(1, WorkerLimits { pacing: Pacing::DATABASE, ..WorkerLimits::default() });
+    let send = |world: &mut World, text: &str| {
+        world.answers.clear();
+        let send = message(world.id(), "bob", text);
+        world.begin("alice", send);
+        world.run();
+        world.answers.len()
+    };
+    assert_eq!(send(&mut world, "small"), 1);
+    assert_eq!(send(&mut world, &"x".repeat(Pacing::DATABASE.busy_chunk_bytes)), 1);
+    assert_eq!(send(&mut world, "waits"), 0);
+    world.pass(Pacing::DATABASE.append_interval_ms);
+    assert_eq!(world.answers.len(), 1);
+    assert_eq!(send(&mut world, "small again"), 1);
+}
