@@ -52,11 +52,11 @@ impl BlockCache {
     }
 
     #[must_use]
-    pub fn lookup(&mut self, run: RunName, block: u32) -> Option<Bytes> {
+    pub fn lookup(&mut self, run: RunName, block: u32) -> Option<&Bytes> {
         let place = *self.places.get(&(run, block))?;
         let entry = self.entries.get_mut(place)?.as_mut()?;
         entry.rounds = 1 + rounds(entry.kind);
-        Some(entry.block.clone())
+        Some(&entry.block)
     }
 
     /// Adds a block, unless it is larger than the whole cache.

@@ -1,7 +1,5 @@
 //! Cursors over the rows of a sequence of runs, and merged cursors over several sequences.
 
-use std::cmp::Ordering;
-
 use bytes::Bytes;
 use iris_types::BlockRef;
 
@@ -63,9 +61,9 @@ impl<'a> Cursor<'a> {
         range: Range<'a>,
         blocks: &'a dyn Blocks,
     ) -> Result<Option<Self>, TableError> {
-        // The filter excludes most runs, and reading it costs less than comparing keys: one access to memory.
+        // The filter excludes most runs, and reading it costs less than comparing keys.
         if let [run] = sequence.parts
-            && run.known_root().is_some_and(|root| !root.may_contain(range.prefix))
+            && run.is_excluded(range, blocks)
         {
             return Ok(None);
         }
@@ -109,10 +107,6 @@ impl<'a> Cursor<'a> {
         }
         self.at = None;
         Ok(false)
-    }
-
-    const fn is_done(&self) -> bool {
-        self.at.is_none()
     }
 
     /// Moves the cursor into the next block that may have rows of the range, and opens the next run if necessary.
@@ -167,9 +161,11 @@ impl<'a> Cursor<'a> {
 /// The rows of several sequences of runs, merged in one direction. If several sequences have a key, only the row of the
 /// newest is returned.
 pub(crate) struct Merged<'a> {
-    /// A cursor for each sequence that has rows left, newest first. There are so few that comparing all of them costs
-    /// less than a heap.
+    /// A cursor for each sequence that has rows in the range, newest first.
     cursors: Vec<Cursor<'a>>,
+    /// Indexes of the cursors that have rows left. The one whose row comes next is last. Among equal keys, newer
+    /// sequences are closer to the end.
+    order: Vec<usize>,
     direction: Direction,
 }
 
@@ -180,35 +176,43 @@ impl<'a> Merged<'a> {
         range: Range<'a>,
         blocks: &'a dyn Blocks,
     ) -> Result<Self, TableError> {
-        let cursors = sequences.filter_map(|sequence| Cursor::open(sequence, range, blocks).transpose());
-        Ok(Self { cursors: cursors.collect::<Result<_, _>>()?, direction: range.direction })
+        let mut merged = Self { cursors: Vec::new(), order: Vec::new(), direction: range.direction };
+        for sequence in sequences {
+            if let Some(cursor) = Cursor::open(sequence, range, blocks)? {
+                merged.cursors.push(cursor);
+                merged.sort_in(merged.cursors.len() - 1);
+            }
+        }
+        Ok(merged)
     }
 
     /// Passes the next row to `visit` and returns the result of `visit`. Returns `None` if there are no more rows.
     pub(crate) fn next<T>(&mut self, visit: impl FnOnce(&Cursor<'_>) -> T) -> Result<Option<T>, TableError> {
-        let Some(place) = self.first_place() else { return Ok(None) };
-        let (newer, older) = self.cursors.split_at_mut(place + 1);
-        let Some(newest) = newer.last_mut() else { return Ok(None) };
-        let seen = visit(newest);
-        let mut ended = false;
-        for cursor in older.iter_mut().filter(|cursor| cursor.key() == newest.key()) {
-            ended |= !cursor.advance()?;
+        let Some(newest) = self.order.pop() else { return Ok(None) };
+        let seen = visit(&self.cursors[newest]);
+        while let Some(older) =
+            self.order.pop_if(|older| self.cursors[*older].key() == self.cursors[newest].key())
+        {
+            self.advance(older)?;
         }
-        ended |= !newest.advance()?;
-        if ended {
-            self.cursors.retain(|cursor| !cursor.is_done());
-        }
+        self.advance(newest)?;
         Ok(Some(seen))
     }
 
-    /// Returns the index of the cursor whose row comes first in the direction of the scan. Among equal keys the cursor
-    /// of the newest sequence wins. `None` if no cursor is left.
-    fn first_place(&self) -> Option<usize> {
-        let keys = self.cursors.iter().map(Cursor::key).enumerate();
-        let first = keys.reduce(|first, other| match self.direction.compare(other.1, first.1) {
-            Ordering::Less => other,
-            _ => first,
-        });
-        first.map(|(place, _)| place)
+    /// Moves a cursor that is not in `order` to its next row, and adds it to `order` if it has one.
+    fn advance(&mut self, cursor: usize) -> Result<(), TableError> {
+        if self.cursors[cursor].advance()? {
+            self.sort_in(cursor);
+        }
+        Ok(())
+    }
+
+    fn sort_in(&mut self, cursor: usize) {
+        let key = self.cursors[cursor].key();
+        let is_later = |other: &usize| {
+            self.direction.compare(self.cursors[*other].key(), key).then(other.cmp(&cursor)).is_gt()
+        };
+        let place = self.order.partition_point(is_later);
+        self.order.insert(place, cursor);
     }
 }

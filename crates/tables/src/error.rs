@@ -18,6 +18,12 @@ pub trait Blocks {
     fn read_one(&self, block: BlockRef, kind: BlockKind) -> Result<Bytes, BlockError> {
         self.read(&[block], kind).pop().unwrap_or(Err(BlockError::Missing))
     }
+
+    /// Returns the result of `test` for the plain contents of a block that is in a cache, without taking a reference to
+    /// the block. Returns `false` if the block would have to be read.
+    fn test_cached(&self, _block: BlockRef, _test: &dyn Fn(&[u8]) -> bool) -> bool {
+        false
+    }
 }
 
 /// Type of a block's contents. A cache keeps blocks of an index longer than blocks of rows.

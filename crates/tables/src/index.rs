@@ -41,6 +41,11 @@ impl Node {
     }
 }
 
+/// Returns `true` if the filter of the encoded index node `node` shows that no row below the node has this prefix.
+pub(crate) fn excludes(node: &[u8], prefix: PrefixHash) -> bool {
+    Reader::new(node).prefixed().is_some_and(|filter| !filter::may_contain(filter, prefix))
+}
+
 /// Decodes the position of a child block of the index node `parent`. `value` is the value of the child's row in that
 /// node.
 pub(crate) fn read_child(parent: BlockRef, value: &[u8]) -> Result<BlockRef, Malformed> {

@@ -12,14 +12,15 @@
 //! ```
 
 use bytes::Bytes;
-use iris_types::FORMAT;
 use iris_types::limits::ROOT_FILTER_BYTES_MAX;
+use iris_types::{BlockRef, FORMAT};
 
 use crate::RunMeta;
-use crate::block::Malformed;
+use crate::block::{Malformed, Rows};
 use crate::codec::{Reader, put_prefixed, put_varint};
+use crate::cursor::KeyRange;
 use crate::filter::{self, PrefixHash};
-use crate::index::Node;
+use crate::index::{Node, read_child};
 
 /// Maximum number of levels in the index of a run. Two levels are enough for the largest run.
 const LEVELS_MAX: u8 = 2; // layout
@@ -35,13 +36,16 @@ pub(crate) struct Root {
     /// and excludes no prefix, because their filters are in the nodes of the index.
     pub(crate) filter: Box<[u8]>,
     /// Offset of the top node of the index in the run's last block.
-    node_at: usize,
+    pub(crate) node_at: usize,
+    /// Nodes of the lower level of the index, each with its separator, so that a lookup goes straight to the one filter
+    /// that it needs. Empty unless the index has two levels and the table has the state of users or conversations.
+    children: Box<[Child]>,
 }
 
 impl Root {
-    /// Decodes the last block of a run, and checks that it belongs to the run that `meta` describes. Returns the root
-    /// and the top node of the run's index.
-    pub(crate) fn read(meta: &RunMeta, block: &Bytes) -> Result<(Self, Node), Malformed> {
+    /// Decodes the last block of a run, which is at `at`, and checks that it belongs to the run that `meta` describes.
+    /// Returns the root and the top node of the run's index.
+    pub(crate) fn read(meta: &RunMeta, at: BlockRef, block: &Bytes) -> Result<(Self, Node), Malformed> {
         let mut reader = Reader::new(block);
         if reader.u16().ok_or(TOO_SHORT)? != FORMAT {
             return Err(Malformed("the run was written by a newer version"));
@@ -61,7 +65,19 @@ impl Root {
         let node = Node::open(&block.slice(node_at..))?;
         let is_kept = levels < 2 && node.filter.len() <= ROOT_FILTER_BYTES_MAX;
         let filter = if is_kept { node.filter.as_ref().into() } else { Box::default() };
-        Ok((Self { first_key: first_key.into(), last_key: last_key.into(), levels, filter, node_at }, node))
+        let children =
+            if levels == 2 && meta.table.is_replaced() { children(at, &node)? } else { Box::default() };
+        let (first_key, last_key) = (first_key.into(), last_key.into());
+        Ok((Self { first_key, last_key, levels, filter, node_at, children }, node))
+    }
+
+    /// Returns the node of the lower level of the index that has all rows of a range. `None` if the range may have rows
+    /// below several nodes, or if the nodes are not listed in memory.
+    pub(crate) fn only_child_for(&self, keys: KeyRange<'_>) -> Option<BlockRef> {
+        let after = self.children.partition_point(|(separator, _)| **separator <= *keys.from);
+        let (_, child) = self.children.get(after.checked_sub(1)?)?;
+        let to = keys.to?;
+        self.children.get(after).is_none_or(|(next, _)| to <= &**next).then_some(*child)
     }
 
     /// Decodes the top node of the run's index from `block`, the last block of the run.
@@ -77,7 +93,22 @@ impl Root {
 
     /// Returns the memory that the root takes, in bytes.
     pub(crate) fn bytes(&self) -> usize {
-        size_of::<Self>() + self.first_key.len() + self.last_key.len() + self.filter.len()
+        let children: usize = self.children.iter().map(|child| size_of_val(child) + child.0.len()).sum();
+        size_of::<Self>() + self.first_key.len() + self.last_key.len() + self.filter.len() + children
+    }
+}
+
+/// A node of the lower level of an index: its separator, and its position in the run.
+type Child = (Box<[u8]>, BlockRef);
+
+/// Decodes the children of the top node of an index, which is in the block at `at`.
+fn children(at: BlockRef, node: &Node) -> Result<Box<[Child]>, Malformed> {
+    let (mut row, mut children) = (Rows::first(node.rows.clone())?, Vec::new());
+    loop {
+        children.push((row.key().into(), read_child(at, row.value())?));
+        if !row.next()? {
+            return Ok(children.into());
+        }
     }
 }
 

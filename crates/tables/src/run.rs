@@ -6,8 +6,9 @@ use bytes::Bytes;
 use iris_types::BlockRef;
 
 use crate::block::{Malformed, Rows};
+use crate::cursor::Range;
 use crate::filter::PrefixHash;
-use crate::index::{Node, read_child};
+use crate::index::{Node, excludes, read_child};
 use crate::root::Root;
 use crate::{BlockKind, Blocks, BuiltRun, RunMeta, TableError};
 
@@ -62,6 +63,23 @@ impl Run {
         }
     }
 
+    /// Returns `true` if a filter in memory, in the root or in the cache, shows that the run has no row of the range.
+    /// Reads nothing, so `false` may also mean that the filter is not in memory.
+    pub(crate) fn is_excluded(&self, range: Range<'_>, blocks: &dyn Blocks) -> bool {
+        let (Some(root), Some(prefix)) = (self.root.get(), range.prefix) else { return false };
+        if !root.filter.is_empty() {
+            return !root.may_contain(range.prefix);
+        }
+        let node = if root.levels < 2 {
+            Some((self.last_block(), root.node_at))
+        } else {
+            root.only_child_for(range.keys).map(|child| (child, 0))
+        };
+        node.is_some_and(|(at, offset)| {
+            blocks.test_cached(at, &|block| block.get(offset..).is_some_and(|node| excludes(node, prefix)))
+        })
+    }
+
     /// Returns the position of the last block, which contains the root.
     pub(crate) const fn last_block(&self) -> BlockRef {
         let RunMeta { name, blocks, bytes, root_bytes, .. } = self.meta;
@@ -76,7 +94,8 @@ impl Run {
         if let Some(root) = self.root.get() {
             return Ok((root, root.node(&block).map_err(|what| TableError::malformed(at, what))?));
         }
-        let (root, node) = Root::read(&self.meta, &block).map_err(|what| TableError::malformed(at, what))?;
+        let (root, node) =
+            Root::read(&self.meta, at, &block).map_err(|what| TableError::malformed(at, what))?;
         // Two threads may read the root at the same time. `get_or_init` keeps the first result and returns it to both.
         Ok((self.root.get_or_init(|| root), node))
     }

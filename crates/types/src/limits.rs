@@ -59,7 +59,7 @@ pub const GROUP_ROSTER_MAX: usize = 10_000;
 pub const GROUP_ROSTER_BYTES_MAX: usize = 16 * 1_024 * 1_024;
 /// Maximum number of user conversations (read marker and flags) that are cached for one user while they are not in use.
 /// The limit grows by one for each user whose presence this user watches.
-pub const USER_CONVERSATIONS_CACHED_MAX: usize = 32;
+pub const USER_CONVERSATIONS_CACHED_MAX: usize = 16;
 /// Maximum number of user conversations that are cached for one user while another is being loaded (about 500 KiB). It
 /// is high, because some commands need two at once, and loading the second must not evict the first.
 pub const USER_CONVERSATIONS_WHILE_READING_MAX: usize = 4_096;
@@ -349,11 +349,14 @@ pub const FREE_MEMORY_DIVISOR: usize = 4;
 pub const WAITING_BYTES_MAX: usize = 64 * 1_024 * 1_024;
 /// Target size in bytes of a run block in tables whose rows are looked up by key. It is small, because a whole block is
 /// read and decrypted for one row.
-pub const POINT_BLOCK_BYTES: usize = 8 * 1_024;
+pub const POINT_BLOCK_BYTES: usize = 8 * 1_024 - BLOCK_MARGIN_BYTES;
+/// Bytes by which a block that is cached stays below a power of two. The allocator would round a block with its codec,
+/// encryption and checksum up by a quarter otherwise.
+const BLOCK_MARGIN_BYTES: usize = 32;
 /// Target size in bytes of a run block in tables whose rows are read in ranges (history, inbox, streams).
 pub const SCAN_BLOCK_BYTES: usize = 32 * 1_024;
 /// Target size in bytes of a block of a run's index. One such block points to hundreds of other blocks.
-pub const INDEX_BLOCK_BYTES: usize = 16 * 1_024;
+pub const INDEX_BLOCK_BYTES: usize = 16 * 1_024 - BLOCK_MARGIN_BYTES;
 /// Maximum size in bytes of a run block that is compressed. A larger block has a single row, and is stored
 /// uncompressed. Readers refuse compressed blocks that claim to be larger.
 pub const COMPRESSED_BLOCK_BYTES_MAX: usize = 256 * 1_024;
@@ -390,7 +393,7 @@ pub const MERGE_BATCH_BYTES: u64 = 16 * 1_024 * 1_024;
 /// Default size in bytes of the cache of decoded run blocks.
 pub const BLOCK_CACHE_BYTES: usize = 64 * 1_024 * 1_024;
 /// Bytes of loaded users and conversations that a worker keeps in memory. Above this, unchanged ones are evicted.
-pub const STATE_CACHE_BYTES: usize = 64 * 1_024 * 1_024;
+pub const STATE_CACHE_BYTES: usize = 24 * 1_024 * 1_024;
 /// Free bytes on the disk below which the server refuses writes. On a small disk the limit is 5 % of its size.
 pub const DISK_RESERVE_BYTES: u64 = 1_024 * 1_024 * 1_024;
 /// Size in bytes of the first read of each run file at a start. It covers the header and index of most files.

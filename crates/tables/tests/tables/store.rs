@@ -33,7 +33,7 @@ impl Blocks for Store {
 }
 
 impl Store {
-    fn block(&self, at: BlockRef) -> Result<Bytes, BlockError> {
+    pub(crate) fn block(&self, at: BlockRef) -> Result<Bytes, BlockError> {
         let blocks = self.runs.get(&at.run).ok_or(BlockError::Missing)?;
         let block = blocks.get(at.number as usize).ok_or(BlockError::Missing)?;
         // `offset` has to be correct, because an engine finds a block by it.

@@ -42,7 +42,7 @@ impl SharedCache {
 
     fn lookup(&self, run: RunName, block: u32) -> Option<Bytes> {
         // The cache can be used although a thread panicked in it, because no panic leaves a wrong block.
-        self.shard(run, block)?.lock().unwrap_or_else(PoisonError::into_inner).lookup(run, block)
+        self.shard(run, block)?.lock().unwrap_or_else(PoisonError::into_inner).lookup(run, block).cloned()
     }
 
     fn insert(&self, run: RunName, block: u32, kind: BlockKind, bytes: Bytes) {
@@ -59,6 +59,13 @@ impl Blocks for SharedCache {
 
     fn read_one(&self, at: BlockRef, _kind: BlockKind) -> Result<Bytes, BlockError> {
         self.lookup(at.run, at.number).ok_or(BlockError::Missing)
+    }
+
+    fn test_cached(&self, at: BlockRef, test: &dyn Fn(&[u8]) -> bool) -> bool {
+        self.shard(at.run, at.number).is_some_and(|shard| {
+            let mut shard = shard.lock().unwrap_or_else(PoisonError::into_inner);
+            shard.lookup(at.run, at.number).is_some_and(|block| test(block))
+        })
     }
 }
 
@@ -88,6 +95,10 @@ impl Blocks for EngineBlocks<'_> {
             Some(block) => Ok(block),
             None => self.keep(at, kind, self.runs.get(&[at]).pop().ok_or(BlockError::Missing)?),
         }
+    }
+
+    fn test_cached(&self, at: BlockRef, test: &dyn Fn(&[u8]) -> bool) -> bool {
+        self.cache.is_some_and(|cache| cache.test_cached(at, test))
     }
 }
 

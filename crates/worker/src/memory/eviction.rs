@@ -18,17 +18,18 @@ const STEPS_PER_EXCESS: usize = 4; // layout
 
 /// Evicts idle users and conversations while their memory exceeds `state_cache_bytes`. One call examines a limited
 /// number of them. That number grows with the excess, so that eviction keeps up with the loading of new users.
+///
+/// Users who are online do not count, because they cannot be evicted: many of them would leave no room for conversations.
 pub(crate) fn evict(vnodes: &mut Vnodes, cx: &mut Context) {
-    let excess = vnodes.state_bytes().saturating_sub(cx.config.limits.state_cache_bytes);
     let (users, conversations) = vnodes.evictable_bytes();
-    let excess = excess.min(users + conversations);
+    let excess = (users + conversations).saturating_sub(cx.config.limits.state_cache_bytes);
     if excess == 0 {
         return;
     }
     let steps = (excess / CONVERSATION_BYTES * STEPS_PER_EXCESS).clamp(STEPS.start, STEPS.end);
     for _ in 0..steps {
         let (users, conversations) = vnodes.evictable_bytes();
-        if users + conversations == 0 || vnodes.state_bytes() <= cx.config.limits.state_cache_bytes {
+        if users + conversations <= cx.config.limits.state_cache_bytes {
             return;
         }
         if users > conversations {

@@ -43,9 +43,10 @@ fn conversations_are_evicted_while_all_users_are_connected() {
         world.send(from, to, "x");
     }
     world.settle();
-    assert!(world.statistics(|statistics| statistics.evictions) >= 90);
+    assert!(world.statistics(|statistics| statistics.evictions) >= 50);
     let after = world.statistics(|statistics| statistics.state_bytes);
-    assert!(after < of_users + 5_000, "{after}");
+    assert!(after <= of_users + 20_000, "{after}");
+    assert!(after > of_users + 10_000, "users who are online leave the cache to conversations: {after}");
     // Users are evicted after their connections are closed.
     for user in &users {
         world.tell_user(user, Input::Detach { session: session(user), user: crate::world::user(user) });

@@ -1,0 +1,28 @@
+//! Loads from the block cache, without a call.
+
+use iris_types::Seq;
+use iris_worker::WorkerLimits;
+
+use crate::world::*;
+
+#[test]
+fn evicted_state_is_loaded_without_a_call_once_its_blocks_are_cached() {
+    let mut world = World::new(1, WorkerLimits { state_cache_bytes: 0, ..WorkerLimits::default() });
+    let worker = world.workers.remove(0).with_block_cache(world.cache.clone());
+    world.workers.push(worker);
+    world.send("alice", "bob", "one");
+    world.settle();
+    let counts = |world: &World| {
+        [world.statistics(|statistics| statistics.loads), world.statistics(|statistics| statistics.evictions)]
+    };
+    let [cold, _] = counts(&world);
+    // A read of the history changes no row, so the conversation can only come from runs.
+    assert_eq!(world.history("alice", "bob", 50).len(), 1);
+    let [loads, evictions] = counts(&world);
+    assert!(loads > cold);
+    (0..3).for_each(|_| world.pass(1));
+    assert!(counts(&world)[1] > evictions, "the conversation is evicted again");
+    assert_eq!(world.history("alice", "bob", 50).len(), 1);
+    assert_eq!(counts(&world)[0], loads + 1, "only the page itself is read by a call");
+    assert_eq!(world.send("alice", "bob", "two").seq, Seq(2));
+}
