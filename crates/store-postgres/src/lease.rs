@@ -53,7 +53,7 @@ pub enum Lease {
 pub struct Replication {
     pub primary: String,
     /// One line for each standby, with its name, PostgreSQL's `sync_state` for it, and its replication lag, like
-    /// `db-2 (quorum, 0 bytes behind)`.
+    /// `db-2 (quorum, 0 bytes behind)`. A line has only the name if the database role lacks `pg_monitor`.
     pub standbys: Vec<String>,
 }
 

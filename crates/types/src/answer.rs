@@ -103,9 +103,9 @@ pub struct Sent {
     pub conversation: ConversationId,
     pub seq: Seq,
     pub sent_at: Timestamp,
-    /// Offset at which the message was appended to the sender's own inbox. `None` if the request was a retry, or if
-    /// another worker holds that inbox. In these cases the sending device learns the offset when it gets the entry by
-    /// push or sync.
+    /// Offset at which the message was appended to the sender's own inbox. `None` if the request was a retry, if
+    /// another worker holds that inbox, or if the connection cannot be pushed this entry now. In these cases the sending
+    /// device learns the offset when it gets the entry by push or sync.
     pub offset: Option<Offset>,
     /// Durability that the message has reached: [`Durability::Quorum`] or [`Durability::Guaranteed`].
     pub durability: Durability,

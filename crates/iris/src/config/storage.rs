@@ -67,7 +67,8 @@ fn addresses<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<ServerAdd
 impl Storage {
     /// Returns the directory with the data.
     ///
-    /// # Errors The data are in PostgreSQL, or the section is missing. The message tells the operator what to do
+    /// # Errors
+    /// The data are in PostgreSQL, or the section is missing. The message tells the operator what to do
     /// instead.
     pub(crate) fn directory(&self) -> Result<&Path> {
         self.directory.as_deref().context(if self.is_absent() { OF_AN_EDGE } else { IN_A_DATABASE })

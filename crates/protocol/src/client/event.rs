@@ -23,7 +23,8 @@ pub enum ClientEvent {
         server_time: Timestamp,
     },
     /// The server has committed a message, or a change of a group, that this device has sent. If `sent` has an offset,
-    /// this event replaces the message's entry in the sender's inbox, and the device has to acknowledge that offset.
+    /// the device gets no separate inbox entry for the message: this event counts as the entry at that offset, and has
+    /// to be acknowledged like one.
     /// `Sent` and `Entries` events are reported in the order of their offsets.
     Sent {
         request: RequestId,

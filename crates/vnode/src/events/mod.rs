@@ -131,8 +131,8 @@ pub enum Event {
         user: UserId,
         sent: LastSent,
     },
-    /// The forward at `position` of the stream from `source` was applied without appending an inbox entry. The event
-    /// only advances the stream's watermark. For other forwards, the event of the inbox entry does that.
+    /// The forward at `position` of the stream from `source` was applied or dropped without appending an inbox entry.
+    /// The event only advances the stream's watermark. Events of inbox entries and of parked forwards do that themselves.
     ForwardApplied {
         source: VnodeId,
         position: Position,
