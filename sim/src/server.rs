@@ -190,7 +190,7 @@ impl World {
         let fixed = if cluster.is_some() { 0 } else { self.options.workers };
         let (wall, monotonic) = (self.wall(self.server.skew_ms), self.monotonic());
         let cache = SharedCache::new(40_000);
-        let worker = |index| Worker::new(self.worker_config(index), wall, monotonic);
+        let mut worker = |index| Worker::new(self.worker_config(index), wall, monotonic);
         let workers: Vec<_> = (0..fixed).map(|index| worker(index).with_block_cache(cache.clone())).collect();
         let count = workers.len();
         self.server.process = Some(Process {

@@ -6,7 +6,7 @@
 //!
 //! - In *replaced* tables new rows take the place of old ones. The oldest sequence has most of the live rows. It is
 //!   rewritten together with all newer sequences once these have half its size, so the table takes at most 1.5 times
-//!   the space of its live rows, or one block.
+//!   the space of its live rows. Tables that are smaller than one block may take more.
 //! - In *appended* tables a row is written once. When a time window is over, its sequences are merged into a few large
 //!   ones. The size of such a merge is limited, because its result needs disk space before the inputs are deleted.
 

@@ -93,6 +93,7 @@ pub struct WorkerLimits {
     pub log_tail_bytes_max: u64,
     /// Limit on the bytes of the users and conversations that are cached in memory. Above it, those that are idle and
     /// have no uncommitted changes are evicted.
+    /// Users who are online do not count.
     pub state_cache_bytes: usize,
     /// Greatest number of requests that may wait for users or conversations to be loaded. Further requests are refused
     /// with `busy`.

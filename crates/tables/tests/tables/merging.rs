@@ -134,7 +134,7 @@ fn large_appended_runs_are_merged_once_their_window_is_over() {
 
 #[test]
 fn replaced_runs_are_rewritten_once_the_newer_ones_weigh_half() {
-    let run = |level, age, bytes| (Table::Users, 0, level, age, bytes);
+    let run = |level, age, kilobytes: u64| (Table::Users, 0, level, age, kilobytes * 1_000);
     check_plan(&[run(0, 1, 9)], None);
     check_plan(&[run(9, 1, 100), run(0, 2, 20), run(0, 3, 29)], None);
     let plan = check_plan(&[run(9, 1, 100), run(0, 2, 20), run(0, 3, 30)], Some((&[1, 2, 3], 10))).unwrap();
@@ -146,8 +146,18 @@ fn replaced_runs_are_rewritten_once_the_newer_ones_weigh_half() {
 }
 
 #[test]
+fn replaced_runs_that_fill_no_block_are_merged_only_when_there_are_four() {
+    let run = |age| (Table::Users, 0, 0, age, 100);
+    check_plan(&[run(1), run(2), run(3)], None);
+    check_plan(&[run(1), run(2), run(3), run(4)], Some((&[1, 2, 3, 4], 1)));
+}
+
+#[test]
 fn parts_are_merged_as_one_run() {
-    let part = |name, age, part, bytes| RunMeta { part, ..meta(name, Table::Users, 0, 0, age, bytes) };
+    let part = |name, age, part, kilobytes: u64| RunMeta {
+        part,
+        ..meta(name, Table::Users, 0, 0, age, kilobytes * 1_000)
+    };
     let runs = [part(1, 7, 0, 100), part(2, 7, 1, 100), part(3, 8, 0, 99)];
     assert_eq!(plan_merges(&Manifest::default().change(&[], runs)), []);
     let runs = [part(1, 7, 0, 100), part(2, 7, 1, 100), part(3, 8, 0, 100)];
@@ -221,7 +231,7 @@ fn removed_row_is_forgotten_by_the_merge_into_the_oldest_run() {
     let (mut store, mut set) = (Store::default(), RunSet::default());
     // The row is large, and cannot be compressed.
     let mut random = Rng::with_seed(seed());
-    let large: Vec<u8> = std::iter::repeat_with(|| random.u8(..)).take(900).collect();
+    let large: Vec<u8> = std::iter::repeat_with(|| random.u8(..)).take(9_000).collect();
     let values = [("a", &large[..]), ("b", b"1"), ("a", b""), ("c", b"2"), ("d", b"3"), ("e", b"4")];
     for (key, value) in values {
         let mut mem = MemTable::new();

@@ -162,7 +162,7 @@ impl Context {
         match self.log.in_flight.as_ref().map(|chunk| chunk.doubt) {
             Some(InDoubt::Repeat(at) | InDoubt::Resolve(at)) => Some(at),
             Some(InDoubt::Asking) => None,
-            None => self.append_due(),
+            None => self.append_due().filter(|_| self.log.has_next()),
         }
     }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use iris_store::StoreError;
 use iris_tables::{MergePlan, Table, TableError, Window, plan_merges};
+use iris_types::limits::{MERGE_BATCH_BYTES, MERGE_RUNS_MAX};
 use iris_types::{Monotonic, VnodeId};
 
 use crate::context::{CallPurpose, Context};
@@ -35,8 +36,10 @@ pub(crate) struct MergeScheduler {
     blocked: BTreeSet<(VnodeId, Table, Window)>,
     /// Time at which the running or last call began.
     began: Monotonic,
-    /// End of the pause after the last call. No merge begins earlier.
+    /// End of the pause after the last call. No merge begins earlier, unless `is_behind`.
     pause_end: Monotonic,
+    /// `true` if so many runs waited for a merge at the last planning that merges are not paced.
+    is_behind: bool,
     retry_at: Option<Monotonic>,
     next_look: Monotonic,
 }
@@ -51,6 +54,7 @@ impl MergeScheduler {
             blocked: BTreeSet::new(),
             began: mono,
             pause_end: mono,
+            is_behind: false,
             retry_at: None,
             next_look: mono,
         }
@@ -116,7 +120,7 @@ impl Storage {
         if !self.merging.running.is_empty() || cx.read_only || cx.is_full {
             return;
         }
-        if cx.mono < self.merging.pause_end {
+        if cx.mono < self.merging.pause_end && !self.merging.is_behind {
             self.merging.next_look = self.merging.next_look.min(self.merging.pause_end);
             return;
         }
@@ -133,7 +137,11 @@ impl Storage {
                 plan_merges(hosted.runs.manifest()).into_iter().filter(is_possible).map(|plan| (vnode, plan)),
             );
         }
-        let postponed = postpone(&mut plans, cx.config.limits.pacing.merge_bytes);
+        // Paced merges can fall behind the flushes. Then small merges would keep large ones from ever having their turn.
+        self.merging.is_behind = plans.iter().any(|(_, plan)| plan.inputs.len() >= MERGE_RUNS_MAX / 2);
+        let paced_bytes = cx.config.limits.pacing.merge_bytes;
+        let postponed =
+            postpone(&mut plans, if self.merging.is_behind { MERGE_BATCH_BYTES } else { paced_bytes });
         self.merging.candidates.extend(postponed.iter().map(|(vnode, _)| vnode));
         let mut merges = Vec::with_capacity(plans.len());
         for (vnode, plan) in plans {
@@ -228,7 +236,6 @@ fn postpone(plans: &mut Vec<(VnodeId, MergePlan)>, bytes_max: u64) -> Vec<(Vnode
 #[cfg(test)]
 mod tests {
     use iris_types::RunName;
-    use iris_types::limits::MERGE_BATCH_BYTES;
 
     use super::*;
 

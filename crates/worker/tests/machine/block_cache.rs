@@ -12,17 +12,15 @@ fn evicted_state_is_loaded_without_a_call_once_its_blocks_are_cached() {
     world.workers.push(worker);
     world.send("alice", "bob", "one");
     world.settle();
-    let counts = |world: &World| {
-        [world.statistics(|statistics| statistics.loads), world.statistics(|statistics| statistics.evictions)]
-    };
-    let [cold, _] = counts(&world);
+    let loads = |world: &World| world.statistics(|statistics| statistics.loads);
+    let before = loads(&world);
     // A read of the history changes no row, so the conversation can only come from runs.
     assert_eq!(world.history("alice", "bob", 50).len(), 1);
-    let [loads, evictions] = counts(&world);
-    assert!(loads > cold);
-    (0..3).for_each(|_| world.pass(1));
-    assert!(counts(&world)[1] > evictions, "the conversation is evicted again");
+    let cold = loads(&world);
+    assert!(cold > before + 1, "the state is read by calls, and then the page");
+    world.pass(1);
+    assert_eq!(world.statistics(|statistics| statistics.state_bytes), 0, "the conversation is evicted again");
     assert_eq!(world.history("alice", "bob", 50).len(), 1);
-    assert_eq!(counts(&world)[0], loads + 1, "only the page itself is read by a call");
+    assert_eq!(loads(&world), cold + 1, "only the page itself is read by a call");
     assert_eq!(world.send("alice", "bob", "two").seq, Seq(2));
 }

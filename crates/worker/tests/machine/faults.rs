@@ -169,6 +169,7 @@ fn failed_deletion_of_unused_runs_is_repeated() {
         world.pass(60_000);
     }
     (0..60).for_each(|_| world.pass(10_000));
+    world.settle();
     let before = runs(&world);
     world.restart();
     world.settle();

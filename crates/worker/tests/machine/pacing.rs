@@ -12,7 +12,7 @@ fn flushes(world: &World) -> u64 {
 fn after_a_slow_flush() -> World {
     let pacing = Pacing { flush_bytes: 1, busy_chunk_bytes: usize::MAX, ..Pacing::DATABASE };
     let mut world = World::new(1, WorkerLimits { pacing, ..WorkerLimits::default() });
-    (0..40).for_each(|number| drop(world.send("alice", &format!("user-{number}"), "hello")));
+    (0..40).for_each(|number| _ = world.send("alice", &format!("user-{number}"), "hello"));
     world.hold = vec!["flush"];
     world.pass(world.limits.flush_interval_ms);
     assert_eq!(world.held.len(), 1);
