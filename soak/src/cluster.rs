@@ -86,12 +86,13 @@ fn status(iris: &Path, directory: &Path) -> Result<Value> {
     Ok(serde_json::from_slice(&output.stdout)?)
 }
 
-/// Returns [`status`] once all `cores` have joined. The vnodes are also settled while the first core is alone.
+/// Returns [`status`] once all `cores` serve vnodes. The vnodes are also settled while the first core is alone.
 fn status_with_all_cores(iris: &Path, directory: &Path, cores: u8) -> Result<Value> {
     let clock = Stopwatch::start();
     loop {
         let status = status(iris, directory)?;
-        if status["cores"].as_array().is_some_and(|joined| joined.len() == usize::from(cores)) {
+        let serves = |core: &&Value| core["vnodes"].as_u64().is_some_and(|vnodes| vnodes > 0);
+        if status["cores"].as_array().into_iter().flatten().filter(serves).count() >= usize::from(cores) {
             return Ok(status);
         }
         ensure!(clock.seconds() < JOIN_SECONDS_MAX, "not all {cores} cores have joined: {}", status["cores"]);

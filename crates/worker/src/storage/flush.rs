@@ -35,7 +35,7 @@ const LOOKS_PER_INTERVAL: u64 = 16;
 pub(crate) struct Flusher {
     next_look: Monotonic,
     retry_at: Option<Monotonic>,
-    /// End of the pause after the last flush. Only an urgent flush begins earlier.
+    /// End of the pause after the last flush. A flush begins earlier only if it cannot wait: see [`may_pause`].
     pause_end: Monotonic,
     running: Option<RunningFlush>,
 }
@@ -123,10 +123,16 @@ fn elide(
 }
 
 /// Returns `true` if flushes must not be paced, because a stop or a move of a vnode waits for them, or because the tail
-/// of the log is close to its limit.
+/// of the log has reached its limit.
 fn is_urgent(vnodes: &Vnodes, cx: &Context) -> bool {
     let tail_max = cx.config.limits.log_tail_bytes_max;
-    cx.is_draining() || !vnodes.leaving.is_empty() || log_tail_bytes(vnodes, cx) > tail_max - tail_max / 8
+    cx.is_draining() || !vnodes.leaving.is_empty() || log_tail_bytes(vnodes, cx) >= tail_max
+}
+
+/// Returns `true` if the pause after a flush is kept. It is left out once the tail of the log has three quarters of its
+/// limit, so that small flushes can catch up before they become urgent.
+fn may_pause(vnodes: &Vnodes, cx: &Context) -> bool {
+    !is_urgent(vnodes, cx) && log_tail_bytes(vnodes, cx) < cx.config.limits.log_tail_bytes_max / 4 * 3
 }
 
 impl Storage {
@@ -161,7 +167,7 @@ impl Storage {
             return;
         }
         let is_pressed = is_pressed || is_quiet;
-        if cx.mono < self.flush.pause_end && !is_pressed && !is_urgent(vnodes, cx) {
+        if cx.mono < self.flush.pause_end && !is_pressed && may_pause(vnodes, cx) {
             self.flush.next_look = self.flush.pause_end;
             return;
         }
