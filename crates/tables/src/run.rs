@@ -66,6 +66,7 @@ impl Run {
     /// Returns `true` if a filter in memory, in the root or in the cache, shows that the run has no row of the range.
     /// Reads nothing, so `false` may also mean that the filter is not in memory.
     pub(crate) fn is_excluded(&self, range: Range<'_>, blocks: &dyn Blocks) -> bool {
+        // Without the root or a prefix, no filter can be asked.
         let (Some(root), Some(prefix)) = (self.root.get(), range.prefix) else { return false };
         if !root.filter.is_empty() {
             return !root.may_contain(range.prefix);
