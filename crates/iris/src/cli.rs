@@ -296,7 +296,7 @@ pub(crate) struct ClusterStatus {
     /// Print JSON
     #[arg(long, conflicts_with = "vnodes")]
     pub(crate) json: bool,
-    /// First wait until each vnode is served by the core to which it belongs, but at most ten minutes
+    /// First wait until the database answers and each vnode is served by the core to which it belongs, but at most ten minutes
     #[arg(long)]
     pub(crate) until_settled: bool,
     #[command(flatten)]

@@ -78,7 +78,9 @@ pub(crate) enum PlanChange {
 type PlanEdit = Box<dyn Fn(&mut Plan) + Send>;
 
 pub(crate) fn status(arguments: &cli::ClusterStatus) -> Result<()> {
-    let is_done = |report: &Report| !arguments.until_settled || report.unsettled == 0 && !report.in_doubt;
+    let is_done = |report: &Report| {
+        !arguments.until_settled || report.unsettled == 0 && !report.in_doubt && report.primary.is_some()
+    };
     let report = wait(&arguments.server, is_done)?;
     let text = match arguments {
         cli::ClusterStatus { json: true, .. } => serde_json::to_string_pretty(&report)?,
