@@ -12,6 +12,7 @@ use iris_core::Core;
 use iris_store::Engine;
 use iris_store_postgres::Replication;
 use iris_types::VnodeId;
+use iris_types::limits::HEARTBEAT_MS;
 use iris_worker::{ClusterStatus, MemberState, MemberStatus, Plan, WorkerIndex, change_plan};
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +24,9 @@ const PAUSE: Duration = Duration::from_millis(100);
 /// Maximum number of reports that a command requests while it waits for vnodes to move. With `PAUSE` between them, the
 /// wait ends after about ten minutes.
 const LOOKS: u32 = 6_000;
+/// Number of reports in a row that have to be settled. They take two heartbeats, because a core learns of one that has just
+/// started only with its next heartbeat.
+const SETTLED_REPORTS: u128 = 2 * HEARTBEAT_MS as u128 / PAUSE.as_millis();
 
 /// The cluster as one core sees it. `iris admin status --json` prints it.
 #[derive(Debug, Serialize, Deserialize, PartialEq, Eq)]
@@ -78,8 +82,11 @@ pub(crate) enum PlanChange {
 type PlanEdit = Box<dyn Fn(&mut Plan) + Send>;
 
 pub(crate) fn status(arguments: &cli::ClusterStatus) -> Result<()> {
+    let mut settled_reports = 0;
     let is_done = |report: &Report| {
-        !arguments.until_settled || report.unsettled == 0 && !report.in_doubt && report.primary.is_some()
+        let is_settled = report.unsettled == 0 && !report.in_doubt && report.primary.is_some();
+        settled_reports = if is_settled { settled_reports + 1 } else { 0 };
+        !arguments.until_settled || settled_reports > SETTLED_REPORTS
     };
     let report = wait(&arguments.server, is_done)?;
     let text = match arguments {
@@ -115,7 +122,7 @@ pub(crate) fn drain(server: &ServerSelection, core: &str, undo: bool) -> Result<
 }
 
 /// Requests reports from a core until `is_done` accepts one, and returns that report. Fails after ten minutes.
-fn wait(server: &ServerSelection, is_done: impl Fn(&Report) -> bool) -> Result<Report> {
+fn wait(server: &ServerSelection, mut is_done: impl FnMut(&Report) -> bool) -> Result<Report> {
     let socket = server.socket()?;
     let mut report = Report::ask(&socket)?;
     for _ in 0..LOOKS {
