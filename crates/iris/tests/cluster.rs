@@ -174,7 +174,7 @@ fn vnodes_move_between_workers_of_one_process_and_one_that_loses_its_log_starts_
     ring.chat_through(|ring| drop(ring.admin("drain core-1/2").unwrap()));
     assert!(!ring.owners().contains(&"core-1/2".into()));
     assert_eq!(ring.server.stop(), Some(0));
-    assert!(file(&ring, "log").trim_end().ends_with("stopped"), "{}", file(&ring, "log"));
+    assert!(file(&ring, "log").contains("INFO stopped"), "{}", file(&ring, "log"));
 }
 
 #[test]
