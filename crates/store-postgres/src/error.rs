@@ -24,7 +24,7 @@ pub enum OpenError {
 /// Reason for which an SQL statement has failed, or has returned no usable result.
 #[derive(Clone, Debug, thiserror::Error)]
 pub(crate) enum Failure {
-    /// The server refused the statement, which changed nothing.
+    /// The server refused the statement or login, which changed nothing.
     #[error("{what}")]
     Refused { code: SqlState, what: String },
     /// The outcome is unknown, because the answer timed out, the connection broke, or the server sent a warning. The

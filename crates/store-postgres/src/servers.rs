@@ -148,7 +148,10 @@ impl Servers {
         let session = Session::open(handle, self.login(address, tls.is_some()), tls, &self.patience);
         let state = session.and_then(|session| Ok((ServerState::read(&session)?, session)));
         let (state, session) = state.map_err(|failure| {
-            self.note_silence(server);
+            // A server that refuses a login, for example because it has too many clients, still serves the open connections.
+            if !matches!(failure, Failure::Refused { .. }) {
+                self.note_silence(server);
+            }
             Unusable::No(failure.to_string())
         })?;
         if !state.takes_writes {

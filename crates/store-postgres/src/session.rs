@@ -86,7 +86,13 @@ impl Session {
             patience.timed_out();
             return Err(Failure::InDoubt(NO_ANSWER.to_owned()));
         };
-        let (client, driver) = connected?;
+        // The refusal of a login ends the connection, but leaves no statement in doubt.
+        let (client, driver) = connected.map_err(|error| match error.as_db_error() {
+            Some(answer) => {
+                Failure::Refused { code: answer.code().clone(), what: answer.message().to_owned() }
+            }
+            None => error.into(),
+        })?;
         let connection = runtime.spawn(driver);
         let session = Self { client, connection, warning, patience: Arc::clone(patience) };
         // A warning that came with the login, for example about the version of a collation, causes no doubt.

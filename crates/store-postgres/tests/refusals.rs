@@ -53,6 +53,18 @@ fn role_without_rights_is_told_to_ask_the_owner() {
 }
 
 #[test]
+fn open_connections_stay_in_use_when_a_login_is_refused_for_too_many_connections() {
+    let server = PostgresServer::start("");
+    server.query("CREATE ROLE iris LOGIN; GRANT CREATE ON DATABASE postgres TO iris");
+    let engine = open(Config { user: "iris".to_owned(), ..config(&[&server]) });
+    assert_eq!(engine.engine().runs.list(), Ok(vec![]));
+    server.query("ALTER ROLE iris CONNECTION LIMIT 0");
+    let refusal = engine.hold_lease(Lease::Shared).unwrap_err().to_string();
+    assert!(refusal.contains("too many connections"), "{refusal}");
+    assert_eq!(engine.engine().runs.list(), Ok(vec![]));
+}
+
+#[test]
 fn servers_that_start_together_on_an_empty_database_are_not_refused() {
     let server = PostgresServer::start("");
     // The lock is held until both have found no tables, and wait for it in order to create them.
