@@ -71,6 +71,8 @@ impl PostgresEngine {
     /// Finds out if the append of `chunk` at position `at` has taken effect, by reading the end of the log. If the
     /// database has lost chunks of the log that it had acknowledged, first calls `restore_logs`, which seals the log.
     pub(crate) fn outcome(&self, log: LogId, at: Position, chunk: ChunkId) -> Result<Resolved, StoreError> {
+        // This is read first, because another worker's `restore_logs` may seal and forget the log after its end was read.
+        let acknowledged = self.kept().acknowledged(log);
         let found = self.0.writers.with(|session| head(session, HEAD, log))?;
         let found = found.ok_or(StoreError::NoSuchLog(log))?;
         if found.end == (LogEnd { last: at, chunk: Some(chunk) }) {
@@ -81,7 +83,7 @@ impl PostgresEngine {
             self.kept().forget(log);
             return Ok(Resolved::Sealed(found.end));
         }
-        if found.end.last < self.kept().acknowledged(log) {
+        if found.end.last < acknowledged {
             self.restore_logs()?;
             // The log is sealed now.
             return self.outcome(log, at, chunk);
