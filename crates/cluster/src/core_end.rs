@@ -36,7 +36,8 @@ pub struct CoreEnd {
     /// Acknowledgements, detaches and registrations for which the core had no room. They are offered to the core again,
     /// because the edge does not repeat them.
     kept: Vec<Routed>,
-    /// Time at which the messages in `kept` are offered to the core again. `None` if no retry is planned.
+    /// Time at which the messages in `kept`, and the detaches of refused logins, are offered to the core. `None` if there
+    /// are none.
     retry_at: Option<Monotonic>,
     to_edge: VecDeque<ToEdge>,
 }
@@ -186,7 +187,7 @@ impl CoreEnd {
         while self.connection.may_send()
             && let Some(message) = self.to_edge.pop_front()
         {
-            self.note_login(&message);
+            self.note_login(&message, now);
             let writer = &mut self.writer;
             self.connection.send(|out| writer.put(out, &message));
         }
@@ -234,15 +235,19 @@ impl CoreEnd {
     }
 
     /// Updates a session if `message` is the answer to its login. A refused session is removed, because the edge sends
-    /// no detach for it.
-    fn note_login(&mut self, message: &ToEdge) {
+    /// no detach for it. It is also detached, because the worker may have it all the same: the refusal may belong to a second
+    /// login, or to a request to which the edge has given the id of a login.
+    fn note_login(&mut self, message: &ToEdge, now: Monotonic) {
         if let ToEdge::Answer { session, id: LOGIN, answer } = message
             && let Some(Session { is_accepted, .. }) = self.sessions.get_mut(session)
         {
             match answer {
                 Answer::Attached(_) => *is_accepted = true,
                 // A later refusal with this id is about an acknowledgement.
-                Answer::Refused { .. } if !*is_accepted => drop(self.sessions.remove(session)),
+                Answer::Refused { .. } if !*is_accepted => {
+                    self.received.extend(self.sessions.remove(session).map(|ended| ended.detach(*session)));
+                    self.retry_at = Some(now);
+                }
                 _ => {}
             }
         }
@@ -316,18 +321,35 @@ mod tests {
 
     /// Sends messages to a core that takes two sessions. Returns those that reach its workers, and its answers.
     fn exchange(messages: Vec<ToCore>) -> (Vec<ToCore>, Vec<ToEdge>) {
+        let (mut core, mut taken) = (core_with(messages), Vec::new());
+        core.take_messages(&mut taken);
+        (taken.into_iter().map(|routed| routed.message).collect(), core.to_edge.into())
+    }
+
+    /// Returns a core that takes two sessions, and has received these messages.
+    fn core_with(messages: Vec<ToCore>) -> CoreEnd {
         let core = CoreEnd::new([2; 16], 1, VnodeCount::new(1).unwrap(), Timestamp(1), NOW);
         let mut core = CoreEnd { sessions_max: 2, ..core };
         let mut edge = EdgeEnd::new([1; 16], 1, Timestamp(1), NOW);
-        let (mut down, mut up, mut taken) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut down, mut up) = (Vec::new(), Vec::new());
         core.transmit(&mut down, NOW);
         core.note_serving([(VnodeId(0), Epoch(1))].into());
         edge.receive(&down, NOW, &mut Vec::new()).unwrap();
         let mut messages = messages.into_iter().map(|message| Routed { epoch: Epoch(1), message });
         edge.transmit(&mut up, NOW, || messages.next());
         core.receive(&up, NOW).unwrap();
+        core
+    }
+
+    #[test]
+    fn registered_session_is_detached_when_a_login_with_its_id_is_refused() {
+        let (mut core, mut taken) = (core_with(vec![register(1, "a"), attach(1, "a")]), Vec::new());
         core.take_messages(&mut taken);
-        (taken.into_iter().map(|routed| routed.message).collect(), core.to_edge.into())
+        core.refuse(taken.split_off(1), NOW);
+        core.transmit(&mut Vec::new(), NOW);
+        assert_eq!(core.deadline(), NOW);
+        core.take_messages(&mut taken);
+        assert!(matches!(taken[..], [_, Routed { message: ToCore::Detach { .. }, .. }]), "{taken:?}");
     }
 
     #[test]
