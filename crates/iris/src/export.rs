@@ -14,6 +14,8 @@ use iris_console::print_line;
 use iris_store::NewRun;
 use iris_store::keys::MasterKey;
 use iris_types::RunName;
+use rustix::fs::{CWD, RenameFlags, renameat_with};
+use rustix::io::Errno;
 
 use self::contents::{Contents, StoppedServer};
 use self::file::{Export, Writer};
@@ -62,9 +64,18 @@ fn write(
         ensure!((read.vnode, read.blocks) == (run.vnode, run.blocks), differs());
     }
     let rename =
-        || fs::rename(partial, &to).and_then(|()| File::open(to.parent().unwrap_or(&to))?.sync_all());
+        || rename_to_new(partial, &to).and_then(|()| File::open(to.parent().unwrap_or(&to))?.sync_all());
     rename().with_context(|| format!("cannot write {}", to.display()))?;
     Ok(missing.len())
+}
+
+/// Renames a file, and fails if a file with the name `to` exists.
+fn rename_to_new(from: &Path, to: &Path) -> std::io::Result<()> {
+    match renameat_with(CWD, from, CWD, to, RenameFlags::NOREPLACE) {
+        // Some file systems, such as NFS, do not know the flag. A link replaces nothing either.
+        Err(Errno::INVAL) => fs::hard_link(from, to).and_then(|()| fs::remove_file(from)),
+        renamed => Ok(renamed?),
+    }
 }
 
 #[cfg(test)]
@@ -126,9 +137,26 @@ mod tests {
             fs::write(folder.path().join("again.partial"), &bytes[..length]).unwrap();
             written.push(write(&later, &read_run, &master(), &path).unwrap());
             assert_eq!(Export::open(&path, &master()).unwrap().contents, later);
+            fs::remove_file(&path).unwrap();
         }
         written.dedup();
         assert_eq!(written, [2, 1]);
+    }
+
+    #[test]
+    fn file_that_appears_during_an_export_is_not_replaced() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("taken");
+        let read_run = |name| fs::write(&path, "notes").map(|()| read_run(name))?;
+        assert!(write(&contents(1, &[1]), &read_run, &master(), &path).is_err());
+        assert_eq!(fs::read(&path).unwrap(), b"notes");
+    }
+
+    #[test]
+    fn missing_file_is_an_error_and_a_directory_is_no_export() {
+        let folder = tempfile::tempdir().unwrap();
+        assert!(file::is_export(&folder.path().join("missing")).is_err());
+        assert!(!file::is_export(folder.path()).unwrap());
     }
 
     #[test]
@@ -139,9 +167,9 @@ mod tests {
             [(2, master(), &bytes[..]), (1, MasterKey::new([8; 32]), &bytes[..]), (1, master(), b"notes")]
         {
             fs::write(&partial, found).unwrap();
-            assert!(
-                write(&contents(cluster, &[1]), &read_run, &master, &folder.path().join("other")).is_err()
-            );
+            let error = write(&contents(cluster, &[1]), &read_run, &master, &folder.path().join("other"))
+                .unwrap_err();
+            assert!(!format!("{error:#}").contains("--master-key-file"), "{error:#}");
             assert_eq!(fs::read(&partial).unwrap(), found);
         }
     }

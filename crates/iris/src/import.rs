@@ -28,7 +28,7 @@ const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CAS
 /// started with `iris dev`. `master_key_file` opens an export, instead of the master key of `to`.
 pub(crate) fn run(from: &Path, master_key_file: Option<&Path>, to: &ServerSelection) -> Result<()> {
     let to = to.configuration()?;
-    let copied = if is_export(from) {
+    let copied = if is_export(from)? {
         let master_key_file = master_key_file.map(Path::to_owned).or(to.storage.master_key_file.clone());
         let master = master_key(&config::Storage { master_key_file, ..to.storage.clone() })?;
         let export = Export::open(from, &master)?;

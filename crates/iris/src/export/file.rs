@@ -77,17 +77,23 @@ pub(super) struct Writer {
     end: u64,
 }
 
-/// Returns `true` if `path` is a file that begins like an export of any version.
-pub(crate) fn is_export(path: &Path) -> bool {
+/// Returns `true` if `path` is a file that begins like an export of any version, and an error if it cannot be read.
+pub(crate) fn is_export(path: &Path) -> Result<bool> {
     let mut start = [0; MAGIC.len() - 1];
-    File::open(path).and_then(|mut file| file.read_exact(&mut start)).is_ok() && MAGIC.starts_with(&start)
+    match File::open(path).and_then(|mut file| file.read_exact(&mut start)) {
+        Ok(()) => Ok(MAGIC.starts_with(&start)),
+        Err(_) if path.is_dir() => Ok(false),
+        Err(error) if error.kind() == ErrorKind::UnexpectedEof => Ok(false),
+        Err(error) => Err(error).with_context(|| format!("cannot read {}", path.display())),
+    }
 }
 
 impl Export {
     /// Reads the whole file, and keeps everything but the runs in memory.
     pub(crate) fn open(path: &Path, master: &MasterKey) -> Result<Self> {
         let file = File::open(path).with_context(|| format!("cannot read {}", path.display()))?;
-        let (records, mut at) = (Records::open(path, file, master)?, RECORDS_AT);
+        let advice = "an import needs the master key of the exported server in --master-key-file";
+        let (records, mut at) = (Records::open(path, file, master, advice)?, RECORDS_AT);
         let Some(Record::Origin(origin)) = records.read(&mut at)? else { bail!(records.damage(at)) };
         let runs = records.find_runs(&mut at)?;
         let mut contents = Contents { origin, runs: BTreeSet::new(), registers: BTreeMap::new() };
@@ -129,7 +135,8 @@ impl Writer {
         }
         let other =
             || format!("{shown} is not from an export of this server: remove it, or give another --to");
-        let records = Records::open(path, file, master).with_context(other)?;
+        let records = Records::open(path, file, master, "it has another master key, or is damaged")
+            .with_context(other)?;
         let mut writer = Self { records, runs: BTreeMap::new(), end: RECORDS_AT };
         match writer.records.read(&mut writer.end)? {
             None => writer.add(&Record::Origin(origin))?,
@@ -179,15 +186,15 @@ fn record_name(at: u64) -> String {
 }
 
 impl Records {
-    fn open(path: &Path, file: File, master: &MasterKey) -> Result<Self> {
+    /// Reads the file's key. `advice` is a part of the error if `master` does not open that key.
+    fn open(path: &Path, file: File, master: &MasterKey, advice: &str) -> Result<Self> {
         let (mut start, shown) = ([0; RECORDS_AT as usize], path.display());
         file.read_exact_at(&mut start, 0).with_context(|| format!("cannot read {shown}"))?;
         let wrapped = start
             .strip_prefix(MAGIC)
             .with_context(|| format!("{shown} is no export of this version of Iris"))?;
-        let key = DataKey::unwrap(wrapped, master).with_context(|| {
-            format!("cannot open {shown}: an import needs the master key of the exported server in --master-key-file")
-        })?;
+        let key =
+            DataKey::unwrap(wrapped, master).with_context(|| format!("cannot open {shown}: {advice}"))?;
         Ok(Self { path: path.to_owned(), file, key })
     }
 
