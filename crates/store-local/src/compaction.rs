@@ -1,7 +1,7 @@
 //! Compaction: the needed runs of several run files are copied into a new one, and the old files are removed.
 //!
-//! Two kinds of files waste space. A *sparse* file consists mostly of dropped runs. A *small* file has fewer bytes of
-//! needed runs than the minimum of parity, which every file costs.
+//! Two kinds of files waste space. A *sparse* file consists mostly of dropped runs. In a *small* file, the minimum of
+//! parity, which every file costs, is more than a quarter of the needed runs.
 
 use iris_store::StoreError;
 use iris_types::limits::{COMPACT_BYTES, SMALL_RUN_FILES_MAX};
@@ -11,11 +11,18 @@ use crate::parity::PAGE_BYTES;
 use crate::run_file::{HEADER_BYTES, IndexedRun, StoredRun};
 use crate::runs::{RunFile, RunTable};
 
+/// Multiple of the minimum of parity below which the needed runs of a file make it a small one. Packed files grow to this
+/// size, so that parity adds at most a quarter to them.
+const SMALL_FILE_FACTOR: u64 = 4; // layout
+
 /// The numbers of the run files that a compaction replaces, and the contents of their needed runs.
 #[derive(Default)]
 struct Selection {
     files: Vec<u64>,
     runs: Vec<StoredRun>,
+    bytes: u64,
+    /// Numbers of those `files` in which a damaged page was restored from parity.
+    damaged: Vec<u64>,
 }
 
 impl Shared {
@@ -31,16 +38,16 @@ impl Shared {
         if selection.files.is_empty() { Ok(()) } else { self.replace(next_file, &selection) }
     }
 
-    /// Packs all small files into one if there are more than `SMALL_RUN_FILES_MAX`. `next_file` is the locked
-    /// `runs_writer`.
+    /// Packs small files into one, up to `COMPACT_BYTES`, if there are more than `SMALL_RUN_FILES_MAX`. `next_file` is
+    /// the locked `runs_writer`.
     pub(crate) fn pack_small_files(&self, next_file: &mut u64) -> Result<(), StoreError> {
-        let is_small = |file: &RunFile| file.live_bytes < self.parity_bytes_min();
+        let is_small = |file: &RunFile| file.live_bytes < SMALL_FILE_FACTOR * self.parity_bytes_min();
         if self.runs_ref().files.values().filter(|file| is_small(file)).count() <= SMALL_RUN_FILES_MAX {
             return Ok(());
         }
         let selection = self.select(&is_small);
         // Files with lost pages are not selected. If they counted, every new file would be packed at once.
-        if selection.files.len() <= SMALL_RUN_FILES_MAX {
+        if selection.files.len() <= SMALL_RUN_FILES_MAX && selection.bytes < COMPACT_BYTES {
             Ok(())
         } else {
             self.replace(next_file, &selection)
@@ -55,30 +62,38 @@ impl Shared {
     /// Skips a file if one of these runs cannot be read, so that later reads of the run still report the damage.
     fn select(&self, is_wasteful: &dyn Fn(&RunFile) -> bool) -> Selection {
         let table = self.runs_ref();
-        let (mut selection, mut bytes) = (Selection::default(), 0);
+        let mut selection = Selection::default();
         for (number, file) in table.files.iter().filter(|(_, file)| is_wasteful(file)) {
-            if let Some(runs) = self.read_live_runs(&table, *number, file) {
-                bytes += file.live_bytes;
+            if let Some((runs, is_damaged)) = self.read_live_runs(&table, *number, file) {
+                selection.bytes += file.live_bytes;
+                selection.damaged.extend(is_damaged.then_some(*number));
                 selection.files.push(*number);
                 selection.runs.extend(runs);
             }
-            if bytes >= COMPACT_BYTES {
+            if selection.bytes >= COMPACT_BYTES {
                 break;
             }
         }
         selection
     }
 
-    /// Reads the needed runs of run file `number`, with the checksums of their blocks. Returns `None` if a part of them
-    /// cannot be read.
-    fn read_live_runs(&self, table: &RunTable, number: u64, file: &RunFile) -> Option<Vec<StoredRun>> {
+    /// Reads the needed runs of run file `number`, with the checksums of their blocks. Also returns `true` if a page
+    /// had to be restored from parity. Returns `None` if a part of the runs cannot be read.
+    fn read_live_runs(
+        &self,
+        table: &RunTable,
+        number: u64,
+        file: &RunFile,
+    ) -> Option<(Vec<StoredRun>, bool)> {
         let pages = table.pages(&*self.disk, number).ok()?;
         let read = |name| {
             let IndexedRun { vnode, name, blocks, offset, bytes } = table.runs.get(name)?.indexed;
             let contents = pages.read(offset, usize::try_from(bytes).ok()?)?;
             Some(StoredRun { vnode, name, blocks, pieces: vec![contents.into()] })
         };
-        file.names.iter().filter(|name| table.lives_in(**name, number)).map(read).collect()
+        let live = file.names.iter().filter(|name| table.lives_in(**name, number));
+        let runs = live.map(read).collect::<Option<_>>()?;
+        Some((runs, pages.has_computed_page()))
     }
 
     /// Durably writes the selected runs to a new run file, and then removes the selected files.
@@ -87,6 +102,7 @@ impl Shared {
         // New reads use the new file from here on. Reads that are under way have the old file open.
         self.runs_mut().insert(*next_file, index);
         *next_file += 1;
+        self.damaged_files.add_replaced(&selection.damaged);
         self.remove_files(&selection.files)
     }
 }

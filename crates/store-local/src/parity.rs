@@ -164,6 +164,7 @@ pub(crate) struct Pages {
     /// if the file ends before its checksums.
     checksums: Vec<Option<Vec<u8>>>,
     has_read_error: AtomicBool,
+    has_computed_page: AtomicBool,
 }
 
 /// Result of reading a page of a run file: the page is intact, was restored from parity, or is lost because parity
@@ -181,7 +182,13 @@ impl Pages {
         // allocated for their checksums.
         let has_checksums = file.length().is_ok_and(|length| length > layout.contents_bytes());
         let checksums = if has_checksums { layout.contents..layout.protected } else { 0..0 };
-        let mut pages = Self { file, layout, checksums: Vec::new(), has_read_error: AtomicBool::new(false) };
+        let mut pages = Self {
+            file,
+            layout,
+            checksums: Vec::new(),
+            has_read_error: AtomicBool::new(false),
+            has_computed_page: AtomicBool::new(false),
+        };
         pages.checksums = checksums.map(|number| pages.page(number).into_bytes()).collect();
         pages
     }
@@ -201,7 +208,14 @@ impl Pages {
             return Page::Intact(page);
         }
         let computed = self.compute(number, &|other| self.read_page(other));
-        computed.filter(is_intact).map_or(Page::Lost, Page::Computed)
+        let Some(page) = computed.filter(is_intact) else { return Page::Lost };
+        self.has_computed_page.store(true, Ordering::Relaxed);
+        Page::Computed(page)
+    }
+
+    /// Returns `true` if any page that was read through this value had to be restored from parity.
+    pub(crate) fn has_computed_page(&self) -> bool {
+        self.has_computed_page.load(Ordering::Relaxed)
     }
 
     /// Returns a value derived from the run file's checksums. Backups put it into the name of the file's copy, to tell

@@ -35,6 +35,8 @@ struct Damaged {
     /// Numbers of those files in `lossy` for which the disk reported a read error. Such an error may be temporary, so
     /// their repair is tried again after each pass of the scrub.
     unread: BTreeSet<u64>,
+    /// Damaged run files whose runs a compaction has copied without loss, and which the scrub has yet to report.
+    replaced: Vec<u64>,
 }
 
 impl DamagedFiles {
@@ -49,6 +51,16 @@ impl DamagedFiles {
     /// Takes the next run file off the list of files to repair and returns its number, or `None` if the list is empty.
     pub(crate) fn take(&self) -> Option<u64> {
         lock(&self.known).to_repair.pop_first()
+    }
+
+    /// Records that a compaction has copied the runs of these damaged run files without loss.
+    pub(crate) fn add_replaced(&self, numbers: &[u64]) {
+        lock(&self.known).replaced.extend(numbers);
+    }
+
+    /// Returns the numbers that `add_replaced` has recorded since the last call.
+    pub(crate) fn take_replaced(&self) -> Vec<u64> {
+        std::mem::take(&mut lock(&self.known).replaced)
     }
 
     /// Records that run file `number` has pages that parity cannot restore. `is_unread` means that the disk reported a

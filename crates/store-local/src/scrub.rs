@@ -32,7 +32,8 @@ pub(crate) struct ScrubCounters {
     files_repaired: AtomicU64,
 }
 
-/// Report of a damaged run file, with the outcome of its repair. The damage was found by a scrub or by a normal read.
+/// Report of a damaged run file, with the outcome of its repair. The damage was found by a scrub, a compaction or a
+/// normal read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Damage {
     /// The file was damaged and is completely repaired.
@@ -46,7 +47,7 @@ pub enum Damage {
 pub struct Turn {
     /// Time at which the caller has to call [`Scrub::turn`] again.
     pub next: Monotonic,
-    /// Run files that this call has repaired, or has newly found to be beyond repair.
+    /// Run files that were repaired since the last call, or newly found to be beyond repair.
     pub found: Vec<Damage>,
 }
 
@@ -88,7 +89,8 @@ impl Scrub {
     /// pages. Each call does little work, so that a stopping server need not wait long. Returns the time for the next
     /// call, and the outcome of the repair.
     pub fn turn(&mut self, now: Monotonic) -> Turn {
-        let mut found = Vec::new();
+        let replaced = self.engine.shared.damaged_files.take_replaced();
+        let mut found: Vec<Damage> = replaced.into_iter().map(|number| self.count_repaired(number)).collect();
         if now >= self.next_repair {
             let is_done = self.repair(&mut found);
             let wait = if is_done { limits::REPAIR_INTERVAL_MS } else { limits::REPAIR_RETRY_MS };
@@ -111,14 +113,17 @@ impl Scrub {
         };
         let is_new = repair.note(number, &shared.damaged_files);
         match repair {
-            Repair::Done => {
-                shared.scrub_statistics.files_repaired.fetch_add(1, Ordering::Relaxed);
-                found.push(Damage::Repaired { file: run_file::name(number) });
-            }
+            Repair::Done => found.push(self.count_repaired(number)),
             Repair::Lossy(finding) if is_new => found.push(Damage::Lost(finding)),
             Repair::Lossy(_) | Repair::Gone => {}
         }
         true
+    }
+
+    /// Counts run file `number` as repaired, and returns the report about it.
+    fn count_repaired(&self, number: u64) -> Damage {
+        self.engine.shared.scrub_statistics.files_repaired.fetch_add(1, Ordering::Relaxed);
+        Damage::Repaired { file: run_file::name(number) }
     }
 
     /// Reads and verifies the next `SCRUB_TURN_BYTES` of the run files, and schedules the repair of damaged files.

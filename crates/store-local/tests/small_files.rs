@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_store::{Engine, NewRun};
-use iris_store_local::{Config, DiskError, LocalEngine, SimDisk};
+use iris_store_local::{Config, Damage, DiskError, LocalEngine, Scrub, SimDisk};
 use iris_types::limits::SMALL_RUN_FILES_MAX;
-use iris_types::{RunName, VnodeId};
+use iris_types::{Monotonic, RunName, VnodeId};
 
 const MIB: u64 = 1 << 20;
 const PAGE_BYTES: u64 = 4_096;
@@ -17,8 +17,12 @@ const PAGE_BYTES: u64 = 4_096;
 const PACKED_AT: u8 = SMALL_RUN_FILES_MAX as u8;
 
 fn open(disk: &SimDisk) -> Engine {
+    open_local(disk).engine()
+}
+
+fn open_local(disk: &SimDisk) -> LocalEngine {
     let config = Config { has_minimum_parity: true, ..Config::small([0x51; 16]) };
-    LocalEngine::open(Arc::new(disk.clone()), config).unwrap().engine()
+    LocalEngine::open(Arc::new(disk.clone()), config).unwrap()
 }
 
 fn run(number: u8, bytes: usize) -> NewRun {
@@ -49,13 +53,13 @@ fn before_packing() -> SimDisk {
 
 #[test]
 fn many_small_flushes_take_a_bounded_number_of_files_and_bytes() {
-    const RUN_BYTES: usize = 60_000;
+    const RUN_BYTES: usize = 150_000;
     let disk = SimDisk::new(1);
     let engine = open(&disk);
     for number in 0..50 {
         engine.runs.put(&[run(number, RUN_BYTES)]).unwrap();
         let (files, live) = (run_files(&disk), (u64::from(number) + 1) * RUN_BYTES as u64);
-        let files_max = SMALL_RUN_FILES_MAX as u64 + live / MIB;
+        let files_max = SMALL_RUN_FILES_MAX as u64 + live / (4 * MIB);
         assert!(files.len() as u64 <= files_max, "{files:?}");
         let bytes: u64 = files.iter().map(|(_, bytes)| bytes).sum();
         assert!(bytes <= live + files_max * (MIB + 4 * PAGE_BYTES), "{files:?}");
@@ -127,4 +131,28 @@ fn file_with_a_lost_page_is_kept_and_the_others_are_packed() {
     (PACKED_AT..PACKED_AT + 2).for_each(|number| engine.runs.put(&[run(number, 100)]).unwrap());
     assert!(matches!(&run_files(&disk)[..], [(first, _), _] if *first == lossy));
     assert!(!has_runs(&engine, 0..1, 100) && has_runs(&engine, 1..PACKED_AT + 2, 100));
+}
+
+#[test]
+fn small_files_that_exceed_one_compaction_are_packed_in_part() {
+    const RUN_BYTES: usize = 3 << 20;
+    let disk = SimDisk::new(1);
+    let engine = open(&disk);
+    (0..=PACKED_AT).for_each(|number| engine.runs.put(&[run(number, RUN_BYTES)]).unwrap());
+    assert_eq!(run_files(&disk).len(), 3, "six of the eight files reach COMPACT_BYTES");
+    assert!(has_runs(&engine, 0..PACKED_AT + 1, RUN_BYTES));
+}
+
+#[test]
+fn damage_that_the_packing_repairs_is_reported_once() {
+    let disk = before_packing();
+    let local = open_local(&disk);
+    let (file, _) = run_files(&disk).remove(0);
+    assert!(disk.flip(&file, 100, 1));
+    local.engine().runs.put(&[run(PACKED_AT, 100)]).unwrap();
+    assert_eq!(run_files(&disk).len(), 1);
+    let mut scrub = Scrub::new(local.clone(), 0);
+    assert_eq!(scrub.turn(Monotonic::ZERO).found, [Damage::Repaired { file }]);
+    assert_eq!(scrub.turn(Monotonic::ZERO).found, []);
+    assert_eq!(local.scrub_statistics().files_repaired, 1);
 }
