@@ -53,8 +53,8 @@ impl Progress {
 
 /// Runs one worker on its thread, and restarts it after a defect.
 pub(crate) struct Driver {
-    /// Index of the worker among the workers of this process. In a cluster it is always 0, because a process has one
-    /// worker, and it may differ from the worker's index as a member.
+    /// Index of the worker among the workers of its `Core`. In a cluster it is always 0, because each member has a
+    /// `Core` of its own, and it may differ from the worker's index as a member.
     index: WorkerIndex,
     worker: Worker,
     /// Sender of packets to the other members of the cluster. `None` if the worker is not a member of one.

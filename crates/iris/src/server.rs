@@ -388,13 +388,11 @@ fn start_core(
     let log_tail_bytes_max = if members.is_empty() { u64::MAX } else { MEMBER_LOG_TAIL_BYTES_MAX };
     let count = members.len().max(1);
     let report = report_together(count, move |event| {
-        if let CoreEvent::Restarted { worker, reason, restarted } = &event {
-            return log_restart(*worker, reason, *restarted);
-        }
         // The channel cannot be full, because the core sends at most two events and each worker one.
         let _ = reports.try_send(event);
     });
-    let start = |member| {
+    let start = |member: Option<iris_core::Member>| {
+        let (name, report) = (member.as_ref().map(|member| member.config.name.clone()), Arc::clone(&report));
         anyhow::Ok(Core::start(CoreConfig {
             vnodes: cell.vnodes,
             workers: worker.workers,
@@ -420,7 +418,12 @@ fn start_core(
             clock: clock_of_the_core(),
             edges: edges.to_vec(),
             member,
-            report: Arc::clone(&report),
+            report: Arc::new(move |event| match event {
+                CoreEvent::Restarted { worker, reason, restarted } => {
+                    log_restart(name.as_deref(), worker, &reason, restarted)
+                }
+                event => report(event),
+            }),
         })?)
     };
     let mut members = members.into_iter();
@@ -432,14 +435,15 @@ fn start_core(
 }
 
 /// Logs the restart of a worker: as an error if a defect caused it, otherwise as a warning that the core has lost its
-/// vnodes and rejoins the cluster.
-fn log_restart(worker: u16, reason: &StopReason, restarted: iris_worker::Restarted) {
+/// vnodes and rejoins the cluster. `member` is the worker's name in its cluster, if it is in one.
+fn log_restart(member: Option<&str>, worker: u16, reason: &StopReason, restarted: iris_worker::Restarted) {
     if !matches!(reason, StopReason::Defect(_)) {
-        return tracing::warn!(%reason, "this core has lost its vnodes, and joins the cluster again");
+        return tracing::warn!(member, %reason, "this core has lost its vnodes, and joins the cluster again");
     }
-    tracing::error!(worker, %reason, "a worker stopped and begins anew; its clients reconnect by themselves");
+    tracing::error!(member, worker, %reason, "a worker stopped and begins anew; its clients reconnect by themselves");
     if restarted.refuses_request {
         tracing::error!(
+            member,
             worker,
             "the request that stopped it is refused with data_corrupt: see `iris admin isolated`"
         );

@@ -14,9 +14,9 @@ use super::Config;
 /// Rule for the name of a node, for error messages.
 pub(crate) const NODE_NAME_RULE: &str = "up to 63 small letters, digits and hyphens, like core-1";
 
-/// Number of connections to the database with which a member writes at the same time: for its log, two for flushes, for
-/// heartbeats, merges and isolations. With more workers than the pool has room for, heartbeats would wait behind flushes.
-const CONNECTIONS_PER_WORKER: usize = 6; // layout
+/// Number of connections to the database that the pool of writers needs for each member: six for its log, flushes,
+/// heartbeats, merges and isolations, and two to spare. In a pool that is used up, heartbeats would wait behind flushes.
+const CONNECTIONS_PER_WORKER: usize = 8; // layout
 
 /// The parts of a server that one process runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
