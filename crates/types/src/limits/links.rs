@@ -1,7 +1,9 @@
 //! Limits between edges and cores, in one process or over a network.
 
 /// Maximum number of requests in the queue from an event loop to a worker. Further ones are refused with `busy`.
-pub const LINK_ITEMS_MAX: usize = 131_072;
+/// Under overload, acknowledgements wait in it as well as messages, so it has room for about as many small requests as
+/// [`LINK_BYTES_MAX`] has for ordinary messages.
+pub const LINK_ITEMS_MAX: usize = 262_144;
 /// Maximum total size in bytes of the requests in the queue from an event loop to a worker.
 pub const LINK_BYTES_MAX: usize = 64 * 1_024 * 1_024;
 /// Milliseconds for which requests wait for a worker that is overloaded or starting. Afterwards they are refused.
