@@ -234,6 +234,12 @@ impl ClientCore {
                         let retry = self.retry(code.into(), now);
                         self.outbox.queued_refused(number, retry, &mut self.outputs);
                     }
+                    Some((number, _)) if code == ErrorCode::IdTooOld => {
+                        match self.outbox.queued_refused_age(number, &mut self.outputs) {
+                            Some(send) => self.queries.look_up(send),
+                            None => self.fail(number, code.into()),
+                        }
+                    }
                     Some((number, _)) => self.fail(number, code.into()),
                     // The message is settled, or is being repeated and will get another result.
                     None => {}

@@ -38,6 +38,8 @@ pub(crate) struct Outbox {
     timers: BTreeSet<(Monotonic, Target)>,
     /// Messages in the state [`State::Committed`], with the time at which each is repeated.
     repeats: BTreeSet<(Monotonic, MessageNumber)>,
+    /// Messages in the state [`State::Committed`] whose time has come. Those in `queue` are sent first.
+    due_repeats: BTreeSet<MessageNumber>,
     /// Messages in the state [`State::Queued`], by their ids.
     queued: BTreeSet<(MessageId, MessageNumber)>,
     /// Number of messages that count against the send window: those in flight, and those whose id is being stored.
@@ -182,10 +184,10 @@ impl Outbox {
         }
     }
 
-    /// Removes the oldest message from the queue of those ready to be sent. Returns its number, `None` if there is
-    /// none.
-    pub(crate) fn pop(&mut self) -> Option<MessageNumber> {
-        self.queue.pop_first()
+    /// Removes the oldest message from the queue of those ready to be sent, or else a repetition that fits the send
+    /// window. Returns its number, `None` if there is none.
+    pub(crate) fn pop(&mut self, window: usize) -> Option<MessageNumber> {
+        self.queue.pop_first().or_else(|| self.pop_repeat(window))
     }
 
     /// Tries to send message `number`. Returns its request, or the reason why it has to wait. `new_message_id` is
@@ -304,7 +306,8 @@ impl Outbox {
     /// Processes a refusal because the id is too old for the server to recognise duplicates. Closes the lane. Returns
     /// the message for which the history has to be searched.
     pub(crate) fn refused_age(&mut self, number: MessageNumber) -> Option<InDoubt> {
-        let pending = self.sends.get(&number).filter(|pending| pending.state == State::InFlight)?;
+        let is_refusable = |pending: &&Pending| matches!(pending.state, State::InFlight | State::Queued);
+        let pending = self.sends.get(&number).filter(is_refusable)?;
         let id = pending.unsent.id?;
         let (with, body) = (pending.unsent.to.clone(), pending.unsent.body.clone());
         self.set_state(number, State::LookedUp);
@@ -369,6 +372,7 @@ impl Outbox {
         self.in_window -= usize::from(state.uses_window());
         self.body_bytes -= unsent.body.bytes().len();
         self.queue.remove(&number);
+        self.due_repeats.remove(&number);
         self.forget_id(unsent.id, number);
         if let (State::Queued, Some(id)) = (state, unsent.id) {
             self.queued.remove(&(id, number));

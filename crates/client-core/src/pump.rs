@@ -69,7 +69,7 @@ impl ClientCore {
     fn pump_sends(&mut self, now: Now) {
         let Some(connection) = self.link.ready() else { return }; // The messages wait for the next login.
         while self.outbox.in_window() < self.window
-            && let Some(number) = self.outbox.pop()
+            && let Some(number) = self.outbox.pop(self.window)
         {
             let id = || new_message_id(&self.clock, &mut self.random, now);
             if let MessageAttempt::Transmit(message) = self.outbox.attempt(number, id, &mut self.outputs) {

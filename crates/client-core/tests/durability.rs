@@ -9,14 +9,15 @@ use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
 use iris_protocol::hello::ServerHello;
 use iris_protocol::queued::{QueuedRefused, QueuedSent};
+use iris_protocol::read_history::{HistoryBatch, HistoryEnd};
 use iris_protocol::read_inbox::{Gap, OwnSent, PageEnd};
 use iris_protocol::refusal::Refused;
 use iris_protocol::{Capabilities, ClientFrame, ServerFrame, ServerLimits, frame};
-use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
+use iris_types::limits::{CLIENT_WINDOW, REQUEST_RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
 use iris_types::request::{Answer, Attached, Request, RequestId, SendMessage, Sent};
 use iris_types::{
-    Body, BodyKind, ConversationId, DeviceId, Durability, ErrorCode, Fingerprint, MessageId, Monotonic,
-    Offset, Seq, Timestamp, UserId,
+    Body, BodyKind, ConversationId, DeviceId, Durability, ErrorCode, Fingerprint, HistoryEntry, MessageId,
+    Monotonic, Offset, Seq, Timestamp, UserId,
 };
 
 const START: Timestamp = Timestamp(1_767_225_600_000);
@@ -30,6 +31,8 @@ struct Device {
     /// Messages that the device has sent and that the test has not taken yet.
     sends: Vec<(RequestId, SendMessage)>,
     sync: RequestId,
+    /// Last request for a page of a history.
+    history: Option<RequestId>,
     connect_at: Monotonic,
 }
 
@@ -69,7 +72,8 @@ impl Device {
         );
         let now = Now { wall: START, monotonic: Monotonic(0) };
         let (events, sends, sync) = (Vec::new(), Vec::new(), RequestId(0));
-        let mut device = Self { core, database, now, events, sends, sync, connect_at: Monotonic(0) };
+        let mut device =
+            Self { core, database, now, events, sends, sync, history: None, connect_at: Monotonic(0) };
         device.run();
         device.core.connected(Bytes::from_static(b"token"), now);
         device.hear(&ServerFrame::Hello(ServerHello { version: 2, capabilities: Capabilities(0) }));
@@ -107,6 +111,7 @@ impl Device {
             match ClientFrame::decode(envelope.opcode, envelope.payload).unwrap() {
                 ClientFrame::Request(id, Request::SendMessage(send)) => self.sends.push((id, send)),
                 ClientFrame::Request(id, Request::ReadInbox { .. }) => self.sync = id,
+                ClientFrame::Request(id, Request::ReadHistory(_)) => self.history = Some(id),
                 ClientFrame::SendBatch(items) => {
                     self.sends.extend(items.into_iter().map(|(id, send)| (id, send.unwrap())))
                 }
@@ -216,6 +221,52 @@ fn guaranteed_message_is_repeated_alone_until_all_copies_have_it() {
     assert_eq!((retries.len(), &retries[0].1), (1, &send));
     device.commit(&retries[0], 1, Durability::Guaranteed);
     assert_eq!(device.outcomes()[1], outcome(1, Durability::Guaranteed));
+}
+
+#[test]
+fn repetitions_of_guaranteed_messages_leave_half_of_the_window_to_other_messages() {
+    let mut device = Device::live();
+    let window = CLIENT_WINDOW.min(usize::from(ServerLimits::default().requests_in_flight_max));
+    for _ in 0..window + 10 {
+        let (request, _) = device.send(Durability::Guaranteed);
+        device.refuse(request, ErrorCode::NotReplicated);
+    }
+    let mut repeated = device.retries();
+    assert_eq!(repeated.len(), window / 2);
+    let later = device.send(Durability::Quorum);
+    device.commit(&later, 1_000, Durability::Quorum);
+    while let Some(send) = repeated.pop() {
+        device.commit(&send, 1, Durability::Guaranteed);
+        repeated.append(&mut device.sends);
+    }
+    assert_eq!(device.core.unsettled(), 0);
+}
+
+#[test]
+fn queued_message_whose_id_is_too_old_is_looked_for_in_the_history() {
+    for is_committed in [true, false] {
+        let mut device = Device::live();
+        let SendMessage { id, body, .. } = device.queue();
+        device.hear(&ServerFrame::Entry(queued_refused(1, id, ErrorCode::IdTooOld)));
+        assert_eq!((device.outcomes(), device.retried_ids()), (vec![], vec![]));
+        assert_eq!(Device::start(device.database.clone()).retried_ids(), [id]);
+        let entry = HistoryEntry { seq: Seq(4), id, from: user("alice"), sent_at: START, body };
+        let request = device.history.unwrap();
+        if is_committed {
+            device.hear(&ServerFrame::HistoryBatch(HistoryBatch { request, entries: vec![entry] }));
+        }
+        device.hear(&ServerFrame::HistoryEnd(HistoryEnd {
+            request,
+            conversation: conversation(),
+            more: false,
+        }));
+        let resent = device.retried_ids();
+        if is_committed {
+            assert_eq!((device.outcomes(), resent), (vec![outcome(4, Durability::Quorum)], vec![]));
+        } else {
+            assert!(matches!(resent[..], [new_id] if new_id != id), "{resent:?}");
+        }
+    }
 }
 
 #[test]

@@ -69,8 +69,7 @@ impl Payload for GroupSummary {
 
 /// Reads the policy of a group. Bits that only a newer server knows are ignored.
 fn read_policy(reader: &mut Reader<'_>) -> Result<Policy, DecodeError> {
-    let known = Policy::NAMES.iter().fold(Policy::default(), |known, (policy, _)| known.with(*policy));
-    Policy::from_bits(reader.u8()? & known.bits()).ok_or(DecodeError::Value)
+    Ok(Policy::from_known_bits(reader.u8()?))
 }
 
 /// Reads the role of a user in a group. Returns `None` for a user who is invited and has not joined.

@@ -61,6 +61,10 @@ impl PostgresEngine {
             Ok(Ok(match names[..] {
                 [] if is_single => Copies::Complete,
                 [] => Copies::Incomplete("synchronous_standby_names names no standby".to_owned()),
+                // A standby that has failed is not listed anywhere, so only its name shows that it is missing.
+                _ if names.iter().any(|name| name == "*") => {
+                    Copies::Incomplete("synchronous_standby_names has to name each standby".to_owned())
+                }
                 _ => wait_for(session, &names, value(row, 1)?)?,
             }))
         })?
@@ -98,9 +102,9 @@ fn wait_for(session: &Session, names: &[String], target: i64) -> Result<Copies, 
 }
 
 /// Returns a named standby that has not flushed up to `target`, or `None` if all have. As in PostgreSQL, names are
-/// compared without regard to case, and `*` names every standby that is connected.
+/// compared without regard to case.
 fn lack(names: &[String], standbys: &[Standby], target: i64) -> Option<Lack> {
-    let matches = |name: &str, standby: &Standby| name == "*" || name.eq_ignore_ascii_case(&standby.name);
+    let matches = |name: &str, standby: &Standby| name.eq_ignore_ascii_case(&standby.name);
     if let Some(name) = names.iter().find(|name| !standbys.iter().any(|standby| matches(name, standby))) {
         return Some(Lack::NotConnected(name.clone()));
     }
@@ -157,7 +161,6 @@ mod tests {
         assert_eq!(lack_of("a, b", 7), None);
         assert_eq!(lack_of("a, b", 8), Some(Lack::Behind("b".to_owned())));
         assert_eq!(lack_of("b, c", 8), Some(Lack::NotConnected("c".to_owned())));
-        assert_eq!(lack_of("*", 7), Some(Lack::Behind("new".to_owned())));
-        assert_eq!(lack(&standby_names("*"), &[], 0), Some(Lack::NotConnected("*".to_owned())));
+        assert_eq!(lack_of("a, new", 7), Some(Lack::Behind("new".to_owned())));
     }
 }

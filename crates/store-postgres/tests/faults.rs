@@ -107,9 +107,21 @@ fn copies_are_complete_only_when_every_named_standby_has_the_chunk() {
     assert!(becomes_complete(1), "{:?}", copies(1));
     second.freeze();
     append_all(&engine, 2..=2);
-    assert!(lacks(2, "standby1 has not caught up"), "{:?}", copies(2));
+    // The three workers that a core may have wait at the same time, each on a connection of its own.
+    std::thread::scope(|scope| {
+        for _ in 0..3 {
+            scope.spawn(|| assert!(lacks(2, "standby1 has not caught up"), "{:?}", copies(2)));
+        }
+    });
+    let watchers =
+        "SELECT count(*) FROM pg_stat_activity WHERE usename = 'plain' AND query LIKE '%(flush_lsn - %'";
+    assert_eq!(primary.query(watchers), "3");
     second.resume();
     assert!(becomes_complete(2), "{:?}", copies(2));
+    primary.configure("synchronous_standby_names = 'ANY 1 (*)'");
+    primary.reload();
+    primary.wait_until("SHOW synchronous_standby_names", "ANY 1 (*)");
+    assert!(lacks(2, "has to name each standby"), "{:?}", copies(2));
 }
 
 #[test]

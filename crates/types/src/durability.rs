@@ -1,6 +1,6 @@
 //! Durability that a sender asks for, and that the answer names.
 
-/// Number of copies that must have a message before its sender gets an answer. Greater values are more durable.
+/// Says which copies must have a message before its sender gets an answer. Greater values are more durable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Durability {
     /// No copy: the server answers [`crate::request::Answer::Accepted`] before the commit, so a failure can lose the

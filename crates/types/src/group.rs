@@ -81,7 +81,13 @@ impl Policy {
     /// Returns the policy with these bits. `None` if a bit without a meaning is set.
     #[must_use]
     pub const fn from_bits(bits: u8) -> Option<Self> {
-        if bits < 128 { Some(Self(bits)) } else { None }
+        if Self::from_known_bits(bits).0 == bits { Some(Self(bits)) } else { None }
+    }
+
+    /// Returns the policy with these bits, without those that only a later version knows.
+    #[must_use]
+    pub const fn from_known_bits(bits: u8) -> Self {
+        Self(bits & 127)
     }
 
     #[must_use]
@@ -194,7 +200,7 @@ impl Change {
         Body::of_change(Bytes::from(bytes))
     }
 
-    /// Reads a change from the body of a message.
+    /// Reads a change from the body of a message. Unknown bits of a policy are ignored.
     ///
     /// # Errors
     /// [`InvalidChange`] for other kinds of bodies, and for changes of later versions.
@@ -216,7 +222,7 @@ impl Change {
             (7, rest) => Self::Renamed(title(rest)?),
             (8, rest) => Self::Described(GroupDescription::from_bytes(rest).map_err(|_| InvalidChange)?),
             (9, [role, rest @ ..]) => Self::Role(Role::from_number(*role).ok_or(InvalidChange)?, user(rest)?),
-            (10, [bits]) => Self::Policy(Policy::from_bits(*bits).ok_or(InvalidChange)?),
+            (10, [bits]) => Self::Policy(Policy::from_known_bits(*bits)),
             _ => return Err(InvalidChange),
         })
     }
@@ -301,13 +307,19 @@ mod tests {
         for change in changes {
             assert_eq!(Change::from_body(&change.to_body()), Ok(change));
         }
-        for bad in [&[0][..], &[1], &[2, b' '], &[4, 1], &[9, 4, b'b'], &[10, 128], &[11]] {
+        for bad in [&[0][..], &[1], &[2, b' '], &[4, 1], &[9, 4, b'b'], &[10], &[11]] {
             let body = Body::of_change(Bytes::copy_from_slice(bad));
             assert_eq!(Change::from_body(&body), Err(InvalidChange), "{bad:?}");
         }
         let text = Body::new(BodyKind::TEXT, Bytes::from_static(b"\x04"))?;
         assert_eq!(Change::from_body(&text), Err(InvalidChange));
         Ok(())
+    }
+
+    #[test]
+    fn unknown_bit_in_a_change_of_the_policy_is_ignored() {
+        let body = Body::of_change(Bytes::from_static(&[10, 128 | 32]));
+        assert_eq!(Change::from_body(&body), Ok(Change::Policy(Policy::OPEN_HISTORY)));
     }
 
     #[test]

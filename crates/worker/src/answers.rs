@@ -1,4 +1,5 @@
 //! Sends answers and refusals of requests. Each is sent only after all state on which it is based is committed.
+//! The exception is Accepted, which does not wait for the commit of its message.
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, ConnectionId, Request, RequestId};

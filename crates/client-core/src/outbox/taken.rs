@@ -3,7 +3,8 @@
 
 use iris_types::{Durability, MessageId, Monotonic, Target};
 
-use super::{Outbox, State};
+use super::lane::LaneState;
+use super::{InDoubt, Outbox, State};
 use crate::backoff::RetryDelay;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{ClientEvent, MessageNumber, Outcome, StoreOperation, UnsentMessage};
@@ -37,14 +38,27 @@ impl Outbox {
         self.repeats.insert((retry.at(u32::MAX), number));
     }
 
-    /// Puts the guaranteed messages whose time to be repeated has come into the queue for sending.
+    /// Puts the guaranteed messages whose time to be repeated has come into the queue of repetitions.
     pub(crate) fn repeat_committed(&mut self, now: Monotonic) {
         while self.repeats.first().is_some_and(|(at, _)| *at <= now)
             && let Some((_, number)) = self.repeats.pop_first()
         {
-            self.set_state(number, State::Waiting);
-            self.queue.insert(number);
+            self.due_repeats.insert(number);
         }
+    }
+
+    /// Removes the oldest due repetition whose lane is open, and returns its number. Returns `None` if half of `window` is
+    /// in use: the answer to a repetition may take seconds, and other messages must not wait for it.
+    pub(super) fn pop_repeat(&mut self, window: usize) -> Option<MessageNumber> {
+        if self.in_window >= (window / 2).max(1) {
+            return None;
+        }
+        let lane = |number| self.lanes.get(&self.sends.get(number)?.unsent.to);
+        let is_open = |number| lane(number).is_some_and(|lane| lane.state == LaneState::Open);
+        let number = *self.due_repeats.iter().find(|&number| is_open(number))?;
+        self.due_repeats.remove(&number);
+        self.set_state(number, State::Waiting);
+        Some(number)
     }
 
     /// Processes the answer Queued. The application is told once the device has stored the new state.
@@ -86,6 +100,20 @@ impl Outbox {
         }
     }
 
+    /// Processes the refusal `id_too_old` of a queued message. Closes its lane. Returns the message for which the history
+    /// has to be searched.
+    pub(crate) fn queued_refused_age(
+        &mut self,
+        number: MessageNumber,
+        outputs: &mut TurnOutputs,
+    ) -> Option<InDoubt> {
+        let send = self.refused_age(number)?;
+        self.queued.remove(&(send.id, number));
+        // No further entry will come. So after a restart, the client has to send the message again.
+        self.store_state(number, State::LookedUp, outputs);
+        Some(send)
+    }
+
     /// Sends all queued messages again with their ids, because the entries with their results may be lost.
     pub(crate) fn repeat_queued(&mut self, outputs: &mut TurnOutputs) {
         for (_, number) in std::mem::take(&mut self.queued) {
@@ -94,7 +122,7 @@ impl Outbox {
         }
     }
 
-    /// Changes the state of a message, and stores on the device if it is queued now.
+    /// Changes the state of a message, and stores on the device whether it is queued now.
     fn store_state(&mut self, number: MessageNumber, state: State, outputs: &mut TurnOutputs) {
         self.set_state(number, state);
         if let Some(pending) = self.sends.get_mut(&number) {

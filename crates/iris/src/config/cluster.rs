@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use anyhow::{Result, bail};
 use iris_peer::{NodeNames, NodeRole};
 use iris_store_postgres::Lease;
-use iris_types::limits::{CORES_MAX, DATABASE_WRITERS_MAX, MEMBER_WEIGHT_MAX};
+use iris_types::limits::{CORES_MAX, DATABASE_COPY_WATCHERS_MAX, DATABASE_WRITERS_MAX, MEMBER_WEIGHT_MAX};
 use serde::Deserialize;
 
 use super::Config;
@@ -113,7 +113,7 @@ impl Config {
     /// # Errors
     /// A section or key is missing that the role needs.
     pub(crate) fn with_role(mut self, role: Role) -> Result<Self> {
-        let workers_max = DATABASE_WRITERS_MAX / CONNECTIONS_PER_WORKER;
+        let workers_max = DATABASE_COPY_WATCHERS_MAX.min(DATABASE_WRITERS_MAX / CONNECTIONS_PER_WORKER);
         match &self.cluster {
             None if role == Role::All => {}
             None => {

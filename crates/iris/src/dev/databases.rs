@@ -56,7 +56,7 @@ pub(super) fn start(directory: &Path) -> Result<Vec<Process>> {
             .arg(home.join("data"))
             .arg("-k")
             .arg(home)
-            // Nine cores may have 41 connections each.
+            // Nine cores may have 43 connections each.
             .args(["-c", "max_connections=400", "-c"])
             .arg(format!("cluster_name={name}"));
         let mut server = Process::start(name.to_owned(), command, home.join("log"))?;

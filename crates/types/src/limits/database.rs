@@ -17,9 +17,9 @@ pub const DATABASE_BATCH_BYTES: usize = 4 * 1_024 * 1_024;
 /// Bytes of each log's newest chunks that stay in memory, to be written again if a fail-over of PostgreSQL loses the
 /// last commits. A standby that is about to take over lacks at most the commits of a few hundred milliseconds.
 pub const DATABASE_KEPT_BYTES_MAX: usize = 8 * 1_024 * 1_024;
-/// Connections to PostgreSQL with which one server waits for all standbys. They are apart from the others, so that a slow
-/// standby delays nothing else.
-pub const DATABASE_COPY_WATCHERS_MAX: usize = 1;
+/// Connections to PostgreSQL with which one server waits for all standbys: one for each worker that a core may have. They
+/// are apart from the others, so that a slow standby delays nothing else.
+pub const DATABASE_COPY_WATCHERS_MAX: usize = 3;
 /// Size in bytes from which a chunk that is appended to a database shows that the worker is busy: about eight messages.
 pub const DATABASE_BUSY_CHUNK_BYTES: usize = 4 * 1_024;
 /// Least time in milliseconds between two appends of a busy worker to a database. A commit costs the three servers
