@@ -3,7 +3,6 @@
 
 use iris_types::{Durability, MessageId, Monotonic, Target};
 
-use super::lane::LaneState;
 use super::{InDoubt, Outbox, State};
 use crate::backoff::RetryDelay;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
@@ -47,16 +46,15 @@ impl Outbox {
         }
     }
 
-    /// Removes the oldest due repetition whose lane is open, and returns its number. Returns `None` if half of `window` is
+    /// Removes the oldest due repetition, and returns its number. Returns `None` if half of `window` is
     /// in use: the answer to a repetition may take seconds, and other messages must not wait for it.
     pub(super) fn pop_repeat(&mut self, window: usize) -> Option<MessageNumber> {
         if self.in_window >= (window / 2).max(1) {
             return None;
         }
-        let lane = |number| self.lanes.get(&self.sends.get(number)?.unsent.to);
-        let is_open = |number| lane(number).is_some_and(|lane| lane.state == LaneState::Open);
-        let number = *self.due_repeats.iter().find(|&number| is_open(number))?;
-        self.due_repeats.remove(&number);
+        // If its lane is closed, the message waits there with the others. It is then sent before the later ones, which may
+        // be refused until it has an answer.
+        let number = self.due_repeats.pop_first()?;
         self.set_state(number, State::Waiting);
         Some(number)
     }
