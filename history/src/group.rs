@@ -34,6 +34,9 @@ pub(crate) struct Group {
     pub(crate) readable: BTreeMap<User, Vec<Span>>,
     /// `seq` of the last message that was applied.
     pub(crate) last: u64,
+    /// Greatest `seq` that the simulator saw the server commit. It can be one that no device has seen: the last invited
+    /// user of a group without members declines, and the device is revoked before it gets the answer.
+    pub(crate) last_durable: u64,
     /// Changes of the group that were not allowed, each with the index of its record and a description.
     pub(crate) problems: Vec<(usize, String)>,
     policy: u8,
@@ -110,7 +113,8 @@ impl Group {
 
     /// Returns `true` if all recorded messages of the group were applied.
     pub(crate) fn is_complete(&self) -> bool {
-        self.last > 0 && self.messages.last_key_value().is_none_or(|(last, _)| *last == self.last)
+        self.last >= self.last_durable.max(1)
+            && self.messages.last_key_value().is_none_or(|(last, _)| *last == self.last)
     }
 
     /// Returns the `seq` of the group's last message that must be in a user's inbox, or 0 if there is none.

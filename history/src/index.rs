@@ -5,7 +5,9 @@ use std::fmt;
 
 use crate::attempts::{Attempt, attempts};
 use crate::group::{Group, KnownMessage};
-use crate::record::{Conversation, Device, Fact, HistoryFact, Message, MessageTarget, Seen, SendFact, User};
+use crate::record::{
+    Conversation, Device, Fact, HistoryFact, Message, MessageTarget, Observation, Seen, SendFact, User,
+};
 use crate::recording::Recording;
 
 /// A recording with tables for quick access.
@@ -212,6 +214,10 @@ impl<'h> Index<'h> {
                 Fact::InitialMember { message, user } => {
                     let group = founded.get(&message).and_then(|group| self.groups.get_mut(group));
                     group.into_iter().for_each(|group| group.creation.founders.push(user));
+                }
+                Fact::Observed(Observation::Durable { conversation, seq, .. }) => {
+                    let group = self.groups.get_mut(&conversation);
+                    group.into_iter().for_each(|group| group.last_durable = group.last_durable.max(seq));
                 }
                 _ => {}
             }
