@@ -65,7 +65,11 @@ fn describe(loss: &Loss) -> String {
     );
     add(&mut text, "users whose devices read their conversations again", &loss.gaps);
     add(&mut text, "direct conversations in which blocks may be undone", direct);
-    add(&mut text, "groups whose members should check who is missing, roles and settings", &loss.groups);
+    add(
+        &mut text,
+        "groups whose members should check who is missing or was removed, roles and settings",
+        &loss.groups,
+    );
     add(
         &mut text,
         "conversations without known members: a direct one is listed again after its next message, a group has ended",

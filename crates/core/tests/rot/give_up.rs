@@ -170,7 +170,9 @@ impl Before {
             assert!(inbox(&mut server, to).messages.contains(&id), "{case}: {from} to {to}");
         }
         assert!(to_group(&mut server, "bob").is_ok_and(|seq| seq > Seq(3)), "{case}");
-        assert_eq!(to_group(&mut server, "dave"), Err(ErrorCode::NotMember), "{case}");
+        // If the roster and the message of his removal are both lost, nothing shows it. The operator is told to check.
+        let may_be_forgotten = loss.messages > 0 && loss.groups.contains(&group());
+        assert!(to_group(&mut server, "dave") == Err(ErrorCode::NotMember) || may_be_forgotten, "{case}");
         server.settle();
         assert_eq!(server.stopped(), None, "{case}");
         server.stop();
