@@ -107,9 +107,7 @@ pub use iris_client_core::{
     Query, QueryError, QueryNumber, RosterQuery, SendError, SettledMessage,
 };
 pub use iris_protocol::Versions;
-pub use iris_types::request::{
-    BlockUser, HistoryFrom, MarkRead, RenameDevice, Request, RevokeDevice, SetFlags,
-};
+pub use iris_types::request::{self, HistoryFrom, Request};
 pub use iris_types::{
     Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary,
     ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, Durability, ErrorCode, Flags, GroupChange,
