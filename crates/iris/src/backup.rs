@@ -6,6 +6,7 @@ mod directory;
 mod restore;
 mod revocations;
 mod since;
+mod upgrade;
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -58,6 +59,25 @@ impl Source {
     /// The error says what the operator can do. The next backup continues the work of a failed one. If the store has
     /// lost data, the backup is made all the same, but an error is returned and no older backup is removed.
     pub(crate) fn back_up(&self, to: &Path, keep: Option<u32>) -> Result<String> {
+        let (backups, Written { name, copied, lost }) = self.write_next(to)?;
+        if !lost.is_empty() {
+            bail!(
+                "the backup {name} in {} lacks what the server has lost:{}\n  older ones may have it, so none was \
+                 removed: {REPAIR}",
+                to.display(),
+                listed(&lost)
+            );
+        }
+        let removed = keep.map_or(Ok(0), |keep| backups.prune(keep, &self.key))?;
+        if let Some(oldest) = backups.names(true)?.first().and_then(|name| directory::time_of(name)) {
+            Since::of(to).prune(oldest)?;
+        }
+        let removed = if removed > 0 { format!(", {removed} older ones removed") } else { String::new() };
+        Ok(format!("backup {name} in {}: {copied}{removed}", to.display()))
+    }
+
+    /// Adds a backup to the directory `to`, even if the store has lost data. Returns the directory, still locked.
+    fn write_next(&self, to: &Path) -> Result<(BackupDirectory, Written)> {
         let backups = BackupDirectory::make(to)?;
         let known = backups.known(&self.key)?;
         backups.remove_unfinished()?;
@@ -73,21 +93,7 @@ impl Source {
             // An unfinished backup may have filled the disk. If its removal fails, the next backup removes it.
             let _ = backups.remove_unfinished();
         }
-        let Written { name, copied, lost } = done?;
-        if !lost.is_empty() {
-            bail!(
-                "the backup {name} in {} lacks what the server has lost:{}\n  older ones may have it, so none was \
-                 removed: {REPAIR}",
-                to.display(),
-                listed(&lost)
-            );
-        }
-        let removed = keep.map_or(Ok(0), |keep| backups.prune(keep, &self.key))?;
-        if let Some(oldest) = backups.names(true)?.first().and_then(|name| directory::time_of(name)) {
-            Since::of(to).prune(oldest)?;
-        }
-        let removed = if removed > 0 { format!(", {removed} older ones removed") } else { String::new() };
-        Ok(format!("backup {name} in {}: {copied}{removed}", to.display()))
+        Ok((backups, done?))
     }
 
     fn write(&self, backups: &BackupDirectory, name: &str, known: &BTreeSet<BackupFile>) -> Result<Written> {

@@ -102,7 +102,7 @@ async fn serve(
     let node = ClusterNode::open(config, &credentials, (clock_of_the_core(), Arc::clone(&on_failure)))?;
     let inboxes = edge::inboxes(config)?;
     let queues = || inboxes.iter().map(|inbox| Arc::clone(inbox) as Arc<dyn EdgeLink>).collect();
-    let storage = config.role.has_core().then(|| Storage::open(&config.storage)).transpose()?;
+    let storage = config.role.has_core().then(|| Storage::open_to_serve(&config.storage)).transpose()?;
     // A restore writes files only, and an import has repeated its revocations before it copies them.
     finish_restore(config, storage.as_ref().filter(|storage| storage.local().is_some())).await?;
     // In a cluster, the edge reaches the core of its own process like any other.

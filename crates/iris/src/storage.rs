@@ -61,6 +61,16 @@ impl Storage {
         Ok(storage)
     }
 
+    /// Opens the store as [`Self::open`] does. If another version of Iris has served a data directory last, makes a backup
+    /// of it first.
+    pub(crate) fn open_to_serve(config: &config::Storage) -> Result<Self> {
+        let storage = Self::open(config)?;
+        if let Some(source) = storage.backup_source(false) {
+            source.back_up_before_upgrade(config.directory()?).inspect_err(|_| storage.close())?;
+        }
+        Ok(storage)
+    }
+
     /// Returns the register `cell` (format, cluster id, generation, number of vnodes), and creates it at the first
     /// start. No worker may start before this.
     ///

@@ -1,0 +1,131 @@
+//! Tests of the backup that a server makes when another version has served its data. Only one version is built, so the
+//! tests write another number into the file in which a server has recorded its own.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods)]
+
+mod support;
+
+use std::path::Path;
+
+use serde_json::json;
+use support::configured::Configured;
+use support::{iris, run};
+
+/// Runs a command of `iris` for this server. Returns the exit code, and output and errors together.
+fn command(server: &Configured, arguments: &[&str]) -> (Option<i32>, String) {
+    let (code, text, error) = run(iris().args(arguments).arg("--config").arg(server.file("iris.toml")));
+    (code, text + &error)
+}
+
+fn back_up(server: &Configured, to: &Path) {
+    let (code, text) = command(server, &["backup", "--to", to.to_str().unwrap()]);
+    assert_eq!(code, Some(0), "{text}");
+}
+
+fn send(server: &Configured, text: &str) {
+    server.chat("alice", "a").ask("send", json!({"to": "bob", "text": text}), "sent");
+}
+
+/// Returns a stopped server with one message, and with a backup in its folder `backups`.
+fn with_backup(folder: &Path) -> Configured {
+    let mut server = Configured::new(folder, &[("segment_bytes = 16777216", "segment_bytes = 65536")]);
+    server.start();
+    send(&server, "first");
+    back_up(&server, &server.file("backups"));
+    assert_eq!(server.stop(), Some(0));
+    server
+}
+
+fn record_earlier_version(server: &Configured) {
+    let file = server.file("data/version");
+    assert_eq!(std::fs::read_to_string(&file).unwrap().trim(), env!("CARGO_PKG_VERSION"));
+    std::fs::write(file, "0.0.1\n").unwrap();
+}
+
+/// Returns the names of the backups in a directory, oldest first.
+fn names(backups: &Path) -> Vec<String> {
+    let folders = std::fs::read_dir(backups).unwrap().map(|entry| entry.unwrap());
+    let finished = folders.filter(|folder| folder.path().join("list").exists());
+    let mut names: Vec<String> = finished.map(|folder| folder.file_name().into_string().unwrap()).collect();
+    names.sort();
+    names
+}
+
+#[test]
+fn first_start_of_another_version_makes_one_backup_with_everything_from_before() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = with_backup(folder.path());
+    let backups = server.file("backups");
+    server.start();
+    send(&server, "only in the log");
+    server.signal(rustix::process::Signal::KILL);
+    assert_eq!(server.stop(), None);
+    assert_eq!(names(&backups).len(), 1);
+
+    record_earlier_version(&server);
+    server.start();
+    send(&server, "after the upgrade");
+    assert_eq!(server.stop(), Some(0));
+    server.start();
+    assert_eq!(server.stop(), Some(0));
+    let [_, name] = &names(&backups)[..] else { panic!("{:?}", names(&backups)) };
+    assert!(server.log().contains(&format!("before the upgrade is {name}")), "{}", server.log());
+
+    std::fs::remove_dir_all(server.file("data")).unwrap();
+    let (code, text) = command(&server, &["restore", backups.to_str().unwrap(), "--at", name]);
+    assert_eq!(code, Some(0), "{text}");
+    server.start();
+    assert_eq!(server.chat("bob", "b").texts(), ["first", "only in the log"]);
+}
+
+#[test]
+fn start_is_refused_while_the_backups_are_away_and_both_ways_out_help() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = with_backup(folder.path());
+    let check_refused = |server: &Configured| {
+        let (code, text) = command(server, &["serve"]);
+        assert!(code == Some(1) && text.contains("starts only after a backup"), "{text}");
+    };
+    record_earlier_version(&server);
+    std::fs::remove_dir_all(server.file("backups")).unwrap();
+    check_refused(&server);
+    // This is a mount point without its disk.
+    std::fs::create_dir(server.file("backups")).unwrap();
+    check_refused(&server);
+    back_up(&server, &server.file("other"));
+    server.start();
+    assert_eq!(server.stop(), Some(0));
+
+    record_earlier_version(&server);
+    std::fs::remove_dir_all(server.file("other")).unwrap();
+    check_refused(&server);
+    std::fs::remove_file(server.file("data/version")).unwrap();
+    server.start();
+    assert_eq!(server.chat("bob", "b").texts(), ["first"]);
+}
+
+#[test]
+fn server_without_any_backup_warns_and_starts() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = Configured::new(folder.path(), &[]);
+    server.start();
+    assert_eq!(server.stop(), Some(0));
+    record_earlier_version(&server);
+    server.start();
+    assert!(server.log().contains("there is no backup to go back to"), "{}", server.log());
+}
+
+#[test]
+fn server_with_lost_data_starts_after_an_incomplete_backup() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = with_backup(folder.path());
+    for file in std::fs::read_dir(server.file("data/runs")).unwrap() {
+        let file = file.unwrap().path();
+        let mut bytes = std::fs::read(&file).unwrap();
+        // These bytes are in the first page, and in the parity page from which it would be computed.
+        [60, 257 * 4_096 + 60].into_iter().for_each(|offset| bytes[offset] ^= 4);
+        std::fs::write(file, bytes).unwrap();
+    }
+    record_earlier_version(&server);
+    server.start();
+    assert!(names(&server.file("backups")).last().unwrap().ends_with("-incomplete"), "{}", server.log());
+}
