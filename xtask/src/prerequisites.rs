@@ -17,6 +17,8 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("strace", "--version", "strace"),
     // `iris doctor` advises this program.
     ("ss", "--version", "iproute2"),
+    // This library gives `iris doctor` a wrong clock.
+    ("ls", "/usr/share/doc/libfaketime", "libfaketime"),
     ("python3", "--version", "python3"),
     ("node", "--version", "nodejs"),
     ("npm", "--version", "npm"),

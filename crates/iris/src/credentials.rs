@@ -145,7 +145,7 @@ pub(crate) fn read_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>
 /// Reads the certificate of a node, its private key and the cluster's authority. Checks that they belong together, and that
 /// the certificate has the node's name and allows these roles.
 pub(crate) fn read_identity(cluster: &Cluster, roles: &[NodeRole]) -> Result<(Identity, Option<Validity>)> {
-    const HOW: &str = "`iris admin certs` makes and renews these files";
+    const HOW: &str = "copy the files that `iris admin certs` has made for this node";
     let read = |file| {
         fs::read(file)
             .with_context(|| format!("cannot read the certificate {}\n  {HOW}", Path::display(file)))

@@ -69,15 +69,25 @@ pub(crate) fn read_or_make(
 /// Key of the register with the encrypted data key, in a database.
 pub(crate) const REGISTER: &str = "key";
 
+/// Reads the data key from the database. Returns `None` if there is none.
+///
+/// # Errors
+/// The key was encrypted with another master key, or the database fails.
+pub(crate) fn read_register(engine: &Engine, master: &MasterKey) -> Result<Option<DataKey>> {
+    let key = engine.registers.read(REGISTER)?.map(|wrapped| DataKey::unwrap(&wrapped.bytes, master));
+    key.transpose().with_context(|| {
+        format!("cannot open the data key in the database with this master key\n  {PUT_THE_KEY_BACK}")
+    })
+}
+
 /// Reads the data key from the database. Creates a new key if the database is empty.
 ///
 /// # Errors
 /// The key is missing, or was encrypted with another master key.
 pub(crate) fn read_or_make_register(engine: &Engine, master: &MasterKey) -> Result<DataKey> {
     loop {
-        if let Some(wrapped) = engine.registers.read(REGISTER)? {
-            return DataKey::unwrap(&wrapped.bytes, master)
-                .context("cannot open the data key in the database with this master key");
+        if let Some(key) = read_register(engine, master)? {
+            return Ok(key);
         }
         if !engine.logs.list()?.is_empty() || !engine.runs.list()?.is_empty() {
             bail!("the database has data, but not the data key, without which nobody can read them");

@@ -1,5 +1,6 @@
 //! `iris doctor`: checks the machine, the configuration and the data, and prints advice.
 
+mod advice;
 mod checks;
 mod credentials;
 mod served;
@@ -18,11 +19,9 @@ use iris_types::limits::LINK_CONNECT_MS_MAX;
 use crate::cli::{Dev, Doctor, ServerSelection};
 use crate::config::{Cluster, Config, Storage, Tls, Tokens};
 use crate::dev::default_configuration;
+use advice::{Advice, Server};
 
 pub(crate) use verify::quarantine;
-
-/// Advice for a file or directory that cannot be read or written.
-const MEND_THE_DISK: &str = "mend the disk or its permissions";
 
 /// Result of a single check of `iris doctor`.
 #[derive(Debug)]
@@ -31,8 +30,8 @@ pub(crate) struct Finding {
     pub(crate) verdict: Verdict,
     /// Text that describes what the check has observed, such as a measured latency or an error.
     pub(crate) seen: String,
-    /// Advice on how to solve the problem. Empty if there is no problem.
-    pub(crate) advice: String,
+    /// Advice on how to solve the problem. `None` if there is no problem.
+    pub(crate) advice: Option<Advice>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,15 +43,27 @@ pub(crate) enum Verdict {
 
 impl Finding {
     pub(crate) fn good(what: &'static str, seen: impl Into<String>) -> Self {
-        Self { what, verdict: Verdict::Good, seen: seen.into(), advice: String::new() }
+        Self { what, verdict: Verdict::Good, seen: seen.into(), advice: None }
     }
 
-    pub(crate) fn warning(what: &'static str, seen: impl Into<String>, advice: impl Into<String>) -> Self {
-        Self { what, verdict: Verdict::Warning, seen: seen.into(), advice: advice.into() }
+    pub(crate) fn warning(what: &'static str, seen: impl Into<String>, advice: Advice) -> Self {
+        Self { what, verdict: Verdict::Warning, seen: seen.into(), advice: Some(advice) }
     }
 
-    pub(crate) fn bad(what: &'static str, seen: impl Into<String>, advice: impl Into<String>) -> Self {
-        Self { what, verdict: Verdict::Bad, seen: seen.into(), advice: advice.into() }
+    pub(crate) fn bad(what: &'static str, seen: impl Into<String>, advice: Advice) -> Self {
+        Self { what, verdict: Verdict::Bad, seen: seen.into(), advice: Some(advice) }
+    }
+
+    /// Returns a bad finding for an error with which a server would refuse to start. The first line of the error
+    /// describes the problem, and a second line is its advice. `otherwise` is the advice if there is no second line.
+    pub(crate) fn of_error(what: &'static str, error: &anyhow::Error, otherwise: Advice) -> Self {
+        let text = error.to_string();
+        let (seen, advice) = match text.split_once('\n') {
+            Some((seen, advice)) => (seen, Advice::OfStartError(advice.trim().to_owned())),
+            None => (text.as_str(), otherwise),
+        };
+        let cause = error.chain().skip(1).last().map(|cause| format!(": {cause}"));
+        Self::bad(what, seen.to_owned() + &cause.unwrap_or_default(), advice)
     }
 }
 
@@ -64,8 +75,8 @@ impl fmt::Display for Finding {
             Verdict::Bad => "bad    ",
         };
         write!(f, "{mark}  {:<14} {}", self.what, self.seen)?;
-        if !self.advice.is_empty() {
-            write!(f, "\n         {:<14} -> {}", "", self.advice)?;
+        if let Some(advice) = &self.advice {
+            write!(f, "\n         {:<14} -> {advice}", "")?;
         }
         Ok(())
     }
@@ -146,14 +157,26 @@ pub(crate) fn run(arguments: &Doctor) -> Result<()> {
     let mut findings = checks::machine(&places);
     match places.data() {
         Some(data) if arguments.verify => {
-            findings.push(verify::data(data, &arguments.server.as_arguments()));
+            findings.extend(verify::data(&Server {
+                data: data.to_owned(),
+                arguments: arguments.server.as_arguments(),
+            }));
         }
         Some(data) if data.exists() => {
             let seen = format!("{} (add --verify to read it all)", data.display());
             findings.push(Finding::good("data", seen));
         }
         Some(_) => {}
-        None if arguments.verify => drop(places.storage.directory()?),
+        None if arguments.verify && places.storage.is_absent() => {
+            findings.push(Finding::good("data", "an edge has none"));
+        }
+        None if arguments.verify => {
+            findings.push(Finding::bad(
+                "data",
+                "not read, because --verify is for files",
+                Advice::VerifyDatabase,
+            ));
+        }
         None => {}
     }
     for finding in &findings {

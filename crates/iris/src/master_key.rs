@@ -15,9 +15,7 @@ pub(crate) fn parse_master_key(text: &[u8], source: &str) -> Result<Zeroizing<[u
         *byte = digits(pair).with_context(|| format!("the master key in {source} is not hexadecimal"))?;
     }
     if key.iter().all(|byte| *byte == key[0]) {
-        bail!(
-            "the master key in {source} is one byte repeated; make one with: head -c 32 /dev/urandom | od -An -tx1 | tr -d ' \\n'"
-        );
+        bail!("the master key in {source} is one byte repeated, but has to be 32 random bytes");
     }
     Ok(key)
 }

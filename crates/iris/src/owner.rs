@@ -45,8 +45,8 @@ fn user() -> u32 {
 fn refuse(directory: &Path, file: &Path, owner: u32) -> Result<()> {
     let (owner, me) = (name(owner), name(user()));
     bail!(
-        "{file} belongs to the user {owner}, and this command runs as {me}\n  run it as the user of the server: \
-         `sudo -u '{owner}' iris ...`; if that is {me}, first: `chown -R '{me}' {directory}`",
+        "{file} belongs to the user {owner}, and this command runs as {me}\n  run it as the user of the server; if that \
+         is {me}, let root run `chown -R '{me}' {directory}` first",
         file = file.display(),
         directory = directory.display()
     );
@@ -83,7 +83,7 @@ fn is_denied(file: &Path) -> bool {
     opened.is_err_and(|error| error.kind() == ErrorKind::PermissionDenied)
 }
 
-/// Returns the name of the operating system user with this id. If it is unknown, returns `#` and the id, which `sudo`
+/// Returns the name of the operating system user with this id. If it is unknown, returns the id, which `chown`
 /// also accepts.
 fn name(user: u32) -> String {
     let users = fs::read_to_string("/etc/passwd").unwrap_or_default();
@@ -92,7 +92,7 @@ fn name(user: u32) -> String {
         let name = fields.next()?;
         (fields.nth(1)?.parse() == Ok(user)).then(|| name.to_owned())
     });
-    named.unwrap_or_else(|| format!("#{user}"))
+    named.unwrap_or_else(|| user.to_string())
 }
 
 #[cfg(test)]
@@ -114,6 +114,6 @@ mod tests {
         }
         assert!(foreign_file(folder.path(), ROOT).unwrap().is_some());
         assert_eq!(name(ROOT), "root");
-        assert_eq!(name(4_000_000_000), "#4000000000");
+        assert_eq!(name(4_000_000_000), "4000000000");
     }
 }

@@ -221,15 +221,19 @@ impl Drop for Maintenance {
     }
 }
 
-/// Checks that the master key exists and can decrypt the data key, if there is one in a data directory. Changes nothing.
+/// Checks that the master key exists and can decrypt the data key. Changes nothing. `database` is the engine of a server
+/// on PostgreSQL, if the database is usable. Returns `false` if there is no data key to try.
 ///
 /// # Errors
 /// The reason for which a server would not start, with advice.
-pub(crate) fn check_master_key(config: &config::Storage) -> Result<()> {
+pub(crate) fn check_master_key(config: &config::Storage, database: Option<&Engine>) -> Result<bool> {
     let master = master_key(config)?;
-    match &config.directory {
-        Some(directory) if data_key::exists(directory) => data_key::read(directory, &master).map(drop),
-        _ => Ok(()),
+    match (&config.directory, database) {
+        (Some(directory), _) if data_key::exists(directory) => {
+            data_key::read(directory, &master).map(|_| true)
+        }
+        (None, Some(engine)) => Ok(data_key::read_register(engine, &master)?.is_some()),
+        _ => Ok(false),
     }
 }
 

@@ -58,6 +58,13 @@ fn verify(server: &DevServer) -> (Option<i32>, String) {
     (code, findings)
 }
 
+/// Stops the server, and checks that `iris doctor --verify` finds no damage.
+#[track_caller]
+fn check_healthy(server: &mut DevServer) {
+    assert_eq!(server.stop(), Some(0));
+    support::findings::check_ok(&verify(server).1, "data");
+}
+
 #[test]
 fn damage_of_any_file_after_a_clean_stop_harms_nobody() {
     let folder = tempfile::tempdir().unwrap();
@@ -206,13 +213,30 @@ fn advice_about_a_damaged_log_helps_after_a_kill() {
     follow(&advice, "restore", &backups);
     server.restart();
     assert_eq!(served(&server, "restored"), PEOPLE, "{advice}");
-    server.kill();
+    check_healthy(&mut server);
 
     std::fs::remove_dir_all(server.data()).unwrap();
     std::fs::rename(away, server.data()).unwrap();
     follow(&advice, "admin quarantine", &backups);
     server.restart();
     assert_eq!(served(&server, "cut"), PEOPLE, "{advice}");
+    check_healthy(&mut server);
+}
+
+#[test]
+fn advice_about_the_mark_of_another_store_helps() {
+    let folder = tempfile::tempdir().unwrap();
+    let [mut server, other] = ["dev", "other"].map(|name| {
+        let mut server = DevServer::start(&folder.path().join(name));
+        assert_eq!(server.stop(), Some(0));
+        server
+    });
+    std::fs::copy(other.data().join("mark"), server.data().join("mark")).unwrap();
+    let (code, advice) = verify(&server);
+    assert_eq!(code, Some(1), "{advice}");
+    follow(&advice, "admin quarantine --file mark", folder.path());
+    assert_eq!(verify(&server).0, Some(0));
+    server.restart();
 }
 
 #[test]
@@ -230,7 +254,7 @@ fn advice_about_lost_runs_and_registers_helps() {
     follow(&advice, "repair", &backups);
     server.restart();
     assert_eq!(served(&server, "repaired"), PEOPLE, "{advice}");
-    assert_eq!(server.stop(), Some(0));
+    check_healthy(&mut server);
 
     ["registers", "registers.copy"].iter().for_each(|name| damage(&server.data().join(name), 600, 1));
     let (code, advice) = verify(&server);
@@ -239,6 +263,7 @@ fn advice_about_lost_runs_and_registers_helps() {
     follow(&advice, "restore", &backups);
     server.restart();
     assert_eq!(served(&server, "restored"), PEOPLE, "{advice}");
+    check_healthy(&mut server);
 }
 
 #[test]
@@ -306,20 +331,21 @@ fn file_of_a_newer_version_is_not_taken_for_damage_by_any_command() {
     for arguments in commands {
         let (code, said, error) = run(iris().args(arguments).arg("--dir").arg(server.directory()));
         let text = said + &error;
-        assert!(code == Some(1) && text.contains("start the newer version"), "{arguments:?}: {text}");
+        let expected =
+            if arguments[0] == "doctor" { "for a newer version" } else { "start the newer version" };
+        assert!(code == Some(1) && text.contains(expected), "{arguments:?}: {text}");
         assert!(
             !text.contains("--accept-loss") && std::fs::read(&file).unwrap() == bytes,
             "{arguments:?}: {text}"
         );
     }
-    // There is no newer version to start, but the other way out can be tried.
-    assert!(verify(&server).1.contains("or restore a backup"));
+    let advice = verify(&server).1;
+    let folders = std::fs::read_dir(backups).unwrap().map(|entry| entry.unwrap());
+    let before =
+        folders.filter(|folder| folder.path().join("list").exists()).map(|folder| folder.file_name()).min();
+    let at = format!("BACKUPS --at {}", before.unwrap().display());
     move_away(&server);
-    follow(
-        &format!("`iris restore {backups} --dir {}`", server.directory().display()),
-        "restore",
-        folder.path(),
-    );
+    follow(&advice.replace("BACKUPS", &at), "restore", Path::new(backups));
     assert_eq!(verify(&server).0, Some(0));
 }
 

@@ -130,7 +130,7 @@ fn operator_is_told_about_the_database() {
     database.query("UPDATE iris.version SET version = 7");
     let (code, findings) = server.doctor();
     assert_eq!(code, Some(1));
-    assert!(findings.contains("-> start the version of Iris that belongs to them"), "{findings}");
+    assert!(findings.contains("are for another version of Iris"), "{findings}");
 }
 
 #[test]

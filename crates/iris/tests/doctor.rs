@@ -1,5 +1,5 @@
 //! Tests of the advice of `iris doctor`. Each causes a finding, does what the advice says, and sees the finding gone.
-//! Advice about lost data is tested in `damage.rs`.
+//! Advice about lost data is tested in `damage.rs`, and advice about PostgreSQL in `doctor_database.rs`.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
 mod support;
@@ -7,21 +7,15 @@ mod support;
 use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, SystemTime};
 
-use iris_testkit::postgres::PostgresServer;
 use rustix::process::Signal;
 use support::cluster::Cluster;
 use support::configured::Configured;
-use support::{iris, run, write_private};
-
-/// Runs a script of the shell that has to succeed, and returns its output.
-fn shell(script: &str) -> String {
-    let (code, text, errors) = run(Command::new("sh").args(["-ec", script]));
-    assert_eq!(code, Some(0), "{script}: {text}{errors}");
-    text
-}
+use support::findings::{advice, check_ok, command, findings_with_clock, shell};
+use support::{DevServer, iris, run, write_private};
 
 /// Returns the findings of `iris doctor --verify`. `before` is the beginning of the shell's command line.
 fn findings_after(before: &str, server: &Configured) -> String {
@@ -33,30 +27,6 @@ fn findings(server: &Configured) -> String {
     findings_after("", server)
 }
 
-/// Returns the advice of the first finding about `what` that is not ok. Checks that it contains `expected`.
-#[track_caller]
-fn advice(findings: &str, what: &str, expected: &str) -> String {
-    let finding = [format!("bad      {what} "), format!("warning  {what} ")];
-    let start = finding.iter().find_map(|finding| findings.find(finding)).expect(findings);
-    let mut lines = findings[start..].split_once("-> ").unwrap().1.lines();
-    let first = lines.next().unwrap().to_owned();
-    let advice = lines.take_while(|line| line.starts_with(' ')).fold(first, |text, line| text + line);
-    assert!(advice.contains(expected), "{findings}");
-    advice
-}
-
-/// Checks that there are findings about `what`, and that all of them are ok.
-#[track_caller]
-fn check_ok(findings: &str, what: &str) {
-    let has = |mark: &str| findings.contains(&format!("{mark}  {what} "));
-    assert!(has("ok     ") && !has("warning") && !has("bad    "), "{findings}");
-}
-
-/// Returns the quoted command in `advice` that starts with `beginning`.
-fn command<'a>(advice: &'a str, beginning: &str) -> &'a str {
-    advice.split('`').find(|text| text.starts_with(beginning)).expect(advice)
-}
-
 /// Returns a stopped server that has a data directory with a run file.
 fn with_data(folder: &tempfile::TempDir) -> Configured {
     let mut server = Configured::new(folder.path(), &[("segment_bytes = 16777216", "segment_bytes = 65536")]);
@@ -64,6 +34,18 @@ fn with_data(folder: &tempfile::TempDir) -> Configured {
     server.chat("alice", "a");
     assert_eq!(server.stop(), Some(0));
     server
+}
+
+#[test]
+fn advice_about_a_late_clock_helps() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = with_data(&folder);
+    for (offset, seen) in [("@2020-01-01 00:00:00", "before 2026"), ("-2h", "earlier than the newest file")] {
+        let findings = findings_with_clock(offset, &server);
+        assert!(findings.contains(seen), "{findings}");
+        advice(&findings, "clock", "set the clock");
+    }
+    check_ok(&findings_with_clock("+0", &server), "clock");
 }
 
 #[test]
@@ -81,7 +63,7 @@ fn advice_about_files_from_the_future_helps() {
 fn advice_about_descriptors_helps() {
     let folder = tempfile::tempdir().unwrap();
     let server = Configured::new(folder.path(), &[]);
-    let advice = advice(&findings_after("ulimit -n 1024;", &server), "descriptors", "raise");
+    let advice = advice(&findings_after("ulimit -n 1024;", &server), "descriptors", "higher hard limit");
     check_ok(&findings_after(&format!("{};", command(&advice, "ulimit")), &server), "descriptors");
 }
 
@@ -117,7 +99,7 @@ fn advice_about_an_address_at_which_the_server_does_not_answer_helps() {
     server.start();
     let address = format!("{}:{}", server.proxy, server.addresses[0].port());
     server.reconfigure("127.0.0.1:0", &address);
-    advice(&findings(&server), "served", "restart it");
+    advice(&findings(&server), "served", "restart the server");
     assert_eq!(server.stop(), Some(0));
     server.start();
     check_ok(&findings(&server), "served");
@@ -172,8 +154,11 @@ fn advice_about_a_full_a_read_only_and_a_misplaced_disk_helps() {
 
     mounts.run(&format!("sh -c 'head -c 21m /dev/zero > {disk}/other; truncate -s -512K {disk}/other'"));
     advice(&findings(&server), "free space", "below 1 MiB sends are refused: make room");
+    mounts.run(&format!("mv {disk}/other /etc/other"));
+    check_ok(&findings(&server), "free space");
+    mounts.run(&format!("mv /etc/other {disk}/other"));
     mounts.run(&format!("truncate -s -2M {disk}/other"));
-    advice(&findings(&server), "free space", "plan for more");
+    advice(&findings(&server), "free space", "enlarge the disk");
     server.reconfigure("# reserve_bytes = 1073741824", "reserve_bytes = 100000");
     check_ok(&findings(&server), "free space");
     server.reconfigure("reserve_bytes = 100000", "");
@@ -182,7 +167,7 @@ fn advice_about_a_full_a_read_only_and_a_misplaced_disk_helps() {
 
     mounts.run(&format!("mount -o remount,bind,ro {disk}"));
     let (read_only, checks) = (findings(&server), ["sync latency", "data"]);
-    checks.iter().for_each(|what| drop(advice(&read_only, what, "mend the disk")));
+    checks.iter().for_each(|what| drop(advice(&read_only, what, "mount the disk writable")));
     mounts.run(&format!("mount -o remount,bind,rw {disk}"));
     let writable = findings(&server);
     checks.iter().for_each(|what| check_ok(&writable, what));
@@ -194,7 +179,7 @@ fn advice_about_a_slow_disk_helps() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = Configured::new(folder.path(), &[]);
     let slow = "strace -f -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_enter=21000";
-    advice(&findings_after(slow, &server), "sync latency", "use a disk");
+    advice(&findings_after(slow, &server), "sync latency", "use a faster disk");
     let fast = tempfile::tempdir_in("/dev/shm").unwrap();
     server.reconfigure("directory = \"data\"", &format!("directory = \"{}\"", fast.path().display()));
     check_ok(&findings(&server), "sync latency");
@@ -226,8 +211,28 @@ fn advice_about_files_of_another_user_helps() {
     let folder = tempfile::tempdir().unwrap();
     let server = with_data(&folder);
     std::os::unix::fs::chown(server.file("data/mark"), Some(65_534), None).unwrap();
-    shell(command(&advice(&findings(&server), "data", "belongs to the user"), "chown"));
+    shell(command(&advice(&findings(&server), "data", "the user of the server"), "chown"));
     check_ok(&findings(&server), "data");
+
+    // This user has no name, as in many containers, and may not be able to reach the binary by its full path.
+    let (programs, file) =
+        (Path::new(env!("CARGO_BIN_EXE_iris")).parent().unwrap(), server.file("iris.toml"));
+    let as_server_user = || {
+        let doctor = format!("./iris doctor --verify --config {} || true", file.display());
+        shell(&format!(
+            "cd {}; setpriv --reuid 54321 --regid 54321 --clear-groups {doctor}",
+            programs.display()
+        ))
+    };
+    shell(&format!("cd {}; chmod 755 .; chmod 644 iris.toml", folder.path().display()));
+    let refused = as_server_user();
+    advice(&refused, "sync latency", "let this user write there");
+    advice(&refused, "master key", "mend the file or its permissions");
+    shell(command(&advice(&refused, "data", "if that is 54321"), "chown"));
+    std::os::unix::fs::chown(server.file("master.key"), Some(54_321), None).unwrap();
+    advice(&findings(&server), "data", "run it as the user of the server");
+    let allowed = as_server_user();
+    ["data", "sync latency", "master key"].iter().for_each(|what| check_ok(&allowed, what));
 }
 
 #[test]
@@ -272,6 +277,13 @@ fn advice_about_the_master_key_of_existing_data_helps() {
     }
     server.reconfigure("master_key_file = \"master.key\"\n# ", "");
     advice(&findings(&server), "master key", "run this where it is set");
+    for wrong in ["key", &other] {
+        advice(
+            &findings_after(&format!("IRIS_MASTER_KEY={wrong}"), &server),
+            "master key",
+            "set IRIS_MASTER_KEY",
+        );
+    }
     check_ok(&findings_after(&format!("IRIS_MASTER_KEY={copy}"), &server), "master key");
 }
 
@@ -280,7 +292,9 @@ fn advice_about_the_certificate_helps() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = Configured::new(folder.path(), &[]);
     std::fs::remove_file(server.file("server.pem")).unwrap();
-    advice(&findings(&server), "certificate", "get a certificate");
+    assert!(advice(&findings(&server), "certificate", "get a certificate").contains("or try `iris dev`"));
+    let dev = DevServer::start(&folder.path().join("dev"));
+    check_ok(&run(iris().args(["doctor", "--dir"]).arg(dev.directory())).1, "certificate");
     std::fs::write(server.file("server.pem"), "no certificate").unwrap();
     advice(&findings(&server), "certificate", "mend the file");
     server.renew_certificate(-1);
@@ -288,7 +302,7 @@ fn advice_about_the_certificate_helps() {
     let expired = findings(&server);
     ["certificate", "served"].iter().for_each(|what| drop(advice(&expired, what, "renew it")));
     server.renew_certificate(90);
-    advice(&findings(&server), "served", "kill -HUP");
+    advice(&findings(&server), "served", "send the server SIGHUP");
     server.signal(Signal::HUP);
     server.wait_for_log("new connections get the certificate", 1);
     let renewed = findings(&server);
@@ -307,43 +321,15 @@ fn advice_about_the_certificate_of_a_node_helps() {
     cluster.core.signal(Signal::HUP);
     cluster.core.wait_for_log("new connections get the node certificate", 1);
     check_ok(&findings(), "node");
-    cluster.execute("rm core-1/node.pem");
-    advice(&findings(), "node", "`iris admin certs` makes and renews");
-    cluster.execute(&format!("iris admin certs renew; {copy}"));
-    check_ok(&findings(), "node");
-}
-
-/// Each step removes one problem, which shows the next one. The advice about the database's clock is tested by
-/// `iris-store-postgres`, which can pass a wrong time in.
-#[test]
-fn advice_about_the_database_helps() {
-    let folder = tempfile::tempdir().unwrap();
-    let mut database = PostgresServer::start("fsync = off\nfull_page_writes = off");
-    database.query("CREATE ROLE iris LOGIN");
-    database.kill();
-    let section = format!(
-        "[storage.postgres]\nservers = [\"{}\"]\ndatabase = \"postgres\"\nuser = \"iris\"\npassword_file = \"password\"\n[admin]",
-        database.socket().display()
-    );
-    let mut server = Configured::new(folder.path(), &[("directory = \"data\"\n", ""), ("[admin]", &section)]);
-    advice(&server.doctor().1, "database", "write it to this file");
-    write_private(&server.file("password"), b"not asked for on this socket");
-    advice(&server.doctor().1, "database", "start the database");
-    database.restart();
-    for setting in ["fsync", "full_page_writes"] {
-        database.configure(advice(&server.doctor().1, "database", setting).strip_prefix("set ").unwrap());
-        database.reload();
-        database.wait_until(&format!("SHOW {setting}"), "on");
+    for harm in [
+        "rm core-1/node.pem",
+        "rm core-1/node.key",
+        "cp edge-1/node.key core-1",
+        "cp edge-1/node.pem edge-1/node.key core-1",
+    ] {
+        cluster.execute(harm);
+        advice(&findings(), "node", "copy the files that `iris admin certs` has made for this node");
+        cluster.execute(&format!("{copy}; cp -p iris-certs/nodes/core-1.key core-1/node.key"));
+        check_ok(&findings(), "node");
     }
-    advice(&server.doctor().1, "database", "single_database = true");
-    server.reconfigure("\n[admin]", "\nsingle_database = true\n[admin]");
-    let advice = advice(&server.doctor().1, "database", "as the owner of the database");
-    let schema = run(iris().args(command(&advice, "iris").split(' ').skip(1))).1;
-    database.query(&schema);
-    // The comment at the top of the schema says to run these afterwards.
-    schema
-        .lines()
-        .filter_map(|line| line.strip_prefix("--   "))
-        .for_each(|grant| drop(database.query(grant)));
-    check_ok(&server.doctor().1, "database");
 }

@@ -9,31 +9,36 @@ use crate::session::{Session, get};
 const CLOCK_DIFFERENCE_MS: u64 = 1_000; // layout
 
 /// A setting or state of a database because of which Iris refuses to use it. The text tells the operator what to
-/// change.
+/// change, and each variant names the test that follows this advice.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Problem {
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_durability_helps`.
     #[error("`fsync` is off, so a power failure loses acknowledged messages\n  set fsync = on")]
     NoFsync,
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_durability_helps`.
     #[error("`full_page_writes` is off, so a power failure can damage it\n  set full_page_writes = on")]
     NoFullPages,
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_durability_helps`.
     #[error(
-        "it has no synchronous standby, so the loss of its machine loses acknowledged messages\n  set \
-         synchronous_standby_names, for example to 'ANY 1 (db2, db3)'; if one machine is enough for you, set \
+        "it has no synchronous standby, so the loss of its machine loses acknowledged messages\n  start standbys and \
+         name them, for example `synchronous_standby_names = 'ANY 1 (db2, db3)'`; if one machine is enough for you, set \
          single_database = true in the configuration of Iris"
     )]
     NoStandby,
-    #[error(
-        "its clock and that of this machine differ by {0} ms\n  synchronise both, for example with chrony"
-    )]
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_the_clock_of_the_database_helps`.
+    #[error("its clock and that of this machine differ by {0} ms\n  set the clock that is wrong")]
     Clock(u64),
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_the_login_helps`.
     #[error(
         "it has no tables, and the role may not create them: {0}\n  run `iris admin schema` and give its output to \
          psql as the owner of the database"
     )]
     NoTables(String),
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_tables_of_another_version_helps`.
     #[error(
-        "its tables have version {found}, and this version of Iris needs {wanted}\n  start the version of Iris that \
-         belongs to them"
+        "its tables have version {found} and are for another version of Iris; this one needs {wanted}\n  only if you \
+         have to go back to this version, and lose what came since the upgrade: restore a backup of the database from \
+         before it, and run `iris restore --database`"
     )]
     OtherVersion { found: i32, wanted: i32 },
 }

@@ -170,6 +170,15 @@ impl PostgresServer {
         run(psql.args(["-p", &self.port.to_string(), "-h"]).arg(self.socket())).trim_end().to_owned()
     }
 
+    /// Runs a client program of PostgreSQL, such as `pg_dump`, as the superuser of this server.
+    ///
+    /// # Panics
+    /// Panics if the program fails.
+    pub fn execute(&self, name: &str, arguments: &[&str]) {
+        let login = ["-U", "postgres", "-p", &self.port.to_string(), "-h"];
+        run(program(name).args(login).arg(self.socket()).args(arguments));
+    }
+
     /// Repeats the query `sql` until its result is `expected`.
     ///
     /// Panics if the result is still different after about a minute.

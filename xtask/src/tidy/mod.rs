@@ -20,6 +20,7 @@ mod queues_and_sleeps;
 mod requirements;
 mod secrets;
 mod tree;
+mod tried_advice;
 
 use std::path::Path;
 
@@ -66,6 +67,7 @@ const CHECKS: &[(&str, Check)] = &[
     ("links lead somewhere", links::check),
     ("files named in documents exist", named_files::check),
     ("each requirement names a test", requirements::check),
+    ("each advice of the doctor names a test", tried_advice::check),
     ("no banned words", banned_words::check),
     ("no keys, tokens or machine paths", secrets::check),
 ];

@@ -56,7 +56,8 @@ fn is_id(cell: &str) -> bool {
     })
 }
 
-fn missing(tree: &Tree, proof: &str) -> Option<String> {
+/// Returns an error message if the test, step or command that `proof` names does not exist.
+pub(super) fn missing(tree: &Tree, proof: &str) -> Option<String> {
     if let Some(step) = proof.strip_prefix("step: ") {
         return (!steps::names().any(|name| name == step)).then(|| format!("no step is called {step}"));
     }

@@ -3,20 +3,20 @@
 use std::net::SocketAddr;
 
 use iris_server_files::read_token_secret;
+use iris_store::Engine;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject;
 
-use super::{Finding, Places, served};
+use super::{Advice, Finding, Places, served};
 use crate::certificate::Validity;
 use crate::clock::{date, wall};
 use crate::config::{Cluster, Tls};
 use crate::credentials::{read_certificate, read_identity};
 use crate::storage::check_master_key;
 
-const RELOAD: &str = "have the server read it: systemctl reload, or kill -HUP and the server's process id";
-
-pub(super) fn check(places: &Places) -> Vec<Finding> {
-    let mut findings = Vec::from_iter((!places.storage.is_absent()).then(|| master_key(places)));
+/// `database` is the engine of a server on PostgreSQL, if the database is usable.
+pub(super) fn check(places: &Places, database: Option<&Engine>) -> Vec<Finding> {
+    let mut findings = Vec::from_iter((!places.storage.is_absent()).then(|| master_key(places, database)));
     findings.push(token_secret(places));
     findings.extend(places.tls.as_ref().map(|tls| certificate(places, tls)));
     findings.extend(places.cluster.as_ref().map(node_certificate));
@@ -28,18 +28,21 @@ pub(super) fn check(places: &Places) -> Vec<Finding> {
     findings
 }
 
-fn master_key(places: &Places) -> Finding {
+fn master_key(places: &Places, database: Option<&Engine>) -> Finding {
     const WHAT: &str = "master key";
     let storage = &places.storage;
-    match (check_master_key(storage), &storage.master_key_environment) {
-        (Ok(()), _) => Finding::good(WHAT, "is there and fits the data"),
-        (Err(_), Some(name)) if std::env::var_os(name).is_none() => Finding::warning(
-            WHAT,
-            format!("{name} is not in this environment"),
-            "the server needs it in its own: run this where it is set to check it",
-        ),
+    match (check_master_key(storage, database), &storage.master_key_environment) {
+        (Ok(true), _) => Finding::good(WHAT, "is there and fits the data"),
+        (Ok(false), _) => Finding::good(WHAT, "is there"),
+        (Err(_), Some(name)) if std::env::var_os(name).is_none() => {
+            Finding::warning(WHAT, format!("{name} is not in this environment"), Advice::RunWithMasterKey)
+        }
         (Err(_), _) if places.is_unused() => Finding::good(WHAT, "is made at the first start"),
-        (Err(error), _) => failed(WHAT, &error),
+        // The advice of the error is for a key in a file.
+        (Err(error), Some(name)) => {
+            Finding { advice: Some(Advice::SetMasterKey { variable: name.clone() }), ..failed(WHAT, &error) }
+        }
+        (Err(error), None) => failed(WHAT, &error),
     }
 }
 
@@ -57,10 +60,12 @@ fn node_certificate(cluster: &Cluster) -> Finding {
     match read_identity(cluster, &[]) {
         Ok((_, validity)) => {
             let file = cluster.certificate_file.display().to_string();
-            let advice = format!(
-                "run `iris admin certs renew`, copy the new certificate to {file}, then send the server SIGHUP"
-            );
-            judge(WHAT, &file, validity, &advice)
+            judge(
+                WHAT,
+                &file,
+                validity,
+                Advice::RenewNodeCertificate { file: cluster.certificate_file.clone() },
+            )
         }
         Err(error) => failed(WHAT, &error),
     }
@@ -70,9 +75,7 @@ fn certificate(places: &Places, tls: &Tls) -> Finding {
     const WHAT: &str = "certificate";
     let file = tls.certificate_file.display();
     match read_certificate(tls) {
-        Ok((_, validity)) => {
-            judge(WHAT, &file.to_string(), validity, "renew it, then send the server SIGHUP")
-        }
+        Ok((_, validity)) => judge(WHAT, &file.to_string(), validity, Advice::RenewCertificate),
         Err(_) if places.is_unused() => Finding::good(WHAT, "is made at each start"),
         Err(error) => failed(WHAT, &error),
     }
@@ -87,21 +90,21 @@ fn shown(places: &Places, listen: SocketAddr, is_for_browsers: bool) -> Option<F
     let shown = match served::certificate(listen, is_for_browsers, &places.proxies) {
         Ok(shown) => shown,
         Err(error) => {
-            let advice = "the server runs, but no TLS client gets in there: restart it if its configuration has changed, or see its log";
-            return Some(Finding::bad(WHAT, format!("{listen}: {error}"), advice));
+            let seen = format!("the server runs, but no TLS client gets in at {listen}: {error}");
+            return Some(Finding::bad(WHAT, seen, Advice::Restart));
         }
     };
     let validity = Validity::of_der(&shown);
     if shown == in_file {
         let subject = format!("{listen} shows this certificate, which");
-        return Some(judge(WHAT, &subject, validity, "renew it, then send the server SIGHUP"));
+        return Some(judge(WHAT, &subject, validity, Advice::RenewCertificate));
     }
     let ends = validity.map(|validity| format!(", which ends on {}", date(validity.ends_at)));
     let seen = format!("{listen} still shows another certificate{}", ends.unwrap_or_default());
-    Some(Finding::bad(WHAT, seen, RELOAD))
+    Some(Finding::bad(WHAT, seen, Advice::Reload))
 }
 
-fn judge(what: &'static str, subject: &str, validity: Option<Validity>, advice: &str) -> Finding {
+fn judge(what: &'static str, subject: &str, validity: Option<Validity>, advice: Advice) -> Finding {
     let now = wall();
     let Some(validity) = validity else {
         return Finding::warning(what, format!("{subject}: its dates cannot be read"), advice);
@@ -115,11 +118,7 @@ fn judge(what: &'static str, subject: &str, validity: Option<Validity>, advice: 
     }
 }
 
-/// Converts an error to a `Bad` finding for the check `what`. The first line of the error describes the problem, and
-/// the remaining lines become the advice.
+/// Returns a bad finding for an error about a file with a secret or a certificate.
 fn failed(what: &'static str, error: &anyhow::Error) -> Finding {
-    let text = error.to_string();
-    let (seen, advice) = text.split_once('\n').unwrap_or((&text, "mend the file or its permissions"));
-    let cause = error.chain().skip(1).last().map(|cause| format!(": {cause}"));
-    Finding::bad(what, seen.to_owned() + &cause.unwrap_or_default(), advice.trim())
+    Finding::of_error(what, error, Advice::MendFile)
 }

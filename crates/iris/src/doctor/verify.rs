@@ -1,84 +1,77 @@
 //! Verifies all data of a stopped server, and moves damaged files to the quarantine.
 
+use std::fmt::Display;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use iris_console::print_line;
-use iris_store_local::{Config, OpenError, RealDisk, Reason};
+use iris_store_local::{Config, OpenError, RealDisk, Reason, Report};
 
-use super::{Finding, MEND_THE_DISK};
+use super::{Advice, Finding, Server};
 use crate::data_turn::DataTurn;
 use crate::owner;
 
 const WHAT: &str = "data";
 
-/// Reads all files of the data directory and verifies their checksums, which needs no key. `server` is the `--config`
-/// or `--dir` argument to include in commands that the advice suggests.
-pub(super) fn data(directory: &Path, server: &str) -> Finding {
-    let folder = directory.display();
+/// Reads all files of the data directory and verifies their checksums, which needs no key. Damaged files that need
+/// different advice are in different findings.
+pub(super) fn data(server: &Server) -> Vec<Finding> {
+    let (directory, folder) = (&server.data, server.data.display());
     if !directory.exists() {
-        return Finding::good(WHAT, format!("{folder} has not been made yet"));
+        return vec![Finding::good(WHAT, format!("{folder} has not been made yet"))];
     }
-    if let Err(error) = owner::check(directory) {
-        return Finding::bad(WHAT, "not read", format!("{error:#}"));
-    }
-    let _turn = DataTurn::wait(Some(directory));
-    let disk = match RealDisk::open(directory) {
-        Ok(disk) => disk,
-        Err(error) => {
-            return Finding::bad(WHAT, format!("{folder}: {error}"), MEND_THE_DISK);
-        }
-    };
-    let report = match iris_store_local::verify(&disk) {
+    let report = match read(directory) {
         Ok(report) => report,
-        Err(OpenError::Locked) => {
-            return Finding::warning(
-                WHAT,
-                format!("{folder} is in use"),
-                "stop the server to verify its data",
-            );
-        }
-        Err(error) => return Finding::bad(WHAT, format!("{folder}: {error}"), MEND_THE_DISK),
+        Err(finding) => return vec![*finding],
     };
     let seen = format!("{} files, {} bytes in {folder}", report.files, report.bytes);
-    let listed = |findings: &[iris_store_local::Finding]| -> String {
-        findings.iter().map(|finding| format!("\n           {finding}")).collect()
-    };
+    let line = |damage: &iris_store_local::Finding| format!("\n           {damage}");
     if let Some(newer) = report.findings.iter().find(|finding| finding.reason == Reason::TooNew) {
-        return Finding::bad(WHAT, format!("{seen}; {newer}"), newer.advice());
+        let seen = format!(
+            "{seen}; nothing is damaged, but the data are for a newer version of Iris:{}",
+            line(newer)
+        );
+        return vec![Finding::bad(WHAT, seen, Advice::GoBack(server.clone()))];
     }
     if report.findings.is_empty() && report.harmless.is_empty() {
-        return Finding::good(WHAT, seen);
+        return vec![Finding::good(WHAT, seen)];
     }
     if report.findings.is_empty() {
-        return Finding::warning(
-            WHAT,
-            format!("{seen}; damaged, but nothing is lost:{}", listed(&report.harmless)),
-            "start the server: it repairs this by itself. Watch this disk",
-        );
+        let listed: String = report.harmless.iter().map(line).collect();
+        let seen = format!("{seen}; the disk has damaged some, but nothing is lost:{listed}");
+        return vec![Finding::warning(WHAT, seen, Advice::StartServer)];
     }
-    let mut advice: Vec<String> =
-        report.findings.iter().map(|finding| advice(&finding.file, directory, server)).collect();
-    advice.dedup();
-    Finding::bad(WHAT, format!("{seen}; damaged:{}", listed(&report.findings)), advice.join("\n           "))
+    let mut findings: Vec<Finding> = Vec::new();
+    for damage in &report.findings {
+        let advice = advice(&damage.file, server.clone());
+        match findings.iter_mut().find(|finding| finding.advice.as_ref() == Some(&advice)) {
+            Some(finding) => finding.seen.push_str(&line(damage)),
+            None => findings.push(Finding::bad(WHAT, format!("{seen}; damaged:{}", line(damage)), advice)),
+        }
+    }
+    findings
 }
 
-/// Returns advice on how to recover from damage to `file`, whose path is relative to the data directory. `server` is
-/// the `--config` or `--dir` argument to include in suggested commands.
-fn advice(file: &str, directory: &Path, server: &str) -> String {
-    let restore = format!("move {} away and run `iris restore BACKUPS{server}`", directory.display());
+/// Reads all files of the data directory. The error is the finding that says why that is not possible.
+fn read(directory: &Path) -> Result<Report, Box<Finding>> {
+    let folder = directory.display();
+    let unusable =
+        |error: &dyn Display| Finding::bad(WHAT, format!("{folder}: {error}"), Advice::MakeWritable);
+    owner::check(directory).map_err(|error| Finding::of_error(WHAT, &error, Advice::MakeWritable))?;
+    let _turn = DataTurn::wait(Some(directory));
+    let disk = RealDisk::open(directory).map_err(|error| unusable(&error))?;
+    Ok(iris_store_local::verify(&disk).map_err(|error| match error {
+        OpenError::Locked => Finding::warning(WHAT, format!("{folder} is in use"), Advice::StopServer),
+        error => unusable(&error),
+    })?)
+}
+
+/// Returns advice on how to recover from damage to `file`, whose path is relative to the data directory.
+fn advice(file: &str, server: Server) -> Advice {
     match file.split('/').next() {
-        Some("runs") => format!(
-            "`iris repair --from BACKUPS{server}` gets the lost part back from a backup. Until then the server refuses \
-             requests that need it with `data_corrupt`, and serves all others. If no backup has it, \
-             `iris repair --give-up --accept-loss{server}` serves everybody again without it"
-        ),
-        Some("logs" | "mark") => format!(
-            "start the server: after a clean stop it needs nothing of this file. If the start is refused: {restore}; \
-             without a backup, `iris admin quarantine --file {file} --accept-loss{server}` lets the server start \
-             without what is damaged, and says what that was"
-        ),
-        _ => format!("{restore}: a server does not start without {file}"),
+        Some("runs") => Advice::RepairRuns(server),
+        Some("logs" | "mark") => Advice::StartOrRestore { server, file: file.to_owned() },
+        _ => Advice::Restore { server, file: file.to_owned() },
     }
 }
 

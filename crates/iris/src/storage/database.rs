@@ -73,14 +73,12 @@ impl Database {
 }
 
 /// Tests the connection to the database for `iris doctor`. Changes nothing, except that it sets up a new database.
-/// Returns the name of the database and the addresses of its servers as text.
+/// Returns the engine without the layer of encryption.
 ///
 /// # Errors
 /// The reason for which a server would not start, with advice.
-pub(crate) fn check(postgres: &config::Postgres) -> Result<String> {
-    let _engine = PostgresEngine::open(login(postgres)?)?;
-    let servers: Vec<String> = postgres.servers.iter().map(ToString::to_string).collect();
-    Ok(format!("{} at {}", postgres.database, servers.join(", ")))
+pub(crate) fn check(postgres: &config::Postgres) -> Result<Engine> {
+    Ok(PostgresEngine::open(login(postgres)?)?.engine())
 }
 
 /// Returns `true` if the database has a data key. Creates nothing.

@@ -3,6 +3,7 @@
 
 pub mod cluster;
 pub mod configured;
+pub mod findings;
 pub mod watch;
 
 use std::io::{BufRead, BufReader, Write};

@@ -1,0 +1,171 @@
+//! The advice of `iris doctor`. Each piece names the tests that follow it and see the finding gone, and `cargo xtask
+//! tidy` checks that they exist. Advice names no program or setting that its tests do not use.
+
+use std::fmt;
+use std::path::PathBuf;
+
+/// An action that removes the cause of a finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Advice {
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_a_late_clock_helps`.
+    SetClock,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_a_late_clock_helps` and
+    /// `crates/iris/tests/doctor.rs::advice_about_files_from_the_future_helps`.
+    SetClockOrTouch { data: PathBuf },
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_descriptors_helps`.
+    RaiseDescriptors { wanted: u64 },
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_ports_helps`.
+    FreePort(u16),
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_ports_helps`.
+    OtherAddress,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_an_address_at_which_the_server_does_not_answer_helps`.
+    Restart,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_a_slow_disk_helps`.
+    FasterDisk,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_a_full_a_read_only_and_a_misplaced_disk_helps`.
+    MakeWritable,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_a_full_a_read_only_and_a_misplaced_disk_helps`.
+    MoveData,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_a_full_a_read_only_and_a_misplaced_disk_helps`.
+    MakeRoom { reserve_mib: u64 },
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_master_key_of_existing_data_helps`.
+    RunWithMasterKey,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_master_key_of_existing_data_helps`.
+    SetMasterKey { variable: String },
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_master_key_of_existing_data_helps`,
+    /// `crates/iris/tests/doctor.rs::advice_about_the_certificate_helps`,
+    /// `crates/iris/tests/doctor.rs::advice_about_files_of_another_user_helps` and
+    /// `crates/iris/tests/doctor_database.rs::advice_about_the_login_helps`.
+    MendFile,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_certificate_helps`.
+    RenewCertificate,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_certificate_helps`.
+    Reload,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_certificate_of_a_node_helps`.
+    RenewNodeCertificate { file: PathBuf },
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_the_login_helps`.
+    ReachDatabase,
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_verifying_a_database_helps`.
+    VerifyDatabase,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_damage_that_the_server_repairs_helps`.
+    StopServer,
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_damage_that_the_server_repairs_helps`.
+    StartServer,
+    /// Tried in `crates/iris/tests/damage.rs::advice_about_lost_runs_and_registers_helps` and
+    /// `crates/iris/tests/damage.rs::advice_about_lost_runs_helps_without_a_backup`.
+    RepairRuns(Server),
+    /// Tried in `crates/iris/tests/damage.rs::damage_of_any_file_after_a_clean_stop_harms_nobody`,
+    /// `crates/iris/tests/damage.rs::advice_about_a_damaged_log_helps_after_a_kill` and
+    /// `crates/iris/tests/damage.rs::advice_about_the_mark_of_another_store_helps`.
+    StartOrRestore { server: Server, file: String },
+    /// Tried in `crates/iris/tests/damage.rs::advice_about_lost_runs_and_registers_helps`.
+    Restore { server: Server, file: String },
+    /// Tried in `crates/iris/tests/damage.rs::file_of_a_newer_version_is_not_taken_for_damage_by_any_command`.
+    GoBack(Server),
+    /// The last line of an error with which a server would refuse to start. Those of a database are the variants of
+    /// `iris_store_postgres::Problem`, which name their own tests. The others are about secrets, certificates and the
+    /// owner of the data. Tried in `crates/iris/tests/doctor.rs::advice_about_secrets_of_a_new_server_helps`,
+    /// `crates/iris/tests/doctor.rs::advice_about_the_master_key_of_existing_data_helps`,
+    /// `crates/iris/tests/doctor.rs::advice_about_the_certificate_helps`,
+    /// `crates/iris/tests/doctor.rs::advice_about_the_certificate_of_a_node_helps`,
+    /// `crates/iris/tests/doctor.rs::advice_about_files_of_another_user_helps`,
+    /// `crates/iris/tests/doctor_database.rs::advice_about_the_login_helps` and
+    /// `crates/iris/tests/doctor_database.rs::advice_about_the_master_key_of_a_database_helps`.
+    OfStartError(String),
+}
+
+/// The server to which the commands in a piece of advice refer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Server {
+    pub(super) data: PathBuf,
+    /// The argument `--config` or `--dir` with its value, after a space.
+    pub(super) arguments: String,
+}
+
+impl Server {
+    fn restore(&self) -> String {
+        format!("move {} away and run `iris restore BACKUPS{}`", self.data.display(), self.arguments)
+    }
+}
+
+impl fmt::Display for Advice {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::SetClock => f.write_str("set the clock"),
+            Self::SetClockOrTouch { data } => {
+                write!(
+                    f,
+                    "set the clock. If it is right, a wrong one has dated the files: `touch {}/*`",
+                    data.display()
+                )
+            }
+            Self::RaiseDescriptors { wanted } => {
+                write!(
+                    f,
+                    "start the server with a higher hard limit; in a shell of root: `ulimit -n {wanted}`"
+                )
+            }
+            Self::FreePort(port) => {
+                write!(
+                    f,
+                    "stop the program that `ss -ltnp 'sport = :{port}'` shows, or {}",
+                    Self::OtherAddress
+                )
+            }
+            Self::OtherAddress => f.write_str("configure another address in `listen`"),
+            Self::Restart => f.write_str("restart the server if its configuration has changed"),
+            Self::FasterDisk => f.write_str("every acknowledgement waits this long: use a faster disk"),
+            Self::MakeWritable => f.write_str("mount the disk writable, and let this user write there"),
+            Self::MoveData => f.write_str(
+                "move the directory while the server is stopped, and give its new path in [storage]",
+            ),
+            Self::MakeRoom { reserve_mib } => {
+                write!(f, "below {reserve_mib} MiB sends are refused: make room, or enlarge the disk")
+            }
+            Self::RunWithMasterKey => {
+                f.write_str("the server needs it in its own: run this where it is set to check it")
+            }
+            Self::SetMasterKey { variable } => write!(f, "set {variable} to the master key from your copy"),
+            Self::MendFile => f.write_str("mend the file or its permissions"),
+            Self::RenewCertificate => f.write_str("renew it, then send the server SIGHUP"),
+            Self::Reload => f.write_str("send the server SIGHUP, so that it reads the file"),
+            Self::RenewNodeCertificate { file } => write!(
+                f,
+                "run `iris admin certs renew`, copy the new certificate to {}, then send the server SIGHUP",
+                file.display()
+            ),
+            Self::ReachDatabase => {
+                f.write_str("start the database; if it runs, correct the login in [storage.postgres]")
+            }
+            Self::VerifyDatabase => {
+                f.write_str("run `pg_amcheck --install-missing` on the database as its superuser")
+            }
+            Self::StopServer => f.write_str("stop the server to verify its data"),
+            Self::StartServer => f.write_str("start the server: it repairs this by itself"),
+            Self::RepairRuns(Server { arguments, .. }) => write!(
+                f,
+                "`iris repair --from BACKUPS{arguments}` gets the lost part back from a backup. Until then the server \
+                 refuses requests that need it with `data_corrupt`, and serves all others. If no backup has it, \
+                 `iris repair --give-up --accept-loss{arguments}` serves everybody again without it"
+            ),
+            Self::StartOrRestore { server, file } => write!(
+                f,
+                "start the server: after a clean stop it needs nothing of this file. If the start is refused: {}; \
+                 without a backup, `iris admin quarantine --file {file} --accept-loss{}` lets the server start \
+                 without what is damaged, and says what that was",
+                server.restore(),
+                server.arguments
+            ),
+            Self::Restore { server, file } => {
+                write!(f, "{}: a server does not start without {file}", server.restore())
+            }
+            Self::GoBack(server) => write!(
+                f,
+                "only if you have to go back to this version, and lose what came since the upgrade: {} with `--at` and \
+                 the name of a backup from before it",
+                server.restore()
+            ),
+            Self::OfStartError(text) => f.write_str(text),
+        }
+    }
+}
