@@ -86,6 +86,24 @@ impl Server {
     fn restore(&self) -> String {
         format!("move {} away and run `iris restore BACKUPS{}`", self.data.display(), self.arguments)
     }
+
+    fn repair_runs(&self) -> String {
+        let arguments = &self.arguments;
+        format!(
+            "`iris repair --from BACKUPS{arguments}` gets the lost part back from a backup. Until then the server \
+             refuses requests that need it with `data_corrupt`, and serves all others. If no backup has it, \
+             `iris repair --give-up --accept-loss{arguments}` serves everybody again without it"
+        )
+    }
+
+    fn start_or_restore(&self, file: &str) -> String {
+        let (restore, arguments) = (self.restore(), &self.arguments);
+        format!(
+            "start the server: after a clean stop it needs nothing of this file. If the start is refused: {restore}; \
+             without a backup, `iris admin quarantine --file {file} --accept-loss{arguments}` lets the server start \
+             without what is damaged, and says what that was"
+        )
+    }
 }
 
 impl fmt::Display for Advice {
@@ -142,20 +160,8 @@ impl fmt::Display for Advice {
             }
             Self::StopServer => f.write_str("stop the server to verify its data"),
             Self::StartServer => f.write_str("start the server: it repairs this by itself"),
-            Self::RepairRuns(Server { arguments, .. }) => write!(
-                f,
-                "`iris repair --from BACKUPS{arguments}` gets the lost part back from a backup. Until then the server \
-                 refuses requests that need it with `data_corrupt`, and serves all others. If no backup has it, \
-                 `iris repair --give-up --accept-loss{arguments}` serves everybody again without it"
-            ),
-            Self::StartOrRestore { server, file } => write!(
-                f,
-                "start the server: after a clean stop it needs nothing of this file. If the start is refused: {}; \
-                 without a backup, `iris admin quarantine --file {file} --accept-loss{}` lets the server start \
-                 without what is damaged, and says what that was",
-                server.restore(),
-                server.arguments
-            ),
+            Self::RepairRuns(server) => f.write_str(&server.repair_runs()),
+            Self::StartOrRestore { server, file } => f.write_str(&server.start_or_restore(file)),
             Self::Restore { server, file } => {
                 write!(f, "{}: a server does not start without {file}", server.restore())
             }
