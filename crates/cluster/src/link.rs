@@ -167,6 +167,12 @@ pub trait CoreLink: Send + Sync {
     /// stay in `batch`, and the edge refuses them with `busy`. Never blocks.
     fn submit(&self, batch: &mut Vec<ToCore>);
 
+    /// Returns the number of further requests with which the core has no backlog yet. An event loop uses it to slow
+    /// down clients that send much. [`Self::submit`] takes more than this.
+    fn room(&self) -> usize {
+        usize::MAX
+    }
+
     /// Sends `sessions`, the [`ToCore::Register`] messages with which an event loop answers
     /// [`ToEdge::RegisterSessions`]. Never blocks, and none of them is refused for lack of room.
     fn register(&self, _event_loop: u16, mut sessions: Vec<ToCore>) {

@@ -40,7 +40,7 @@ use crate::mailbox::{Bound, Mailbox};
 use crate::members::ClusterState;
 pub use crate::members::{Member, PacketSender};
 use crate::router::Router;
-use iris_types::limits::{LINK_BYTES_MAX, LINK_ITEMS_MAX};
+use iris_types::limits::{BACKLOG_REQUESTS, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 
 /// Function that returns the current time of both clocks: the wall clock, and the monotonic clock.
 pub type CoreClock = Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>;
@@ -262,6 +262,12 @@ impl Core {
 impl CoreLink for Core {
     fn submit(&self, batch: &mut Vec<ToCore>) {
         self.router.submit(batch, &self.shared.mailboxes);
+    }
+
+    /// Looks at the shortest queue, so that one slow worker does not slow down the clients of the others.
+    fn room(&self) -> usize {
+        let shortest = self.shared.mailboxes.iter().map(|mailbox| mailbox.requests()).min();
+        BACKLOG_REQUESTS.saturating_sub(shortest.unwrap_or(0))
     }
 }
 

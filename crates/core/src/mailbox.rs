@@ -142,6 +142,11 @@ impl<T: MemorySize> Mailbox<T> {
         }
     }
 
+    /// Returns the number of requests that wait.
+    pub(crate) fn requests(&self) -> usize {
+        self.lock().requests.len()
+    }
+
     /// Closes the mailbox: waiting events are dropped, and new ones are refused.
     pub(crate) fn close(&self) {
         let mut queue = self.lock();

@@ -1,21 +1,24 @@
 //! A client's connection: its socket, its encryption, its protocol, and incomplete input and output.
 
+mod output;
+
 use std::net::IpAddr;
 use std::os::fd::{AsFd, BorrowedFd, OwnedFd};
 
 use iris_cluster::ToEdge;
 use iris_protocol::DrainHint;
-use iris_types::limits::{HTTP_TURN_BYTES_MAX, LINGER_MS_MAX};
+use iris_types::limits::{DEFERRABLE_REQUESTS_MIN, LINGER_MS_MAX};
 use iris_types::request::{Answer, ConnectionId};
 use iris_types::{ErrorCode, Monotonic};
 use rustix::event::epoll::EventFlags;
 use rustix::io::Errno;
-use rustix::net::{RecvFlags, SendFlags, Shutdown};
+use rustix::net::RecvFlags;
 
 use crate::admission::{AddressKey, Reservation};
 use crate::application_protocol::ApplicationProtocol;
 use crate::channel::Channel;
 use crate::clock::Now;
+use crate::deferred_reads::Reading;
 use crate::loop_context::LoopContext;
 use crate::machine::EdgeMachine;
 use crate::partial_record::PartialRecord;
@@ -41,6 +44,7 @@ pub(crate) struct Connection {
     closing_until: Monotonic,
     /// Kinds of events that epoll reports for the socket.
     interest: Interest,
+    pub(crate) reading: Reading,
     /// `true` if the connection is in the event loop's `flush_queue`, so that its output is sent at the end of the
     /// turn.
     pub(crate) is_flush_scheduled: bool,
@@ -65,6 +69,7 @@ impl Connection {
             unsent: Vec::new(),
             closing_until: Monotonic(u64::MAX),
             interest: Interest::READS,
+            reading: Reading::Prompt,
             is_flush_scheduled: false,
             is_counted: false,
         })
@@ -84,13 +89,14 @@ impl Connection {
     }
 
     /// Returns the events (readable, writable) for which epoll has to watch the socket from now on, or `None` if they
-    /// are unchanged. Readability is not watched while too much output waits for the client.
+    /// are unchanged. Readability is not watched while too much output waits for the client, or the read is deferred.
     pub(crate) fn changed_interest(&mut self, context: &mut LoopContext) -> Option<EventFlags> {
         let (may_read, has_part) = match &self.stage {
             Stage::Open { protocol, .. } => (protocol.may_read(self.unsent.len()), protocol.has_part()),
             _ => (true, false),
         };
-        let wanted = Interest { reads: may_read, writes: has_part || !self.unsent.is_empty() };
+        let reads = may_read && self.reading != Reading::Deferred;
+        let wanted = Interest { reads, writes: has_part || !self.unsent.is_empty() };
         let before = std::mem::replace(&mut self.interest, wanted);
         context.totals.reading_paused += u64::from(!wanted.reads);
         context.totals.reading_paused -= u64::from(!before.reads);
@@ -116,6 +122,16 @@ impl Connection {
             Err(_) => self.end(context),
         }
         context.input = input;
+        let in_flight = self.machine().map_or(0, |machine| machine.requests_in_flight());
+        self.reading = if in_flight < DEFERRABLE_REQUESTS_MIN { Reading::Prompt } else { Reading::Deferrable };
+    }
+
+    /// Makes up for a deferred read. If too much output has gathered meanwhile, leaves the read to a later event.
+    pub(crate) fn read_deferred(&mut self, context: &mut LoopContext) {
+        self.reading = Reading::Deferrable;
+        if !matches!(&self.stage, Stage::Open { protocol, .. } if !protocol.may_read(self.unsent.len())) {
+            self.read(context);
+        }
     }
 
     /// Handles an error or hang-up that epoll has reported for the socket. Reads the data that arrived before it, or
@@ -143,22 +159,6 @@ impl Connection {
         match &mut self.stage {
             Stage::Open { protocol, .. } => protocol.machine(),
             _ => None,
-        }
-    }
-
-    /// Sends all waiting output. In most cases this is one TLS record and one system call.
-    pub(crate) fn flush(&mut self, context: &mut LoopContext) {
-        if !self.unsent.is_empty() && !self.write_unsent(context) {
-            self.limit_closing_time(context.now);
-            return;
-        }
-        self.transmit(context);
-        if let Stage::Lingering { is_shut, .. } = &mut self.stage
-            && self.unsent.is_empty()
-            && !*is_shut
-        {
-            *is_shut = true;
-            let _ = rustix::net::shutdown(&self.socket, Shutdown::Write);
         }
     }
 
@@ -368,47 +368,6 @@ impl Connection {
         self.await_login(context.now);
     }
 
-    /// Encrypts and sends the application protocol's pending output. A file of the web client is sent in parts, until
-    /// the socket is full or the limit of bytes per turn is reached.
-    fn transmit(&mut self, context: &mut LoopContext) {
-        let end = context.totals.bytes_sent + HTTP_TURN_BYTES_MAX as u64;
-        loop {
-            self.transmit_once(context);
-            let has_part = matches!(&self.stage, Stage::Open { protocol, .. } if protocol.has_part());
-            if !has_part || !self.unsent.is_empty() || context.totals.bytes_sent >= end {
-                return;
-            }
-        }
-    }
-
-    /// Encrypts and sends the application protocol's pending frames, or the next part of its HTTP responses. Closes the
-    /// connection if the protocol is closing and has no more output.
-    fn transmit_once(&mut self, context: &mut LoopContext) {
-        let Stage::Open { channel, protocol } = &mut self.stage else { return }; // No protocol creates output any more.
-        if !self.is_counted && protocol.machine().is_some_and(|machine| machine.is_ready()) {
-            self.is_counted = true;
-            context.totals.sessions += 1;
-        }
-        let mut plaintext = std::mem::take(&mut context.plaintext);
-        plaintext.clear();
-        protocol.transmit(context, &mut plaintext);
-        let is_ending = protocol.is_ending();
-        let mut output = std::mem::take(&mut context.output);
-        output.clear();
-        let sealed = channel.seal(&plaintext, &mut context.ciphers, &mut output);
-        context.totals.records_sent += *sealed.as_ref().unwrap_or(&0);
-        if !output.is_empty() {
-            self.write(&output, context);
-        }
-        context.plaintext = plaintext;
-        context.output = output;
-        match sealed {
-            Ok(_) if is_ending => self.close(Alert::CloseNotify, context),
-            Ok(_) => {}
-            Err(_) => self.end(context),
-        }
-    }
-
     fn fail(&mut self, alert: Alert, context: &mut LoopContext) {
         self.transmit(context);
         self.close(alert, context);
@@ -452,43 +411,6 @@ impl Connection {
             self.interest = Interest::READS;
         }
         self.partial.clear();
-    }
-
-    /// Sends `output` after all unsent bytes, and keeps the bytes that the socket does not accept.
-    fn write(&mut self, output: &[u8], context: &mut LoopContext) {
-        let written = if self.unsent.is_empty() { self.send(output, context) } else { 0 };
-        self.unsent.extend_from_slice(output.get(written..).unwrap_or_default());
-    }
-
-    /// Sends the bytes that the socket did not accept before. Returns `true` if all are sent.
-    fn write_unsent(&mut self, context: &mut LoopContext) -> bool {
-        let unsent = std::mem::take(&mut self.unsent);
-        let written = self.send(&unsent, context);
-        if written < unsent.len() {
-            self.unsent = unsent;
-            self.unsent.drain(..written);
-        }
-        self.unsent.is_empty()
-    }
-
-    /// Writes `output` to the socket, and returns the number of bytes accepted. If the socket has failed, ends the
-    /// connection and returns `output.len()`, so that the caller keeps nothing for a retry.
-    fn send(&mut self, output: &[u8], context: &mut LoopContext) -> usize {
-        if output.is_empty() {
-            return 0;
-        }
-        context.totals.writes += 1;
-        match rustix::net::send(&self.socket, output, SendFlags::NOSIGNAL) {
-            Ok(written) => {
-                context.totals.bytes_sent += written as u64;
-                written
-            }
-            Err(Errno::WOULDBLOCK | Errno::INTR) => 0,
-            Err(_) => {
-                self.end(context);
-                output.len()
-            }
-        }
     }
 }
 

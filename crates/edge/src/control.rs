@@ -17,8 +17,11 @@ pub struct Statistics {
     pub handshakes_in_flight: u64,
     /// Connections that are logged in now.
     pub sessions: u64,
-    /// Connections from which nothing is read now, because too much output waits for the client.
+    /// Connections from which nothing is read now, because too much output waits for the client or because the core
+    /// has a backlog.
     pub reading_paused: u64,
+    /// Reads of connections that were deferred because the core had a backlog.
+    pub reads_deferred: u64,
     /// Bytes of output that wait for clients now.
     pub output_waiting: u64,
     /// Connections of slow clients that were closed because the unsent output of all connections together exceeded its
@@ -88,7 +91,7 @@ macro_rules! summed {
 summed! {
     connections, handshakes_in_flight, sessions, reading_paused, accepted, handshakes_done, handshakes_failed, bytes_received,
     bytes_sent, records_received, records_sent, writes, submitted, refused_busy, rate_limited, websockets, turns,
-    output_waiting, closed_slow
+    output_waiting, closed_slow, reads_deferred
 }
 
 impl Counters {

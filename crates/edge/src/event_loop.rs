@@ -20,6 +20,7 @@ use crate::config::EdgeConfig;
 use crate::connection::Connection;
 use crate::control::Control;
 use crate::deadline_scan::DeadlineScan;
+use crate::deferred_reads::{DeferredReads, Reading};
 use crate::handshake_queue::HandshakeQueue;
 use crate::inbox::EdgeInbox;
 use crate::loop_context::LoopContext;
@@ -56,6 +57,9 @@ pub(crate) struct EventLoop {
     context: LoopContext,
     deadline_scan: DeadlineScan,
     handshake_queue: HandshakeQueue,
+    deferred_reads: DeferredReads,
+    /// Number of requests that the current turn can pass on without causing a backlog in the core.
+    core_room: usize,
     /// Connections to visit at the end of the current turn, to send their output or to remove them if they have ended.
     flush_queue: Vec<Key>,
     from_core: Vec<ToEdge>,
@@ -98,6 +102,8 @@ impl EventLoop {
             deadline_scan: DeadlineScan::new(context.now.monotonic),
             context,
             handshake_queue: HandshakeQueue::default(),
+            deferred_reads: DeferredReads::default(),
+            core_room: 0,
             flush_queue: Vec::new(),
             from_core: Vec::new(),
             close_at: None,
@@ -141,7 +147,8 @@ impl EventLoop {
         let now = self.context.now.monotonic;
         let deadline_scan = (self.slab.len() > 0).then(|| self.deadline_scan.next());
         let accept = self.acceptors.iter().filter_map(|acceptor| acceptor.resume_at(now)).min();
-        let offer = (!self.context.core_batch.to_core.is_empty()).then(|| now.plus_millis(CORE_RETRY_MS));
+        let waits_for_core = !self.context.core_batch.to_core.is_empty() || !self.deferred_reads.is_empty();
+        let offer = waits_for_core.then(|| now.plus_millis(CORE_RETRY_MS));
         let until = [deadline_scan, accept, offer, self.close_at].into_iter().flatten().min()?;
         Some(until.millis_since(now))
     }
@@ -151,6 +158,8 @@ impl EventLoop {
         self.context.now = self.clock.now();
         self.context.totals.turns += 1;
         self.handle_drain_order();
+        self.core_room = self.core.room();
+        self.read_deferred();
         for event in events {
             self.handle_event(*event);
         }
@@ -173,13 +182,33 @@ impl EventLoop {
     }
 
     fn handle_socket(&mut self, key: Key, flags: EventFlags) {
+        let has_room = self.core_has_room();
         let Some(connection) = self.slab.at(key) else { return }; // An earlier event has ended the connection.
-        if flags.contains(EventFlags::IN) {
+        if flags.contains(EventFlags::IN) && connection.reading == Reading::Deferrable && !has_room {
+            connection.reading = Reading::Deferred;
+            self.deferred_reads.add(key, self.context.now.monotonic);
+            self.context.totals.reads_deferred += 1;
+        } else if flags.contains(EventFlags::IN) {
             connection.read(&mut self.context);
         } else if flags.intersects(EventFlags::ERR | EventFlags::HUP) {
             connection.read_or_end(&mut self.context);
         }
         self.schedule_flush(key);
+    }
+
+    /// Reads deferred connections until the core has a backlog again. It comes first in a turn, so that no connection
+    /// with many requests overtakes them.
+    fn read_deferred(&mut self) {
+        while let Some(key) = self.deferred_reads.next(self.core_has_room(), self.context.now.monotonic) {
+            if let Some(connection) = self.slab.at(key) {
+                connection.read_deferred(&mut self.context);
+                self.schedule_flush(key);
+            }
+        }
+    }
+
+    fn core_has_room(&self) -> bool {
+        self.context.core_batch.to_core.len() < self.core_room
     }
 
     fn accept(&mut self, index: usize) {

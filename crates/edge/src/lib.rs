@@ -21,6 +21,7 @@ pub mod config;
 mod connection;
 mod control;
 mod deadline_scan;
+mod deferred_reads;
 pub mod edge;
 mod event_loop;
 mod handshake;

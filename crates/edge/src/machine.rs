@@ -113,7 +113,7 @@ impl EdgeMachine {
     /// reconnects and repeats its requests.
     fn handle_restart(&mut self, restarted: &RestartedVnodes) {
         let Some(login) = &self.login else { return }; // The worker knows nothing of this connection.
-        if restarted.include_home_of(&login.user) || self.connection.awaits_answer() {
+        if restarted.include_home_of(&login.user) || self.requests_in_flight() > 0 {
             self.connection.close(ErrorCode::Unavailable);
         }
     }
@@ -208,6 +208,12 @@ impl EdgeMachine {
     #[must_use]
     pub fn is_ready(&self) -> bool {
         self.connection.is_ready()
+    }
+
+    /// Returns the number of the client's requests that wait for an answer.
+    #[must_use]
+    pub fn requests_in_flight(&self) -> u32 {
+        self.connection.requests_in_flight()
     }
 
     /// Returns the user and device of a login that waits for the core's answer. `None` if no login is pending.

@@ -11,6 +11,7 @@ use iris_cluster::{CoreLink, ToCore};
 use iris_protocol::client::{ClientEvent, Entry};
 use iris_protocol::server::ServerConfig;
 use iris_protocol::{DrainHint, Versions};
+use iris_types::limits::{DEFERRABLE_REQUESTS_MIN, DEFERRED_READ_MS_MAX};
 use iris_types::request::RequestId;
 use iris_types::{ErrorCode, InboxEntry, InboxItem, Offset};
 use rustls::HandshakeKind;
@@ -191,6 +192,59 @@ fn request_to_a_full_core_is_refused_and_a_detach_repeated() {
     world.core.is_full.store(false, Ordering::SeqCst);
     world.edge.wake();
     world.core.wait_for_detach("alice");
+}
+
+/// Lets Alice send many messages at once, and then one more while the core has a backlog. Its read is deferred.
+fn defer_a_message(world: &World) -> Client {
+    let mut alice = Client::login(world, "alice", Versions::ALL);
+    (1..=DEFERRABLE_REQUESTS_MIN).for_each(|number| alice.send(number, "carol", b"x"));
+    alice.flush();
+    (1..=DEFERRABLE_REQUESTS_MIN).for_each(|_| wait_until_sent(&mut alice));
+    world.core.has_backlog.store(true, Ordering::SeqCst);
+    world.advance_and_look(0);
+    alice.send(100, "carol", b"x");
+    alice.flush();
+    world.wait_for("a deferred read", |statistics| statistics.reads_deferred == 1);
+    alice
+}
+
+fn wait_until_sent(client: &mut Client) {
+    client.wait(|event| matches!(event, ClientEvent::Sent { .. }));
+}
+
+#[test]
+fn backlog_of_the_core_defers_only_clients_that_send_much() {
+    let world = World::new();
+    let mut alice = defer_a_message(&world);
+    let mut bob = Client::login(&world, "bob", Versions::ALL);
+    for number in 1..=2 {
+        bob.send(number, "carol", b"x");
+        bob.flush();
+        wait_until_sent(&mut bob);
+    }
+    assert_eq!(world.core.requests(), u64::from(DEFERRABLE_REQUESTS_MIN) + 2, "Alice's last message waits");
+    world.core.has_backlog.store(false, Ordering::SeqCst);
+    wait_until_sent(&mut alice);
+    world.wait_for("reading again", |statistics| statistics.reading_paused == 0);
+}
+
+#[test]
+fn deferred_read_is_made_up_for_although_the_backlog_stays() {
+    let world = World::new();
+    let mut alice = defer_a_message(&world);
+    world.advance_and_look(DEFERRED_READ_MS_MAX - 1);
+    assert_eq!(world.core.requests(), u64::from(DEFERRABLE_REQUESTS_MIN));
+    world.advance(1);
+    wait_until_sent(&mut alice);
+}
+
+#[test]
+fn session_ends_if_its_client_leaves_while_its_read_is_deferred() {
+    let world = World::new();
+    drop(defer_a_message(&world));
+    world.advance(DEFERRED_READ_MS_MAX);
+    world.core.wait_for_detach("alice");
+    world.wait_for("no connection", |statistics| statistics.connections + statistics.reading_paused == 0);
 }
 
 #[test]

@@ -133,6 +133,7 @@ fn edge_figures(figures: &iris_edge::Statistics) -> Value {
         "writes": figures.writes,
         "submitted": figures.submitted,
         "refused_busy": figures.refused_busy,
+        "reads_deferred": figures.reads_deferred,
         "rate_limited": figures.rate_limited,
         "output_waiting": figures.output_waiting,
         "closed_slow": figures.closed_slow,

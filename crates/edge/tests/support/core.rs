@@ -21,6 +21,8 @@ pub struct FakeCore {
     changed: Condvar,
     /// The core accepts no messages.
     pub is_full: AtomicBool,
+    /// The core accepts messages, but asks the edge to slow down.
+    pub has_backlog: AtomicBool,
     /// The core accepts messages and answers none.
     pub is_silent: AtomicBool,
 }
@@ -42,6 +44,7 @@ impl FakeCore {
             state: Mutex::default(),
             changed: Condvar::new(),
             is_full: AtomicBool::new(false),
+            has_backlog: AtomicBool::new(false),
             is_silent: AtomicBool::new(false),
         }
     }
@@ -91,6 +94,10 @@ impl FakeCore {
 }
 
 impl CoreLink for FakeCore {
+    fn room(&self) -> usize {
+        if self.has_backlog.load(Ordering::SeqCst) { 0 } else { usize::MAX }
+    }
+
     fn submit(&self, batch: &mut Vec<ToCore>) {
         if self.is_full.load(Ordering::SeqCst) {
             return;

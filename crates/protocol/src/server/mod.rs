@@ -293,10 +293,10 @@ impl ServerConnection {
         self.stage == Stage::Ready
     }
 
-    /// Returns `true` if a request of the client waits for [`Self::answer`].
+    /// Returns the number of the client's requests that wait for [`Self::answer`].
     #[must_use]
-    pub fn awaits_answer(&self) -> bool {
-        self.in_flight > 0
+    pub fn requests_in_flight(&self) -> u32 {
+        self.in_flight
     }
 
     /// Returns the protocol version in use, `None` until the client has sent its Hello.
