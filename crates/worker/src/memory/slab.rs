@@ -34,6 +34,12 @@ impl<K> Ref<K> {
     /// Placeholder reference, for which every look-up returns `None`.
     pub(crate) const NONE: Self = Self { slot: 0, generation: 0, kind: PhantomData };
 
+    /// Returns a number below `count` that stays the same for this item. The numbers of items that were inserted one
+    /// after the other are spread evenly (Fibonacci hashing).
+    pub(crate) const fn spread(self, count: u64) -> u64 {
+        (self.generation.wrapping_mul(0x9e37_79b9) as u64 * count) >> 32
+    }
+
     const fn key(self) -> (u32, u32) {
         (self.slot, self.generation)
     }

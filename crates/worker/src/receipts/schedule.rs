@@ -43,7 +43,7 @@ pub(crate) fn restore_unsent_receipts(
 /// but not sooner than `acknowledge_interval_ms` from now. A timer that is set to an earlier time is not changed.
 pub(crate) fn schedule_ack(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let (mono, least_ms) = (cx.mono, cx.config.limits.acknowledge_interval_ms);
-    schedule_ack_by(vnodes, cx, slot, |timer| timer.next(mono, least_ms));
+    schedule_ack_by(vnodes, cx, slot, |timer| timer.next(slot, mono, least_ms));
 }
 
 /// Sets the user's ack timer to fire at most `acknowledge_interval_ms` from now, even if the timer's interval has grown

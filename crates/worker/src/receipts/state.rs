@@ -60,8 +60,16 @@ impl AckTimer {
         self.due.is_some()
     }
 
-    pub(super) fn next(&self, mono: Monotonic, least_ms: u64) -> Monotonic {
-        mono.plus_millis(least_ms).max(self.last.plus_millis(self.interval_ms))
+    /// Returns the time at which the timer of `user` has to fire next.
+    ///
+    /// At its longest interval, each user's timer fires at a point of its own within the interval. Otherwise users who
+    /// became active together, as after a fail-over, would keep firing together, and all messages would wait for them.
+    pub(super) fn next(&self, user: UserRef, mono: Monotonic, least_ms: u64) -> Monotonic {
+        let mut interval_ms = self.interval_ms;
+        if interval_ms == ACKNOWLEDGE_INTERVAL_MS_MAX {
+            interval_ms -= (self.last.0 + user.spread(interval_ms)) % interval_ms;
+        }
+        mono.plus_millis(least_ms).max(self.last.plus_millis(interval_ms))
     }
 
     /// Resets the timer after it has fired. The interval doubles up to a limit while acknowledgements keep coming, and
@@ -72,5 +80,31 @@ impl AckTimer {
         let goes_on = due.millis_since(self.last) <= twice;
         let interval = if goes_on { twice.min(ACKNOWLEDGE_INTERVAL_MS_MAX) } else { 0 };
         *self = Self { due: None, last: due, interval_ms: interval.max(least_ms) };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use iris_types::limits::ACKNOWLEDGE_INTERVAL_MS_MIN;
+
+    use super::*;
+    use crate::memory::refs::UserKind;
+    use crate::memory::slab::Slab;
+
+    #[test]
+    fn timers_of_users_who_began_together_spread_over_the_longest_interval() {
+        let mut users = Slab::<UserKind, ()>::default();
+        let mut by_tenth = [0; 10];
+        for user in std::iter::from_fn(|| users.insert(())).take(1_000) {
+            let (mut timer, mut now) = (AckTimer::default(), Monotonic(60_000));
+            for _ in 0..10 {
+                let due = timer.next(user, now, ACKNOWLEDGE_INTERVAL_MS_MIN);
+                assert!(due.millis_since(now) <= ACKNOWLEDGE_INTERVAL_MS_MAX);
+                timer.fired(due, ACKNOWLEDGE_INTERVAL_MS_MIN);
+                now = due;
+            }
+            by_tenth[(now.0 % ACKNOWLEDGE_INTERVAL_MS_MAX * 10 / ACKNOWLEDGE_INTERVAL_MS_MAX) as usize] += 1;
+        }
+        assert!(by_tenth.iter().all(|users| (90..=110).contains(users)), "{by_tenth:?}");
     }
 }
