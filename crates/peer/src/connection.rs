@@ -18,6 +18,7 @@ use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
 use crate::identity::{ALPN_OF_CORES, ALPN_OF_EDGES};
 use crate::names::{NodeNames, NodeRole};
 use crate::node::Node;
+use crate::write_pace::WritePace;
 
 pub(crate) type Stream = TlsStream<TcpStream>;
 
@@ -170,7 +171,7 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
     let (mut reader, mut writer) = tokio::io::split(stream);
     let (mut incoming, mut output) = (vec![0; LINK_READ_BYTES], Output::default());
     let mut timer = std::pin::pin!(sleep(Duration::ZERO));
-    let mut timer_at = Monotonic(0);
+    let (mut timer_at, mut pace) = (Monotonic(0), WritePace::default());
     // This end greets before it reads, so that both ends can log why they refuse each other.
     let mut has_greeted = false;
     loop {
@@ -178,12 +179,15 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
         if let Err(error) = end.handle_deadline(now) {
             return error.into();
         }
-        if output.bytes.is_empty() {
+        let pause_end = pace.pause_end(now);
+        if output.bytes.is_empty() && pause_end.is_none() {
             end.transmit(&mut output.bytes, now);
+            pace.count(output.bytes.len(), now);
         }
+        let deadline = pause_end.unwrap_or_else(|| end.deadline());
         // Traffic moves the deadline further away all the time. A timer that ends too early does no harm.
-        if timer.is_elapsed() || end.deadline() < timer_at {
-            timer_at = end.deadline();
+        if timer.is_elapsed() || deadline < timer_at {
+            timer_at = deadline;
             timer.set(sleep(Duration::from_millis(timer_at.millis_since(now))));
         }
         let step = tokio::select! {
@@ -196,7 +200,7 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
                 has_greeted = true;
                 written.map_err(PeerError::from)
             }
-            () = wake.notified() => Ok(()),
+            () = wake.notified(), if pause_end.is_none() => Ok(()),
             () = &mut timer => Ok(()),
         };
         if let Err(error) = step {

@@ -16,6 +16,7 @@ mod handshakes;
 mod identity;
 mod names;
 mod node;
+mod write_pace;
 
 pub use core_listener::{CoreListener, CoreListenerConfig};
 pub use core_sender::CoreSender;
