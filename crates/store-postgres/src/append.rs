@@ -147,7 +147,7 @@ fn append(session: &Session, log: LogId, kept: &KeptChunk, is_single: bool) -> R
         (&bytes, Type::BYTEA),
         (&is_single, Type::BOOL),
     ];
-    session.execute(APPEND, values, bytes.len()).map(|rows| rows == 1)
+    session.execute_prepared(APPEND, values, bytes.len()).map(|rows| rows == 1)
 }
 
 fn restore(session: &Session, log: LogId, kept: &KeptLog) -> Result<(), Failure> {

@@ -105,7 +105,7 @@ fn write(session: &Session, runs: &[NewRun]) -> Result<(), Failure> {
         (&blocks, Type::INT8_ARRAY),
         (&bytes, Type::INT8_ARRAY),
     ];
-    session.execute(ADD_RUNS, values, 0)?;
+    session.execute_prepared(ADD_RUNS, values, 0)?;
     let mut rest: &[(BlockRef, &Bytes)] =
         &runs.iter().flat_map(|run| run.places().zip(&run.blocks)).collect::<Vec<_>>();
     while !rest.is_empty() {
@@ -127,7 +127,7 @@ fn write_blocks(session: &Session, blocks: &[(BlockRef, &Bytes)]) -> Result<(), 
         (&places, Type::INT8_ARRAY),
         (&bodies, Type::BYTEA_ARRAY),
     ];
-    session.execute(ADD_BLOCKS, values, bodies.iter().map(|body| body.len()).sum()).map(drop)
+    session.execute_prepared(ADD_BLOCKS, values, bodies.iter().map(|body| body.len()).sum()).map(drop)
 }
 
 /// Returns how many blocks from the start of `blocks` fit into one statement, which is limited to

@@ -9,6 +9,8 @@
 //! server cannot complete a write, however. So a read on whose result a decision depends is combined with a write in
 //! one statement: see [`Session::query_proven`].
 
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -18,7 +20,7 @@ use tokio::runtime::Handle;
 use tokio::task::{JoinHandle, unconstrained};
 use tokio_postgres::error::Severity;
 use tokio_postgres::types::{FromSqlOwned, ToSql, Type};
-use tokio_postgres::{AsyncMessage, Client, Connection, NoTls, Row};
+use tokio_postgres::{AsyncMessage, Client, Connection, NoTls, Row, Statement};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
 use crate::error::Failure;
@@ -65,6 +67,8 @@ pub(crate) struct Session {
     connection: JoinHandle<()>,
     warning: Warning,
     patience: Arc<Patience>,
+    /// Statements that [`Self::execute_prepared`] has prepared on this connection, by their SQL.
+    prepared: Mutex<BTreeMap<&'static str, Statement>>,
 }
 
 impl Session {
@@ -94,7 +98,8 @@ impl Session {
             None => error.into(),
         })?;
         let connection = runtime.spawn(driver);
-        let session = Self { client, connection, warning, patience: Arc::clone(patience) };
+        let (patience, prepared) = (Arc::clone(patience), Mutex::default());
+        let session = Self { client, connection, warning, patience, prepared };
         // A warning that came with the login, for example about the version of a collation, causes no doubt.
         session.answer(session.client.batch_execute(SETTINGS), 0)?;
         Ok(session)
@@ -113,6 +118,23 @@ impl Session {
     /// the statement handles. A larger amount gives it a longer time limit.
     pub(crate) fn execute(&self, sql: &str, values: Values<'_>, bytes: usize) -> Result<u64, Failure> {
         self.certain_answer(self.client.execute_typed(sql, values), bytes)
+    }
+
+    /// Runs a statement like `execute`, but lets the server keep its plan. Only for frequent statements whose best plan
+    /// does not depend on the sizes of tables, because a plan for an empty table would be kept while it grows.
+    pub(crate) fn execute_prepared(
+        &self,
+        sql: &'static str,
+        values: Values<'_>,
+        bytes: usize,
+    ) -> Result<u64, Failure> {
+        let (parameters, types): (Vec<_>, Vec<Type>) = values.iter().cloned().unzip();
+        let mut prepared = self.prepared.lock().unwrap_or_else(PoisonError::into_inner);
+        let statement = match prepared.entry(sql) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(self.answer(self.client.prepare_typed(sql, &types), 0)?),
+        };
+        self.certain_answer(self.client.execute(&*statement, &parameters), bytes)
     }
 
     /// Runs a statement, and returns its rows. `bytes` is the approximate size of the parameters and the result. A

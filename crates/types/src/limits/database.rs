@@ -24,7 +24,7 @@ pub const DATABASE_COPY_WATCHERS_MAX: usize = 3;
 pub const DATABASE_BUSY_CHUNK_BYTES: usize = 4 * 1_024;
 /// Least time in milliseconds between two appends of a busy worker to a database. A commit costs the three servers
 /// about as much processor time as thirty messages.
-pub const DATABASE_APPEND_INTERVAL_MS: u64 = 25;
+pub const DATABASE_APPEND_INTERVAL_MS: u64 = 35;
 /// Bytes of memory tables that one flush writes to a database, unless flushing is urgent.
 pub const DATABASE_FLUSH_BYTES: usize = 1_024 * 1_024;
 /// Bytes that the merges of one call read from a database, unless a single merge is larger.
