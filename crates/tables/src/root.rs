@@ -11,6 +11,8 @@
 //!    node (`index.rs`) up to the end
 //! ```
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use iris_types::limits::ROOT_FILTER_BYTES_MAX;
 use iris_types::{BlockRef, FORMAT};
@@ -34,7 +36,7 @@ pub(crate) struct Root {
     pub(crate) levels: u8,
     /// Bloom filter over the prefixes of all keys in the run. Only small runs have it here. For other runs it is empty
     /// and excludes no prefix, because their filters are in the nodes of the index.
-    pub(crate) filter: Box<[u8]>,
+    pub(crate) filter: Arc<[u8]>,
     /// Offset of the top node of the index in the run's last block.
     pub(crate) node_at: usize,
     /// Nodes of the lower level of the index, each with its separator, so that a lookup goes straight to the one filter
@@ -64,7 +66,7 @@ impl Root {
         let node_at = block.len() - reader.left();
         let node = Node::open(&block.slice(node_at..))?;
         let is_kept = levels < 2 && node.filter.len() <= ROOT_FILTER_BYTES_MAX;
-        let filter = if is_kept { node.filter.as_ref().into() } else { Box::default() };
+        let filter = if is_kept { node.filter.as_ref().into() } else { Arc::default() };
         let children =
             if levels == 2 && meta.table.is_replaced() { children(at, &node)? } else { Box::default() };
         let (first_key, last_key) = (first_key.into(), last_key.into());

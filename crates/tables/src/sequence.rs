@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::filter::{self, PrefixHash};
 use crate::run::Run;
 use crate::{Blocks, RunMeta, TableError};
 
@@ -51,4 +52,37 @@ impl<'a> Sequence<'a> {
         }
         unreadable.map_or(Ok(self.parts.len()), Err)
     }
+}
+
+/// A copy of those parts of a sequence's roots that exclude it from most lookups. The summaries of a vnode lie side by
+/// side in memory, whereas each root is a miss of the processor's cache. The default excludes nothing.
+#[derive(Debug, Default)]
+pub(crate) struct Summary {
+    /// Bloom filter of the root, if the sequence is one small run.
+    filter: Arc<[u8]>,
+    /// [`front`] of the greatest key. Message ids begin with a time, so new ones are greater than those of old runs.
+    last_front: Option<u64>,
+}
+
+impl Summary {
+    /// Returns the summary of a sequence, or the default if its last root has not been read yet.
+    pub(crate) fn of(parts: &[Arc<Run>]) -> Self {
+        let Some(root) = parts.last().and_then(|run| run.known_root()) else { return Self::default() };
+        let filter = if parts.len() == 1 { Arc::clone(&root.filter) } else { Arc::default() };
+        Self { filter, last_front: Some(front(&root.last_key)) }
+    }
+
+    /// Returns `false` if the sequence certainly has no key with the prefix `prefix` and a [`front`] of at least
+    /// `least_front`.
+    pub(crate) fn may_have(&self, least_front: u64, prefix: Option<PrefixHash>) -> bool {
+        self.last_front.is_none_or(|last| least_front <= last)
+            && prefix.is_none_or(|prefix| filter::may_contain(&self.filter, prefix))
+    }
+}
+
+/// Returns the first eight bytes of a key as a number, padded with zeros. A greater key never has a smaller front.
+pub(crate) fn front(key: &[u8]) -> u64 {
+    let mut bytes = [0; 8];
+    bytes.iter_mut().zip(key).for_each(|(to, from)| *to = *from);
+    u64::from_be_bytes(bytes)
 }

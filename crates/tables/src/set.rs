@@ -13,7 +13,7 @@ use crate::prefix::{prefix_of, window_of};
 use crate::root::Root;
 use crate::run::{Run, WrittenRun};
 use crate::scan::Page;
-use crate::sequence::{Sequence, continues};
+use crate::sequence::{Sequence, Summary, continues, front};
 use crate::{Blocks, Direction, Limit, Manifest, RunMeta, Table, TableError, Window};
 
 /// A snapshot of the runs in a manifest, from which rows are read. It never changes, and clones are cheap. The root of
@@ -39,17 +39,18 @@ struct SequenceEntry {
     table: Table,
     window: Window,
     runs: std::ops::Range<u32>,
+    summary: Summary,
 }
 
 /// Groups the runs of a manifest into sequences.
-fn list_sequences(manifest: &Manifest) -> Vec<SequenceEntry> {
+fn list_sequences(runs: &[Arc<Run>]) -> Vec<SequenceEntry> {
     let mut end = 0;
-    let entry = |parts: &[RunMeta]| {
-        let (start, RunMeta { table, window, .. }) = (end, parts.first()?);
+    let entry = |parts: &[Arc<Run>]| {
+        let (start, RunMeta { table, window, .. }) = (end, parts.first()?.meta);
         end += parts.len() as u32;
-        Some(SequenceEntry { table: *table, window: *window, runs: start..end })
+        Some(SequenceEntry { table, window, runs: start..end, summary: Summary::of(parts) })
     };
-    manifest.runs().chunk_by(continues).filter_map(entry).collect()
+    runs.chunk_by(|run, next| continues(&run.meta, &next.meta)).filter_map(entry).collect()
 }
 
 impl RunSet {
@@ -69,8 +70,8 @@ impl RunSet {
             Some(run) if run.meta == *meta => Arc::clone(run),
             _ => Arc::new(Run::new(*meta)),
         };
-        let runs = manifest.runs().iter().map(take).collect();
-        Self { inner: Arc::new(Inner { sequences: list_sequences(&manifest), manifest, runs }) }
+        let runs: Vec<_> = manifest.runs().iter().map(take).collect();
+        Self { inner: Arc::new(Inner { sequences: list_sequences(&runs), manifest, runs }) }
     }
 
     #[must_use]
@@ -113,7 +114,7 @@ impl RunSet {
     pub fn get(&self, table: Table, key: &[u8], blocks: &dyn Blocks) -> Result<Option<Bytes>, TableError> {
         let prefix = prefix_of(table, key).map(PrefixHash::of);
         let mut unreadable = None;
-        for Sequence { parts } in self.sequences(table, window_of(table, key)) {
+        for Sequence { parts } in self.candidates(table, window_of(table, key), key, prefix) {
             let part = if parts.len() > 1 { Sequence { parts }.part_of(key, blocks) } else { Ok(0) };
             match part.and_then(|part| parts.get(part).map_or(Ok(None), |run| run.get(key, prefix, blocks))) {
                 Ok(Some(value)) => return Ok((!table.is_removed(&value)).then_some(value)),
@@ -147,7 +148,7 @@ impl RunSet {
         if from >= to {
             return Ok(Vec::new());
         }
-        let mut merged = Merged::open(self.sequences(table, None), range, blocks)?;
+        let mut merged = Merged::open(self.candidates(table, None, from, range.prefix), range, blocks)?;
         let mut page = Page::new(table, limit);
         while !page.is_full() && merged.next(|row| page.add(row))?.is_some() {}
         Ok(page.rows)
@@ -178,12 +179,26 @@ impl RunSet {
         table: Table,
         window: Option<Window>,
     ) -> impl Iterator<Item = Sequence<'_>> {
+        self.candidates(table, window, &[], None)
+    }
+
+    /// Returns the sequences as [`Self::sequences`] does, without those whose [`Summary`] shows that they have no key
+    /// from `from` on with the prefix `prefix`.
+    fn candidates(
+        &self,
+        table: Table,
+        window: Option<Window>,
+        from: &[u8],
+        prefix: Option<PrefixHash>,
+    ) -> impl Iterator<Item = Sequence<'_>> + use<'_> {
+        let least_front = front(from);
         let Inner { runs, sequences, .. } = &*self.inner;
         let (first, last) = window.map_or((Window(0), Window(u32::MAX)), |window| (window, window));
         let end = sequences.partition_point(|entry| (entry.table, entry.window) <= (table, last));
         let newest_first = sequences.iter().take(end).rev();
         newest_first
             .take_while(move |entry| (entry.table, entry.window) >= (table, first))
+            .filter(move |entry| entry.summary.may_have(least_front, prefix))
             .filter_map(|entry| runs.get(entry.runs.start as usize..entry.runs.end as usize))
             .map(|parts| Sequence { parts })
     }
