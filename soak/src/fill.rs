@@ -1,12 +1,13 @@
 //! `cargo xtask bench fill`: fills a server with many users and messages, and measures its disk space and memory.
 //!
 //! With `--spawn` it also measures how long the server takes to start after a kill at full load and after a stop. Then
-//! it measures a load that needs old data, which is neither in the server's memory nor in that of the system.
+//! it measures a load that needs old data, which is neither in the server's memory nor in that of the system. Last,
+//! it compares the throughput of the full server with that of an empty one.
 
 use std::fs::{self, File};
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use iris_bench::clock::Stopwatch;
 use iris_bench::generator::Generator;
 use iris_bench::options::Load;
@@ -50,8 +51,8 @@ pub(crate) fn fill(options: &Fill) -> Result<Report> {
     if options.recipients == 0 || options.senders == 0 {
         bail!("--senders and --recipients: at least 1");
     }
-    let target = Target::open(load, "")?;
-    let mut run = Run::new(options, target)?;
+    let (target, name) = (Target::open(load, "")?, run_name()?);
+    let mut run = Run::new(options, target, name.clone())?;
     let mut report = Report::new("fill");
     run.fill(options.messages, &mut report)?;
     if load.spawn {
@@ -67,7 +68,34 @@ pub(crate) fn fill(options: &Fill) -> Result<Report> {
         .put("duplicated", run.filler.forgotten)
         .put("refusals", json!(tally.refusals))
         .put("machine", machine::describe(&run.target.ready.data_dir));
+    if load.spawn && options.pairs > 0 {
+        compare_with_empty(options, run.into_stopped_server()?, &name, &mut report)?;
+    }
     Ok(report)
+}
+
+/// Sends the same load in turns to a new server and to the stopped server `full`, whose users have `name` in their names.
+/// The speed of a machine can change by a third while a server is filled, so only neighbouring runs are compared.
+fn compare_with_empty(options: &Fill, mut full: Target, name: &str, report: &mut Report) -> Result<()> {
+    let measure = |target| -> Result<(f64, Target)> {
+        let mut run = Run::new(options, target, name.to_owned())?;
+        let rate = run.throughput(options.messages / PARTS)?;
+        Ok((rate, run.into_stopped_server()?))
+    };
+    let (mut pairs, mut ratios) = (Vec::new(), Vec::new());
+    for _ in 0..options.pairs {
+        let (on_empty, _) = measure(Target::open(&options.load, "")?)?;
+        full.ready = full.own().context("not our own server")?.start()?;
+        let on_full;
+        (on_full, full) = measure(full)?;
+        pairs.push(format!("{on_empty:.0}/{on_full:.0}"));
+        ratios.push(on_full / on_empty);
+    }
+    ratios.sort_by(f64::total_cmp);
+    report
+        .put("acked_per_second_empty_and_full", pairs.join(" "))
+        .put("full_to_empty_median", ratios.get(ratios.len() / 2).copied());
+    Ok(())
 }
 
 struct Run {
@@ -81,9 +109,10 @@ struct Run {
 }
 
 impl Run {
-    fn new(options: &Fill, target: Target) -> Result<Self> {
+    /// Logs in all senders. `run` is a part of the names of all users.
+    fn new(options: &Fill, target: Target, run: String) -> Result<Self> {
         let load = &options.load;
-        let (clock, seed, run) = (Stopwatch::start(), seed()?, run_name()?);
+        let (clock, seed) = (Stopwatch::start(), seed()?);
         let senders = usize::try_from(options.senders)?;
         let names = (0..senders)
             .map(|number| UserId::new(&format!("bench-{run}-{number}")))
@@ -129,8 +158,7 @@ impl Run {
         Ok(())
     }
 
-    /// Waits until `messages` are acknowledged. Returns the messages per second in each of [`PARTS`] parts. The first
-    /// part is the load on an empty store, and the last one is the same load on the full store.
+    /// Waits until `messages` are acknowledged. Returns the messages per second in each of [`PARTS`] parts.
     fn fill_in_parts(&mut self, messages: u64) -> Result<Vec<f64>> {
         let mut rates = Vec::new();
         for part in 1..=PARTS {
@@ -144,6 +172,26 @@ impl Run {
             rates.push((self.filler.tally.acked - before) as f64 / clock.seconds());
         }
         Ok(rates)
+    }
+
+    /// Sends `messages` at full load, and returns the messages per second. Fails if one is not acknowledged.
+    fn throughput(&mut self, messages: u64) -> Result<f64> {
+        let clock = Stopwatch::start();
+        self.filler.quota = messages;
+        (0..self.names.len()).for_each(|index| self.generator.touch(index));
+        self.fill_in_parts(messages)?;
+        let acked = self.filler.tally.acked;
+        ensure!(acked == messages, "only {acked} of {messages} messages were acknowledged");
+        #[allow(clippy::cast_precision_loss)] // far below 2^52
+        Ok(acked as f64 / clock.seconds())
+    }
+
+    /// Closes all connections, and stops the server.
+    fn into_stopped_server(self) -> Result<Target> {
+        let Self { mut target, generator, .. } = self;
+        drop(generator);
+        target.own().context("not our own server")?.stop()?;
+        Ok(target)
     }
 
     /// Measures how long the server takes to start after a kill at full load, and after a clean stop.
