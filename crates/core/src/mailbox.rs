@@ -7,9 +7,9 @@ use std::time::Duration;
 /// Greatest number of requests that one call of `Mailbox::take` returns. The others stay in the mailbox and count
 /// towards its limit. If all were taken at once, the mailbox could fill again, and twice the limit would be in memory.
 const REQUESTS_PER_TAKE: usize = 1_024; // layout
-/// Capacity, in requests, to which the queue shrinks when it becomes empty. This frees the memory that a burst has
-/// allocated.
-const REQUESTS_KEPT_ROOM: usize = 32 * REQUESTS_PER_TAKE; // layout
+/// Capacity, in requests, to which the queue shrinks when it is down to half of it. This frees the memory that a burst
+/// has allocated.
+const REQUESTS_KEPT_ROOM: usize = 16 * REQUESTS_PER_TAKE; // layout
 
 /// Queue of events for one thread. Senders never block: if the queue is full, the sender keeps the requests that did
 /// not fit.
@@ -48,7 +48,7 @@ impl<T: MemorySize> Queue<T> {
         let bytes: usize = self.requests.iter().take(count).map(T::bytes).sum();
         self.request_bytes -= bytes;
         to.extend(self.requests.drain(..count));
-        if self.requests.is_empty() {
+        if self.requests.len() <= REQUESTS_KEPT_ROOM / 2 {
             // A burst may have left room for tens of megabytes.
             self.requests.shrink_to(REQUESTS_KEPT_ROOM);
         }

@@ -123,7 +123,8 @@ impl Connection {
         }
         context.input = input;
         let in_flight = self.machine().map_or(0, |machine| machine.requests_in_flight());
-        self.reading = if in_flight < DEFERRABLE_REQUESTS_MIN { Reading::Prompt } else { Reading::Deferrable };
+        self.reading =
+            if in_flight < DEFERRABLE_REQUESTS_MIN { Reading::Prompt } else { Reading::Deferrable };
     }
 
     /// Makes up for a deferred read. If too much output has gathered meanwhile, leaves the read to a later event.
