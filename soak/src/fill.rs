@@ -75,7 +75,8 @@ pub(crate) fn fill(options: &Fill) -> Result<Report> {
 }
 
 /// Sends the same load in turns to a new server and to the stopped server `full`, whose users have `name` in their names.
-/// The speed of a machine can change by a third while a server is filled, so only neighbouring runs are compared.
+/// The speed of a machine can change by a third while a server is filled, so only neighbouring runs are compared. With
+/// an even number of pairs, the median is the lower of the two middle ratios.
 fn compare_with_empty(options: &Fill, mut full: Target, name: &str, report: &mut Report) -> Result<()> {
     let measure = |target| -> Result<(f64, Target)> {
         let mut run = Run::new(options, target, name.to_owned())?;
@@ -94,7 +95,7 @@ fn compare_with_empty(options: &Fill, mut full: Target, name: &str, report: &mut
     ratios.sort_by(f64::total_cmp);
     report
         .put("acked_per_second_empty_and_full", pairs.join(" "))
-        .put("full_to_empty_median", ratios.get(ratios.len() / 2).copied());
+        .put("full_to_empty_median", ratios.get((ratios.len() - 1) / 2).copied());
     Ok(())
 }
 

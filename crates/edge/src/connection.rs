@@ -92,11 +92,13 @@ impl Connection {
     /// are unchanged. Readability is not watched while too much output waits for the client, or the read is deferred.
     pub(crate) fn changed_interest(&mut self, context: &mut LoopContext) -> Option<EventFlags> {
         let (may_read, has_part) = match &self.stage {
-            Stage::Open { protocol, .. } => (protocol.may_read(self.unsent.len()), protocol.has_part()),
+            Stage::Open { protocol, .. } => {
+                let is_deferred = self.reading == Reading::Deferred;
+                (!is_deferred && protocol.may_read(self.unsent.len()), protocol.has_part())
+            }
             _ => (true, false),
         };
-        let reads = may_read && self.reading != Reading::Deferred;
-        let wanted = Interest { reads, writes: has_part || !self.unsent.is_empty() };
+        let wanted = Interest { reads: may_read, writes: has_part || !self.unsent.is_empty() };
         let before = std::mem::replace(&mut self.interest, wanted);
         context.totals.reading_paused += u64::from(!wanted.reads);
         context.totals.reading_paused -= u64::from(!before.reads);
@@ -127,8 +129,11 @@ impl Connection {
             if in_flight < DEFERRABLE_REQUESTS_MIN { Reading::Prompt } else { Reading::Deferrable };
     }
 
-    /// Makes up for a deferred read. If too much output has gathered meanwhile, leaves the read to a later event.
+    /// Performs the deferred read, if there is one. If too much output has gathered meanwhile, leaves it to a later event.
     pub(crate) fn read_deferred(&mut self, context: &mut LoopContext) {
+        if self.reading != Reading::Deferred || self.has_ended() {
+            return;
+        }
         self.reading = Reading::Deferrable;
         if !matches!(&self.stage, Stage::Open { protocol, .. } if !protocol.may_read(self.unsent.len())) {
             self.read(context);

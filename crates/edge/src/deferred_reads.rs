@@ -1,10 +1,12 @@
 //! Back pressure on clients that send much, while the core has a backlog.
 //!
 //! If the edge read everything at once, the requests would wait in the core's queue: they would take memory there, and
-//! delay every other client. So while the core has a backlog, a connection with many requests in flight is not read.
-//! Its bytes stay in the socket, and it gets its turn in the order of arrival. Handshakes, logins and clients that send
-//! little are always read at once. No read is deferred for longer than [`DEFERRED_READ_MS_MAX`]: after that, the
-//! requests go to the core's queue, or are refused with `busy` if it is full.
+//! delay every other client. So while the core has a backlog, a connection is not read if its last read left it with many
+//! requests in flight. Its bytes stay in the socket, and it gets its turn in the order of arrival. Handshakes, logins and
+//! other clients are read at once. No read is deferred for longer than [`DEFERRED_READ_MS_MAX`]: after that, the requests
+//! go to the core's queue, or are refused with `busy` if it is full.
+//!
+//! Only a core in the same process reports a backlog. Links to other processes have their own credit.
 
 use std::collections::VecDeque;
 
@@ -25,7 +27,7 @@ pub(crate) enum Reading {
 }
 
 /// Queue of the connections whose reads are deferred, the oldest first, each with the latest time for its read. A
-/// connection is in it at most once, and one that has ended stays until that time at most.
+/// connection that has ended, or was read for another reason, stays until that time at most.
 #[derive(Default)]
 pub(crate) struct DeferredReads(VecDeque<(Key, Monotonic)>);
 

@@ -273,7 +273,11 @@ impl EventLoop {
             if let Some((key, connection)) = self.slab.in_slot(slot)
                 && connection.deadline() <= now
             {
-                connection.handle_deadline(&mut self.context);
+                // The bytes that the deadline waits for may be in the socket.
+                connection.read_deferred(&mut self.context);
+                if connection.deadline() <= now {
+                    connection.handle_deadline(&mut self.context);
+                }
                 self.schedule_flush(key);
             }
         }

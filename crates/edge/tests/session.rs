@@ -229,7 +229,7 @@ fn backlog_of_the_core_defers_only_clients_that_send_much() {
 }
 
 #[test]
-fn deferred_read_is_made_up_for_although_the_backlog_stays() {
+fn deferred_read_is_performed_in_time_although_the_backlog_stays() {
     let world = World::new();
     let mut alice = defer_a_message(&world);
     world.advance_and_look(DEFERRED_READ_MS_MAX - 1);

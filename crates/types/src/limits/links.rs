@@ -4,13 +4,13 @@
 pub const LINK_ITEMS_MAX: usize = 131_072;
 /// Maximum total size in bytes of the requests in the queue from an event loop to a worker.
 pub const LINK_BYTES_MAX: usize = 64 * 1_024 * 1_024;
-/// Number of requests in the queue of every worker from which on the core has a backlog. The edge then defers the reads
+/// Number of requests in the queue of every worker at which the core has a backlog. The edge then defers the reads
 /// of connections that send much.
 pub const BACKLOG_REQUESTS: usize = 4_096;
 /// Least number of requests in flight with which a connection's next read may be deferred. A person who chats has fewer.
 pub const DEFERRABLE_REQUESTS_MIN: u32 = 4;
-/// Milliseconds for which the read of a connection may be deferred. It is shorter than every time-out of a connection
-/// that is logged in.
+/// Milliseconds for which the read of a connection may be deferred. Clients wait longer for the answer to a request or
+/// an ordinary ping.
 pub const DEFERRED_READ_MS_MAX: u64 = 5_000;
 /// Milliseconds for which requests wait for a worker that is overloaded or starting. Afterwards they are refused.
 pub const INTAKE_PAUSE_MS_MAX: u64 = 1_000;
