@@ -9,7 +9,7 @@ mod since;
 mod upgrade;
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
@@ -43,6 +43,8 @@ const LINES_MAX: usize = 20; // layout
 pub(crate) struct Source {
     pub(crate) engine: LocalEngine,
     pub(crate) encrypted: Engine,
+    /// The data directory.
+    pub(crate) directory: PathBuf,
     pub(crate) key: DataKey,
     /// The data key, encrypted with the master key. Each backup contains it.
     pub(crate) wrapped: Vec<u8>,
@@ -93,7 +95,9 @@ impl Source {
             // An unfinished backup may have filled the disk. If its removal fails, the next backup removes it.
             let _ = backups.remove_unfinished();
         }
-        Ok((backups, done?))
+        let written = done?;
+        self.record_last_backup(to);
+        Ok((backups, written))
     }
 
     fn write(&self, backups: &BackupDirectory, name: &str, known: &BTreeSet<BackupFile>) -> Result<Written> {

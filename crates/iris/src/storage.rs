@@ -66,7 +66,7 @@ impl Storage {
     pub(crate) fn open_to_serve(config: &config::Storage) -> Result<Self> {
         let storage = Self::open(config)?;
         if let Some(source) = storage.backup_source(false) {
-            source.back_up_before_upgrade(config.directory()?).inspect_err(|_| storage.close())?;
+            source.back_up_before_upgrade().inspect_err(|_| storage.close())?;
         }
         Ok(storage)
     }

@@ -68,13 +68,20 @@ fn first_start_of_another_version_makes_one_backup_with_everything_from_before()
     server.start();
     assert_eq!(server.stop(), Some(0));
     let [_, name] = &names(&backups)[..] else { panic!("{:?}", names(&backups)) };
-    assert!(server.log().contains(&format!("before the upgrade is {name}")), "{}", server.log());
+    let line = format!("backup {name} in {} has the data as version 0.0.1 left them", backups.display());
+    assert!(server.log().contains(&line), "{}", server.log());
 
     std::fs::remove_dir_all(server.file("data")).unwrap();
     let (code, text) = command(&server, &["restore", backups.to_str().unwrap(), "--at", name]);
     assert_eq!(code, Some(0), "{text}");
     server.start();
     assert_eq!(server.chat("bob", "b").texts(), ["first", "only in the log"]);
+
+    // Restored data may be a rehearsal, which must not become the newest backup of the original.
+    assert_eq!(server.stop(), Some(0));
+    record_earlier_version(&server);
+    server.start();
+    assert_eq!(names(&backups).len(), 2);
 }
 
 #[test]
@@ -101,6 +108,18 @@ fn start_is_refused_while_the_backups_are_away_and_both_ways_out_help() {
     std::fs::remove_file(server.file("data/version")).unwrap();
     server.start();
     assert_eq!(server.chat("bob", "b").texts(), ["first"]);
+}
+
+#[test]
+fn copy_of_the_data_adds_no_backup_to_those_of_the_original() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = with_backup(folder.path());
+    record_earlier_version(&server);
+    std::fs::rename(server.file("data"), server.file("copy")).unwrap();
+    std::os::unix::fs::symlink(server.file("copy"), server.file("data")).unwrap();
+    server.start();
+    assert!(server.log().contains("there is no backup to go back to"), "{}", server.log());
+    assert_eq!(names(&server.file("backups")).len(), 1);
 }
 
 #[test]

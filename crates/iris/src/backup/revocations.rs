@@ -143,7 +143,7 @@ fn write(
     Ok(problems)
 }
 
-pub(super) fn directories(engine: &Engine) -> Result<Vec<PathBuf>> {
+fn directories(engine: &Engine) -> Result<Vec<PathBuf>> {
     let bytes = engine.registers.read(DIRECTORIES)?.map(|value| value.bytes).unwrap_or_default();
     let paths = bytes.split(|byte| *byte == 0).filter(|path| !path.is_empty());
     Ok(paths.map(|path| PathBuf::from(OsStr::from_bytes(path))).collect())

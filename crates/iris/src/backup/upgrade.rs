@@ -1,32 +1,38 @@
 //! Makes a backup when another version of Iris starts on a data directory for the first time, before any worker runs.
 
-use std::path::Path;
+use std::ffi::OsStr;
+use std::os::unix::ffi::OsStrExt as _;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::write_private;
 
 use super::directory::BackupDirectory;
-use super::{Source, Written, listed, revocations};
+use super::{Source, Written, listed};
 
 /// Name of the file in the data directory that names the version of Iris that has served the data last.
 const FILE: &str = "version";
+/// Name of the file in the data directory that says where its last finished backup is. It has the path of the data
+/// directory, a zero byte, and the path of the backup directory. No backup contains it, and it does not count at another
+/// path, so that a copy of the data never adds to the backups of the original by itself.
+const LAST_BACKUP: &str = "last-backup";
 const THIS_VERSION: &str = env!("CARGO_PKG_VERSION");
 
 impl Source {
-    /// Makes a backup if another version has served the data in `directory` last, and then records this version. The
+    /// Makes a backup if another version has served the data last, and then records this version. The
     /// backup goes to the directory of the latest one, so it copies only what is new. If there has never been a backup,
     /// only logs a warning.
     ///
     /// # Errors
     /// The backup has failed. The earlier version stays recorded, so the next start tries again.
-    pub(crate) fn back_up_before_upgrade(&self, directory: &Path) -> Result<()> {
-        let file = directory.join(FILE);
+    pub(crate) fn back_up_before_upgrade(&self) -> Result<()> {
+        let file = self.directory.join(FILE);
         match last_version(&file) {
             Some(last) if last == THIS_VERSION => return Ok(()),
             Some(last) => self.back_up_data_of(&last).with_context(|| {
                 format!(
                     "version {last} has served these data, and version {THIS_VERSION} starts only after a backup\n  \
-                     make one with `iris backup --to DIRECTORY`, and start again; to start without one, remove {}",
+                     make one with `iris backup --config FILE --to DIRECTORY`, and start again; to start without one, remove {}",
                     file.display()
                 )
             })?,
@@ -40,8 +46,28 @@ impl Source {
         Ok(())
     }
 
+    /// Records that a backup in the directory `to` was finished. A failure is only logged, because the backup is good.
+    pub(super) fn record_last_backup(&self, to: &Path) {
+        let record = || {
+            let paths = [self.directory.canonicalize()?, std::path::absolute(to)?];
+            let bytes = paths.each_ref().map(|path| path.as_os_str().as_bytes()).join(&0);
+            write_private(&self.directory.join(LAST_BACKUP), &bytes)
+        };
+        if let Err(error) = record() {
+            tracing::warn!("the place of this backup is not recorded for an upgrade: {error:#}");
+        }
+    }
+
+    /// Returns the directory of the last finished backup of this data directory, or `None` if none is recorded.
+    fn last_backup(&self) -> Option<PathBuf> {
+        let bytes = std::fs::read(self.directory.join(LAST_BACKUP)).ok()?;
+        let mut paths = bytes.split(|byte| *byte == 0).map(|path| PathBuf::from(OsStr::from_bytes(path)));
+        let (data, to) = (paths.next()?, paths.next()?);
+        (data == self.directory.canonicalize().ok()?).then_some(to)
+    }
+
     fn back_up_data_of(&self, version: &str) -> Result<()> {
-        let Some(to) = revocations::directories(&self.encrypted)?.into_iter().next() else {
+        let Some(to) = self.last_backup() else {
             tracing::warn!("version {version} has served these data, and there is no backup to go back to");
             return Ok(());
         };
@@ -51,7 +77,10 @@ impl Source {
         }
         tracing::info!("version {version} has served these data: making a backup in {}", to.display());
         let (_, Written { name, copied, lost }) = self.write_next(&to)?;
-        tracing::info!("the backup from before the upgrade is {name} in {}: {copied}", to.display());
+        tracing::info!(
+            "backup {name} in {} has the data as version {version} left them: {copied}",
+            to.display()
+        );
         // Damage that harms some users must not keep the server from serving the others.
         if !lost.is_empty() {
             tracing::error!("the backup {name} lacks what the server has lost:{}", listed(&lost));

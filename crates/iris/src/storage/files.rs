@@ -1,6 +1,6 @@
 //! The store on files: opens a data directory, and runs the threads that maintain it.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -30,6 +30,7 @@ const ROUNDS_PER_LOOK: u32 = 10;
 pub(crate) struct Files {
     pub(super) local: LocalEngine,
     pub(super) encrypted: Engine,
+    directory: PathBuf,
     key: DataKey,
     wrapped_key: Vec<u8>,
 }
@@ -62,7 +63,7 @@ impl Files {
         // The store is locked for this process, so no other process creates a data key at the same time.
         let (key, wrapped_key) = data_key::read_or_make(directory, &master, &local.engine())?;
         let encrypted = encrypt(local.engine(), &key)?;
-        Ok(Self { local, encrypted, key, wrapped_key })
+        Ok(Self { local, encrypted, directory: directory.to_owned(), key, wrapped_key })
     }
 
     /// Returns the parts of this store that a backup needs. `serves` is `true` in a running server.
@@ -70,6 +71,7 @@ impl Files {
         backup::Source {
             engine: self.local.clone(),
             encrypted: self.encrypted.clone(),
+            directory: self.directory.clone(),
             key: self.key.clone(),
             wrapped: self.wrapped_key.clone(),
             serves,
