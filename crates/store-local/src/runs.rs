@@ -319,6 +319,9 @@ impl Shared {
             let names = |number: &u64| table.files.get(number).map(|file| (*number, file.names.clone()));
             numbers.iter().filter_map(names).collect()
         };
+        // The system frees the space of a removed file when it is closed. That must not happen under the lock below,
+        // for which all reads wait.
+        numbers.iter().for_each(|number| self.runs_ref().close(*number));
         let is_held = self.hold_run_files(&files)?;
         if !is_held {
             for (number, _) in &files {
