@@ -45,7 +45,7 @@ FROM iris.log AS head";
 /// Maximum number of chunks that a replay reads with one statement.
 const CHUNKS_PER_READ: i64 = 8;
 /// Maximum number of chunks that a trim deletes with one statement.
-const CHUNKS_PER_TRIM: i64 = 256;
+const CHUNKS_PER_TRIM: i64 = 64;
 
 /// A log's row in the table `iris.log`: the position and id of the log's last chunk, and its `sealed` flag.
 pub(crate) struct Head {

@@ -182,6 +182,7 @@ fn patroni_configuration(machine: Machine, quorum: bool) -> Result<String> {
                 "ssl_key_file": format!("{home}/server.key"),
                 "unix_socket_directories": home,
                 "max_wal_size": "256MB",
+                "wal_init_zero": "off",
             },
         },
     });
