@@ -42,8 +42,13 @@ use crate::world::{Event, World};
 /// here, because a run takes only seconds.
 const EXPIRY_CAUTION_MS: u64 = 300;
 /// Pacing of the members of a cluster: that of a database, with sizes that the few rows of a simulation reach.
-const SMALL_PACING: Pacing =
-    Pacing { busy_chunk_bytes: 1_000, flush_bytes: 4_000, merge_bytes: 2_000, ..Pacing::DATABASE };
+const SMALL_PACING: Pacing = Pacing {
+    busy_chunk_bytes: 1_000,
+    flush_bytes: 4_000,
+    merge_bytes: 2_000,
+    cached_run_bytes_max: 1_000,
+    ..Pacing::DATABASE
+};
 /// Lifetime of a token in milliseconds.
 const TOKEN_LIFE_MS: u64 = 24 * 3_600_000;
 

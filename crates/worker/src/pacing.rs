@@ -6,8 +6,9 @@
 
 use iris_types::Monotonic;
 use iris_types::limits::{
-    DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES, DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES,
-    DATABASE_PAUSE_FACTOR, FLUSH_CYCLE_BYTES_MAX, MERGE_BATCH_BYTES, PAUSE_MS_MAX,
+    DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES, DATABASE_CACHED_RUN_BYTES_MAX,
+    DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR, FLUSH_CYCLE_BYTES_MAX,
+    MERGE_BATCH_BYTES, PAUSE_MS_MAX,
 };
 
 /// Sizes of a worker's writes to the engine, and the pauses between them.
@@ -25,6 +26,9 @@ pub struct Pacing {
     /// Length of the pause after a flush or a call of merges, as a multiple of the time that it took. An urgent flush
     /// does not wait for the end of a pause.
     pub pause_factor: u64,
+    /// Size in bytes up to which a new run is put into the block cache, and up to which a merge reads through that cache.
+    /// Small runs are merged again soon, and reading each from a database costs a statement.
+    pub cached_run_bytes_max: u64,
 }
 
 impl Pacing {
@@ -35,6 +39,7 @@ impl Pacing {
         flush_bytes: FLUSH_CYCLE_BYTES_MAX,
         merge_bytes: MERGE_BATCH_BYTES,
         pause_factor: 0,
+        cached_run_bytes_max: 0,
     };
 
     /// Small writes of runs with pauses, and few appends under load.
@@ -44,6 +49,7 @@ impl Pacing {
         flush_bytes: DATABASE_FLUSH_BYTES,
         merge_bytes: DATABASE_MERGE_BYTES,
         pause_factor: DATABASE_PAUSE_FACTOR,
+        cached_run_bytes_max: DATABASE_CACHED_RUN_BYTES_MAX,
     };
 
     /// Returns the end of the pause after a flush or a call of merges that began at `began` and has ended `now`.

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use bytes::Bytes;
 use iris_store::{Runs, StoreError};
-use iris_tables::{BlockCache, BlockError, BlockKind, Blocks, unpack};
+use iris_tables::{BlockCache, BlockError, BlockKind, Blocks, BuiltRun, unpack};
 use iris_types::{BlockRef, RunName};
 
 const CACHE_SHARDS: usize = 16;
@@ -32,6 +32,15 @@ impl SharedCache {
         let names: BTreeSet<RunName> = names.iter().copied().collect();
         for shard in self.shards.iter() {
             shard.lock().unwrap_or_else(PoisonError::into_inner).remove_runs(|run| names.contains(&run));
+        }
+    }
+
+    /// Adds the blocks of a new run, unless it is larger than `bytes_max`.
+    pub(crate) fn insert_run(&self, run: &BuiltRun, bytes_max: u64) {
+        let blocks = (0..).zip(&run.blocks).take_while(|_| run.meta.bytes <= bytes_max);
+        // A block that was just packed can be unpacked. If not, reading it from the engine returns the error.
+        for (number, block) in blocks.filter_map(|(number, stored)| Some((number, unpack(stored).ok()?))) {
+            self.insert(run.meta.name, number, BlockKind::Rows, block);
         }
     }
 

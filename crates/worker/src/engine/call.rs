@@ -293,6 +293,8 @@ pub(crate) enum ReadResult {
 pub(crate) struct Flush {
     pub(crate) vnodes: Vec<FlushVnode>,
     pub(crate) names: IdGenerator,
+    /// See [`crate::Pacing::cached_run_bytes_max`].
+    pub(crate) cached_run_bytes_max: u64,
 }
 
 #[derive(Debug)]
@@ -314,6 +316,8 @@ pub(crate) struct Merge {
     pub(crate) runs: RunSet,
     pub(crate) plan: MergePlan,
     pub(crate) names: IdGenerator,
+    /// See [`crate::Pacing::cached_run_bytes_max`].
+    pub(crate) cached_run_bytes_max: u64,
     /// Positions of the vnode's streams. They show which forwards are confirmed, so that their rows are not written
     /// again.
     pub(crate) stream_ends: StreamEnds,

@@ -75,8 +75,8 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::ReadOwnership => Outcome::Ownership(ownership::read_ownership(engine)),
         Work::Fence(logs) => Outcome::Fenced(ownership::fence(&logs, engine)),
         Work::CollectLogs { vnodes } => Outcome::Done(ownership::collect_logs(vnodes, engine)),
-        Work::Flush(work) => Outcome::Flushed(flush(work, engine)),
-        Work::Merge(work) => Outcome::Merged(merge::merge_all(work, engine, &uncached)),
+        Work::Flush(work) => Outcome::Flushed(flush(work, engine, cache)),
+        Work::Merge(work) => Outcome::Merged(merge::merge_all(work, engine, cache)),
         Work::Expire(work) => Outcome::Expired(expire(work, engine, &uncached, &blocks)),
         Work::DropRuns(names) => Outcome::Done(drop_runs(&names, engine, cache)),
         Work::Discard(tables) => {
@@ -234,14 +234,18 @@ fn readable_forwards(runs: &RunSet, damage: &Damage, blocks: &dyn Blocks) -> Res
     Ok(forwards.into_iter().collect())
 }
 
-fn flush(mut work: Flush, engine: &Engine) -> Result<Vec<(VnodeId, Vec<WrittenRun>)>, StoreError> {
+fn flush(
+    mut work: Flush,
+    engine: &Engine,
+    cache: &SharedCache,
+) -> Result<Vec<(VnodeId, Vec<WrittenRun>)>, StoreError> {
     let mut built = Vec::with_capacity(work.vnodes.len());
     for vnode in &work.vnodes {
         let runs = build_vnode(vnode, &mut || work.names.run());
         built.push((vnode.vnode, runs));
     }
     put_runs(built.iter().flat_map(|(vnode, runs)| runs.iter().map(|run| (*vnode, run))), engine)?;
-    // The blocks are not needed any more.
+    built.iter().flat_map(|(_, runs)| runs).for_each(|run| cache.insert_run(run, work.cached_run_bytes_max));
     let written = |runs: Vec<BuiltRun>| runs.iter().map(WrittenRun::from).collect();
     Ok(built.into_iter().map(|(vnode, runs)| (vnode, written(runs))).collect())
 }

@@ -1,10 +1,11 @@
 //! Carries out merges: reads runs, and writes the merged ones.
 
 use iris_store::{Engine, NewRun, StoreError};
-use iris_tables::{Blocks, BuiltRun, RunMerger, Table, WrittenRun};
+use iris_tables::{BuiltRun, RunMerger, Table, WrittenRun};
 use iris_types::limits::RUN_BYTES_MAX;
 use iris_types::{RunName, VnodeId};
 
+use crate::engine::blocks::{EngineBlocks, SharedCache};
 use crate::engine::call::{Merge, Merged};
 use crate::engine::execute::is_confirmed;
 
@@ -13,10 +14,10 @@ use crate::engine::execute::is_confirmed;
 pub(crate) fn merge_all(
     merges: Vec<Merge>,
     engine: &Engine,
-    blocks: &dyn Blocks,
+    cache: &SharedCache,
 ) -> Result<Vec<Merged>, StoreError> {
     let mut output = Output { engine, waiting: Vec::new(), bytes: 0, named: Vec::new() };
-    let merged = merges.into_iter().map(|work| merge_runs(work, blocks, &mut output));
+    let merged = merges.into_iter().map(|work| merge_runs(work, cache, &mut output));
     let merged = merged.collect::<Result<Vec<Merged>, _>>().and_then(|merged| {
         output.write()?;
         Ok(merged)
@@ -27,11 +28,14 @@ pub(crate) fn merge_all(
     merged
 }
 
-fn merge_runs(work: Merge, blocks: &dyn Blocks, output: &mut Output<'_>) -> Result<Merged, StoreError> {
-    let Merge { vnode, runs, plan, mut names, stream_ends } = work;
+fn merge_runs(work: Merge, cache: &SharedCache, output: &mut Output<'_>) -> Result<Merged, StoreError> {
+    let Merge { vnode, runs, plan, mut names, cached_run_bytes_max, stream_ends } = work;
+    // A large merge would evict blocks from the cache that are read often.
+    let is_small = plan.bytes <= cached_run_bytes_max;
+    let blocks = EngineBlocks { runs: output.engine.runs.as_ref(), cache: is_small.then_some(cache) };
     let mut keep = |key: &[u8], _: &[u8]| plan.table != Table::Pending || !is_confirmed(key, &stream_ends);
     let mut parts = Vec::new();
-    let mut merger = match RunMerger::open(&runs, &plan, blocks) {
+    let mut merger = match RunMerger::open(&runs, &plan, &blocks) {
         Ok(merger) => merger,
         Err(error) => return Ok(Err(error)),
     };
@@ -39,6 +43,7 @@ fn merge_runs(work: Merge, blocks: &dyn Blocks, output: &mut Output<'_>) -> Resu
         match merger.next_part(&mut || names.run(), &mut keep) {
             Ok(Some(part)) => {
                 parts.push(WrittenRun::from(&part));
+                cache.insert_run(&part, cached_run_bytes_max);
                 output.add(vnode, part)?;
             }
             Ok(None) => return Ok(Ok(parts)),

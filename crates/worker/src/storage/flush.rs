@@ -272,7 +272,8 @@ impl Storage {
         let vnodes = running.vnodes.iter().map(share).collect();
         // New names for each attempt, because a failed one may have written runs under its names.
         let names = cx.names.fork();
-        cx.call(Work::Flush(Flush { vnodes, names }), CallPurpose::Flush);
+        let cached_run_bytes_max = cx.config.limits.pacing.cached_run_bytes_max;
+        cx.call(Work::Flush(Flush { vnodes, names, cached_run_bytes_max }), CallPurpose::Flush);
     }
 
     pub(crate) fn flushed(

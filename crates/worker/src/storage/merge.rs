@@ -150,7 +150,8 @@ impl Storage {
             let (runs, names) = (hosted.runs.clone(), cx.names.fork());
             // The directory may not know later confirms yet, and a start would then miss the forwards.
             let stream_ends = hosted.checkpoint.stream_ends.clone();
-            merges.push(Merge { vnode, runs, plan, names, stream_ends });
+            let cached_run_bytes_max = cx.config.limits.pacing.cached_run_bytes_max;
+            merges.push(Merge { vnode, runs, plan, names, cached_run_bytes_max, stream_ends });
         }
         if !merges.is_empty() {
             self.merging.began = cx.mono;

@@ -1,5 +1,8 @@
 //! Pacing of appends, flushes and merges on a database.
 
+use iris_store::StoreError;
+use iris_store::memory::Operation;
+use iris_types::{BlockRef, RunName};
 use iris_worker::{Input, Pacing, WorkerLimits};
 
 use crate::world::*;
@@ -58,4 +61,24 @@ fn append_waits_only_after_a_large_chunk() {
     world.pass(Pacing::DATABASE.append_interval_ms);
     assert_eq!(world.answers.len(), 1);
     assert_eq!(send(&mut world, "small again"), 1);
+}
+
+/// Returns `true` if a worker has read a block from the engine while it flushed and merged a few small runs.
+fn reads_while_merging(pacing: Pacing) -> bool {
+    let mut world = World::new(1, WorkerLimits { pacing, ..WorkerLimits::default() });
+    let planned = StoreError::Io("planned".to_owned());
+    world.engine.fail_next(Operation::GetBlock, planned.clone());
+    for _ in 0..10 {
+        world.send("alice", "bob", "hello");
+        world.pass(world.limits.flush_interval_ms);
+    }
+    assert!(world.statistics(|statistics| statistics.merges) > 0);
+    let block = BlockRef { run: RunName([0; 16]), number: 0, offset: 0, length: 1 };
+    world.engine.engine().runs.get(&[block]) != [Err(planned)]
+}
+
+#[test]
+fn small_runs_of_a_database_are_merged_without_reading_them() {
+    assert!(!reads_while_merging(Pacing::DATABASE));
+    assert!(reads_while_merging(Pacing::FILES));
 }
