@@ -16,10 +16,12 @@ const NAMES: [&str; 3] = ["db-1", "db-2", "db-3"];
 /// Length of the longest path that a Unix socket can have (`sun_path` in unix(7)).
 const SOCKET_PATH_BYTES: usize = 107;
 
-/// Settings of all three servers. With `wal_init_zero`, all commits would wait while 16 MiB of zeros are written.
+/// Settings of all three servers, with those that `docs/how-to/use-postgresql.md` advises for a busy database.
 const SETTINGS: &str = "
 listen_addresses = ''
 synchronous_standby_names = 'ANY 1 (\"db-2\", \"db-3\")'
+shared_buffers = 512MB
+max_wal_size = 8GB
 wal_init_zero = off
 wal_keep_size = 1GB
 wal_retrieve_retry_interval = 200ms
