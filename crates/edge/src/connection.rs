@@ -68,7 +68,7 @@ impl Connection {
             partial: PartialRecord::new(),
             unsent: Vec::new(),
             closing_until: Monotonic(u64::MAX),
-            interest: Interest::READS,
+            interest: Interest::Reads,
             reading: Reading::Prompt,
             is_flush_scheduled: false,
             is_counted: false,
@@ -98,10 +98,10 @@ impl Connection {
             }
             _ => (true, false),
         };
-        let wanted = Interest { reads: may_read, writes: has_part || !self.unsent.is_empty() };
+        let wanted = Interest::of(may_read, has_part || !self.unsent.is_empty());
         let before = std::mem::replace(&mut self.interest, wanted);
-        context.totals.reading_paused += u64::from(!wanted.reads);
-        context.totals.reading_paused -= u64::from(!before.reads);
+        context.totals.reading_paused += u64::from(!wanted.reads());
+        context.totals.reading_paused -= u64::from(!before.reads());
         (wanted != before).then_some(wanted.into())
     }
 
@@ -143,7 +143,7 @@ impl Connection {
     /// Handles an error or hang-up that epoll has reported for the socket. Reads the data that arrived before it, or
     /// ends the connection at once if reading is paused.
     pub(crate) fn read_or_end(&mut self, context: &mut LoopContext) {
-        if self.interest.reads { self.read(context) } else { self.end(context) }
+        if self.interest.reads() { self.read(context) } else { self.end(context) }
     }
 
     /// Processes a message from the core.
@@ -413,8 +413,8 @@ impl Connection {
             context.totals.sessions -= 1;
         }
         if self.has_ended() {
-            context.totals.reading_paused -= u64::from(!self.interest.reads);
-            self.interest = Interest::READS;
+            context.totals.reading_paused -= u64::from(!self.interest.reads());
+            self.interest = Interest::Reads;
         }
         self.partial.clear();
     }

@@ -14,12 +14,14 @@ use crate::loop_context::LoopContext;
 use crate::proxied::Proxy;
 use crate::web::Service;
 
-/// Events for which epoll watches a socket: readable, writable, or both. Connections store this type because it takes 2
-/// bytes, whereas [`EventFlags`] takes 4.
+/// Events for which epoll watches a socket: readable, writable, or both. Connections store this type because it takes one
+/// byte, whereas [`EventFlags`] takes 4.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Interest {
-    pub(crate) reads: bool,
-    pub(crate) writes: bool,
+pub(crate) enum Interest {
+    Nothing,
+    Reads,
+    Writes,
+    Both,
 }
 
 #[allow(
@@ -52,14 +54,25 @@ pub(crate) enum Stage {
 }
 
 impl Interest {
-    pub(crate) const READS: Self = Self { reads: true, writes: false };
+    pub(crate) const fn of(reads: bool, writes: bool) -> Self {
+        match (reads, writes) {
+            (false, false) => Self::Nothing,
+            (true, false) => Self::Reads,
+            (false, true) => Self::Writes,
+            (true, true) => Self::Both,
+        }
+    }
+
+    pub(crate) const fn reads(self) -> bool {
+        matches!(self, Self::Reads | Self::Both)
+    }
 }
 
 impl From<Interest> for EventFlags {
     fn from(interest: Interest) -> Self {
         let mut flags = Self::empty();
-        flags.set(Self::IN, interest.reads);
-        flags.set(Self::OUT, interest.writes);
+        flags.set(Self::IN, interest.reads());
+        flags.set(Self::OUT, matches!(interest, Interest::Writes | Interest::Both));
         flags
     }
 }
