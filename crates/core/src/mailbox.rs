@@ -9,7 +9,7 @@ use std::time::Duration;
 const REQUESTS_PER_TAKE: usize = 1_024; // layout
 /// Capacity, in requests, to which the queue shrinks when it is down to half of it. This frees the memory that a burst
 /// has allocated.
-const REQUESTS_KEPT_ROOM: usize = 16 * REQUESTS_PER_TAKE; // layout
+const REQUESTS_KEPT_ROOM: usize = 64 * REQUESTS_PER_TAKE; // layout
 
 /// Queue of events for one thread. Senders never block: if the queue is full, the sender keeps the requests that did
 /// not fit.

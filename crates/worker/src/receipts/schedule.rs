@@ -43,7 +43,10 @@ pub(crate) fn restore_unsent_receipts(
 /// but not sooner than `acknowledge_interval_ms` from now. A timer that is set to an earlier time is not changed.
 pub(crate) fn schedule_ack(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let (mono, least_ms) = (cx.mono, cx.config.limits.acknowledge_interval_ms);
-    schedule_ack_by(vnodes, cx, slot, |timer| timer.next(slot, mono, least_ms));
+    // In a cluster, a burst of receipts delays all messages, because each receipt needs commits on several cores. On a
+    // single server it saves writes, because the receipts for one connection leave together.
+    let spread_by = cx.is_member.then_some(slot);
+    schedule_ack_by(vnodes, cx, slot, |timer| timer.next(spread_by, mono, least_ms));
 }
 
 /// Sets the user's ack timer to fire at most `acknowledge_interval_ms` from now, even if the timer's interval has grown

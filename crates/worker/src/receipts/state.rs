@@ -60,13 +60,13 @@ impl AckTimer {
         self.due.is_some()
     }
 
-    /// Returns the time at which the timer of `user` has to fire next.
+    /// Returns the time at which the timer has to fire next.
     ///
-    /// At its longest interval, each user's timer fires at a point of its own within the interval. Otherwise users who
-    /// became active together, as after a fail-over, would keep firing together, and all messages would wait for them.
-    pub(super) fn next(&self, user: UserRef, mono: Monotonic, least_ms: u64) -> Monotonic {
+    /// With `spread_by`, the timer fires at a point of that user's own within its longest interval. Otherwise users who
+    /// became active together, as after a fail-over, keep firing together.
+    pub(super) fn next(&self, spread_by: Option<UserRef>, mono: Monotonic, least_ms: u64) -> Monotonic {
         let mut interval_ms = self.interval_ms;
-        if interval_ms == ACKNOWLEDGE_INTERVAL_MS_MAX {
+        if let Some(user) = spread_by.filter(|_| interval_ms == ACKNOWLEDGE_INTERVAL_MS_MAX) {
             interval_ms -= (self.last.0 + user.spread(interval_ms)) % interval_ms;
         }
         mono.plus_millis(least_ms).max(self.last.plus_millis(interval_ms))
@@ -98,7 +98,7 @@ mod tests {
         for user in std::iter::from_fn(|| users.insert(())).take(1_000) {
             let (mut timer, mut now) = (AckTimer::default(), Monotonic(60_000));
             for _ in 0..10 {
-                let due = timer.next(user, now, ACKNOWLEDGE_INTERVAL_MS_MIN);
+                let due = timer.next(Some(user), now, ACKNOWLEDGE_INTERVAL_MS_MIN);
                 assert!(due.millis_since(now) <= ACKNOWLEDGE_INTERVAL_MS_MAX);
                 timer.fired(due, ACKNOWLEDGE_INTERVAL_MS_MIN);
                 now = due;
