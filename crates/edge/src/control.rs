@@ -4,9 +4,21 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use iris_cluster::ToEdge;
 use iris_protocol::DrainHint;
+use iris_types::ErrorCode;
+use iris_types::request::Answer;
 
 use crate::refusals::Refusals;
+
+/// Refusals for which the server is to blame, and not the client.
+const FAILURES: [ErrorCode; 5] = [
+    ErrorCode::Busy,
+    ErrorCode::StorageFull,
+    ErrorCode::DataCorrupt,
+    ErrorCode::Unavailable,
+    ErrorCode::NotReplicated,
+];
 
 /// Statistics of an edge, summed over its event loops. Unless stated otherwise, each field is a total since the edge
 /// started.
@@ -42,6 +54,13 @@ pub struct Statistics {
     /// those for which the core had no room.
     pub submitted: u64,
     pub refused_busy: u64,
+    /// Acknowledgements of durable messages that the core has passed to open connections.
+    pub acknowledgements: u64,
+    /// Inbox entries that the core has passed to open connections, as pushes or in pages.
+    pub entries_out: u64,
+    /// Requests and logins of open connections that the core has refused although the client is not to blame, because it
+    /// is overloaded, cannot write, or has lost data.
+    pub failed_requests: u64,
     /// Connections that were refused because their IP address had opened too many connections that did not log in.
     pub rate_limited: u64,
     /// Connections that became WebSockets.
@@ -91,7 +110,24 @@ macro_rules! summed {
 summed! {
     connections, handshakes_in_flight, sessions, reading_paused, accepted, handshakes_done, handshakes_failed, bytes_received,
     bytes_sent, records_received, records_sent, writes, submitted, refused_busy, rate_limited, websockets, turns,
-    output_waiting, closed_slow, reads_deferred
+    output_waiting, closed_slow, reads_deferred, acknowledgements, entries_out, failed_requests
+}
+
+impl Statistics {
+    /// Counts a message from the core for an open connection.
+    pub(crate) fn count(&mut self, message: &ToEdge) {
+        match message {
+            ToEdge::Push { .. } => self.entries_out += 1,
+            ToEdge::Answer { answer: Answer::Sent(_), .. } => self.acknowledgements += 1,
+            ToEdge::Answer { answer: Answer::InboxPage(page), .. } => {
+                self.entries_out += page.entries.len() as u64
+            }
+            ToEdge::Answer { answer: Answer::Refused { refusal, .. }, .. } => {
+                self.failed_requests += u64::from(FAILURES.contains(&refusal.code));
+            }
+            _ => {}
+        }
+    }
 }
 
 impl Counters {
@@ -179,6 +215,18 @@ impl Control {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_refusals_that_the_server_causes_count_as_failed_requests() {
+        let session = iris_types::request::ConnectionId { edge: 0, event_loop: 0, slot: 0, generation: 0 };
+        let mut statistics = Statistics::default();
+        let counts = [ErrorCode::NotMember, ErrorCode::RateLimited, ErrorCode::StorageFull].map(|code| {
+            let answer = Answer::Refused { refusal: code.into(), server_time: iris_types::Timestamp(0) };
+            statistics.count(&ToEdge::Answer { session, id: iris_types::request::RequestId(1), answer });
+            statistics.failed_requests
+        });
+        assert_eq!(counts, [0, 0, 1]);
+    }
 
     #[test]
     fn published_counters_are_consistent() {

@@ -136,6 +136,12 @@ impl Edge {
         self.control.refusals.take()
     }
 
+    /// Returns the number of refused connections and logins since the start, by the name of their reason.
+    #[must_use]
+    pub fn refusal_totals(&self) -> BTreeMap<&'static str, u64> {
+        self.control.refusals.totals()
+    }
+
     fn join(&mut self) -> io::Result<()> {
         self.control.stop();
         self.wake();

@@ -364,6 +364,7 @@ impl EventLoop {
             };
             let key = key_of(session);
             if let Some(connection) = self.slab.at(key) {
+                self.context.totals.count(&item);
                 connection.handle(item, &self.context);
                 self.schedule_flush(key);
             }

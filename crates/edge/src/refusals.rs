@@ -35,15 +35,35 @@ pub enum ProxyFault {
     Handshake,
 }
 
-/// Number of refusals for each reason, since the last call of [`Self::take`].
+/// Counters of refused connections and logins.
 #[derive(Debug, Default)]
-pub(crate) struct Refusals(Mutex<BTreeMap<RefusalReason, u64>>);
+pub(crate) struct Refusals(Mutex<Counts>);
+
+#[derive(Debug, Default)]
+struct Counts {
+    /// Number of refusals for each reason, since the last call of [`Refusals::take`].
+    recent: BTreeMap<RefusalReason, u64>,
+    /// Number of refusals since the start, by [`RefusalReason::name`].
+    totals: BTreeMap<&'static str, u64>,
+}
+
+impl RefusalReason {
+    /// Returns a short name of the reason. It contains no address, so there are only few names.
+    fn name(self) -> &'static str {
+        match self {
+            Self::Code(code) => code.name(),
+            Self::Origin => "foreign_origin",
+            Self::Proxy(..) => "bad_proxy",
+        }
+    }
+}
 
 impl Refusals {
     pub(crate) fn count(&self, reason: RefusalReason) {
         let mut counts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if counts.len() < REFUSAL_REASONS_MAX || counts.contains_key(&reason) {
-            *counts.entry(reason).or_default() += 1;
+        *counts.totals.entry(reason.name()).or_default() += 1;
+        if counts.recent.len() < REFUSAL_REASONS_MAX || counts.recent.contains_key(&reason) {
+            *counts.recent.entry(reason).or_default() += 1;
         }
     }
 
@@ -67,7 +87,12 @@ impl Refusals {
 
     /// Returns the number of refusals for each reason, and sets all to zero.
     pub(crate) fn take(&self) -> BTreeMap<RefusalReason, u64> {
-        std::mem::take(&mut *self.0.lock().unwrap_or_else(PoisonError::into_inner))
+        std::mem::take(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner).recent)
+    }
+
+    /// Returns the number of refusals since the start, by the name of their reason.
+    pub(crate) fn totals(&self) -> BTreeMap<&'static str, u64> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).totals.clone()
     }
 }
 

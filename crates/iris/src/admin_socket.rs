@@ -31,9 +31,6 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
 /// delay of `until_new_tokens`.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
-/// Niceness of the thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
-/// clients. With much less, it would hold the store's locks for too long on a busy machine.
-const BACKUP_NICENESS: i32 = 10; // layout
 
 /// Serves the requests of `iris admin`. Contains the parts of the server that they need.
 pub(crate) struct AdminSocket {
@@ -92,8 +89,7 @@ impl AdminSocket {
         let answer = move || {
             let done = source.context(IN_A_DATABASE).and_then(|source| match job {
                 Job::BackUp { to, keep } => {
-                    // On Linux, this changes only the calling thread. If it fails, the thread keeps its priority.
-                    let _ = rustix::process::setpriority_process(None, BACKUP_NICENESS);
+                    backup::yield_to_clients();
                     source.back_up(&to, keep)
                 }
                 Job::Repair { from } => repair(&source, &core, &from),

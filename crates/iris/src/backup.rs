@@ -5,7 +5,9 @@ mod check;
 mod directory;
 mod restore;
 mod revocations;
+mod schedule;
 mod since;
+mod state;
 mod upgrade;
 
 use std::collections::BTreeSet;
@@ -33,11 +35,23 @@ use since::Since;
 
 pub(crate) use restore::{check_restored, restore};
 pub(crate) use revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};
+pub(crate) use schedule::start_schedule;
+pub(crate) use state::BackupState;
 
 /// Interval at which `iris backup --every` tries again to reach the server, while it is not running.
 const LOOK_FOR_SERVER: Duration = Duration::from_secs(5);
 /// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
 const LINES_MAX: usize = 20; // layout
+
+/// Niceness of a thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
+/// clients. With much less, it would hold the store's locks for too long on a busy machine.
+const NICENESS: i32 = 10; // layout
+
+/// Lowers the priority of the calling thread, which is about to make a backup in a running server.
+pub(crate) fn yield_to_clients() {
+    // On Linux, this changes only the calling thread. If it fails, the thread keeps its priority.
+    let _ = rustix::process::setpriority_process(None, NICENESS);
+}
 
 /// The open store of a server on files, with the keys that backups and repairs need.
 pub(crate) struct Source {
@@ -180,7 +194,8 @@ fn listed(lines: &[String]) -> String {
 /// Runs `iris backup`.
 pub(crate) fn run(arguments: &Backup) -> Result<()> {
     if let Some(directory) = &arguments.check {
-        return check::check(directory, &arguments.server);
+        print_line!("{}", check::check(directory, &arguments.server.configuration()?)?);
+        return Ok(());
     }
     let to = arguments.to.as_deref().context("give --to DIRECTORY")?;
     let to = std::path::absolute(to).with_context(|| format!("cannot resolve {}", to.display()))?;

@@ -9,7 +9,7 @@ use iris_bench::options::Scenario;
 use iris_types::limits::NODE_CERTIFICATE_DAYS;
 use iris_types::{DeviceId, UserId};
 
-use crate::config::Role;
+use crate::config::{Role, interval};
 
 /// Self-hosted messaging: durable, ordered, exactly once
 #[derive(Debug, Parser)]
@@ -102,6 +102,9 @@ pub(crate) struct Serve {
     /// Parts of the server that this process runs. `edge` and `core` need the section [cluster]
     #[arg(long, value_enum, default_value_t)]
     pub(crate) role: Role,
+    /// Form of the log, which goes to standard error
+    #[arg(long, value_enum, env = "IRIS_LOG", default_value_t)]
+    pub(crate) log: crate::log::Format,
     /// Print a commented configuration with every key and its default
     #[arg(long)]
     pub(crate) print_config: bool,
@@ -397,23 +400,6 @@ pub(crate) struct Repair {
     pub(crate) server: ServerSelection,
 }
 
-/// Parses a duration such as `15m`.
-fn interval(text: &str) -> Result<Duration, String> {
-    let (number, unit) = text.split_at(text.len() - text.chars().next_back().map_or(0, char::len_utf8));
-    let seconds = match unit {
-        "s" => 1,
-        "m" => 60,
-        "h" => 3_600,
-        "d" => 86_400,
-        _ => return Err("give a number and s, m, h or d, like 15m".to_owned()),
-    };
-    let number: u64 = number.parse().map_err(|_| "give a number and a unit, like 15m".to_owned())?;
-    match number.checked_mul(seconds) {
-        Some(seconds @ 1..) => Ok(Duration::from_secs(seconds)),
-        _ => Err("out of range".to_owned()),
-    }
-}
-
 #[derive(Debug, Args)]
 pub(crate) struct Doctor {
     /// Read and check all data. The server must be stopped
@@ -421,20 +407,4 @@ pub(crate) struct Doctor {
     pub(crate) verify: bool,
     #[command(flatten)]
     pub(crate) server: ServerSelection,
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn interval_is_a_number_with_a_unit() {
-        assert_eq!(interval("15m"), Ok(Duration::from_secs(900)));
-        assert_eq!(interval("1d"), Ok(Duration::from_secs(86_400)));
-        for wrong in
-            ["", "m", "15", "0m", "-1h", "1.5h", "15 m", "99999999999999999999d", "9999999999999999d", "5é"]
-        {
-            assert!(interval(wrong).is_err(), "{wrong}");
-        }
-    }
 }

@@ -1,5 +1,6 @@
 //! The server's configuration: reads `iris.toml` and checks every key.
 
+mod backup;
 mod cluster;
 mod storage;
 
@@ -11,6 +12,7 @@ use iris_worker::Rate;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
+pub(crate) use backup::{Backup, interval};
 pub(crate) use cluster::{Cluster, NODE_NAME_RULE, Role};
 pub(crate) use storage::{IN_A_DATABASE, OF_AN_EDGE, Postgres, Storage};
 
@@ -39,6 +41,8 @@ pub(crate) struct Config {
     pub(crate) tokens: Tokens,
     #[serde(default)]
     pub(crate) storage: Storage,
+    /// Schedule of backups. `None` if the server makes none by itself.
+    pub(crate) backup: Option<Backup>,
     pub(crate) admin: Admin,
     #[serde(default)]
     pub(crate) limits: Limits,
@@ -318,6 +322,7 @@ impl Config {
         if !self.storage.is_absent() {
             self.storage.check()?;
         }
+        self.backup.iter().try_for_each(|backup| backup.check(&self.storage))?;
         if iris_types::placement::VnodeCount::new(self.worker.vnodes).is_none() {
             return Err(("vnodes", "1 to 65536".to_owned()));
         }
@@ -334,7 +339,8 @@ impl Config {
         let own = [&mut self.tokens.secret_file, &mut self.admin.socket];
         let tls = self.tls.iter_mut().flat_map(|tls| [&mut tls.certificate_file, &mut tls.key_file]);
         let cluster = self.cluster.iter_mut().flat_map(Cluster::paths);
-        for path in own.into_iter().chain(tls).chain(cluster).chain(self.storage.paths()) {
+        let backup = self.backup.iter_mut().map(|backup| &mut backup.directory);
+        for path in own.into_iter().chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
             *path = folder.join(&*path);
         }
     }
@@ -365,112 +371,4 @@ fn with_nearest_key(message: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use super::*;
-
-    fn error(text: &str) -> String {
-        Config::parse(text, Path::new("iris.toml")).unwrap_err().to_string()
-    }
-
-    #[test]
-    fn the_printed_configuration_is_the_default() {
-        let config = Config::parse(DEFAULT, Path::new("iris.toml")).unwrap();
-        assert_eq!(config.worker, Worker::default());
-        // Without this line the server accepts only tokens that name their device.
-        assert!(config.tokens.accept_unbound);
-        let without = Config::parse(&DEFAULT.replace("accept_unbound = true", ""), Path::new("iris.toml"));
-        assert!(!without.unwrap().tokens.accept_unbound);
-        assert_eq!(config.limits, Limits::default());
-        assert_eq!((config.limits.connections_per_minute, config.limits.failed_logins_per_hour), (5, 10));
-        assert_eq!(config.server.protocol_versions, both_versions());
-        assert_eq!(config.storage.segment_bytes, iris_types::limits::SEGMENT_BYTES);
-    }
-
-    #[test]
-    fn an_unknown_key_is_named_with_its_line_and_the_nearest_one() {
-        let text = DEFAULT.replace("listen = \"0.0.0.0:7443\"", "lisen = \"0.0.0.0:7443\"");
-        let line = text.lines().position(|line| line.starts_with("lisen")).unwrap() + 1;
-        assert_eq!(error(&text), format!("iris.toml:{line}: unknown key `lisen`; did you mean `listen`?"));
-        assert_eq!(
-            error(&DEFAULT.replace("[storage]", "[storrage]")).split(": ").nth(1).unwrap(),
-            "unknown key `storrage`; did you mean `storage`?"
-        );
-    }
-
-    #[test]
-    fn printed_configuration_serves_browsers_beside_the_other_clients() {
-        let parse = |text: &str| Config::parse(text, Path::new("iris.toml")).unwrap();
-        assert_eq!(parse(DEFAULT).web_address(), Some(([0, 0, 0, 0], 8_443).into()));
-        let elsewhere = DEFAULT.replace("0.0.0.0:7443", "[::1]:50000");
-        assert_eq!(parse(&elsewhere).web_address(), "[::1]:51000".parse().ok());
-        let named = DEFAULT.replace("# listen = \"0.0.0.0:8443\"", "listen = \"127.0.0.1:443\"");
-        assert_eq!(parse(&named).web_address(), Some(([127, 0, 0, 1], 443).into()));
-        assert_eq!(parse(&DEFAULT.replace("0.0.0.0:7443", "0.0.0.0:0")).web_address().unwrap().port(), 0);
-        let without = DEFAULT.replace("[web]\n", "").replace("origins = []\n", "");
-        assert_eq!(parse(&without).web_address(), None);
-        assert!(error(&DEFAULT.replace("0.0.0.0:7443", "0.0.0.0:65000")).contains("[web]: give `listen`"));
-    }
-
-    #[test]
-    fn browsers_are_served_over_https_alone() {
-        let (parse, printed) = (|text: &str| Config::parse(text, Path::new("iris.toml")), DEFAULT);
-        let with = |origin: &str| printed.replace("origins = []", &format!("origins = [\"{origin}\"]"));
-        assert!(parse(&with("https://chat.example.org:8443")).is_ok());
-        for wrong in [
-            "chat.example.org",
-            "http://chat.example.org",
-            "https://",
-            "https://a/",
-            "https://a/b",
-            "*",
-            "null",
-        ] {
-            let line = printed.lines().position(|line| line.starts_with("origins")).unwrap() + 1;
-            let told =
-                format!("iris.toml:{line}: origins: `{wrong}` is not https://HOST or https://HOST:PORT");
-            assert_eq!(error(&with(wrong)), told);
-        }
-        for key in ["http_port = 8080", "plain = true", "tls = false"] {
-            let text = printed.replace("origins = []", key);
-            assert!(error(&text).contains("unknown key"), "{key}");
-        }
-    }
-
-    #[test]
-    fn proxies_are_addresses_and_networks() {
-        let with =
-            |list: &str| DEFAULT.replace("x_forwarded_for = []", &format!("x_forwarded_for = [{list}]"));
-        let config = Config::parse(&with("\"10.0.0.5\", \"fd00::/8\""), Path::new("iris.toml")).unwrap();
-        let expected = ["10.0.0.5/32", "fd00::/8"].map(|text| text.parse().unwrap());
-        assert_eq!(config.proxies.x_forwarded_for, expected);
-        let text = with("\"proxy.example.org\"");
-        let line = text.lines().position(|line| line.starts_with("x_forwarded_for")).unwrap() + 1;
-        let told = format!("iris.toml:{line}: `proxy.example.org` is no address like 192.0.2.1");
-        assert!(error(&text).starts_with(&told), "{}", error(&text));
-    }
-
-    #[test]
-    fn a_value_out_of_bounds_is_named_with_its_line() {
-        let text = DEFAULT.replace("workers = 1", "workers = 0");
-        let line = text.lines().position(|line| line.starts_with("workers")).unwrap() + 1;
-        assert_eq!(error(&text), format!("iris.toml:{line}: workers: 1 to 16, and not more than vnodes"));
-        let taken = |workers: u16| {
-            Config::parse(
-                &DEFAULT.replace("workers = 1", &format!("workers = {workers}")),
-                Path::new("iris.toml"),
-            )
-            .is_ok()
-        };
-        assert_eq!((taken(16), taken(17)), (true, false));
-        for (key, value) in [("connections_per_minute = 5", "0"), ("failed_logins_per_hour = 10", "1000001")]
-        {
-            let name = key.split(' ').next().unwrap();
-            let told = error(&DEFAULT.replace(key, &format!("{name} = {value}")));
-            assert!(told.ends_with(&format!(": {name}: 1 to 1000000")), "{told}");
-        }
-        let both = DEFAULT.replace("# master_key_environment", "master_key_environment");
-        assert!(error(&both).contains("exactly one of"));
-        assert!(error("[server]\nlisten = 5\n").starts_with("iris.toml:2: "));
-    }
-}
+mod tests;

@@ -60,9 +60,12 @@ impl<Files: Clone, Settings> InUse<Files, Settings> {
         }
     }
 
+    fn validity(&self) -> Option<Validity> {
+        *self.validity.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn problem(&self, what: &str, now: Timestamp) -> Option<String> {
-        let validity = *self.validity.read().unwrap_or_else(PoisonError::into_inner);
-        let problem = validity?.problem(now)?;
+        let problem = self.validity()?.problem(now)?;
         Some(format!("the {what} {problem}: renew it, then send the server SIGHUP"))
     }
 }
@@ -118,6 +121,15 @@ impl Credentials {
                 tracing::error!("SIGHUP: the token secret of before stays in use: {error:#}\n  {AGAIN}");
             }
         }
+    }
+
+    /// Returns the time at which each certificate in use ends, with the name `clients` or `nodes` for its purpose.
+    pub(crate) fn certificate_ends(&self) -> impl Iterator<Item = (&'static str, Timestamp)> {
+        let clients = self.clients.as_ref().and_then(InUse::validity);
+        let nodes = self.nodes.as_ref().and_then(InUse::validity);
+        [("clients", clients), ("nodes", nodes)]
+            .into_iter()
+            .filter_map(|(name, validity)| Some((name, validity?.ends_at)))
     }
 
     /// Returns a warning for each certificate in use that has expired, expires soon, or is not valid yet. See

@@ -1,6 +1,7 @@
 //! `iris doctor`: checks the machine, the configuration and the data, and prints advice.
 
 mod advice;
+mod backups;
 mod checks;
 mod credentials;
 mod served;
@@ -17,7 +18,7 @@ use iris_server_files::{DevFiles, Ready};
 use iris_types::limits::LINK_CONNECT_MS_MAX;
 
 use crate::cli::{Dev, Doctor, ServerSelection};
-use crate::config::{Cluster, Config, Storage, Tls, Tokens};
+use crate::config::{Backup, Cluster, Config, Storage, Tls, Tokens};
 use crate::dev::default_configuration;
 use advice::{Advice, Server};
 
@@ -85,6 +86,7 @@ impl fmt::Display for Finding {
 /// Files and addresses of the server that is being checked.
 pub(crate) struct Places {
     pub(crate) storage: Storage,
+    backup: Option<Backup>,
     /// Paths of the TLS certificate and key for client connections. `None` for a core without an edge.
     pub(crate) tls: Option<Tls>,
     pub(crate) cluster: Option<Cluster>,
@@ -125,6 +127,7 @@ impl Places {
             listen: [Some(config.server.listen), config.web_address(), http]
                 .map(|one| config.tls.as_ref().and(one)),
             is_running,
+            backup: config.backup,
             tls: config.tls,
             cluster: config.cluster,
             tokens: config.tokens,
@@ -155,6 +158,7 @@ impl Places {
 pub(crate) fn run(arguments: &Doctor) -> Result<()> {
     let places = Places::of(&arguments.server)?;
     let mut findings = checks::machine(&places);
+    findings.extend(places.backup.iter().flat_map(backups::check));
     match places.data() {
         Some(data) if arguments.verify => {
             findings.extend(verify::data(&Server {

@@ -1,14 +1,16 @@
-//! HTTP pages for operators: health, readiness and statistics. They only read the server's state.
+//! HTTP pages for operators: health, readiness, metrics and statistics. They only read the server's state.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use axum::Router;
 use axum::extract::State;
-use axum::http::StatusCode;
+use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::get;
 use iris_core::Core;
+use iris_edge::Edge;
 use iris_peer::{EdgeLinks, LinkStatus};
+use iris_store_local::LocalEngine;
 
 use crate::clock::wall;
 use crate::credentials::Credentials;
@@ -23,22 +25,27 @@ pub(crate) struct Health {
     pub(crate) links: Option<Arc<EdgeLinks>>,
     /// The parts of this process's core. An edge has none.
     pub(crate) cores: Vec<Arc<Core>>,
-    pub(crate) statistics: Arc<dyn Fn() -> serde_json::Value + Send + Sync>,
+    /// The edge of this process, once it has started.
+    pub(crate) edge: Arc<OnceLock<Edge>>,
+    /// The store on files. `None` if a database has the data, or the process has no core.
+    pub(crate) files: Option<LocalEngine>,
 }
 
 pub(crate) fn router(health: Health) -> Router {
     Router::new()
         .route("/healthz", get(async || "alive\n"))
         .route("/readyz", get(ready))
+        .route("/metrics", get(metrics))
         .route("/stats", get(statistics))
         .with_state(health)
 }
 
-async fn ready(State(health): State<Health>) -> impl IntoResponse {
+/// Returns the status code and the first line of the page `/readyz`.
+pub(crate) fn readiness(health: &Health) -> (StatusCode, &'static str) {
     let links = health.links.as_ref().map(|links| links.status());
     let is_in_doubt =
         health.cores.iter().filter_map(|core| core.cluster()).any(|cluster| cluster.is_in_doubt);
-    let (code, text) = match health.status.phase() {
+    match health.status.phase() {
         Phase::Serving if is_in_doubt => {
             (StatusCode::SERVICE_UNAVAILABLE, "waiting: this core cannot write its heartbeats\n")
         }
@@ -53,11 +60,25 @@ async fn ready(State(health): State<Health>) -> impl IntoResponse {
         Phase::Waiting => (StatusCode::SERVICE_UNAVAILABLE, "waiting: the database does not answer\n"),
         Phase::Starting => (StatusCode::SERVICE_UNAVAILABLE, "starting: replaying the log\n"),
         Phase::Draining => (StatusCode::SERVICE_UNAVAILABLE, "draining\n"),
-    };
+    }
+}
+
+async fn ready(State(health): State<Health>) -> impl IntoResponse {
+    let (code, text) = readiness(&health);
+    let (links, now) = (health.links.as_ref().map(|links| links.status()), wall());
+    let backups = health
+        .status
+        .backups()
+        .into_iter()
+        .flat_map(|state| [state.backup_problem(now), state.check_problem(now)]);
     // The server is ready even if its certificate ends soon, so the status code is unchanged and the problem is only
     // mentioned in the text.
     // The same holds while the vnodes of one core move: all other edges are in the same state.
-    let problems = health.credentials.certificate_problems(wall()).chain(links.and_then(without_owner));
+    let problems = health
+        .credentials
+        .certificate_problems(now)
+        .chain(links.and_then(without_owner))
+        .chain(backups.flatten());
     (code, problems.fold(text.to_owned(), |text, problem| text + &problem + "\n"))
 }
 
@@ -70,5 +91,10 @@ fn without_owner(LinkStatus { vnodes, vnodes_with_owner, .. }: LinkStatus) -> Op
 }
 
 async fn statistics(State(health): State<Health>) -> impl IntoResponse {
-    axum::Json((health.statistics)())
+    axum::Json(crate::stats::all(&health))
+}
+
+async fn metrics(State(health): State<Health>) -> impl IntoResponse {
+    let kind = [(header::CONTENT_TYPE, crate::metrics::CONTENT_TYPE)];
+    crate::metrics::page(health).map(|page| (kind, page)).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)
 }

@@ -21,8 +21,10 @@ mod export;
 mod give_up;
 mod health;
 mod import;
+mod log;
 mod master_key;
 mod memory;
+mod metrics;
 mod owner;
 mod scrub;
 mod serve;
@@ -34,7 +36,6 @@ mod storage;
 mod token;
 mod web;
 
-use std::io::IsTerminal;
 use std::process::ExitCode;
 
 use clap::Parser;
@@ -45,17 +46,8 @@ use crate::cli::{Cli, Command};
 fn main() -> ExitCode {
     let cli = Cli::parse();
     let fills_screen = matches!(&cli.command, Command::Chat(arguments) if chat::is_full_screen(arguments));
-    tracing_subscriber::fmt()
-        .with_writer(std::io::stderr)
-        // A log in a file gets no colour codes.
-        .with_ansi(
-            std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|no| no.is_empty()),
-        )
-        // Otherwise the library would report a closed standard error with `eprintln!`, which panics.
-        .log_internal_errors(false)
-        .with_max_level(if fills_screen { LevelFilter::OFF } else { LevelFilter::INFO })
-        .with_target(false)
-        .init();
+    let format = if let Command::Serve(arguments) = &cli.command { arguments.log } else { log::Format::Text };
+    log::start(format, if fills_screen { LevelFilter::OFF } else { LevelFilter::INFO });
     let outcome = match &cli.command {
         Command::Dev(arguments) => dev::run(arguments),
         Command::Serve(arguments) => serve::run(arguments),
@@ -74,7 +66,7 @@ fn main() -> ExitCode {
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            iris_console::print_error!("iris: {error:#}");
+            log::last_error(&format!("{error:#}"));
             ExitCode::FAILURE
         }
     }

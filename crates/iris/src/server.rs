@@ -2,17 +2,15 @@
 
 mod cluster;
 mod edge;
+mod operators;
 mod parts;
 mod signals;
 
-use std::fmt::Debug;
 use std::net::SocketAddr;
-use std::path::Path;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use anyhow::{Context, Result, bail};
-use iris_console::print_error;
+use anyhow::{Result, bail};
 use iris_core::{Core, CoreConfig, CoreEvent};
 use iris_edge::{Clock, CoreLink, Edge, EdgeLink, FailureHandler, SystemClock};
 use iris_server_files::random;
@@ -23,14 +21,13 @@ use tokio::sync::mpsc;
 use self::cluster::{ClusterNode, Links};
 use self::parts::{Parts, report_together};
 use self::signals::{Signal, Signals};
-use crate::admin_socket::AdminSocket;
-use crate::backup::{Recorder, has_revocations_to_repeat, repeat_revocations};
+use crate::backup::{Recorder, has_revocations_to_repeat, repeat_revocations, start_schedule};
 use crate::clock::wall;
 use crate::config::Config;
 use crate::credentials::Credentials;
 use crate::data_turn::DataTurn;
 use crate::dev::PlainWeb;
-use crate::health::{self, Health};
+use crate::health::Health;
 use crate::status::{Phase, Status};
 use crate::storage::Storage;
 
@@ -92,9 +89,7 @@ async fn serve(
 ) -> Result<()> {
     // Nothing is open during this wait, so a signal may end the process.
     let turn = DataTurn::wait(config.storage.directory.as_deref().filter(|_| config.role.has_core()));
-    // Signals are handled before anything is opened, because a signal without a handler would end the process at once.
-    let status = Arc::new(Status::new());
-    let mut signals = handle_signals(config, &status)?;
+    let (status, mut signals) = handle_signals(config)?;
     let connections_max = crate::descriptors::connections_max()?;
     let credentials = Arc::new(Credentials::read(config)?);
     let (reports, mut reported) = mpsc::channel(64);
@@ -122,16 +117,15 @@ async fn serve(
         credentials: Arc::clone(&credentials),
         links: links.edge.clone(),
         cores: parts.to_vec(),
-        statistics: crate::stats::source((parts, storage.as_ref()), &edge, links.edge.clone()),
+        edge: Arc::clone(&edge),
+        files: storage.as_ref().and_then(Storage::local).cloned(),
     };
-    let admin_address = serve_operators(config, health, data, &recorder).await?;
+    let admin_address = operators::serve(config, health, data, &recorder).await?;
     drop(turn);
     if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
         return Ok(());
     }
-    let to_cores = links.edge.clone().map(|links| links as Arc<dyn CoreLink>);
-    if let Some(link) = to_cores.or(core.map(|core| Arc::clone(core) as _)).filter(|_| config.role.has_edge())
-    {
+    if let Some(link) = link_to_cores(core, &links).filter(|_| config.role.has_edge()) {
         let started =
             edge::start(config, plain, (&credentials, connections_max), inboxes, (link, on_failure))?;
         edge.get_or_init(|| started);
@@ -142,6 +136,7 @@ async fn serve(
     status.enter(Phase::Serving);
     let maintenance =
         data.map(|(core, storage)| storage.maintain(core, &status, clock_of_the_core())).transpose()?;
+    start_schedule(config, storage.as_ref(), &status)?;
     serving(&addresses)?;
     log_start(&addresses);
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge)).await?;
@@ -156,45 +151,22 @@ async fn serve(
     Ok(())
 }
 
-/// Begins to handle signals. One that asks a core to stop during its start ends the process at once.
-fn handle_signals(config: &Config, status: &Arc<Status>) -> Result<Signals> {
-    let signals = Signals::new()?;
-    // An edge never blocks at its start, so it stops by itself.
-    let watched = config.role.has_core().then(|| Arc::clone(status));
-    signals::watch(move || watched.is_some_and(|status| status.phase() == Phase::Starting))?;
-    Ok(signals)
+/// Returns the way from this process's edge to the cores: the links of a cluster, or else its own core.
+fn link_to_cores(core: Option<&Arc<Core>>, links: &Links) -> Option<Arc<dyn CoreLink>> {
+    let to_cores = links.edge.clone().map(|links| links as Arc<dyn CoreLink>);
+    to_cores.or(core.map(|core| Arc::clone(core) as _))
 }
 
-/// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
-/// the pages.
-async fn serve_operators(
-    config: &Config,
-    health: Health,
-    data: Option<(&Arc<Core>, &Storage)>,
-    recorder: &Recorder,
-) -> Result<SocketAddr> {
-    let listener = tokio::net::TcpListener::bind(config.admin.listen)
-        .await
-        .with_context(|| format!("cannot listen on {} (admin.listen)", config.admin.listen))?;
-    let (address, credentials, status) =
-        (listener.local_addr()?, Arc::clone(&health.credentials), Arc::clone(&health.status));
-    start_task(
-        "HTTP listener for operators",
-        async move { axum::serve(listener, health::router(health)).await },
-    );
-    if let Some((core, storage)) = data {
-        let socket = bind_admin_socket(&config.admin.socket)?;
-        let admin = AdminSocket {
-            credentials,
-            status,
-            engine: storage.engine(),
-            recorder: recorder.clone(),
-            core: Arc::clone(core),
-            backup: storage.backup_source(true).map(Arc::new),
-        };
-        start_task("socket of `iris admin`", admin.serve(socket));
-    }
-    Ok(address)
+/// Begins to handle signals, and returns them with the status of a starting server. A signal that asks a core to stop
+/// during its start ends the process at once. Call this before anything is opened, because every signal without a
+/// handler does so.
+fn handle_signals(config: &Config) -> Result<(Arc<Status>, Signals)> {
+    let status = Arc::new(Status::new());
+    let signals = Signals::new()?;
+    // An edge never blocks at its start, so it stops by itself.
+    let watched = config.role.has_core().then(|| Arc::clone(&status));
+    signals::watch(move || watched.is_some_and(|status| status.phase() == Phase::Starting))?;
+    Ok((status, signals))
 }
 
 /// Returns the function with which event loops and links report a defect, which ends the process.
@@ -254,15 +226,6 @@ async fn finish_restore(config: &Config, storage: Option<&Storage>) -> Result<()
         Some(CoreEvent::Stopped(reason)) => bail!("{reason}\n  {HOW_TO_START}"),
         Some(CoreEvent::Drained | CoreEvent::Restarted { .. }) | None => bail!("the core ended at its start"),
     }
-}
-
-/// Starts a task that must run as long as the server. If it ends earlier, an error is logged.
-#[allow(clippy::disallowed_methods, reason = "the composition root starts its tasks")]
-fn start_task<T: Debug + Send + 'static>(name: &'static str, task: impl Future<Output = T> + Send + 'static) {
-    tokio::spawn(async move {
-        let ended = tokio::spawn(task).await;
-        tracing::error!(?ended, "the {name} ended; it works again after a restart");
-    });
 }
 
 /// Waits until the server can serve clients. That needs this process's core to be ready, if it has one. The edge of a
@@ -338,7 +301,7 @@ fn log_start(addresses: &Serving) {
 /// further answer may be sent.
 fn fail(reason: &StopReason) -> ! {
     tracing::error!(%reason, "stopping at once; a restart takes over what is durable");
-    print_error!("iris: {reason}");
+    crate::log::last_error(&reason.to_string());
     std::process::exit(1);
 }
 
@@ -456,11 +419,4 @@ fn clock_of_the_core() -> iris_core::CoreClock {
         let now = clock.now();
         (now.wall, now.monotonic)
     })
-}
-
-fn bind_admin_socket(path: &Path) -> Result<tokio::net::UnixListener> {
-    let listener = crate::socket::bind(path)
-        .with_context(|| format!("cannot listen at {} (admin.socket)", path.display()))?;
-    listener.set_nonblocking(true)?;
-    Ok(tokio::net::UnixListener::from_std(listener)?)
 }

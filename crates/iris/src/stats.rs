@@ -1,33 +1,21 @@
 //! The server's counters, which the page `/stats` shows.
 
-use std::sync::{Arc, OnceLock};
-
-use iris_core::Core;
-use iris_edge::Edge;
-use iris_peer::{EdgeLinks, LinkStatus};
+use iris_peer::LinkStatus;
+use iris_store_local::LocalEngine;
 use iris_worker::{Histogram, Statistics};
 use serde_json::{Value, json};
 
-use crate::storage::Storage;
-use iris_store_local::LocalEngine;
+use crate::health::Health;
 
-/// Returns a function for the page `/stats`. At each call it returns the current values of all counters. A section is
-/// `null` if this process lacks that part of the server, and `store` is `null` if the data are in a database.
-pub(crate) fn source(
-    (parts, storage): (&[Arc<Core>], Option<&Storage>),
-    edge: &Arc<OnceLock<Edge>>,
-    links: Option<Arc<EdgeLinks>>,
-) -> Arc<dyn Fn() -> Value + Send + Sync> {
-    let local = storage.and_then(|storage| storage.local().cloned());
-    let (parts, edge) = (parts.to_vec(), Arc::clone(edge));
-    Arc::new(move || {
-        let workers: Vec<Statistics> = parts.iter().flat_map(|part| part.statistics()).collect();
-        json!({
-            "worker": (!workers.is_empty()).then(|| worker(&sum(&workers))),
-            "edge": edge.get().map(|edge| edge_figures(&edge.statistics())),
-            "store": local.as_ref().map(store_figures),
-            "links": links.as_ref().map(|links| link_figures(links.status())),
-        })
+/// Returns the current values of all counters. A section is `null` if this process lacks that part of the server, and
+/// `store` is `null` if the data are in a database.
+pub(crate) fn all(health: &Health) -> Value {
+    let workers: Vec<Statistics> = health.cores.iter().flat_map(|part| part.statistics()).collect();
+    json!({
+        "worker": (!workers.is_empty()).then(|| worker(&sum(&workers))),
+        "edge": health.edge.get().map(|edge| edge_figures(&edge.statistics())),
+        "store": health.files.as_ref().map(store_figures),
+        "links": health.links.as_ref().map(|links| link_figures(links.status())),
     })
 }
 

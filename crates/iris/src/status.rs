@@ -4,11 +4,11 @@ use std::sync::Mutex;
 use std::sync::PoisonError;
 
 use iris_store_postgres::Replication;
-use serde::Serialize;
+
+use crate::backup::BackupState;
 
 /// State of a running server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
     /// The server is starting: a core replays its logs, or an edge waits for a core. It is not ready yet.
     Starting,
@@ -21,6 +21,17 @@ pub(crate) enum Phase {
     Draining,
 }
 
+impl Phase {
+    /// All phases, with their names in metrics.
+    pub(crate) const NAMES: [(Self, &str); 5] = [
+        (Self::Starting, "starting"),
+        (Self::Serving, "serving"),
+        (Self::ReadOnly, "read_only"),
+        (Self::Waiting, "waiting"),
+        (Self::Draining, "draining"),
+    ];
+}
+
 /// The current state of the server, which all of its parts share.
 #[derive(Debug)]
 pub(crate) struct Status {
@@ -28,11 +39,21 @@ pub(crate) struct Status {
     /// Primary and standbys of the PostgreSQL database. `None` if the server uses no database, or if it does not
     /// answer.
     replication: Mutex<Option<Replication>>,
+    /// State of the scheduled backups. `None` if there is no schedule.
+    backups: Mutex<Option<BackupState>>,
 }
 
 impl Status {
     pub(crate) const fn new() -> Self {
-        Self { phase: Mutex::new(Phase::Starting), replication: Mutex::new(None) }
+        Self { phase: Mutex::new(Phase::Starting), replication: Mutex::new(None), backups: Mutex::new(None) }
+    }
+
+    pub(crate) fn backups(&self) -> Option<BackupState> {
+        self.backups.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    pub(crate) fn set_backups(&self, state: BackupState) {
+        *self.backups.lock().unwrap_or_else(PoisonError::into_inner) = Some(state);
     }
 
     pub(crate) fn replication(&self) -> Option<Replication> {

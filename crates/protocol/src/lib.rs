@@ -54,3 +54,6 @@ pub mod wire;
 pub use frame::{ClientFrame, FrameTooLong, ServerFrame, opcode};
 pub use negotiation::{Capabilities, DrainHint, ServerLimits, Versions};
 pub use wire::{DecodeError, RefusedRequest};
+
+/// Name of this protocol in a TLS handshake (ALPN). A listener that also serves browsers recognises other clients by it.
+pub const ALPN: &[u8] = b"iris";

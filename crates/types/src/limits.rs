@@ -7,6 +7,7 @@ mod durability;
 mod links;
 mod members;
 mod memory;
+mod operation;
 mod references;
 mod restores;
 
@@ -17,6 +18,7 @@ pub use durability::*;
 pub use links::*;
 pub use members::*;
 pub use memory::*;
+pub use operation::*;
 pub use references::*;
 pub use restores::*;
 

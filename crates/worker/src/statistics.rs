@@ -75,11 +75,12 @@ pub struct Statistics {
 pub struct Histogram {
     counts: [u64; Self::BUCKETS],
     max_ms: u64,
+    sum_ms: u64,
 }
 
 impl Default for Histogram {
     fn default() -> Self {
-        Self { counts: [0; Self::BUCKETS], max_ms: 0 }
+        Self { counts: [0; Self::BUCKETS], max_ms: 0, sum_ms: 0 }
     }
 }
 
@@ -92,6 +93,7 @@ impl Histogram {
             *count += 1;
         }
         self.max_ms = self.max_ms.max(ms);
+        self.sum_ms = self.sum_ms.wrapping_add(ms);
     }
 
     #[must_use]
@@ -102,6 +104,18 @@ impl Histogram {
     #[must_use]
     pub const fn max_ms(&self) -> u64 {
         self.max_ms
+    }
+
+    /// Returns the sum of all recorded durations in milliseconds.
+    #[must_use]
+    pub const fn sum_ms(&self) -> u64 {
+        self.sum_ms
+    }
+
+    /// Returns the number of recorded durations up to the end of the bucket that contains `ms`.
+    #[must_use]
+    pub fn count_up_to(&self, ms: u64) -> u64 {
+        self.counts.iter().take(bucket(ms) + 1).sum()
     }
 
     /// Returns a percentile of the recorded durations in milliseconds, rounded up to the end of its bucket. `share` is
@@ -126,6 +140,7 @@ impl Histogram {
             *mine += theirs;
         }
         self.max_ms = self.max_ms.max(other.max_ms);
+        self.sum_ms = self.sum_ms.wrapping_add(other.sum_ms);
     }
 }
 
@@ -167,6 +182,7 @@ mod tests {
         let mut histogram = Histogram::default();
         (0..100).for_each(|ms| histogram.record_ms(ms));
         assert_eq!((histogram.count(), histogram.max_ms()), (100, 99));
+        assert_eq!((histogram.count_up_to(31), histogram.sum_ms()), (32, 4_950));
         assert_eq!(histogram.percentile_ms(1.0), 99);
         assert!((48..=55).contains(&histogram.percentile_ms(0.5)));
         assert_eq!(Histogram::default().percentile_ms(0.99), 0);

@@ -4,11 +4,13 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_line;
+use iris_store::keys::MasterKey;
 use iris_store_local::{Backup, BackupFile, RealDisk};
 
 use super::directory::BackupDirectory;
-use crate::cli::ServerSelection;
+use super::state::Check;
+use crate::clock::wall;
+use crate::config::Config;
 use crate::data_key;
 use crate::server;
 use crate::storage::master_key;
@@ -17,17 +19,31 @@ use crate::storage::master_key;
 /// are hard links to those of the backup, if the file system allows it.
 const COPY: &str = "check";
 
-pub(crate) fn check(directory: &Path, server: &ServerSelection) -> Result<()> {
-    let mut config = server.configuration()?;
+/// Checks the newest backup in `directory`, and records the result there. Returns a summary for the operator.
+pub(crate) fn check(directory: &Path, config: &Config) -> Result<String> {
     config.storage.directory()?;
     if !directory.is_dir() {
         bail!("there is no directory {}", directory.display());
     }
     let backups = BackupDirectory::make(directory)?;
     let name = backups.choose(None)?;
-    let folder = backups.folder(&name);
-    let (key, wrapped) = data_key::read(&folder, &master_key(&config.storage)?)?;
-    let files = backups.read_list(&name, &key)?;
+    let master = master_key(&config.storage)?;
+    let checked = read_and_start((directory, &backups), &name, &master, config.clone());
+    if let Err(error) = (Check { at: wall(), is_good: checked.is_ok() }).write(directory) {
+        tracing::warn!("the result of the check is not recorded: {error:#}");
+    }
+    checked
+}
+
+fn read_and_start(
+    (directory, backups): (&Path, &BackupDirectory),
+    name: &str,
+    master: &MasterKey,
+    mut config: Config,
+) -> Result<String> {
+    let folder = backups.folder(name);
+    let (key, wrapped) = data_key::read(&folder, master)?;
+    let files = backups.read_list(name, &key)?;
     let own = RealDisk::open(&folder)?;
     let damaged = Backup { shared: &backups.disk, own: &own, files: &files }.damaged_files();
     if !damaged.is_empty() {
@@ -38,14 +54,16 @@ pub(crate) fn check(directory: &Path, server: &ServerSelection) -> Result<()> {
     }
     let copy = directory.join(COPY);
     remove(&copy)?;
-    write_copy(directory, &folder, &copy, &files)?;
-    data_key::write(&copy, &wrapped)?;
     config.storage.directory = Some(copy.clone());
-    let started = server::try_start(&config);
+    let started = write_copy(directory, &folder, &copy, &files)
+        .and_then(|()| data_key::write(&copy, &wrapped))
+        .and_then(|()| {
+            server::try_start(&config).with_context(|| format!("no server starts with the backup {name}"))
+        });
+    // A copy that is left after an error could fill the disk.
     remove(&copy)?;
-    started.with_context(|| format!("no server starts with the backup {name}"))?;
-    print_line!("the backup {name} is whole: {} files were read, and a server starts with it", files.len());
-    Ok(())
+    started?;
+    Ok(format!("the backup {name} is whole: {} files were read, and a server starts with it", files.len()))
 }
 
 fn remove(copy: &Path) -> Result<()> {

@@ -3,7 +3,8 @@
 //! names all files of the backup and is encrypted with the data key.
 //!
 //! If the server has lost data, the backup lacks it, too. The name of such a backup ends in `-incomplete`. The folder
-//! `since` records revocations and used generations, which a restore must not undo (`since.rs`).
+//! `since` records revocations and used generations, which a restore must not undo (`since.rs`). The file
+//! `checked` has the result of the last check (`state.rs`).
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -92,6 +93,11 @@ impl BackupDirectory {
         }
         names.sort();
         Ok(names)
+    }
+
+    /// Returns the time of the newest backup that lacks no data, or `None` if there is none.
+    pub(crate) fn newest_whole(&self) -> Result<Option<Timestamp>> {
+        Ok(self.names(true)?.iter().rfind(|name| !name.ends_with(INCOMPLETE)).and_then(|name| time_of(name)))
     }
 
     /// Returns the name for a new backup: the time `now` as text. If the clock was set back, uses a time just after the

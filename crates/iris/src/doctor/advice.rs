@@ -41,6 +41,10 @@ pub(crate) enum Advice {
     RenewCertificate,
     /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_certificate_helps`.
     Reload,
+    /// Tried in `crates/iris/tests/scheduled_backups.rs::missing_directory_is_reported_everywhere_until_it_is_made`.
+    MakeBackupDirectory,
+    /// Tried in `crates/iris/tests/scheduled_backups.rs::damaged_backup_fails_its_check_until_the_directory_is_replaced`.
+    SeeSchedule,
     /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_certificate_of_a_node_helps`.
     RenewNodeCertificate { file: PathBuf },
     /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_the_login_helps`.
@@ -96,6 +100,14 @@ impl Server {
         )
     }
 
+    fn go_back(&self) -> String {
+        format!(
+            "only if you have to go back to this version, and lose what came since the upgrade: {} with `--at` and \
+             the name of a backup from before it",
+            self.restore()
+        )
+    }
+
     fn start_or_restore(&self, file: &str) -> String {
         let (restore, arguments) = (self.restore(), &self.arguments);
         format!(
@@ -110,19 +122,15 @@ impl fmt::Display for Advice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::SetClock => f.write_str("set the clock"),
-            Self::SetClockOrTouch { data } => {
-                write!(
-                    f,
-                    "set the clock. If it is right, a wrong one has dated the files: `touch {}/*`",
-                    data.display()
-                )
-            }
-            Self::RaiseDescriptors { wanted } => {
-                write!(
-                    f,
-                    "start the server with a higher hard limit; in a shell of root: `ulimit -n {wanted}`"
-                )
-            }
+            Self::SetClockOrTouch { data } => write!(
+                f,
+                "set the clock. If it is right, a wrong one has dated the files: `touch {}/*`",
+                data.display()
+            ),
+            Self::RaiseDescriptors { wanted } => write!(
+                f,
+                "start the server with a higher hard limit; in a shell of root: `ulimit -n {wanted}`"
+            ),
             Self::FreePort(port) => {
                 write!(
                     f,
@@ -147,6 +155,10 @@ impl fmt::Display for Advice {
             Self::MendFile => f.write_str("mend the file or its permissions"),
             Self::RenewCertificate => f.write_str("renew it, then send the server SIGHUP"),
             Self::Reload => f.write_str("send the server SIGHUP, so that it reads the file"),
+            Self::MakeBackupDirectory => f.write_str("mount its disk, or make it for the user of the server"),
+            Self::SeeSchedule => f.write_str(
+                "a running server does this by itself; if it fails, its log says why and what helps",
+            ),
             Self::RenewNodeCertificate { file } => write!(
                 f,
                 "run `iris admin certs renew`, copy the new certificate to {}, then send the server SIGHUP",
@@ -165,12 +177,7 @@ impl fmt::Display for Advice {
             Self::Restore { server, file } => {
                 write!(f, "{}: a server does not start without {file}", server.restore())
             }
-            Self::GoBack(server) => write!(
-                f,
-                "only if you have to go back to this version, and lose what came since the upgrade: {} with `--at` and \
-                 the name of a backup from before it",
-                server.restore()
-            ),
+            Self::GoBack(server) => f.write_str(&server.go_back()),
             Self::OfStartError(text) => f.write_str(text),
         }
     }

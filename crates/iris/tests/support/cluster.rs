@@ -1,7 +1,6 @@
 //! Runs a core and two edges as `docs/how-to/run-edges-apart.md` says, each in its own directory of this machine.
 
-use std::io::{Read, Write};
-use std::net::{SocketAddr, TcpStream};
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::Receiver;
@@ -168,12 +167,7 @@ impl Node {
 
     /// Returns status code and text of a page for operators.
     pub fn page(&self, path: &str) -> (u16, String) {
-        let mut stream = TcpStream::connect(self.addresses.last().unwrap()).unwrap();
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
-        write!(stream, "GET {path} HTTP/1.1\r\nHost: iris\r\nConnection: close\r\n\r\n").unwrap();
-        let mut text = String::new();
-        stream.read_to_string(&mut text).unwrap();
-        (text[9..12].parse().unwrap(), text.split("\r\n\r\n").nth(1).unwrap().to_owned())
+        super::pages::page(*self.addresses.last().unwrap(), path)
     }
 
     /// Returns a figure of the page `/stats`.

@@ -20,6 +20,8 @@ pub struct Configured {
     /// The configuration as text. The operating system chooses its ports.
     configuration: String,
     authority: Issuer<'static, KeyPair>,
+    /// Environment variables for the next start.
+    pub environment: Vec<(&'static str, String)>,
     child: Option<Child>,
     lines: Option<Receiver<String>>,
     /// Addresses for clients, for browsers and for operators. They are known when the server is ready.
@@ -49,6 +51,7 @@ impl Configured {
             directory: directory.to_owned(),
             configuration: text,
             authority: Issuer::new(params, key),
+            environment: Vec::new(),
             child: None,
             lines: None,
             addresses: [nowhere; 3],
@@ -101,7 +104,7 @@ impl Configured {
         self.write_configuration(&self.configuration);
         let log = std::fs::OpenOptions::new().create(true).append(true).open(self.file("log")).unwrap();
         let mut command = iris();
-        command.args(["serve", "--config"]).arg(self.file("iris.toml"));
+        command.args(["serve", "--config"]).arg(self.file("iris.toml")).envs(self.environment.clone());
         let mut child = command.stdout(Stdio::piped()).stderr(log).spawn().unwrap();
         let lines = lines_of(child.stdout.take().unwrap());
         self.child = Some(child);

@@ -1,0 +1,167 @@
+//! The thread that makes and checks backups by the section `[backup]`.
+//!
+//! The backup directory is the record of what was done, so a restart neither repeats nor skips a backup. Only this thread
+//! reads it, because its disk may hang.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Result, bail};
+use iris_edge::{Clock, SystemClock};
+use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_RETRY_MS};
+use iris_types::{Monotonic, Timestamp};
+
+use super::{BackupState, Source, check, yield_to_clients};
+use crate::clock::wall;
+use crate::config::{self, Config};
+use crate::status::{Phase, Status};
+use crate::storage::Storage;
+
+/// Starts the thread if the configuration has a schedule. It ends when the server drains. Nothing waits for it, because the
+/// next backup continues an interrupted one.
+pub(crate) fn start_schedule(config: &Config, storage: Option<&Storage>, status: &Arc<Status>) -> Result<()> {
+    let source = storage.and_then(|storage| storage.backup_source(true));
+    let Some((backup, source)) = config.backup.clone().zip(source) else { return Ok(()) }; // There is no schedule.
+    status.set_backups(BackupState::new(&backup));
+    let schedule =
+        Schedule { backup, config: config.clone(), source, status: Arc::clone(status), failure: None };
+    #[allow(clippy::disallowed_methods, reason = "the binary starts its threads")]
+    std::thread::Builder::new().name("backups".to_owned()).spawn(move || schedule.run())?;
+    Ok(())
+}
+
+struct Schedule {
+    backup: config::Backup,
+    config: Config,
+    source: Source,
+    status: Arc<Status>,
+    /// First line of the error of the last backup. `None` if it has succeeded.
+    failure: Option<String>,
+}
+
+/// The time at which repeated work is due. It uses the monotonic clock, so that a wall clock that is set changes nothing.
+#[derive(Debug)]
+struct Timer {
+    every_ms: u64,
+    due: Monotonic,
+    retry_ms: u64,
+}
+
+impl Schedule {
+    fn run(mut self) {
+        yield_to_clients();
+        let clock = SystemClock::new();
+        let now = || clock.now().monotonic;
+        let state = self.publish();
+        let checked = state.check.filter(|check| check.is_good).map(|check| check.at);
+        let mut backups = Timer::new(self.backup.every, state.newest, (wall(), now()));
+        let mut checks = Timer::new(self.backup.check_every, checked, (wall(), now()));
+        while self.status.phase() != Phase::Draining {
+            let began = now();
+            if began >= backups.due {
+                let is_done = self.back_up();
+                backups.finish(is_done, began, now());
+            }
+            let (has_backup, began) = (self.publish().newest.is_some(), now());
+            if has_backup && began >= checks.due && self.status.phase() != Phase::Draining {
+                let is_done = self.check();
+                checks.finish(is_done, began, now());
+                self.publish();
+            }
+            let next = if has_backup { backups.due.min(checks.due) } else { backups.due };
+            std::thread::park_timeout(Duration::from_millis(next.millis_since(now()).min(BACKUP_LOOK_MS)));
+        }
+    }
+
+    /// Makes a backup and logs the result. Returns `true` if it has succeeded.
+    fn back_up(&mut self) -> bool {
+        let back_up = |config::Backup { directory, keep, .. }: &config::Backup| {
+            if !directory.is_dir() {
+                bail!(
+                    "there is no directory {}\n  mount its disk, or make it for the user of the server",
+                    directory.display()
+                );
+            }
+            self.source.back_up(directory, Some(*keep))
+        };
+        self.failure = match back_up(&self.backup) {
+            Ok(summary) => {
+                tracing::info!("{summary}");
+                None
+            }
+            Err(error) => {
+                tracing::error!("the scheduled backup has failed: {error:#}");
+                format!("{error:#}").lines().next().map(str::to_owned)
+            }
+        };
+        self.failure.is_none()
+    }
+
+    /// Checks the newest backup and logs the result. Returns `true` if it is good.
+    fn check(&self) -> bool {
+        check::check(&self.backup.directory, &self.config)
+            .inspect(|summary| tracing::info!("{summary}"))
+            .inspect_err(|error| tracing::error!("the check of the backup has failed: {error:#}"))
+            .is_ok()
+    }
+
+    /// Reads the state of the backup directory, shows it to operators, and returns it.
+    fn publish(&self) -> BackupState {
+        let state = match BackupState::read(&self.backup) {
+            Ok(state) => BackupState { failure: self.failure.clone(), ..state },
+            Err(error) => {
+                BackupState { failure: Some(format!("{error:#}")), ..BackupState::new(&self.backup) }
+            }
+        };
+        self.status.set_backups(state.clone());
+        state
+    }
+}
+
+impl Timer {
+    /// Returns the timer of work that was last done at `last`. It is due at once if the work was never done, or if `last`
+    /// is in the future.
+    fn new(every: Duration, last: Option<Timestamp>, (wall, now): (Timestamp, Monotonic)) -> Self {
+        let every_ms = u64::try_from(every.as_millis()).unwrap_or(u64::MAX);
+        let last = last.filter(|last| *last <= wall);
+        let left_ms = last.map_or(0, |last| every_ms.saturating_sub(wall.millis_since(last)));
+        Self { every_ms, due: now.plus_millis(left_ms), retry_ms: BACKUP_RETRY_MS }
+    }
+
+    /// Sets the next time after an attempt from `began` to `now`.
+    fn finish(&mut self, is_done: bool, began: Monotonic, now: Monotonic) {
+        if is_done {
+            (self.due, self.retry_ms) = (began.plus_millis(self.every_ms), BACKUP_RETRY_MS);
+        } else {
+            self.due = now.plus_millis(self.retry_ms.min(self.every_ms));
+            self.retry_ms = self.retry_ms.saturating_mul(2);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HOUR: u64 = 3_600_000;
+
+    fn hourly(last: Option<u64>) -> Timer {
+        Timer::new(Duration::from_millis(HOUR), last.map(Timestamp), (Timestamp(10 * HOUR), Monotonic(0)))
+    }
+
+    #[test]
+    fn start_continues_the_interval_unless_the_last_time_is_unknown_or_in_the_future() {
+        let due = |last| hourly(last).due.0;
+        assert_eq!([Some(9 * HOUR + 5), Some(HOUR), Some(11 * HOUR), None].map(due), [5, 0, 0, 0]);
+    }
+
+    #[test]
+    fn failed_work_is_repeated_after_growing_pauses_up_to_the_interval() {
+        let mut timer = hourly(None);
+        let minutes = [false, false, false, false, false, false, false, true, false].map(|is_done| {
+            timer.finish(is_done, Monotonic(0), Monotonic(0));
+            timer.due.0 / 60_000
+        });
+        assert_eq!(minutes, [1, 2, 4, 8, 16, 32, 60, 60, 1]);
+    }
+}

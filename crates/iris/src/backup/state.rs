@@ -1,0 +1,117 @@
+//! The age of the newest backup and the result of the last check, as operators see them.
+
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::Result;
+use iris_server_files::write_new;
+use iris_types::Timestamp;
+use iris_types::limits::BACKUP_MS_MAX;
+
+use super::directory::BackupDirectory;
+use crate::clock::date;
+use crate::config;
+
+/// Name of the file in the backup directory with the last [`Check`]: `good` or `failed`, and its time in milliseconds.
+const CHECKED: &str = "checked";
+
+/// Result of a check of a backup.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Check {
+    pub(crate) at: Timestamp,
+    pub(crate) is_good: bool,
+}
+
+/// State of the scheduled backups of a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct BackupState {
+    pub(crate) every: Duration,
+    pub(crate) check_every: Duration,
+    /// Time at which the newest backup that lacks no data began. `None` if there is none.
+    pub(crate) newest: Option<Timestamp>,
+    /// The last check. `None` if there was none.
+    pub(crate) check: Option<Check>,
+    /// First line of the error with which the last scheduled backup has failed. Only a running server knows it.
+    pub(crate) failure: Option<String>,
+}
+
+impl Check {
+    pub(super) fn write(self, directory: &Path) -> Result<()> {
+        let text = format!("{} {}\n", if self.is_good { "good" } else { "failed" }, self.at.0);
+        // The server has to read the file even if root has written it.
+        write_new(&directory.join(CHECKED), text.as_bytes(), 0o644)
+    }
+
+    /// Returns the last check in this backup directory. Returns `None` if its file is missing or damaged.
+    fn read(directory: &Path) -> Option<Self> {
+        let text = std::fs::read_to_string(directory.join(CHECKED)).ok()?;
+        let (result, at) = text.trim_end().split_once(' ')?;
+        Some(Self { at: Timestamp(at.parse().ok()?), is_good: result == "good" })
+    }
+}
+
+impl BackupState {
+    /// Returns the state of a schedule of which no backup is known.
+    pub(crate) const fn new(config: &config::Backup) -> Self {
+        Self {
+            every: config.every,
+            check_every: config.check_every,
+            newest: None,
+            check: None,
+            failure: None,
+        }
+    }
+
+    /// Reads the state from the backup directory.
+    pub(crate) fn read(config: &config::Backup) -> Result<Self> {
+        let newest = BackupDirectory::open(&config.directory)?.newest_whole()?;
+        Ok(Self { newest, check: Check::read(&config.directory), ..Self::new(config) })
+    }
+
+    /// Describes why the backups are not as the schedule demands. Returns `None` if they are, or if the first one is
+    /// still to come.
+    pub(crate) fn backup_problem(&self, now: Timestamp) -> Option<String> {
+        if let Some(failure) = &self.failure {
+            return Some(format!("the last backup has failed: {failure}"));
+        }
+        let late = self.newest.filter(|newest| is_overdue(*newest, self.every, now))?;
+        Some(format!("the newest backup is overdue: it is from {}", date(late)))
+    }
+
+    /// Describes why the last check gives no confidence. Returns `None` if it does, or if the first one is still to come.
+    pub(crate) fn check_problem(&self, now: Timestamp) -> Option<String> {
+        let Check { at, is_good } = self.check?;
+        if !is_good {
+            return Some(format!("the check of the backup has failed on {}", date(at)));
+        }
+        is_overdue(at, self.check_every, now)
+            .then(|| format!("the check of the backup is overdue: the last one was on {}", date(at)))
+    }
+}
+
+/// Returns `true` if work that was last done at `last` should have been done again by now. Allows for the longest time
+/// that a backup may take.
+fn is_overdue(last: Timestamp, every: Duration, now: Timestamp) -> bool {
+    u128::from(now.millis_since(last)) > every.as_millis() + u128::from(BACKUP_MS_MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backup_and_check_are_overdue_after_their_interval_and_the_time_of_a_backup() {
+        let state = BackupState {
+            every: Duration::from_secs(1),
+            check_every: Duration::from_secs(2),
+            newest: Some(Timestamp(0)),
+            check: Some(Check { at: Timestamp(0), is_good: true }),
+            failure: None,
+        };
+        let overdue = |ms| {
+            let now = Timestamp(BACKUP_MS_MAX + ms);
+            (state.backup_problem(now).is_some(), state.check_problem(now).is_some())
+        };
+        assert_eq!([1_000, 1_001, 2_001].map(overdue), [(false, false), (true, false), (true, true)]);
+    }
+}

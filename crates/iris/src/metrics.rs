@@ -1,0 +1,168 @@
+//! The page `/metrics` for Prometheus. Its values are read at each request from the counters that the server keeps anyway.
+//!
+//! Every process names all metrics, and gives values for those of its own parts. No label names a user or an address.
+
+mod page;
+mod parts;
+
+use std::fmt;
+
+use iris_types::Timestamp;
+use prometheus_client::collector::Collector;
+use prometheus_client::encoding::{DescriptorEncoder, text};
+use prometheus_client::registry::Registry;
+use rustix::time::{ClockId, clock_gettime};
+
+use self::page::{Page, labelled, plain};
+use crate::clock::wall;
+use crate::health::{Health, readiness};
+use crate::status::Phase;
+
+/// Media type of the page.
+pub(crate) const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
+
+/// Returns the page with the current values.
+pub(crate) fn page(health: Health) -> Result<String, fmt::Error> {
+    let (mut registry, mut page) = (Registry::default(), String::new());
+    registry.register_collector(Box::new(Metrics(health)));
+    text::encode(&mut page, &registry)?;
+    Ok(page)
+}
+
+struct Metrics(Health);
+
+impl fmt::Debug for Metrics {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Metrics")
+    }
+}
+
+impl Collector for Metrics {
+    fn encode(&self, encoder: DescriptorEncoder<'_>) -> fmt::Result {
+        let (page, health) = (&mut Page(encoder), &self.0);
+        process(page, health)?;
+        backups(page, health)?;
+        disk(page, health)?;
+        cluster(page, health)?;
+        parts::edge(page, health.edge.get())?;
+        parts::workers(page, &health.cores.iter().flat_map(|core| core.statistics()).collect::<Vec<_>>())
+    }
+}
+
+fn process(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let (phase, now) = (health.status.phase(), wall());
+    page.gauge(
+        "iris_version",
+        "Is 1, with the version of Iris as a label.",
+        labelled("version", [(env!("CARGO_PKG_VERSION"), 1_u64)]),
+    )?;
+    page.gauge(
+        "iris_ready",
+        "Is 1 if /readyz says that the process is ready.",
+        plain([u64::from(readiness(health).0.is_success())]),
+    )?;
+    let phases = Phase::NAMES.map(|(one, name)| (name, u64::from(one == phase)));
+    page.gauge("iris_phase", "Is 1 for the phase in which the process is.", labelled("phase", phases))?;
+    let ends = health.credentials.certificate_ends().map(|(name, end)| (name, seconds(now, end)));
+    page.gauge(
+        "iris_certificate_ends_in_seconds",
+        "Time until a certificate in use ends.",
+        labelled("shown_to", ends),
+    )?;
+    let used = clock_gettime(ClockId::ProcessCPUTime);
+    page.counter(
+        "process_cpu_seconds",
+        "Processor time of the process.",
+        plain([used.tv_sec as f64 + used.tv_nsec as f64 / 1e9]),
+    )?;
+    page.gauge("process_resident_memory_bytes", "Resident memory of the process.", plain(resident_bytes()))
+}
+
+fn backups(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let (state, now) = (health.status.backups(), wall());
+    let state = state.as_ref();
+    let scheduled = health.files.as_ref().map(|_| u64::from(state.is_some()));
+    page.gauge(
+        "iris_backup_scheduled",
+        "Is 1 if a server on files has the section [backup].",
+        plain(scheduled),
+    )?;
+    let age = state.and_then(|state| state.newest).map(|at| seconds(at, now));
+    page.gauge("iris_backup_age_seconds", "Time since the newest whole backup began.", plain(age))?;
+    let failing = state.map(|state| u64::from(state.backup_problem(now).is_some()));
+    page.gauge(
+        "iris_backup_failing",
+        "Is 1 if the last scheduled backup has failed or is overdue.",
+        plain(failing),
+    )?;
+    let age = state.and_then(|state| state.check).map(|check| seconds(check.at, now));
+    page.gauge("iris_backup_check_age_seconds", "Time since a backup was last checked.", plain(age))?;
+    let failing = state.map(|state| u64::from(state.check_problem(now).is_some()));
+    page.gauge(
+        "iris_backup_check_failing",
+        "Is 1 if the last check has failed or is overdue.",
+        plain(failing),
+    )
+}
+
+fn disk(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let space = health.files.as_ref().and_then(|files| files.free_space().ok());
+    page.gauge(
+        "iris_disk_free_bytes",
+        "Free space of the disk with the data.",
+        plain(space.map(|space| space.free_bytes)),
+    )?;
+    page.gauge(
+        "iris_disk_reserve_bytes",
+        "Free space below which sends are refused.",
+        plain(space.map(|space| space.reserve_bytes)),
+    )?;
+    let scrub = health.files.as_ref().map(iris_store_local::LocalEngine::scrub_statistics);
+    page.gauge(
+        "iris_files_damaged",
+        "Files of which a part is lost.",
+        plain(scrub.map(|scrub| scrub.files_damaged)),
+    )?;
+    page.counter(
+        "iris_files_repaired",
+        "Damaged files that were repaired.",
+        plain(scrub.map(|scrub| scrub.files_repaired)),
+    )
+}
+
+fn cluster(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let links = health.links.as_ref().map(|links| links.status());
+    page.gauge(
+        "iris_core_links",
+        "Open links of this edge to cores.",
+        plain(links.map(|links| links.links)),
+    )?;
+    let view = health.cores.first().and_then(|core| core.cluster());
+    let of_core = view.as_ref().map(|view| view.owners.iter().filter(|owner| owner.is_none()).count());
+    let of_edge = links.map(|links| links.vnodes.saturating_sub(links.vnodes_with_owner));
+    page.gauge(
+        "iris_vnodes_without_owner",
+        "Vnodes that no core serves, as this node sees it.",
+        plain(of_edge.or(of_core)),
+    )?;
+    let failed = view.map(|view| view.members.iter().filter(|member| member.is_suspect).count());
+    page.gauge(
+        "iris_members_failed",
+        "Members of the cluster that are silent although they have not left.",
+        plain(failed),
+    )?;
+    let standbys = health.status.replication().map(|replication| replication.standbys.len());
+    page.gauge("iris_database_standbys", "Standbys that follow the primary of the database.", plain(standbys))
+}
+
+/// Returns the seconds from `from` to `to`, which are negative if `to` is earlier.
+fn seconds(from: Timestamp, to: Timestamp) -> f64 {
+    (to.0 as f64 - from.0 as f64) / 1_000.0
+}
+
+/// Returns the resident memory of this process, or `None` if the system does not tell it.
+fn resident_bytes() -> Option<u64> {
+    let status = std::fs::read_to_string("/proc/self/status").ok()?;
+    let size = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
+    Some(size.trim().strip_suffix(" kB")?.parse::<u64>().ok()? * 1_024)
+}

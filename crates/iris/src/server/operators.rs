@@ -1,0 +1,63 @@
+//! Starts the listeners for operators: the HTTP pages, and the socket of `iris admin`.
+
+use std::fmt::Debug;
+use std::net::SocketAddr;
+use std::path::Path;
+use std::sync::Arc;
+
+use anyhow::{Context, Result};
+use iris_core::Core;
+
+use crate::admin_socket::AdminSocket;
+use crate::backup::Recorder;
+use crate::config::Config;
+use crate::health::{self, Health};
+use crate::storage::Storage;
+
+/// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
+/// the pages.
+pub(super) async fn serve(
+    config: &Config,
+    health: Health,
+    data: Option<(&Arc<Core>, &Storage)>,
+    recorder: &Recorder,
+) -> Result<SocketAddr> {
+    let listener = tokio::net::TcpListener::bind(config.admin.listen)
+        .await
+        .with_context(|| format!("cannot listen on {} (admin.listen)", config.admin.listen))?;
+    let (address, credentials, status) =
+        (listener.local_addr()?, Arc::clone(&health.credentials), Arc::clone(&health.status));
+    start_task(
+        "HTTP listener for operators",
+        async move { axum::serve(listener, health::router(health)).await },
+    );
+    if let Some((core, storage)) = data {
+        let socket = bind_admin_socket(&config.admin.socket)?;
+        let admin = AdminSocket {
+            credentials,
+            status,
+            engine: storage.engine(),
+            recorder: recorder.clone(),
+            core: Arc::clone(core),
+            backup: storage.backup_source(true).map(Arc::new),
+        };
+        start_task("socket of `iris admin`", admin.serve(socket));
+    }
+    Ok(address)
+}
+
+/// Starts a task that must run as long as the server. If it ends earlier, an error is logged.
+#[allow(clippy::disallowed_methods, reason = "the composition root starts its tasks")]
+fn start_task<T: Debug + Send + 'static>(name: &'static str, task: impl Future<Output = T> + Send + 'static) {
+    tokio::spawn(async move {
+        let ended = tokio::spawn(task).await;
+        tracing::error!(?ended, "the {name} ended; it works again after a restart");
+    });
+}
+
+fn bind_admin_socket(path: &Path) -> Result<tokio::net::UnixListener> {
+    let listener = crate::socket::bind(path)
+        .with_context(|| format!("cannot listen at {} (admin.socket)", path.display()))?;
+    listener.set_nonblocking(true)?;
+    Ok(tokio::net::UnixListener::from_std(listener)?)
+}

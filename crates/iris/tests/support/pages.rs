@@ -1,0 +1,33 @@
+//! Reads the HTTP pages for operators.
+
+use std::io::{Read, Write};
+use std::net::{SocketAddr, TcpStream};
+use std::time::{Duration, Instant};
+
+use super::PATIENCE;
+
+/// Returns status code and text of a page.
+pub fn page(address: SocketAddr, path: &str) -> (u16, String) {
+    let mut stream = TcpStream::connect(address).unwrap();
+    stream.set_read_timeout(Some(PATIENCE)).unwrap();
+    write!(stream, "GET {path} HTTP/1.1\r\nHost: iris\r\nConnection: close\r\n\r\n").unwrap();
+    let mut text = String::new();
+    stream.read_to_string(&mut text).unwrap();
+    (text[9..12].parse().unwrap(), text.split_once("\r\n\r\n").unwrap().1.to_owned())
+}
+
+/// Returns the value of a sample of `/metrics`, or `None` if the page lacks it. `name` includes the labels.
+pub fn metric(address: SocketAddr, name: &str) -> Option<f64> {
+    let (_, text) = page(address, "/metrics");
+    text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
+}
+
+/// Waits until a sample exists and `test` accepts its value. Threads publish their counters after they have acted.
+#[track_caller]
+pub fn wait_for_metric(address: SocketAddr, name: &str, test: impl Fn(f64) -> bool) {
+    let deadline = Instant::now() + PATIENCE;
+    while !metric(address, name).is_some_and(&test) {
+        assert!(Instant::now() < deadline, "{name} is not as expected: {}", page(address, "/metrics").1);
+        std::thread::sleep(Duration::from_millis(20)); // poll
+    }
+}

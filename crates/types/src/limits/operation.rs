@@ -1,0 +1,25 @@
+//! Limits of the work that a server does by itself: scheduled backups, and the renewal of its certificate.
+
+/// Milliseconds after which a failed scheduled backup or check is tried again. The time doubles with each failure, up to
+/// the interval of the schedule.
+pub const BACKUP_RETRY_MS: u64 = 60_000;
+/// Milliseconds after which the server reads its backup directory again, to notice backups and checks that an operator
+/// has made.
+pub const BACKUP_LOOK_MS: u64 = 60_000;
+
+/// Milliseconds after which a failed renewal of the certificate is tried again. The time doubles with each failure. So
+/// there are five attempts in the first hour, which is the number of failures that Let's Encrypt allows.
+pub const RENEWAL_RETRY_MS: u64 = 120_000;
+/// Maximum time in milliseconds between two attempts to renew the certificate. The server also compares the end of its
+/// certificate with the clock this often, because the clock may have been set.
+pub const RENEWAL_PAUSE_MS_MAX: u64 = 3_600_000;
+/// Milliseconds that an order at an ACME authority may take, from the first request to the certificate.
+pub const ACME_ORDER_MS_MAX: u64 = 180_000;
+/// Milliseconds that one request to an ACME authority may take.
+pub const ACME_REQUEST_MS_MAX: u64 = 30_000;
+/// Maximum size in bytes of an answer of an ACME authority. The largest, a chain of certificates, has about 5 KiB.
+pub const ACME_ANSWER_BYTES_MAX: usize = 256 * 1_024;
+/// Days for which a server's own certificate authority is valid. Every device has to be told to trust the next one.
+pub const OWN_AUTHORITY_DAYS: u32 = 3_650;
+/// Days for which a certificate from the server's own authority is valid.
+pub const OWN_CERTIFICATE_DAYS: u32 = 90;
