@@ -56,6 +56,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: a worker has restarted; the log says why"
+      - alert: IrisCertificateRenewalFails
+        expr: iris_certificate_renewal_failing == 1
+        for: 6h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: the server gets no new certificate; /readyz says why"
       - alert: IrisCertificateEndsSoon
         expr: iris_certificate_ends_in_seconds < 14 * 86400
         for: 1h
@@ -74,6 +80,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: the configuration has no section [backup]"
+      - alert: IrisBackupMissing
+        expr: iris_backup_scheduled == 1 unless iris_backup_age_seconds
+        for: 2h
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: there is no whole backup"
       - alert: IrisBackupFails
         expr: iris_backup_failing == 1
         for: 30m

@@ -70,6 +70,7 @@ class Link:
     def __init__(self, settings: Settings, at_ms: int) -> None:
         context = ssl.create_default_context(cafile=settings.ca)
         context.minimum_version = ssl.TLSVersion.TLSv1_3
+        context.set_alpn_protocols(["iris"])
         host, _, port = settings.server.rpartition(":")
         connection = socket.create_connection((host, int(port)), LOGIN_ANSWER_S)
         self.socket = context.wrap_socket(connection, server_hostname=host)

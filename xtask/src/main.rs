@@ -13,6 +13,7 @@ mod dependencies;
 mod figures;
 mod fuzz;
 mod outcome;
+mod package;
 mod prerequisites;
 mod process;
 mod python;
@@ -74,6 +75,18 @@ enum Task {
     },
     /// Make the pictures of the web client in the README, with a release build.
     Screenshots,
+    /// Build the Debian package, with a release build.
+    Package(Binary),
+    /// As root: install the package on fresh Debian systems under systemd, and run every command of `docs/operations.md`.
+    Operations(Binary),
+}
+
+/// The program that goes into a package.
+#[derive(clap::Args)]
+struct Binary {
+    /// Take this `iris` instead of building one.
+    #[arg(long)]
+    binary: Option<PathBuf>,
 }
 
 /// Arguments that are passed unchanged to another program.
@@ -110,6 +123,8 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
         Task::Python => python::run(root),
         Task::Web { check } => web::build(root, *check),
         Task::Screenshots => web::screenshots(root),
+        Task::Package(given) => package::run(root, given.binary.as_deref()),
+        Task::Operations(given) => package::operations(root, given.binary.as_deref()),
     }
 }
 

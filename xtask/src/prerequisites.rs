@@ -25,6 +25,9 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("chromium", "--version", "chromium"),
     // Real database servers are started by tests. This program comes with them.
     ("pg_lsclusters", "--help", "postgresql"),
+    // A real ACME authority, made for tests.
+    ("ls", "/usr/bin/pebble", "pebble"),
+    ("curl", "--version", "curl"),
     // This package also installs nginx.
     ("ls", "/usr/lib/nginx/modules/ngx_stream_module.so", "libnginx-mod-stream"),
 ];

@@ -84,9 +84,9 @@ const COMPUTING: &[Step] = &[
     Step { name: "same seed, same trace", when: Full, minutes_max: 10, work: Own(seeds::determinism) },
 ];
 
-/// Benchmarks with limits. They are separate commands and not steps, because a busy machine must not make the tests
-/// fail.
-pub(crate) const COMMANDS: &[&str] = &["figures"];
+/// Checks that are separate commands and not steps: benchmarks with limits, because a busy machine must not make the tests
+/// fail, and the trial of the package, because it downloads a whole system.
+pub(crate) const COMMANDS: &[&str] = &["figures", "operations"];
 
 /// Time limit for all steps together. On a quiet machine with two cores they take at most 20 minutes.
 const ALL_LIMIT: Duration = Duration::from_secs(3_600);

@@ -31,6 +31,7 @@ pub fn client_config(authorities: &Path) -> Result<Arc<ClientConfig>> {
         .dangerous() // the verifier below leaves nothing out
         .with_custom_certificate_verifier(verifier)
         .with_no_client_auth();
+    config.alpn_protocols = vec![iris_protocol::ALPN.to_vec()];
     config.resumption = Resumption::disabled();
     Ok(Arc::new(config))
 }

@@ -42,11 +42,12 @@ struct Server {
 impl Connector {
     /// Checks the options, and reads the trusted certificates. Blocks.
     pub(crate) fn new(options: &Options) -> Result<Self, ConnectError> {
-        let tls =
+        let mut tls =
             rustls::ClientConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into())
                 .with_protocol_versions(&[&rustls::version::TLS13])?
                 .with_root_certificates(roots(&options.trust)?)
                 .with_no_client_auth();
+        tls.alpn_protocols = vec![iris_protocol::ALPN.to_vec()];
         let server =
             |address: &str| server_name(address).map(|name| Server { address: address.to_owned(), name });
         let mut servers =

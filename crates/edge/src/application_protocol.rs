@@ -87,9 +87,7 @@ impl ApplicationProtocol {
         }
     }
 
-    /// Switches the connection from HTTP to Iris frames in a WebSocket, and starts the time limit for the login. Counts
-    /// the WebSocket against the rate limit of the client's address, and updates `reservation` accordingly. If the
-    /// address has too many connections, closes the connection with `rate_limited`.
+    /// Switches the connection from HTTP to Iris frames in a WebSocket.
     pub(crate) fn upgrade(
         &mut self,
         session: ConnectionId,
@@ -97,16 +95,28 @@ impl ApplicationProtocol {
         context: &mut LoopContext,
     ) {
         context.totals.websockets += 1;
+        *self = Self::frames_on_web_listener(session, reservation, Some(Box::default()), context);
+    }
+
+    /// Begins Iris frames on a connection that was counted as a browser's visit, and starts the time limit for the login.
+    /// Counts the connection against the rate limit of the client's address, and updates `reservation` accordingly. If the
+    /// address has too many connections, closes the connection with `rate_limited`.
+    pub(crate) fn frames_on_web_listener(
+        session: ConnectionId,
+        reservation: &mut Reservation,
+        socket: Option<Box<WebSocket>>,
+        context: &mut LoopContext,
+    ) -> Self {
         let mut machine = EdgeMachine::new(&context.protocol, session, context.now);
         match context.admission.upgrade(reservation, context.now.monotonic) {
             Some(upgraded) => *reservation = upgraded,
             None => {
-                // The WebSocket is open, so the client can be told why it is closed.
+                // The connection is open, so the client can be told why it is closed.
                 context.count_rate_limited();
                 machine.close(context.admission.refusal(reservation, context.now.monotonic));
             }
         }
-        *self = Self::Frames { machine, socket: Some(Box::default()) };
+        Self::Frames { machine, socket }
     }
 
     /// Closes the connection with `rate_limited`, because it has missed the shortened login deadline for addresses that

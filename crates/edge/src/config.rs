@@ -19,9 +19,9 @@ pub type FailureHandler = Arc<dyn Fn(String) + Send + Sync>;
 
 /// Configuration of an edge.
 pub struct EdgeConfig {
-    /// Address at which the edge listens for clients. With port 0 the system chooses a port, which
-    /// [`crate::Edge::local_address`] returns.
-    pub address: SocketAddr,
+    /// Address at which the edge listens for clients that are not browsers. With port 0 the system chooses a port, which
+    /// [`crate::Edge::local_address`] returns. `None` if they share the first listener of `web`.
+    pub address: Option<SocketAddr>,
     /// Listeners for browsers.
     pub web: Vec<WebListener>,
     /// Queues from the core to the event loops, from [`EdgeInbox::for_loops`]. The edge starts one event loop for each.

@@ -26,6 +26,7 @@ use crate::proxied::{Proxy, Rejected};
 use crate::record::{Alert, RecordContent};
 use crate::slab::Key;
 use crate::stage::{Interest, Stage};
+use crate::tls::ALPN_OF_CHALLENGES;
 use crate::web::Service;
 
 /// A client's connection. It has no buffers while it is idle.
@@ -305,17 +306,26 @@ impl Connection {
             return; // The handshake is already over. The connection ends.
         };
         context.totals.handshakes_in_flight -= 1;
+        let (wants_frames, is_challenge) = (tls.is_for(iris_protocol::ALPN), tls.is_for(ALPN_OF_CHALLENGES));
         let Ok(records) = tls.into_records(&mut context.ciphers) else {
             context.totals.handshakes_failed += 1;
             return; // The connection ends.
         };
         context.totals.handshakes_done += 1;
-        let protocol = match site {
-            Some(site) => ApplicationProtocol::http(site, proxy, context),
-            None => ApplicationProtocol::frames(self.session(context), context),
+        let session = self.session(context);
+        let protocol = match (site, &mut self.reservation) {
+            (Some(site), _) if !wants_frames => ApplicationProtocol::http(site, proxy, context),
+            (Some(_), Some(reservation)) => {
+                ApplicationProtocol::frames_on_web_listener(session, reservation, None, context)
+            }
+            _ => ApplicationProtocol::frames(session, context),
         };
         self.await_login(context.now);
         self.stage = Stage::Open { channel: Channel::Tls(records), protocol };
+        if is_challenge {
+            // The handshake was the whole answer.
+            self.close(Alert::CloseNotify, context);
+        }
     }
 
     fn await_login(&mut self, now: Now) {

@@ -26,6 +26,8 @@ pub use crate::control::Statistics;
 pub enum StartError {
     #[error("cannot listen on {address}: {source}")]
     Listen { address: SocketAddr, source: io::Error },
+    #[error("there is no address to listen on")]
+    NoListener,
     #[error("cannot start an event loop: {0}")]
     EventLoop(io::Error),
 }
@@ -48,16 +50,19 @@ impl Edge {
     pub fn start(config: EdgeConfig, core: Arc<dyn CoreLink>) -> Result<Self, StartError> {
         let event_loops = config.inboxes.len();
         let refused = |address| move |source| StartError::Listen { address, source };
-        let listeners = listener::listen(config.address, event_loops).map_err(refused(config.address))?;
-        let local_address = listeners.address;
-        let mut endpoints = vec![Endpoint { sockets: listeners.sockets, service: Service::Frames }];
-        let mut web_addresses = Vec::new();
+        let (mut endpoints, mut web_addresses, mut own_address) = (Vec::new(), Vec::new(), None);
+        if let Some(address) = config.address {
+            let listeners = listener::listen(address, event_loops).map_err(refused(address))?;
+            own_address = Some(listeners.address);
+            endpoints.push(Endpoint { sockets: listeners.sockets, service: Service::Frames });
+        }
         for web in &config.web {
             let (address, more) =
                 web.listen(event_loops, &config.proxies).map_err(refused(web.address.socket_address()))?;
             web_addresses.push(address);
             endpoints.extend(more);
         }
+        let local_address = own_address.or(web_addresses.first().copied()).ok_or(StartError::NoListener)?;
         let control = Arc::new(Control::new(event_loops));
         let admission = Arc::new(Admission::new(config.admission));
         let mut edge = Self {

@@ -83,6 +83,11 @@ impl Handshake {
         !self.has_answered
     }
 
+    /// Returns `true` if client and server have agreed on this protocol name (ALPN).
+    pub(crate) fn is_for(&self, protocol: &[u8]) -> bool {
+        self.tls.alpn_protocol() == Some(protocol)
+    }
+
     /// Converts the completed handshake into the [`RecordLayer`] that encrypts and decrypts the rest of the connection.
     pub(crate) fn into_records(self, ciphers: &mut Ciphers) -> Result<RecordLayer, HandshakeFailed> {
         RecordLayer::new(self.tls, ciphers).map_err(|_| HandshakeFailed)

@@ -42,6 +42,10 @@ fn bound(address: SocketAddr, shared: bool) -> io::Result<OwnedFd> {
     let socket = net::socket_with(family, SocketType::STREAM, flags, None)?;
     sockopt::set_socket_reuseaddr(&socket, true)?;
     sockopt::set_socket_reuseport(&socket, shared)?;
+    if address.is_ipv6() && address.ip().is_unspecified() {
+        // `[::]` serves IPv4, too, whatever the default of the system is.
+        sockopt::set_ipv6_v6only(&socket, false)?;
+    }
     net::bind(&socket, &address)?;
     Ok(socket)
 }

@@ -33,7 +33,7 @@ pub(crate) enum Stage {
         tls: Box<Handshake>,
         until: Monotonic,
         /// Files and allowed origins of the web listener that accepted the connection, which speaks HTTP after the
-        /// handshake. `None` if it came in on the listener for Iris frames.
+        /// handshake unless the client asks for Iris frames. `None` if it came in on the listener for Iris frames.
         site: Option<Arc<Site>>,
         /// Trusted proxy from which the connection comes. `None` if there is none, or once its
         /// [`iris_protocol::proxy::ProxyHeader`], which precedes the handshake, has been read.

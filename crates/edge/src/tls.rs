@@ -1,17 +1,37 @@
 //! TLS settings of the edge: only TLS 1.3, one stateless session ticket per connection for resumption, and no early
-//! data (0-RTT).
+//! data (0-RTT). A client names its protocol in the handshake (ALPN), so that one port can serve all of them.
 
 use std::sync::{Arc, PoisonError, RwLock};
 
 use rustls::crypto::{CryptoProvider, aws_lc_rs};
-use rustls::server::NoServerSessionStorage;
+use rustls::server::{ClientHello, NoServerSessionStorage, ResolvesServerCert};
+use rustls::sign::CertifiedKey;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer};
+
+/// Protocol name with which a certificate authority asks for the answer to its challenge (RFC 8737).
+pub(crate) const ALPN_OF_CHALLENGES: &[u8] = b"acme-tls/1";
+/// All protocol names that a client may choose. A client that offers only others is refused.
+const PROTOCOLS: [&[u8]; 4] = [iris_protocol::ALPN, b"http/1.1", b"http/1.0", ALPN_OF_CHALLENGES];
 
 /// Certificate, private key and settings for new TLS connections. Clones share them, so [`Self::replace`] applies to
 /// all clones.
 #[derive(Clone, Debug)]
-pub struct TlsConfig(Arc<RwLock<Arc<rustls::ServerConfig>>>);
+pub struct TlsConfig(Arc<RwLock<Settings>>);
+
+/// Chooses the certificate of a handshake: `challenge` for an authority that asks for it, otherwise `usual`.
+#[derive(Debug)]
+struct Certificates {
+    usual: Option<Arc<CertifiedKey>>,
+    challenge: Option<Arc<CertifiedKey>>,
+}
+
+#[derive(Clone, Debug)]
+struct Settings {
+    rustls: Arc<rustls::ServerConfig>,
+    /// The certificate that `rustls` presents to clients. `None` if the server has none yet.
+    certificate: Option<Arc<CertifiedKey>>,
+}
 
 /// Reason why a certificate or its private key cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -37,36 +57,77 @@ impl TlsConfig {
             return Err(TlsMaterialError::NoCertificate);
         }
         let key = PrivateKeyDer::from_pem_slice(key).map_err(|_| TlsMaterialError::NoKey)?;
-        Self::new(chain, key)
+        Self::new(Some(Arc::new(CertifiedKey::from_der(chain, key, &provider())?)))
     }
 
-    fn new(
-        chain: Vec<CertificateDer<'static>>,
-        key: PrivateKeyDer<'static>,
-    ) -> Result<Self, TlsMaterialError> {
+    /// Returns settings for a server that waits for its first certificate. All handshakes fail, except those for
+    /// [`Self::show_challenge`].
+    ///
+    /// # Errors
+    /// The system gives no randomness.
+    pub fn without_certificate() -> Result<Self, TlsMaterialError> {
+        Self::new(None)
+    }
+
+    fn new(certificate: Option<Arc<CertifiedKey>>) -> Result<Self, TlsMaterialError> {
         let mut config = rustls::ServerConfig::builder_with_provider(Arc::new(provider()))
             .with_protocol_versions(&[&rustls::version::TLS13])?
             .with_no_client_auth()
-            .with_single_cert(chain, key)?;
+            .with_cert_resolver(Arc::new(Certificates { usual: certificate.clone(), challenge: None }));
+        config.alpn_protocols = PROTOCOLS.map(<[u8]>::to_vec).into();
         config.session_storage = Arc::new(NoServerSessionStorage {});
         config.ticketer = aws_lc_rs::Ticketer::new()?;
         config.send_tls13_tickets = 1;
         config.max_early_data_size = 0;
         // Allows [`crate::record`] to get the keys after the handshake. It encrypts and decrypts from then on.
         config.enable_secret_extraction = true;
-        Ok(Self(Arc::new(RwLock::new(Arc::new(config)))))
+        Ok(Self(Arc::new(RwLock::new(Settings { rustls: Arc::new(config), certificate }))))
     }
 
     /// Replaces certificate and key by those of `other`. Open connections are not affected. TLS tickets, with which
     /// clients resume earlier sessions, become invalid, so that every new connection gets the new certificate.
     pub fn replace(&self, other: &Self) {
-        let new = other.current();
+        let new = other.0.read().unwrap_or_else(PoisonError::into_inner).clone();
         *self.0.write().unwrap_or_else(PoisonError::into_inner) = new;
+    }
+
+    /// Presents this certificate to an authority that validates the server's name with the challenge `tls-alpn-01`. Other
+    /// clients do not get it.
+    ///
+    /// # Errors
+    /// The key cannot be used.
+    pub fn show_challenge(
+        &self,
+        certificate: CertificateDer<'static>,
+        key: PrivateKeyDer<'static>,
+    ) -> Result<(), TlsMaterialError> {
+        // The certificate is not compared with the key, because rustls refuses to parse its critical extension.
+        let key = provider().key_provider.load_private_key(key)?;
+        self.set_challenge(Some(Arc::new(CertifiedKey::new(vec![certificate], key))));
+        Ok(())
+    }
+
+    /// Stops presenting the certificate of [`Self::show_challenge`].
+    pub fn end_challenge(&self) {
+        self.set_challenge(None);
+    }
+
+    fn set_challenge(&self, challenge: Option<Arc<CertifiedKey>>) {
+        let mut settings = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        let usual = settings.certificate.clone();
+        Arc::make_mut(&mut settings.rustls).cert_resolver = Arc::new(Certificates { usual, challenge });
     }
 
     /// Returns the current settings for a new connection.
     pub(crate) fn current(&self) -> Arc<rustls::ServerConfig> {
-        Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner).rustls)
+    }
+}
+
+impl ResolvesServerCert for Certificates {
+    fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
+        let is_authority = hello.alpn().is_some_and(|offered| offered.eq([ALPN_OF_CHALLENGES]));
+        if is_authority { self.challenge.clone() } else { self.usual.clone() }
     }
 }
 

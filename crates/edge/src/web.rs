@@ -21,7 +21,7 @@ pub struct WebListener {
 #[derive(Clone, Debug)]
 pub enum WebAddress {
     /// HTTPS with the certificate of the edge. Pages of `origins` may open WebSockets, in addition to pages from this
-    /// listener.
+    /// listener. A client that names [`iris_protocol::ALPN`] in its handshake speaks Iris frames instead of HTTP.
     Tls { address: SocketAddr, origins: Vec<String> },
     /// HTTP without TLS for a development server, because browsers refuse WebSockets to a server with an untrusted
     /// certificate. The listener uses only the loopback addresses 127.0.0.1 and, if the machine has IPv6, ::1.

@@ -173,3 +173,14 @@ fn expired_and_revoked_tokens_are_no_failed_logins() {
     }
     assert_eq!(login(TlsClient::connect(&world), &world.token("alice", 3_600)), None);
 }
+
+#[test]
+fn frames_on_the_listener_for_browsers_have_the_limits_of_other_connections() {
+    let world = World::limited(AdmissionLimits::default());
+    let connect = || TlsClient::offering(&world, &[iris_protocol::ALPN]).unwrap();
+    for number in 0..50 {
+        assert_eq!(login(connect(), &world.token(&format!("user{number}"), 3_600)), None, "{number}");
+    }
+    let _strangers = strangers(&world);
+    assert_eq!(silence(connect(), &world).code, ErrorCode::RateLimited);
+}

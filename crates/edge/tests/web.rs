@@ -427,3 +427,19 @@ fn each_listener_accepts_only_its_own_protocol() {
     drop((hello, plain, frames));
     wait_until_empty(&world);
 }
+
+#[test]
+fn protocol_name_in_the_handshake_chooses_between_frames_and_http() {
+    let world = World::web();
+    let offering = |protocols: &[&[u8]]| support::client::TlsClient::offering(&world, protocols);
+    let mut native =
+        Client::over(offering(&[iris_protocol::ALPN]).unwrap(), &world.token("bob", 3_600), Versions::ALL);
+    native.wait_until_ready();
+    for protocols in [&[][..], &[&b"h2"[..], b"http/1.1"], &[b"acme-tls/1", b"http/1.1"]] {
+        let mut browser = offering(protocols).unwrap();
+        browser.write(get("/", "localhost", "").as_bytes());
+        assert!(browser.read().starts_with(b"HTTP/1.1 200"), "{protocols:?}");
+    }
+    // An authority gets no certificate while there is no challenge.
+    assert!(offering(&[b"h2"]).is_err() && offering(&[b"acme-tls/1"]).is_err());
+}

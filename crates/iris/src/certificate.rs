@@ -35,6 +35,11 @@ impl Validity {
         now >= self.ends_at
     }
 
+    /// Returns the time at which a third of the period is left, and a server renews its certificate.
+    pub(crate) fn renewal_at(self) -> Timestamp {
+        self.begins_at.plus_millis(self.ends_at.millis_since(self.begins_at) / 3 * 2)
+    }
+
     /// Describes the problem of a certificate that has expired, expires within 14 days, or is not valid yet. Returns
     /// `None` if there is no problem.
     pub(crate) fn problem(self, now: Timestamp) -> Option<String> {

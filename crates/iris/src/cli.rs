@@ -23,6 +23,8 @@ pub(crate) struct Cli {
 pub(crate) enum Command {
     /// Start a server for development, with its own certificates, token secret and data in one directory
     Dev(Dev),
+    /// Make this machine a server: write its configuration and secrets, start it, and wait for its certificate
+    Setup(Setup),
     /// Start a server from a configuration file
     Serve(Serve),
     /// Chat in the terminal, or from a script with --json
@@ -92,6 +94,34 @@ impl Dev {
         let [listen, ..] = Self::DEFAULT_ADDRESSES;
         if self.listen == listen { Self::DEFAULT_ADDRESSES } else { [self.listen, here(0), here(0)] }
     }
+}
+
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("source"))]
+pub(crate) struct Setup {
+    /// Name under which people reach the server, like chat.example.org. Without further options the certificate comes from
+    /// Let's Encrypt, to whose terms you thereby agree
+    pub(crate) name: String,
+    /// Sign the certificates with an own authority, which every device has to trust. This needs no Internet
+    #[arg(long, group = "source")]
+    pub(crate) own_authority: bool,
+    /// Get the certificates from another ACME authority
+    #[arg(long, group = "source", value_name = "URL")]
+    pub(crate) acme_directory: Option<String>,
+    /// Use this certificate, which you renew yourself
+    #[arg(long, group = "source", requires = "key_file")]
+    pub(crate) certificate_file: Option<PathBuf>,
+    /// Private key of that certificate
+    #[arg(long, requires = "certificate_file")]
+    pub(crate) key_file: Option<PathBuf>,
+    /// Configuration file to write. The secrets are written beside it. With another file, no service is started
+    #[arg(long, default_value = Setup::CONFIG)]
+    pub(crate) config: PathBuf,
+}
+
+impl Setup {
+    /// Configuration file that the systemd unit uses.
+    pub(crate) const CONFIG: &str = "/etc/iris/iris.toml";
 }
 
 #[derive(Debug, Args)]

@@ -2,6 +2,7 @@
 
 mod backup;
 mod cluster;
+mod named;
 mod storage;
 
 use std::net::SocketAddr;
@@ -14,6 +15,7 @@ use serde::{Deserialize, Deserializer};
 
 pub(crate) use backup::{Backup, interval};
 pub(crate) use cluster::{Cluster, NODE_NAME_RULE, Role};
+pub(crate) use named::{Acme, NAME_RULE, OwnAuthority, is_server_name};
 pub(crate) use storage::{IN_A_DATABASE, OF_AN_EDGE, Postgres, Storage};
 
 /// The configuration that `iris serve --print-config` prints. It contains every key with its default and an
@@ -30,6 +32,10 @@ pub(crate) struct Config {
     /// Parts of the server that this process runs. It comes from `--role`, not from the file: see [`Self::with_role`].
     #[serde(skip)]
     pub(crate) role: Role,
+    /// Name of the server in the DNS. If it is given, all sections have defaults: see [`named`].
+    pub(crate) name: Option<String>,
+    /// Directory in which a named server keeps data, certificates and socket, unless their own keys say otherwise.
+    pub(crate) state_directory: Option<PathBuf>,
     #[serde(default)]
     pub(crate) server: Server,
     /// Settings of the listener for browsers. `None` if the server does not serve browsers.
@@ -38,6 +44,8 @@ pub(crate) struct Config {
     pub(crate) proxies: Proxies,
     /// Certificate and key for connections of clients. Only a core without an edge may leave them out.
     pub(crate) tls: Option<Tls>,
+    pub(crate) acme: Option<Acme>,
+    pub(crate) own_authority: Option<OwnAuthority>,
     pub(crate) tokens: Tokens,
     #[serde(default)]
     pub(crate) storage: Storage,
@@ -244,8 +252,13 @@ impl Config {
     pub(crate) fn read(file: &Path) -> Result<Self, ConfigError> {
         let text = std::fs::read_to_string(file)
             .map_err(|error| ConfigError::Unreadable { file: file.to_owned(), error })?;
+        Self::of_text(&text, file)
+    }
+
+    /// Checks the text that `file` has or will have, as [`Self::read`] does.
+    pub(crate) fn of_text(text: &str, file: &Path) -> Result<Self, ConfigError> {
         let folder = std::path::absolute(file).ok().and_then(|path| path.parent().map(Path::to_owned));
-        let mut config = Self::parse(&text, file)?;
+        let mut config = Self::parse(text, file)?;
         if let Some(folder) = folder {
             config.resolve(&folder);
         }
@@ -253,22 +266,30 @@ impl Config {
     }
 
     /// Returns the address for browsers, or `None` if they are not served. By default it is the address for other
-    /// clients with a port that is 1,000 higher, so that several servers on one machine do not collide.
+    /// clients with a port that is 1,000 higher, so that several servers on one machine do not collide. A named
+    /// server uses the same port.
     pub(crate) fn web_address(&self) -> Option<SocketAddr> {
         let mut address = self.server.listen;
-        if address.port() != 0 {
+        if address.port() != 0 && self.name.is_none() {
             address.set_port(address.port().saturating_add(WEB_PORT_DISTANCE));
         }
         self.web.as_ref().map(|web| web.listen.unwrap_or(address))
     }
 
+    /// Returns `true` if browsers and other clients share a listener.
+    pub(crate) fn has_one_port(&self) -> bool {
+        // Two addresses with port 0 usually stand for two free ports.
+        self.web_address() == Some(self.server.listen)
+            && (self.server.listen.port() != 0 || self.name.is_some())
+    }
+
     fn parse(text: &str, file: &Path) -> Result<Self, ConfigError> {
         let invalid = |line, message| ConfigError::Invalid { file: file.to_owned(), line, message };
-        let config: Self = toml::from_str(text).map_err(|error| {
+        let mut config = named::deserialize(text).map_err(|error| {
             let line = error.span().map_or(1, |span| line_of(text, span.start));
             invalid(line, with_nearest_key(error.message()))
         })?;
-        config.check().map_err(|(key, message)| {
+        config.apply_name().and_then(|()| config.check()).map_err(|(key, message)| {
             let line =
                 text.lines().position(|line| line.trim_start().starts_with(key)).map_or(1, |at| at + 1);
             invalid(line, format!("{key}: {message}"))
@@ -303,7 +324,7 @@ impl Config {
         if !(2..=most).contains(&self.limits.group_members) {
             return Err(("group_members", format!("2 to {most}")));
         }
-        let has_port = u16::MAX - self.server.listen.port() >= WEB_PORT_DISTANCE;
+        let has_port = self.name.is_some() || u16::MAX - self.server.listen.port() >= WEB_PORT_DISTANCE;
         if self.web.as_ref().is_some_and(|web| web.listen.is_none()) && !has_port {
             return Err(("[web]", "give `listen`: no port is 1000 higher than that of [server]".to_owned()));
         }
@@ -340,6 +361,10 @@ impl Config {
         let tls = self.tls.iter_mut().flat_map(|tls| [&mut tls.certificate_file, &mut tls.key_file]);
         let cluster = self.cluster.iter_mut().flat_map(Cluster::paths);
         let backup = self.backup.iter_mut().map(|backup| &mut backup.directory);
+        let acme = self.acme.iter_mut().flat_map(|acme| &mut acme.ca_file);
+        let authority =
+            self.own_authority.iter_mut().flat_map(|own| [&mut own.certificate_file, &mut own.key_file]);
+        let tls = tls.chain(acme).chain(authority);
         for path in own.into_iter().chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
             *path = folder.join(&*path);
         }

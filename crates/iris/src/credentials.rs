@@ -1,5 +1,5 @@
 //! The server's certificates, their private keys and the token secret. They are read from files when the server starts,
-//! and again when it receives SIGHUP.
+//! and again when it receives SIGHUP. A certificate that the server renews by itself comes from `renewal.rs` instead.
 
 use std::fs;
 use std::path::Path;
@@ -10,6 +10,7 @@ use iris_edge::{TlsConfig, TokenSecret};
 use iris_peer::{Identity, NodeRole};
 use iris_server_files::{read_private, read_token_secret};
 use iris_types::Timestamp;
+use tokio::sync::Notify;
 
 use crate::certificate::Validity;
 use crate::clock::date;
@@ -21,9 +22,33 @@ pub(crate) struct Credentials {
     clients: Option<InUse<Tls, TlsConfig>>,
     /// TLS certificate that this node presents to other nodes. `None` outside a cluster.
     nodes: Option<InUse<Cluster, Identity>>,
+    /// `None` if an operator renews the certificate for clients.
+    renewal: Option<RenewalState>,
     role: Role,
     tokens: Tokens,
     secret: RwLock<Arc<TokenSecret>>,
+}
+
+/// State of the automatic renewal of the certificate for clients.
+#[derive(Default)]
+pub(crate) struct RenewalState {
+    /// First line of the error of the last attempt. `None` if nothing has failed.
+    failure: RwLock<Option<String>>,
+    /// Ends the pause after a failed attempt.
+    pub(crate) try_now: Notify,
+}
+
+/// Beginning of the line with which `/readyz` and the log report a failed renewal.
+pub(crate) const NO_NEW_CERTIFICATE: &str = "the server gets no new certificate";
+
+impl RenewalState {
+    pub(crate) fn failure(&self) -> Option<String> {
+        self.failure.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    pub(crate) fn set_failure(&self, failure: Option<String>) {
+        *self.failure.write().unwrap_or_else(PoisonError::into_inner) = failure;
+    }
 }
 
 /// A certificate in use, with the section of the configuration that names its files.
@@ -74,11 +99,13 @@ impl Credentials {
     /// Reads the certificates that the role of the process needs, their private keys and the token secret.
     pub(crate) fn read(config: &Config) -> Result<Self> {
         let (role, secret) = (config.role, Arc::new(read_token_secret(&config.tokens.secret_file)?));
-        let clients = |files| read_certificate(files).map(|read| InUse::new(files, read));
+        let read = if config.renews_certificate() { read_renewed_certificate } else { read_certificate };
+        let clients = |files| read(files).map(|read| InUse::new(files, read));
         let nodes = |files| read_identity(files, role.in_certificate()).map(|read| InUse::new(files, read));
         Ok(Self {
             clients: config.tls.as_ref().filter(|_| role.has_edge()).map(clients).transpose()?,
             nodes: config.cluster.as_ref().map(nodes).transpose()?,
+            renewal: config.renews_certificate().then(RenewalState::default),
             role,
             tokens: config.tokens.clone(),
             secret: RwLock::new(secret),
@@ -97,6 +124,29 @@ impl Credentials {
         self.nodes.as_ref().map(|nodes| nodes.settings.clone())
     }
 
+    /// Returns the state of the automatic renewal, `None` if an operator renews the certificate.
+    pub(crate) const fn renewal(&self) -> Option<&RenewalState> {
+        self.renewal.as_ref()
+    }
+
+    /// Returns the validity period of the certificate for clients, `None` if there is none.
+    pub(crate) fn validity(&self) -> Option<Validity> {
+        self.clients.as_ref()?.validity()
+    }
+
+    /// Returns `true` if the server has to get its first certificate before it can serve clients.
+    pub(crate) fn awaits_certificate(&self) -> bool {
+        self.renewal.is_some() && self.validity().is_none()
+    }
+
+    /// Presents a renewed certificate to new connections of clients.
+    pub(crate) fn present(&self, renewed: &TlsConfig, validity: Validity) {
+        if let Some(clients) = &self.clients {
+            clients.settings.replace(renewed);
+            *clients.validity.write().unwrap_or_else(PoisonError::into_inner) = Some(validity);
+        }
+    }
+
     /// Returns the secret with which tokens are verified.
     pub(crate) fn secret(&self) -> Arc<TokenSecret> {
         Arc::clone(&self.secret.read().unwrap_or_else(PoisonError::into_inner))
@@ -105,7 +155,9 @@ impl Credentials {
     /// Reads certificates, private keys and token secret again. If a file cannot be used, logs the reason and keeps the
     /// former contents. Open connections are not affected.
     pub(crate) fn reload(&self) {
-        if let Some(clients) = &self.clients {
+        if let Some(renewal) = &self.renewal {
+            renewal.try_now.notify_one();
+        } else if let Some(clients) = &self.clients {
             clients.renew("certificate", read_certificate(&clients.files), TlsConfig::replace);
         }
         if let Some(nodes) = &self.nodes {
@@ -133,9 +185,12 @@ impl Credentials {
     }
 
     /// Returns a warning for each certificate in use that has expired, expires soon, or is not valid yet. See
-    /// [`Validity::problem`].
+    /// [`Validity::problem`]. For a certificate that the server renews by itself, the warning is a failed renewal.
     pub(crate) fn certificate_problems(&self, now: Timestamp) -> impl Iterator<Item = String> {
-        let clients = self.clients.as_ref().and_then(|clients| clients.problem("certificate", now));
+        let clients = match &self.renewal {
+            Some(renewal) => renewal.failure().map(|failure| format!("{NO_NEW_CERTIFICATE}: {failure}")),
+            None => self.clients.as_ref().and_then(|clients| clients.problem("certificate", now)),
+        };
         clients
             .into_iter()
             .chain(self.nodes.as_ref().and_then(|nodes| nodes.problem("node certificate", now)))
@@ -152,6 +207,16 @@ pub(crate) fn read_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>
     let config = TlsConfig::from_pem(&chain, &private)
         .with_context(|| format!("cannot use {} and {}", certificate.display(), key.display()))?;
     Ok((config, Validity::of_pem(&chain)))
+}
+
+/// Reads the certificate that the server has got by itself. If that fails, the server starts without one and gets another.
+fn read_renewed_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>)> {
+    read_certificate(tls).or_else(|error| {
+        if tls.certificate_file.exists() {
+            tracing::warn!("the stored certificate is replaced: {error:#}");
+        }
+        Ok((TlsConfig::without_certificate()?, None))
+    })
 }
 
 /// Reads the certificate of a node, its private key and the cluster's authority. Checks that they belong together, and that

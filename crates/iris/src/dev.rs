@@ -118,6 +118,10 @@ fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
 pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_listen: SocketAddr) -> Config {
     Config {
         role: Role::All,
+        name: None,
+        state_directory: None,
+        acme: None,
+        own_authority: None,
         server: Server { listen, event_loops: 0, protocol_versions: vec![1, 2] },
         web: Some(Web { listen: Some(web_listen), origins: Vec::new() }),
         proxies: Proxies::default(),

@@ -89,6 +89,8 @@ pub(crate) struct Places {
     backup: Option<Backup>,
     /// Paths of the TLS certificate and key for client connections. `None` for a core without an edge.
     pub(crate) tls: Option<Tls>,
+    /// `true` if the server gets and renews that certificate by itself.
+    renews_certificate: bool,
     pub(crate) cluster: Option<Cluster>,
     pub(crate) tokens: Tokens,
     pub(crate) proxies: Proxies,
@@ -124,9 +126,10 @@ impl Places {
         storage.directory = storage.directory.map(std::path::absolute).transpose()?;
         Ok(Self {
             storage,
-            listen: [Some(config.server.listen), config.web_address(), http]
+            listen: [(!config.has_one_port()).then_some(config.server.listen), config.web_address(), http]
                 .map(|one| config.tls.as_ref().and(one)),
             is_running,
+            renews_certificate: config.renews_certificate(),
             backup: config.backup,
             tls: config.tls,
             cluster: config.cluster,

@@ -46,6 +46,9 @@ pub(crate) fn readiness(health: &Health) -> (StatusCode, &'static str) {
     let is_in_doubt =
         health.cores.iter().filter_map(|core| core.cluster()).any(|cluster| cluster.is_in_doubt);
     match health.status.phase() {
+        Phase::Serving | Phase::ReadOnly if health.credentials.awaits_certificate() => {
+            (StatusCode::SERVICE_UNAVAILABLE, "waiting: there is no certificate yet\n")
+        }
         Phase::Serving if is_in_doubt => {
             (StatusCode::SERVICE_UNAVAILABLE, "waiting: this core cannot write its heartbeats\n")
         }

@@ -26,9 +26,11 @@ mod master_key;
 mod memory;
 mod metrics;
 mod owner;
+mod renewal;
 mod scrub;
 mod serve;
 mod server;
+mod setup;
 mod socket;
 mod stats;
 mod status;
@@ -50,6 +52,7 @@ fn main() -> ExitCode {
     log::start(format, if fills_screen { LevelFilter::OFF } else { LevelFilter::INFO });
     let outcome = match &cli.command {
         Command::Dev(arguments) => dev::run(arguments),
+        Command::Setup(arguments) => setup::run(arguments),
         Command::Serve(arguments) => serve::run(arguments),
         Command::Chat(arguments) => return chat::run(arguments),
         Command::Token(arguments) => token::run(arguments),

@@ -69,6 +69,12 @@ fn process(page: &mut Page<'_>, health: &Health) -> fmt::Result {
         "Time until a certificate in use ends.",
         labelled("shown_to", ends),
     )?;
+    let failing = health.credentials.renewal().map(|renewal| u64::from(renewal.failure().is_some()));
+    page.gauge(
+        "iris_certificate_renewal_failing",
+        "Is 1 if the server's last attempt to get a certificate has failed.",
+        plain(failing),
+    )?;
     let used = clock_gettime(ClockId::ProcessCPUTime);
     page.counter(
         "process_cpu_seconds",

@@ -5,6 +5,7 @@ mod edge;
 mod operators;
 mod parts;
 mod signals;
+mod systemd;
 
 use std::net::SocketAddr;
 use std::sync::{Arc, OnceLock};
@@ -28,6 +29,7 @@ use crate::credentials::Credentials;
 use crate::data_turn::DataTurn;
 use crate::dev::PlainWeb;
 use crate::health::Health;
+use crate::renewal::Renewal;
 use crate::status::{Phase, Status};
 use crate::storage::Storage;
 
@@ -97,7 +99,8 @@ async fn serve(
     let node = ClusterNode::open(config, &credentials, (clock_of_the_core(), Arc::clone(&on_failure)))?;
     let inboxes = edge::inboxes(config)?;
     let queues = || inboxes.iter().map(|inbox| Arc::clone(inbox) as Arc<dyn EdgeLink>).collect();
-    let storage = config.role.has_core().then(|| Storage::open_to_serve(&config.storage)).transpose()?;
+    let storage = config.role.has_core().then(|| Storage::open_to_serve(config)).transpose()?;
+    let renewal = Renewal::prepare(config, &credentials)?;
     // A restore writes files only, and an import has repeated its revocations before it copies them.
     finish_restore(config, storage.as_ref().filter(|storage| storage.local().is_some())).await?;
     // In a cluster, the edge reaches the core of its own process like any other.
@@ -137,8 +140,9 @@ async fn serve(
     let maintenance =
         data.map(|(core, storage)| storage.maintain(core, &status, clock_of_the_core())).transpose()?;
     start_schedule(config, storage.as_ref(), &status)?;
+    renewal.map(Renewal::start).transpose()?;
     serving(&addresses)?;
-    log_start(&addresses);
+    announce_start(&addresses);
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge)).await?;
     status.enter(Phase::Draining);
     drain((edge, parts, &mut links), &mut reported).await;
@@ -276,7 +280,10 @@ async fn run_until_stopped(
                 _ => bail!("the core ended"),
             },
             signal = signals.next() => match signal {
-                Signal::Stop => return Ok(()),
+                Signal::Stop => {
+                    systemd::notify("STOPPING=1");
+                    return Ok(());
+                }
                 Signal::Reload => credentials.reload(),
             },
             _ = summaries.tick() => edge.into_iter().for_each(edge::log_refusals),
@@ -289,12 +296,14 @@ async fn run_until_stopped(
     }
 }
 
-fn log_start(addresses: &Serving) {
+/// Tells the log and systemd that the server is ready.
+fn announce_start(addresses: &Serving) {
     let clients = addresses.address.map(|address| format!("clients at {address}"));
     let browsers = addresses.https_address.map(|address| format!("browsers at https://{address}/"));
     let nodes = addresses.cluster_address.as_ref().map(|address| format!("edges and cores at {address}"));
     let served: Vec<String> = [clients, browsers, nodes].into_iter().flatten().collect();
     tracing::info!("iris {} serves {}", env!("CARGO_PKG_VERSION"), served.join(", "));
+    systemd::notify("READY=1");
 }
 
 /// Ends the process at once, because a worker has stopped for good. After a failed write or sync, for example, no

@@ -63,10 +63,11 @@ impl Storage {
 
     /// Opens the store as [`Self::open`] does. If another version of Iris has served a data directory last, makes a backup
     /// of it first.
-    pub(crate) fn open_to_serve(config: &config::Storage) -> Result<Self> {
-        let storage = Self::open(config)?;
+    pub(crate) fn open_to_serve(config: &config::Config) -> Result<Self> {
+        let storage = Self::open(&config.storage)?;
+        let scheduled = config.backup.as_ref().map(|backup| backup.directory.as_path());
         if let Some(source) = storage.backup_source(false) {
-            source.back_up_before_upgrade().inspect_err(|_| storage.close())?;
+            source.back_up_before_upgrade(scheduled).inspect_err(|_| storage.close())?;
         }
         Ok(storage)
     }

@@ -189,7 +189,9 @@ fn a_configuration_that_cannot_work_is_refused_with_advice() {
     std::fs::write(&file, printed.replace("listen = \"0.0.0.0:7443\"", "listn = \"0.0.0.0:7443\"")).unwrap();
     let (code, _, error) = start();
     assert_eq!(code, Some(1));
-    assert!(error.contains("iris.toml:6: unknown key `listn`; did you mean `listen`?"), "{error}");
+    let line = printed.lines().position(|line| line == "listen = \"0.0.0.0:7443\"").unwrap() + 1;
+    let told = format!("iris.toml:{line}: unknown key `listn`; did you mean `listen`?");
+    assert!(error.contains(&told), "{error}");
 }
 
 /// The limit of connections leaves enough file descriptors for the server's files.

@@ -56,6 +56,23 @@ fn scheduled_backup_has_the_messages_and_old_ones_are_removed() {
 }
 
 #[test]
+fn upgrade_right_after_a_restore_makes_a_backup_in_the_scheduled_directory() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = scheduled(folder.path(), "");
+    fs::create_dir(server.file("backups")).unwrap();
+    server.start();
+    server.wait_for_log(CHECKED, 1);
+    assert_eq!(server.stop(), Some(0));
+    fs::remove_dir_all(server.file("data")).unwrap();
+    let restored =
+        run(iris().arg("restore").arg(server.file("backups")).arg("--config").arg(server.file("iris.toml")));
+    assert_eq!(restored.0, Some(0), "{restored:?}");
+    fs::write(server.file("data/version"), "0.0.1\n").unwrap();
+    server.start();
+    assert!(server.log().contains("has the data as version 0.0.1 left them"), "{}", server.log());
+}
+
+#[test]
 fn restart_knows_the_age_of_backup_and_check_and_repeats_neither() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = scheduled(folder.path(), "");

@@ -76,6 +76,19 @@ impl TlsClient {
         client
     }
 
+    /// Connects to the listener for HTTPS and offers these protocols (ALPN).
+    pub fn offering(world: &World, protocols: &[&[u8]]) -> std::io::Result<Self> {
+        let mut config = Arc::unwrap_or_clone(tls_config(world, aws_lc_rs::default_provider()));
+        config.alpn_protocols = protocols.iter().map(|name| name.to_vec()).collect();
+        let tls = rustls::ClientConnection::new(Arc::new(config), "localhost".try_into().unwrap()).unwrap();
+        let mut client = Self { socket: TcpStream::connect(world.edge.web_addresses()[0])?, tls };
+        client.socket.set_read_timeout(Some(PATIENCE))?;
+        while client.tls.is_handshaking() {
+            client.tls.complete_io(&mut client.socket)?;
+        }
+        Ok(client)
+    }
+
     pub fn flush(&mut self) {
         while self.tls.wants_write() {
             self.tls.write_tls(&mut self.socket).unwrap();

@@ -145,7 +145,7 @@ impl World {
         let failures = Arc::<Mutex<Vec<String>>>::default();
         let failed = Arc::clone(&failures);
         let config = EdgeConfig {
-            address: SocketAddr::from(([127, 0, 0, 1], 0)),
+            address: Some(SocketAddr::from(([127, 0, 0, 1], 0))),
             web,
             inboxes,
             tls,

@@ -21,15 +21,16 @@ const THIS_VERSION: &str = env!("CARGO_PKG_VERSION");
 impl Source {
     /// Makes a backup if another version has served the data last, and then records this version. The
     /// backup goes to the directory of the latest one, so it copies only what is new. If there has never been a backup,
-    /// only logs a warning.
+    /// only logs a warning. `scheduled` is the directory of `[backup]`. It counts if the data do not know their backups,
+    /// as after a restore.
     ///
     /// # Errors
     /// The backup has failed. The earlier version stays recorded, so the next start tries again.
-    pub(crate) fn back_up_before_upgrade(&self) -> Result<()> {
+    pub(crate) fn back_up_before_upgrade(&self, scheduled: Option<&Path>) -> Result<()> {
         let file = self.directory.join(FILE);
         match last_version(&file) {
             Some(last) if last == THIS_VERSION => return Ok(()),
-            Some(last) => self.back_up_data_of(&last).with_context(|| {
+            Some(last) => self.back_up_data_of(&last, scheduled).with_context(|| {
                 format!(
                     "version {last} has served these data, and version {THIS_VERSION} starts only after a backup\n  \
                      make one with `iris backup --config FILE --to DIRECTORY`, and start again; to start without one, remove {}",
@@ -66,8 +67,12 @@ impl Source {
         (data == self.directory.canonicalize().ok()?).then_some(to)
     }
 
-    fn back_up_data_of(&self, version: &str) -> Result<()> {
-        let Some(to) = self.last_backup() else {
+    fn back_up_data_of(&self, version: &str, scheduled: Option<&Path>) -> Result<()> {
+        let has_backups = |to: &&Path| {
+            BackupDirectory::open(to).and_then(|all| all.newest_whole()).is_ok_and(|newest| newest.is_some())
+        };
+        let Some(to) = self.last_backup().or_else(|| scheduled.filter(has_backups).map(Path::to_owned))
+        else {
             tracing::warn!("version {version} has served these data, and there is no backup to go back to");
             return Ok(());
         };

@@ -41,6 +41,8 @@ pub(crate) enum Advice {
     RenewCertificate,
     /// Tried in `crates/iris/tests/doctor.rs::advice_about_the_certificate_helps`.
     Reload,
+    /// Tried in `crates/iris/tests/acme.rs::first_certificate_comes_once_the_authority_reaches_the_server`.
+    SeeRenewal,
     /// Tried in `crates/iris/tests/scheduled_backups.rs::missing_directory_is_reported_everywhere_until_it_is_made`.
     MakeBackupDirectory,
     /// Tried in `crates/iris/tests/scheduled_backups.rs::damaged_backup_fails_its_check_until_the_directory_is_replaced`.
@@ -159,6 +161,7 @@ impl fmt::Display for Advice {
             Self::SeeSchedule => f.write_str(
                 "a running server does this by itself; if it fails, its log says why and what helps",
             ),
+            Self::SeeRenewal => f.write_str("a running server gets one by itself; if that fails, its log says why: remove the cause, then send it SIGHUP"),
             Self::RenewNodeCertificate { file } => write!(
                 f,
                 "run `iris admin certs renew`, copy the new certificate to {}, then send the server SIGHUP",

@@ -75,7 +75,12 @@ fn certificate(places: &Places, tls: &Tls) -> Finding {
     const WHAT: &str = "certificate";
     let file = tls.certificate_file.display();
     match read_certificate(tls) {
-        Ok((_, validity)) => judge(WHAT, &file.to_string(), validity, Advice::RenewCertificate),
+        Ok((_, validity)) => {
+            judge(WHAT, &file.to_string(), validity, unless_renewed(places, Advice::RenewCertificate))
+        }
+        Err(_) if places.renews_certificate => {
+            Finding::bad(WHAT, format!("there is no usable one in {file}"), Advice::SeeRenewal)
+        }
         Err(_) if places.is_unused() => Finding::good(WHAT, "is made at each start"),
         Err(error) => failed(WHAT, &error),
     }
@@ -97,11 +102,16 @@ fn shown(places: &Places, listen: SocketAddr, is_for_browsers: bool) -> Option<F
     let validity = Validity::of_der(&shown);
     if shown == in_file {
         let subject = format!("{listen} shows this certificate, which");
-        return Some(judge(WHAT, &subject, validity, Advice::RenewCertificate));
+        return Some(judge(WHAT, &subject, validity, unless_renewed(places, Advice::RenewCertificate)));
     }
     let ends = validity.map(|validity| format!(", which ends on {}", date(validity.ends_at)));
     let seen = format!("{listen} still shows another certificate{}", ends.unwrap_or_default());
-    Some(Finding::bad(WHAT, seen, Advice::Reload))
+    Some(Finding::bad(WHAT, seen, unless_renewed(places, Advice::Reload)))
+}
+
+/// Returns `advice`, unless the server renews its certificate by itself.
+fn unless_renewed(places: &Places, advice: Advice) -> Advice {
+    if places.renews_certificate { Advice::SeeRenewal } else { advice }
 }
 
 fn judge(what: &'static str, subject: &str, validity: Option<Validity>, advice: Advice) -> Finding {

@@ -1,7 +1,7 @@
 //! Reads the certificate that a running server presents, by making a TLS handshake with it.
 
 use std::io::{self, Write};
-use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpStream};
+use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -44,10 +44,9 @@ pub(super) fn certificate(
 /// Returns the address at which this machine can reach the listener. A listener on all addresses is reached at the
 /// loopback address.
 fn reachable(mut listen: SocketAddr) -> SocketAddr {
-    match listen {
-        SocketAddr::V4(address) if address.ip().is_unspecified() => listen.set_ip(Ipv4Addr::LOCALHOST.into()),
-        SocketAddr::V6(address) if address.ip().is_unspecified() => listen.set_ip(Ipv6Addr::LOCALHOST.into()),
-        _ => {}
+    // `[::]` includes IPv4, and many machines have no `::1`.
+    if listen.ip().is_unspecified() {
+        listen.set_ip(Ipv4Addr::LOCALHOST.into());
     }
     listen
 }

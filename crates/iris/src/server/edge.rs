@@ -53,7 +53,7 @@ pub(super) fn start(
         (credentials.tls().context("an edge needs the section [tls]")?, Arc::clone(credentials));
     let accept_unbound = config.tokens.accept_unbound;
     let edge = EdgeConfig {
-        address: config.server.listen,
+        address: (!config.has_one_port()).then_some(config.server.listen),
         web: web_listeners(config, plain),
         inboxes,
         tls,

@@ -43,6 +43,8 @@ impl Configured {
             text = text.replace(printed, wanted);
         }
         let mut params = CertificateParams::new(Vec::new()).unwrap();
+        // OpenSSL takes a certificate with the name of its issuer for self-signed.
+        params.distinguished_name.push(rcgen::DnType::CommonName, "test authority");
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         let key = KeyPair::generate().unwrap();
         std::fs::write(directory.join("ca.pem"), params.self_signed(&key).unwrap().pem()).unwrap();
@@ -62,6 +64,25 @@ impl Configured {
         server.renew_certificate(90);
         server.write_configuration(&server.configuration);
         server
+    }
+
+    /// Writes a configuration with the name `localhost`, free ports and the section `source`. Then runs `iris setup` with
+    /// `arguments`, which makes the secrets. Returns the server and the output of the command.
+    pub fn set_up(directory: &Path, source: &str, arguments: &[&str]) -> (Self, String) {
+        let mut server = Self::new(directory, &[]);
+        for file in ["iris.toml", "master.key", "tokens.secret"] {
+            std::fs::remove_file(server.file(file)).unwrap();
+        }
+        let sections =
+            "state_directory = \"state\"\nserver.listen = \"127.0.0.1:0\"\nadmin.listen = \"127.0.0.1:0\"\n";
+        server.configuration = format!("name = \"localhost\"\n{sections}{source}");
+        server.write_configuration(&server.configuration);
+        let (code, output, errors) = run(iris()
+            .args(["setup", "localhost", "--config"])
+            .arg(server.file("iris.toml"))
+            .args(arguments));
+        assert_eq!(code, Some(0), "{errors}");
+        (server, output)
     }
 
     pub fn file(&self, name: &str) -> PathBuf {
@@ -157,12 +178,16 @@ impl Configured {
     /// Starts a client that connects to another address.
     pub fn chat_at(&self, address: SocketAddr, user: &str, device: &str) -> Chat {
         let secret = self.file("tokens.secret");
-        let (code, token, _) = run(iris().args(["token", "--user", user, "--secret-file"]).arg(secret));
+        let is_named = self.configuration.starts_with("name");
+        let bound = if is_named { &["--device", device][..] } else { &[] };
+        let (code, token, _) =
+            run(iris().args(["token", "--user", user, "--secret-file"]).arg(secret).args(bound));
         assert_eq!(code, Some(0));
         let (file, state) =
             (self.file(&format!("{user}-{device}.token")), self.file(&format!("{user}-{device}")));
         std::fs::write(&file, token).unwrap();
-        let (address, authority) = (address.to_string(), self.file("ca.pem"));
+        let address = if is_named { format!("localhost:{}", address.port()) } else { address.to_string() };
+        let authority = self.file("ca.pem");
         let mut chat = Chat::with(&[
             "--as",
             user,
@@ -179,6 +204,15 @@ impl Configured {
         ]);
         chat.wait_for("synced");
         chat
+    }
+
+    /// Returns the web client's first page as curl gets it, which trusts only `ca.pem`. Returns `None` if curl fails.
+    pub fn first_page(&self) -> Option<String> {
+        let mut curl = std::process::Command::new("curl");
+        curl.args(["--silent", "--fail", "--max-time", "30", "--noproxy", "*", "--cacert"])
+            .arg(self.file("ca.pem"));
+        let (code, page, _) = run(curl.arg(format!("https://localhost:{}/", self.addresses[1].port())));
+        (code == Some(0)).then_some(page)
     }
 
     /// Runs `iris doctor` for this server. Returns the exit code and the output.

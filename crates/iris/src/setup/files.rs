@@ -1,0 +1,120 @@
+//! The files that `iris setup` writes: configuration, master key, token secret, and an own authority.
+
+use std::fs::{self, File, Permissions};
+use std::os::unix::fs::{PermissionsExt as _, chown};
+use std::path::Path;
+
+use anyhow::{Context, Result, bail};
+use iris_server_files::{hexadecimal, random, write_new, write_private};
+
+use crate::cli::Setup;
+use crate::config::{Config, OwnAuthority};
+use crate::credentials::read_certificate;
+use crate::renewal::own_authority;
+use crate::storage::{Storage, check_master_key};
+
+/// Name of the group in which the package runs the server.
+const GROUP: &str = "iris";
+
+/// Writes the files that are missing, and returns the configuration. `file` is its absolute path.
+pub(super) fn write(arguments: &Setup, file: &Path) -> Result<Config> {
+    let directory = file.parent().context("--config has to name a file")?;
+    let cannot = || format!("cannot write in {}: run this as root", directory.display());
+    fs::create_dir_all(directory).with_context(cannot)?;
+    rustix::fs::access(directory, rustix::fs::Access::WRITE_OK).with_context(cannot)?;
+    // Two commands at once could replace each other's master key.
+    let lock = File::open(directory).with_context(cannot)?;
+    lock.lock().with_context(cannot)?;
+    let text = text(arguments)?;
+    let wanted = Config::of_text(&text, file)?;
+    if let Some(tls) = wanted.tls.as_ref().filter(|_| !wanted.renews_certificate()) {
+        read_certificate(tls)?;
+    }
+    let config = if file.exists() { existing(file, &wanted)? } else { wanted };
+    let mut secrets = vec![&config.tokens.secret_file];
+    // A new master key could not read existing data. The check below says what to do then.
+    let is_new = config.storage.directory.is_some() && !Storage::exists(&config.storage)?;
+    secrets.extend(config.storage.master_key_file.iter().filter(|key| is_new || key.exists()));
+    for secret in secrets {
+        if !secret.exists() {
+            write_private(secret, hexadecimal(&*random::<32>()?).as_bytes())?;
+        }
+        let_server_read(secret)?;
+    }
+    if config.storage.master_key_file.is_some() {
+        check_master_key(&config.storage, None)?;
+    }
+    config.own_authority.iter().try_for_each(|files| write_authority(files, &arguments.name))?;
+    if !file.exists() {
+        write_public(file, &text)?;
+    }
+    Ok(config)
+}
+
+/// Returns the configuration for these arguments.
+fn text(arguments: &Setup) -> Result<String> {
+    let quoted = |text: &str| toml::Value::from(text);
+    let path =
+        |path: &Path| anyhow::Ok(quoted(std::path::absolute(path)?.to_str().context("a path is not UTF-8")?));
+    let source = match arguments {
+        Setup { own_authority: true, .. } => "\n[own_authority]\n".to_owned(),
+        Setup { acme_directory: Some(url), .. } => format!("\n[acme]\ndirectory = {}\n", quoted(url)),
+        Setup { certificate_file: Some(certificate), key_file: Some(key), .. } => {
+            format!("\n[tls]\ncertificate_file = {}\nkey_file = {}\n", path(certificate)?, path(key)?)
+        }
+        Setup { .. } => String::new(),
+    };
+    Ok(format!(
+        "# `iris serve --print-config` explains all keys.\nname = {}\n{source}",
+        quoted(&arguments.name)
+    ))
+}
+
+/// Reads a configuration that is there already. Refuses it if it has another name than `wanted`, or another source of
+/// certificates.
+fn existing(file: &Path, wanted: &Config) -> Result<Config> {
+    let config = Config::read(file)?;
+    let source = |config: &Config| {
+        let files = config.tls.clone().filter(|_| !config.renews_certificate());
+        (files, config.acme.as_ref().map(|acme| acme.directory.clone()), config.own_authority.is_some())
+    };
+    if config.name != wanted.name || source(&config) != source(wanted) {
+        bail!(
+            "{} has another name, or gets its certificate in another way\n  give the same arguments as before, edit the file, or \
+             remove it; secrets and data stay as they are",
+            file.display()
+        );
+    }
+    Ok(config)
+}
+
+fn write_authority(files: &OwnAuthority, name: &str) -> Result<()> {
+    // The certificate is written last. No device can trust a key without it, so such a key may be replaced.
+    if !files.certificate_file.exists() {
+        let (certificate, key) = own_authority::create(name)?;
+        write_private(&files.key_file, key.as_bytes())?;
+        write_public(&files.certificate_file, &certificate)?;
+    }
+    let_server_read(&files.key_file)
+}
+
+/// Writes a file that everybody can read, whatever the mask of this process is.
+fn write_public(file: &Path, text: &str) -> Result<()> {
+    write_new(file, text.as_bytes(), 0o644)?;
+    Ok(fs::set_permissions(file, Permissions::from_mode(0o644))?)
+}
+
+/// Lets the server read a secret that root has written, but not change it. Does nothing for other users, who run the server
+/// themselves, or on a machine without the package's group.
+fn let_server_read(secret: &Path) -> Result<()> {
+    let groups = fs::read_to_string("/etc/group").unwrap_or_default();
+    let group = groups
+        .lines()
+        .find_map(|line| line.strip_prefix(GROUP)?.strip_prefix(':')?.split(':').nth(1)?.parse().ok());
+    if group.is_some() && rustix::process::geteuid().is_root() {
+        chown(secret, Some(0), group)
+            .and_then(|()| fs::set_permissions(secret, Permissions::from_mode(0o640)))
+            .with_context(|| format!("cannot give {} to the group {GROUP}", secret.display()))?;
+    }
+    Ok(())
+}

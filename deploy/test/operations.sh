@@ -1,0 +1,143 @@
+#!/usr/bin/env bash
+# Runs every block of commands in docs/operations.md on fresh Debian systems, and checks what the page promises.
+# `cargo xtask operations` calls it as root: operations.sh PACKAGE SYSTEM, where SYSTEM is a Debian root as a tar file.
+set -euo pipefail
+package=$1 system=$2 here=$(dirname "$(realpath "$0")")
+
+# Everything that the test starts ends with its namespaces.
+if [[ $# == 2 ]]; then
+    cgroup=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)$(sed -n 's/^0:://p' /proc/self/cgroup)/iris-test-$$
+    directory=$(mktemp -d)
+    trap 'rm -rf "$directory"; find "$cgroup" -depth -type d -delete' EXIT
+    mkdir "$cgroup"
+    unshare --mount --net --pid --mount-proc --fork --kill-child --wd "$directory" "$here/operations.sh" "$package" "$system" "$cgroup"
+    exit
+fi
+cgroup=$3
+source "$here/machines.sh"
+trap 'status=$?; ((status == 0)) || { cat boot.log; inside "journalctl --unit iris --lines 40"; }; exit $status' EXIT
+
+# Each block becomes a file that is named after its section and its number there.
+mkdir blocks done
+awk '/^## / { section = substr($0, 4); number = 0 } /^```$/ { file = "" } file { print > file }
+    /^```sh$/ { file = "blocks/" section " " ++number }' "$here/../../docs/operations.md"
+
+# Runs a block of the page. Its output is also in the file `output`.
+documented() {
+    echo "--- $1, at $SECONDS s"
+    inside "$(<"blocks/$1")" 2>&1 | tee output | tail -n 14 | cut -c -150
+    touch "done/$1"
+}
+
+# Prints a command that runs the client of a user's phone with one command for it.
+client() {
+    echo "iris token --user $1 --device phone --secret-file /etc/iris/tokens.secret >$1-phone.token
+        echo '$2' | iris chat --json --as $1 --device phone --server $NAME:443 --ca /etc/ssl/certs/ca-certificates.crt \\
+            --token-file $1-phone.token --state $1-phone"
+}
+send() { inside "$(client alice "{\"send\": {\"to\": \"carol\", \"text\": \"$1\"}}") | grep -c '\"sent\"' >/dev/null"; }
+history() { inside "$(client carol '{"history": {"with": "alice", "limit": 9}}')"; }
+ready() { inside "curl --silent http://127.0.0.1:7480/readyz" | grep -x "${1:-ready}"; }
+logged() { inside 'journalctl --unit iris' | grep -c "$1" >/dev/null; }
+serves_browsers() { inside "curl --silent --fail https://$NAME/" | grep -c '<html' >/dev/null; }
+serial() { openssl s_client -connect $NAME:443 </dev/null 2>/dev/null | openssl x509 -noout -serial; }
+fails() { ! "$@"; }
+
+start_authority
+new_machine
+documented 'Install 1'
+grep -q 'ok       certificate' output
+serves_browsers
+[[ -z $(inside 'systemd-analyze verify iris.service 2>&1') ]]
+inside 'systemd-analyze security iris.service | tail -n 1'
+[[ $(inside 'stat -c "%U:%G %a" /etc/iris/master.key /var/lib/iris/certificates/*.pem') == $'root:iris 640\niris:iris 600' ]]
+send 'before the backup'
+
+documented 'Let people in 1'
+sed -n 's/.*token=//p' output >machine/srv/laptop.token
+laptop="echo '{\"devices\": {}}' | iris chat --json --as alice --device laptop --server $NAME:443 \
+    --ca /etc/ssl/certs/ca-certificates.crt --token-file laptop.token --state laptop"
+inside "$laptop" | grep -c '"devices"' >/dev/null
+documented 'Let people in 2'
+
+documented 'Back up 1'
+eventually logged 'a server starts with it'
+documented 'Back up 2'
+documented 'Install 2'
+documented 'Lock out 1'
+documented 'Lock out 2'
+send 'after the backup'
+documented 'Restore 1'
+rm -r machine/srv/*-phone
+history >output
+grep -q 'before the backup' output
+fails grep -q 'after the backup' output
+{ inside "$laptop" 2>&1 || true; } | grep -c revoked >/dev/null
+
+# The next package has the same program, so the data are marked as those of an earlier version.
+dpkg-deb --raw-extract "$package" next
+sed -i 's/^Version: .*/&+1/' next/DEBIAN/control
+rm machine/srv/*.deb
+dpkg-deb --build -Znone next machine/srv/iris_next.deb >/dev/null
+inside 'echo 0.0.1 >/var/lib/iris/data/version'
+documented 'Upgrade 1'
+eventually logged 'has the data as version 0.0.1 left them'
+send 'after the upgrade'
+
+inside 'head -c $(($(df --output=avail -B1 / | tail -n 1) - 20000000)) /dev/zero >/var/cache/apt/archives/large.deb'
+eventually ready 'ready, but the disk is nearly full.*'
+documented 'Disk full 1'
+eventually ready
+send 'after the full disk'
+
+before=$(serial)
+documented 'Certificate 1'
+documented 'Watch 1'
+echo "--- a kill, and a new boot, at $SECONDS s"
+inside 'systemctl kill --signal=KILL iris'
+eventually inside '[[ $(systemctl show --value --property NRestarts iris) == 1 ]] && systemctl is-active iris'
+power_off
+boot
+eventually ready
+[[ $(serial) == "$before" ]]
+history | grep -c 'after the full disk' >/dev/null
+documented 'Back up 2'
+cp -r machine/var/backups/iris backups
+cp machine/srv/iris-secrets.tar .
+inside 'apt purge --yes iris >/dev/null 2>&1; test -e /etc/iris/master.key -a -e /var/lib/iris/data/keys'
+fails serves_browsers
+
+new_machine
+mv backups machine/var/backups/iris
+mv iris-secrets.tar machine/srv
+documented 'Restore 2'
+history | grep -c 'after the full disk' >/dev/null
+
+new_machine
+inside 'apt install --yes ./iris_*.deb >/dev/null 2>&1'
+echo "--- a name that the authority cannot find, at $SECONDS s"
+fails inside 'iris setup unknown.example.org' >output 2>&1
+cat output
+grep -q 'is not validated.*lookup unknown.example.org\|is not validated.*resolve' output
+inside 'rm /etc/iris/iris.toml'
+documented 'Certificate 2'
+fails serves_browsers
+documented 'Certificate 3'
+serves_browsers
+
+inside 'rm /etc/iris/iris.toml'
+for round in first renewed; do
+    certificate own DNS:$NAME
+    mv own.pem machine/srv/fullchain.pem
+    mv own.key machine/srv/privkey.pem
+    if [[ $round == first ]]; then documented 'Certificate 4'; else
+        inside "$(head -n 2 'blocks/Certificate 4')"
+        documented 'Certificate 1'
+    fi
+    shows_the_file() { [[ $(serial) == $(openssl x509 -noout -serial -in machine/srv/fullchain.pem) ]]; }
+    eventually shows_the_file
+done
+power_off
+
+diff <(ls blocks) <(ls done) || { echo 'these blocks of docs/operations.md were not run'; exit 1; }
+echo "all $(ls done | wc -l) blocks of docs/operations.md work, in $SECONDS s"
