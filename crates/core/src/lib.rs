@@ -40,7 +40,7 @@ use crate::mailbox::{Bound, Mailbox};
 use crate::members::ClusterState;
 pub use crate::members::{Member, PacketSender};
 use crate::router::Router;
-use iris_types::limits::{BACKLOG_REQUESTS, LINK_BYTES_MAX, LINK_ITEMS_MAX};
+use iris_types::limits::{BACKLOG_BYTES, BACKLOG_REQUESTS, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 
 /// Function that returns the current time of both clocks: the wall clock, and the monotonic clock.
 pub type CoreClock = Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>;
@@ -266,8 +266,13 @@ impl CoreLink for Core {
 
     /// Looks at the shortest queue, so that one slow worker does not slow down the clients of the others.
     fn room(&self) -> usize {
-        let shortest = self.shared.mailboxes.iter().map(|mailbox| mailbox.requests()).min();
-        BACKLOG_REQUESTS.saturating_sub(shortest.unwrap_or(0))
+        let backlog = Bound { items: BACKLOG_REQUESTS, bytes: BACKLOG_BYTES };
+        self.shared
+            .mailboxes
+            .iter()
+            .map(|mailbox| mailbox.room_below(backlog))
+            .max()
+            .unwrap_or(BACKLOG_REQUESTS)
     }
 }
 

@@ -142,9 +142,13 @@ impl<T: MemorySize> Mailbox<T> {
         }
     }
 
-    /// Returns the number of requests that wait.
-    pub(crate) fn requests(&self) -> usize {
-        self.lock().requests.len()
+    /// Returns the number of further requests with which the queue would reach `bound`, if they are as large as those
+    /// that wait.
+    pub(crate) fn room_below(&self, bound: Bound) -> usize {
+        let queue = self.lock();
+        let average_bytes = queue.request_bytes.checked_div(queue.requests.len()).unwrap_or(0);
+        let by_bytes = bound.bytes.saturating_sub(queue.request_bytes) / average_bytes.max(1);
+        bound.items.saturating_sub(queue.requests.len()).min(by_bytes)
     }
 
     /// Closes the mailbox: waiting events are dropped, and new ones are refused.
@@ -221,6 +225,17 @@ mod tests {
         );
         assert_eq!(taken(&mailbox), [vec![], vec![999, 5_000]]);
         assert_eq!(mailbox.push_while_room(&mut batch), 1);
+    }
+
+    #[test]
+    fn room_ends_at_the_number_of_requests_or_at_their_bytes() {
+        let room_after = |mut requests: Vec<u32>| {
+            let mailbox = Mailbox::new(Bound { items: 100, bytes: 10_000 });
+            mailbox.push_while_room(&mut requests);
+            mailbox.room_below(Bound { items: 10, bytes: 1_000 })
+        };
+        let queues = [vec![], vec![1; 4], vec![1; 12], vec![200; 3], vec![600; 2]];
+        assert_eq!(queues.map(room_after), [10, 6, 0, 2, 0]);
     }
 
     #[test]
