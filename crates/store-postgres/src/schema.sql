@@ -17,13 +17,18 @@ CREATE TABLE iris.log (
   reads bigint NOT NULL DEFAULT 0
 ) WITH (fillfactor = 20);
 
+-- Chunks are deleted within a minute, and new ones take their space. A vacuum must not give it back, because a table that
+-- grows again makes every server write pages of zeros.
 CREATE TABLE iris.chunk (
   log bytea,
   position bigint,
   id bytea NOT NULL,
   body bytea NOT NULL,
   PRIMARY KEY (log, position)
-) WITH (autovacuum_vacuum_scale_factor = 0.02, toast.autovacuum_vacuum_scale_factor = 0.02);
+) WITH (
+  autovacuum_vacuum_scale_factor = 0.02, toast.autovacuum_vacuum_scale_factor = 0.02,
+  vacuum_truncate = false, toast.vacuum_truncate = false
+);
 
 -- Runs, and their blocks. `place` is the number of bytes before the block in its run.
 CREATE TABLE iris.run (

@@ -183,6 +183,7 @@ fn patroni_configuration(machine: Machine, quorum: bool) -> Result<String> {
                 "unix_socket_directories": home,
                 "max_wal_size": "256MB",
                 "wal_init_zero": "off",
+                "autovacuum_naptime": "10s",
             },
         },
     });

@@ -23,6 +23,7 @@ synchronous_standby_names = 'ANY 1 (\"db-2\", \"db-3\")'
 shared_buffers = 512MB
 max_wal_size = 8GB
 wal_init_zero = off
+autovacuum_naptime = 10s
 wal_keep_size = 1GB
 wal_retrieve_retry_interval = 200ms
 ";
