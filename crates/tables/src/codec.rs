@@ -37,7 +37,19 @@ impl<'a> Reader<'a> {
 
     /// Reads an unsigned LEB128 number: seven bits per byte, the lowest first. Returns `None` for a longer form than
     /// necessary, so that each number has one encoding.
+    #[inline]
     pub(crate) fn varint(&mut self) -> Option<u64> {
+        match self.rest {
+            // Most numbers are lengths of keys and values, and have one byte.
+            [byte @ ..0x80, rest @ ..] => {
+                self.rest = rest;
+                Some(u64::from(*byte))
+            }
+            _ => self.long_varint(),
+        }
+    }
+
+    fn long_varint(&mut self) -> Option<u64> {
         let mut number = 0;
         for shift in (0..u64::BITS).step_by(7) {
             let byte = self.u8()?;
