@@ -2,7 +2,8 @@
 //!
 //! Each worker's log has its own thread, because every commit waits for an append. All workers share the other threads.
 //! Reads and writes have different threads, so that no read waits for a long write. Pages have threads of their own, so
-//! that they do not wait behind the reads of many messages. Merges run at a lower priority, because nobody waits for them.
+//! that they do not wait behind the reads of many messages. Merges run at a lower priority, because nobody waits for them,
+//! unless they have fallen behind.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Condvar, Mutex};
@@ -43,6 +44,7 @@ pub(crate) struct CallQueues {
     heartbeats: Arc<JobQueue>,
     copies: Arc<JobQueue>,
     background: Arc<JobQueue>,
+    overdue_merges: Arc<JobQueue>,
 }
 
 /// Queue of calls for one or more threads.
@@ -68,6 +70,7 @@ impl CallQueues {
             heartbeats: Arc::default(),
             copies: Arc::default(),
             background: Arc::default(),
+            overdue_merges: Arc::default(),
         }
     }
 
@@ -80,6 +83,7 @@ impl CallQueues {
             CallQueue::Heartbeat => &self.heartbeats,
             CallQueue::Copies => &self.copies,
             CallQueue::Background => &self.background,
+            CallQueue::OverdueMerges => &self.overdue_merges,
         };
         queue.put(job);
     }
@@ -103,6 +107,7 @@ impl CallQueues {
             &self.heartbeats,
             &self.copies,
             &self.background,
+            &self.overdue_merges,
         ])
     }
 }
@@ -183,6 +188,8 @@ pub(crate) fn start(
     start("heartbeat".to_owned(), &queues.heartbeats, 0)?;
     start("copies".to_owned(), &queues.copies, 0)?;
     start("background".to_owned(), &queues.background, BACKGROUND_NICENESS)?;
+    // A thread of its own, because only a privileged process may lower the niceness of a thread again.
+    start("overdue-merges".to_owned(), &queues.overdue_merges, 0)?;
     Ok(threads)
 }
 

@@ -230,7 +230,7 @@ mod tests {
     #[test]
     fn room_ends_at_the_number_of_requests_or_at_their_bytes() {
         let room_after = |mut requests: Vec<u32>| {
-            let mailbox = Mailbox::new(Bound { items: 100, bytes: 10_000 });
+            let mailbox = Mailbox::<u32>::new(Bound { items: 100, bytes: 10_000 });
             mailbox.push_while_room(&mut requests);
             mailbox.room_below(Bound { items: 10, bytes: 1_000 })
         };

@@ -4,7 +4,7 @@
 //! parity, which every file costs, is more than a quarter of the needed runs.
 
 use iris_store::StoreError;
-use iris_types::limits::{COMPACT_BYTES, SMALL_RUN_FILES_MAX};
+use iris_types::limits::{COMPACT_BYTES, COMPACT_WASTE_DIVISOR, SMALL_RUN_FILES_MAX};
 
 use crate::engine::Shared;
 use crate::parity::PAGE_BYTES;
@@ -29,11 +29,20 @@ impl Shared {
     /// Compacts files in which dropped or moved runs take at least half of the bytes. Leaves a file to
     /// `pack_small_files` if it would get less space back than the new file's minimum of parity takes. `next_file` is
     /// the locked `runs_writer`.
+    ///
+    /// Does nothing while such files waste only a small share of the store, and then begins with the oldest. Most runs of
+    /// a new file are merged soon, so that the file is removed without a copy.
     pub(crate) fn compact_sparse_files(&self, next_file: &mut u64) -> Result<(), StoreError> {
         let is_sparse = |file: &RunFile| {
             file.live_bytes + HEADER_BYTES as u64 <= file.bytes / 2
                 && file.bytes - file.live_bytes >= self.parity_bytes_min()
         };
+        let (wasted, all) = self.runs_ref().files.values().fold((0, 0), |(wasted, all), file| {
+            (wasted + if is_sparse(file) { file.bytes - file.live_bytes } else { 0 }, all + file.bytes)
+        });
+        if wasted < all / COMPACT_WASTE_DIVISOR {
+            return Ok(());
+        }
         let selection = self.select(&is_sparse);
         if selection.files.is_empty() { Ok(()) } else { self.replace(next_file, &selection) }
     }

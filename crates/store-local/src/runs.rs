@@ -181,7 +181,8 @@ impl RunTable {
         }
         let file = disk.open(&run_file::name(number))?;
         if open.len() >= OPEN_FILES_MAX {
-            open.clear();
+            // The oldest file is closed, because the runs that are read most are rewritten often, and so are in new files.
+            open.pop_first();
         }
         open.insert(number, Arc::clone(&file));
         Ok(OpenRunFile { number, layout, file })

@@ -156,3 +156,22 @@ fn damage_that_the_packing_repairs_is_reported_once() {
     assert_eq!(scrub.turn(Monotonic::ZERO).found, []);
     assert_eq!(local.scrub_statistics().files_repaired, 1);
 }
+
+#[test]
+fn sparse_file_is_compacted_only_when_it_wastes_a_sixteenth_of_the_store() {
+    let disk = SimDisk::new(1);
+    let engine = LocalEngine::open(Arc::new(disk.clone()), Config::small([0x51; 16])).unwrap().engine();
+    engine.runs.put(&[run(0, 1_000_000)]).unwrap();
+    let add_sparse_file = |number: u8| {
+        engine.runs.put(&[run(number, 100), run(100 + number, 40_000)]).unwrap();
+        engine.runs.drop_runs(&[run(100 + number, 0).name]).unwrap();
+        engine.runs.compact().unwrap();
+        run_files(&disk).len()
+    };
+    assert_eq!(
+        [1, 2].map(add_sparse_file),
+        [2, 2],
+        "the second one should be copied together with the first"
+    );
+    assert!(has_runs(&engine, 1..3, 100));
+}

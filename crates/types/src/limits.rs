@@ -10,6 +10,7 @@ mod memory;
 mod operation;
 mod references;
 mod restores;
+mod runs;
 
 pub use clients::*;
 pub use database::*;
@@ -21,6 +22,7 @@ pub use memory::*;
 pub use operation::*;
 pub use references::*;
 pub use restores::*;
+pub use runs::*;
 
 // --- names and messages -----------------------------------------------------------------------------------
 
@@ -349,49 +351,6 @@ pub const FREE_MEMORY_DIVISOR: usize = 4;
 /// Maximum size in bytes of the messages that wait in a worker for their conversation or users to be loaded, or for
 /// free memory. Above this, messages are refused with `busy`.
 pub const WAITING_BYTES_MAX: usize = 64 * 1_024 * 1_024;
-/// Target size in bytes of a run block in tables whose rows are looked up by key. It is small, because a whole block is
-/// read and decrypted for one row.
-pub const POINT_BLOCK_BYTES: usize = 8 * 1_024 - BLOCK_MARGIN_BYTES;
-/// Bytes by which a block that is cached stays below a power of two. The allocator would round a block with its codec,
-/// encryption and checksum up by a quarter otherwise.
-const BLOCK_MARGIN_BYTES: usize = 32;
-/// Target size in bytes of a run block in tables whose rows are read in ranges (history, inbox, streams).
-pub const SCAN_BLOCK_BYTES: usize = 32 * 1_024;
-/// Target size in bytes of a block of a run's index. One such block points to hundreds of other blocks.
-pub const INDEX_BLOCK_BYTES: usize = 16 * 1_024 - BLOCK_MARGIN_BYTES;
-/// Maximum size in bytes of a run block that is compressed. A larger block has a single row, and is stored
-/// uncompressed. Readers refuse compressed blocks that claim to be larger.
-pub const COMPRESSED_BLOCK_BYTES_MAX: usize = 256 * 1_024;
-/// Number of run blocks that a scan of a key range reads with one call. Only its first block is read alone.
-pub const READ_AHEAD_BLOCKS: usize = 4;
-/// Bits in a run's Bloom filter for each user or conversation that has rows in the run. With 10 bits, about one in a
-/// hundred lookups of a user or conversation without rows in the run reads a block in vain.
-pub const FILTER_BITS_PER_PREFIX: usize = 10;
-/// Maximum size in bytes of a run's Bloom filter that is kept in memory. Runs with such small filters are new, and are
-/// read most often.
-pub const ROOT_FILTER_BYTES_MAX: usize = 4 * 1_024;
-/// Bytes after which a run ends and the next run of the sequence begins. All blocks of a new run are in memory until it
-/// is written.
-pub const RUN_BYTES_MAX: u64 = 32 * 1_024 * 1_024;
-/// Number of sequences of runs at one level that starts a merge, in tables whose rows are overwritten. It is low,
-/// because a user or conversation that changes often has rows in every sequence, which makes reads slow.
-pub const REPLACED_MERGE_RUNS_MIN: usize = 4;
-/// Number of sequences of runs at one level that starts a merge, in tables whose rows are written only once. With 4,
-/// merges would rewrite a message seven times within a month instead of five.
-pub const APPENDED_MERGE_RUNS_MIN: usize = 8;
-/// Maximum number of sequences of runs that one merge reads. A few blocks of each are in memory at the same time.
-pub const MERGE_RUNS_MAX: usize = 32;
-/// Maximum input in bytes of one merge in a time window that has ended. It bounds the extra disk space that the merge
-/// needs, and the time for which it can delay a shutdown. Sequences of runs above half of this size are not merged any
-/// more.
-pub const MERGE_BYTES_MAX: u64 = 512 * 1_024 * 1_024;
-/// Size ratio that starts a full merge in tables whose rows are overwritten. The oldest runs are merged with all newer
-/// runs once they are at most this many times as large as the newer runs together. Outdated rows therefore take at most
-/// half as much space as current ones.
-pub const REPLACED_MERGE_RATIO_MAX: u64 = 2;
-/// Total input in bytes up to which merges or expiries of several vnodes are combined in one call of a worker. A single
-/// merge may be larger.
-pub const MERGE_BATCH_BYTES: u64 = 16 * 1_024 * 1_024;
 /// Default size in bytes of the cache of decoded run blocks.
 pub const BLOCK_CACHE_BYTES: usize = 64 * 1_024 * 1_024;
 /// Bytes of loaded users and conversations that a worker keeps in memory. Above this, unchanged ones are evicted.
@@ -406,6 +365,8 @@ pub const RUN_FILE_INDEX_BYTES_MAX: usize = 16 * 1_024 * 1_024;
 pub const RUN_FILES_OPEN_MAX: usize = 256;
 /// Bytes of runs that one compaction copies out of files with mostly dropped runs, so that these can be deleted.
 pub const COMPACT_BYTES: u64 = 16 * 1_024 * 1_024;
+/// Divisor that allows files with mostly dropped runs to waste a sixteenth of all run files before they are compacted.
+pub const COMPACT_WASTE_DIVISOR: u64 = 16;
 /// Maximum number of run files that have less than four times the minimum of parity in needed runs. With one more, all are packed into one file.
 pub const SMALL_RUN_FILES_MAX: usize = 7;
 /// Bytes that a scrub reads per second: 600 GB a week, without a noticeable load.

@@ -98,6 +98,9 @@ pub(crate) struct Context {
     pub(crate) forwards: WaitingForwards,
     pub(crate) parked: Parked,
     pub(crate) dirty_bytes: usize,
+    /// Bytes of rows that may still be decided before the running merges end. `None`, which means no limit, unless merges
+    /// are so far behind that messages have to be slowed down.
+    pub(crate) row_allowance: Option<usize>,
     /// `true` while the driver reports that the disk is nearly full. New messages are refused meanwhile.
     pub(crate) read_only: bool,
     /// `true` if the last append to the log failed because the disk was full. The next commit resets it.
@@ -155,6 +158,7 @@ impl Context {
             forwards: WaitingForwards::default(),
             parked: Parked::default(),
             dirty_bytes: 0,
+            row_allowance: None,
             read_only: false,
             is_full: false,
             drain_requested: false,
@@ -262,7 +266,7 @@ impl Context {
     pub(crate) fn call(&mut self, work: Work, context: CallPurpose) {
         self.last_call += 1;
         let id = CallId(self.last_call);
-        if matches!(work, Work::Load { .. } | Work::Merge(_) | Work::Expire(_)) {
+        if matches!(work, Work::Load { .. } | Work::Merge { .. } | Work::Expire(_)) {
             self.readers.insert(id);
         }
         self.calls.insert(id, context);

@@ -352,7 +352,7 @@ fn request_that_stops_the_worker_twice_is_refused_and_all_others_are_served() {
 fn result_for_the_worker_before_changes_nothing_and_its_runs_are_dropped() {
     let mut harness = Harness::new();
     let call = harness.worker.cx.next_call();
-    harness.worker.cx.call(Work::Merge(Vec::new()), CallPurpose::Merge);
+    harness.worker.cx.call(Work::Merge { merges: Vec::new(), is_overdue: false }, CallPurpose::Merge);
     let reason = stop(&mut harness);
     restart(&mut harness, &reason);
     let name = RunName([7; 16]);

@@ -3,6 +3,9 @@
 //! A database sends all writes to its standbys in one stream, so a commit of messages waits behind every run that was
 //! written before it. Each commit also costs three servers a sync. So a worker on a database writes runs in small
 //! pieces with pauses between them, and appends larger chunks less often. Files need neither.
+//!
+//! All vnodes fill at the same rate, so their flushes and merges become due together. Pauses are therefore long at first,
+//! and shrink as the work falls behind. This spreads such a wave over the time until the next one.
 
 use iris_types::Monotonic;
 use iris_types::limits::{
@@ -23,12 +26,34 @@ pub struct Pacing {
     pub flush_bytes: usize,
     /// Bytes that the merges of one call read. A call takes at least one merge.
     pub merge_bytes: u64,
-    /// Length of the pause after a flush or a call of merges, as a multiple of the time that it took. An urgent flush
-    /// does not wait for the end of a pause.
+    /// Greatest length of the pause after a flush or a call of merges, as a multiple of the time that it took. An urgent
+    /// flush does not wait for the end of a pause.
     pub pause_factor: u64,
     /// Size in bytes up to which a new run is put into the block cache, and up to which a merge reads through that cache.
     /// Small runs are merged again soon, and reading each from a database costs a statement.
     pub cached_run_bytes_max: u64,
+}
+
+/// Amount of work that waits to be flushed or merged. All fields have the same unit.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Backlog {
+    pub(crate) size: u64,
+    /// Size at which the work begins. Up to it, pauses have their full length.
+    pub(crate) due: u64,
+    /// Size from which there are no pauses.
+    pub(crate) overdue: u64,
+}
+
+impl Backlog {
+    pub(crate) const fn is_overdue(self) -> bool {
+        self.size >= self.overdue
+    }
+
+    /// Shortens a pause in proportion to how far the backlog has grown from due towards overdue.
+    fn shorten(self, pause_ms: u64) -> u64 {
+        let span = self.overdue.saturating_sub(self.due).max(1);
+        pause_ms.saturating_mul(self.overdue.saturating_sub(self.size).min(span)) / span
+    }
 }
 
 impl Pacing {
@@ -53,12 +78,28 @@ impl Pacing {
     };
 
     /// Returns the end of the pause after a flush or a call of merges that began at `began` and has ended `now`.
-    pub(crate) fn pause_end(&self, began: Monotonic, now: Monotonic) -> Monotonic {
-        now.plus_millis(now.millis_since(began).saturating_mul(self.pause_factor).min(PAUSE_MS_MAX))
+    pub(crate) fn pause_end(&self, began: Monotonic, now: Monotonic, backlog: Backlog) -> Monotonic {
+        let longest_ms = now.millis_since(began).saturating_mul(self.pause_factor).min(PAUSE_MS_MAX);
+        now.plus_millis(backlog.shorten(longest_ms))
     }
 
     /// Returns the earliest time for the next append, after a chunk of `bytes` whose append begins `now`.
     pub(crate) const fn next_append(&self, bytes: usize, now: Monotonic) -> Monotonic {
         if bytes >= self.busy_chunk_bytes { now.plus_millis(self.append_interval_ms) } else { now }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pause_shrinks_to_nothing_while_the_backlog_grows_from_due_to_overdue() {
+        let pacing = Pacing { pause_factor: 10, ..Pacing::DATABASE };
+        let pause_ms = |size| {
+            let now = Monotonic(40);
+            pacing.pause_end(Monotonic(0), now, Backlog { size, due: 8, overdue: 16 }).millis_since(now)
+        };
+        assert_eq!([0, 8, 10, 12, 15, 16, 99].map(pause_ms), [400, 400, 300, 200, 50, 0, 0]);
     }
 }

@@ -297,8 +297,8 @@ impl Worker {
         self.cx.defects.isolations_of_last()
     }
 
-    /// Returns `true` if the worker currently refuses messages with `busy`, because too many changes wait for a commit
-    /// or a flush.
+    /// Returns `true` if the worker currently refuses messages with `busy`, because too many changes wait for a commit,
+    /// a flush or a merge.
     #[must_use]
     pub fn is_overloaded(&self) -> bool {
         self.cx.is_overloaded()

@@ -31,7 +31,7 @@ pub const DATABASE_FLUSH_BYTES: usize = 1_024 * 1_024;
 pub const DATABASE_MERGE_BYTES: u64 = 512 * 1_024;
 /// Size in bytes up to which a run that is written to a database is also put into the block cache.
 pub const DATABASE_CACHED_RUN_BYTES_MAX: u64 = 2 * 1_024 * 1_024;
-/// Length of the pause after a flush or merge on a database, as a multiple of the time that it took.
-pub const DATABASE_PAUSE_FACTOR: u64 = 3;
+/// Greatest length of the pause after a flush or merge on a database, as a multiple of the time that it took.
+pub const DATABASE_PAUSE_FACTOR: u64 = 16;
 /// Longest pause after a flush or merge, in milliseconds. One that waited for a fail-over causes no long pause.
 pub const PAUSE_MS_MAX: u64 = 1_000;

@@ -39,13 +39,15 @@ impl Context {
         is_busy.then_some(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS))
     }
 
-    /// Returns `true` if messages are refused with `busy`, because too many changes wait for a commit or a flush. The
-    /// driver may hold requests back until this returns `false`. Returns `false` while the disk is full, because
-    /// waiting would not help then.
+    /// Returns `true` if messages are refused with `busy`, because too many changes wait for a commit, a flush or a
+    /// merge. The driver may hold requests back until this returns `false`. Returns `false` while the disk is full,
+    /// because waiting would not help then.
     #[must_use]
     pub(crate) fn is_overloaded(&self) -> bool {
         let limits = &self.config.limits;
-        let is_full = self.held_bytes() >= limits.dirty_bytes_max || self.log.is_full(limits);
+        let is_full = self.held_bytes() >= limits.dirty_bytes_max
+            || self.log.is_full(limits)
+            || self.row_allowance == Some(0);
         is_full && !self.read_only && !self.is_full
     }
 

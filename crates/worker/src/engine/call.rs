@@ -42,8 +42,8 @@ pub enum CallQueue {
     Log,
     /// Reads: many short calls, which may run side by side.
     Read,
-    /// Flushes, writes of registers, and steps of takeovers. These calls are few and long. Memory tables are freed only
-    /// when their flush is done.
+    /// Flushes, writes of registers, and steps of takeovers. These calls are few and long. Flushed memory tables are
+    /// freed here too, because several would pile up behind a long merge.
     Write,
     /// Heartbeats of a member of a cluster. They have their own queue, because other members would suspect this one if
     /// slow calls delayed them.
@@ -52,6 +52,9 @@ pub enum CallQueue {
     Copies,
     /// Merges, expiries and other calls that no request waits for.
     Background,
+    /// Merges that have fallen behind the flushes. They should get as much processor time as requests, because every
+    /// further run takes memory and slows down reads.
+    OverdueMerges,
 }
 
 /// Purpose of the reads in a call. It lets the driver run reads for pages ahead of the others.
@@ -75,16 +78,15 @@ impl CallQueue {
 impl Call {
     #[must_use]
     pub const fn queue(&self) -> CallQueue {
-        match self.0 {
+        match &self.0 {
             Work::Append { .. } | Work::Resolve { .. } => CallQueue::Log,
             Work::Load { .. } => CallQueue::Read,
             Work::AwaitCopies { .. } => CallQueue::Copies,
             Work::Heartbeat(_) => CallQueue::Heartbeat,
-            Work::Merge(_)
-            | Work::Expire(_)
-            | Work::DropRuns(_)
-            | Work::Discard(_)
-            | Work::CollectLogs { .. } => CallQueue::Background,
+            Work::Merge { is_overdue: true, .. } => CallQueue::OverdueMerges,
+            Work::Merge { .. } | Work::Expire(_) | Work::DropRuns(_) | Work::CollectLogs { .. } => {
+                CallQueue::Background
+            }
             _ => CallQueue::Write,
         }
     }
@@ -119,7 +121,7 @@ impl Call {
             Work::Fence(_) => "fence",
             Work::CollectLogs { .. } => "collect logs",
             Work::Flush(_) => "flush",
-            Work::Merge(_) => "merge",
+            Work::Merge { .. } => "merge",
             Work::Expire(_) => "expire",
             Work::DropRuns(_) => "drop runs",
             Work::Discard(_) => "discard",
@@ -178,7 +180,11 @@ pub(crate) enum Work {
         vnodes: u32,
     },
     Flush(Flush),
-    Merge(Vec<Merge>),
+    Merge {
+        merges: Vec<Merge>,
+        /// See [`CallQueue::OverdueMerges`].
+        is_overdue: bool,
+    },
     Expire(Expire),
     DropRuns(Vec<RunName>),
     /// Frees memory tables on another thread, because this takes a while for large ones.

@@ -76,7 +76,7 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::Fence(logs) => Outcome::Fenced(ownership::fence(&logs, engine)),
         Work::CollectLogs { vnodes } => Outcome::Done(ownership::collect_logs(vnodes, engine)),
         Work::Flush(work) => Outcome::Flushed(flush(work, engine, cache)),
-        Work::Merge(work) => Outcome::Merged(merge::merge_all(work, engine, cache)),
+        Work::Merge { merges, .. } => Outcome::Merged(merge::merge_all(merges, engine, cache)),
         Work::Expire(work) => Outcome::Expired(expire(work, engine, &uncached, &blocks)),
         Work::DropRuns(names) => Outcome::Done(drop_runs(&names, engine, cache)),
         Work::Discard(tables) => {

@@ -2,7 +2,7 @@
 
 use iris_store::{Engine, NewRun, StoreError};
 use iris_tables::{BuiltRun, RunMerger, Table, WrittenRun};
-use iris_types::limits::RUN_BYTES_MAX;
+use iris_types::limits::MERGE_BATCH_BYTES;
 use iris_types::{RunName, VnodeId};
 
 use crate::engine::blocks::{EngineBlocks, SharedCache};
@@ -57,7 +57,7 @@ fn merge_runs(work: Merge, cache: &SharedCache, output: &mut Output<'_>) -> Resu
 }
 
 /// Buffer that collects the new runs of several merges and writes them together, because creating and syncing a file
-/// costs more than most merges. It is written whenever it reaches `RUN_BYTES_MAX`, which bounds its memory.
+/// costs more than most merges. It is written whenever it reaches `MERGE_BATCH_BYTES`, which bounds its memory.
 struct Output<'a> {
     engine: &'a Engine,
     waiting: Vec<NewRun>,
@@ -71,7 +71,7 @@ impl Output<'_> {
     fn add(&mut self, vnode: VnodeId, run: BuiltRun) -> Result<(), StoreError> {
         self.bytes += run.meta.bytes;
         self.waiting.push(NewRun { vnode, name: run.meta.name, blocks: run.blocks });
-        if self.bytes >= RUN_BYTES_MAX { self.write() } else { Ok(()) }
+        if self.bytes >= MERGE_BATCH_BYTES { self.write() } else { Ok(()) }
     }
 
     fn write(&mut self) -> Result<(), StoreError> {

@@ -45,6 +45,7 @@ pub(crate) fn commit(
     chunk.contents.row_bytes += row_bytes;
     cx.log.gathered_bytes += event_bytes;
     cx.log.row_bytes += row_bytes;
+    cx.row_allowance = cx.row_allowance.map(|bytes| bytes.saturating_sub(row_bytes));
     chunk.contents.events.push((vnode, event));
     chunk.contents.positions.extend(positions);
     cx.log.since.get_or_insert(mono);

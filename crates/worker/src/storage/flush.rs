@@ -18,6 +18,7 @@ use crate::memory::users::CachedUser;
 use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
+use crate::pacing::Backlog;
 use crate::storage::Storage;
 use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 
@@ -129,10 +130,16 @@ fn is_urgent(vnodes: &Vnodes, cx: &Context) -> bool {
     cx.is_draining() || !vnodes.leaving.is_empty() || log_tail_bytes(vnodes, cx) >= tail_max
 }
 
-/// Returns `true` if the pause after a flush is kept. It is left out once the tail of the log has three quarters of its
-/// limit, so that small flushes can catch up before they become urgent.
+/// Returns the backlog of flushes, measured by the tail of the log. They are overdue at three quarters of its limit, so
+/// that small flushes can catch up before they become urgent.
+fn backlog(vnodes: &Vnodes, cx: &Context) -> Backlog {
+    let tail_max = cx.config.limits.log_tail_bytes_max;
+    Backlog { size: log_tail_bytes(vnodes, cx), due: tail_max / 2, overdue: tail_max / 4 * 3 }
+}
+
+/// Returns `true` if the pause after a flush is kept.
 fn may_pause(vnodes: &Vnodes, cx: &Context) -> bool {
-    !is_urgent(vnodes, cx) && log_tail_bytes(vnodes, cx) < cx.config.limits.log_tail_bytes_max / 4 * 3
+    !is_urgent(vnodes, cx) && !backlog(vnodes, cx).is_overdue()
 }
 
 impl Storage {
@@ -321,7 +328,8 @@ impl Storage {
             |one: &FlushVnode| vnodes.get(one.vnode).is_some_and(|hosted| hosted.frozen.is_some());
         let still = self.flush.running.iter().flat_map(|running| &running.vnodes).any(is_frozen);
         if let Some(running) = self.flush.running.take_if(|_| !still) {
-            self.flush.pause_end = cx.config.limits.pacing.pause_end(running.began, cx.mono);
+            self.flush.pause_end =
+                cx.config.limits.pacing.pause_end(running.began, cx.mono, backlog(vnodes, cx));
             let tables = running.vnodes.into_iter().map(|one| one.mem).collect();
             // On another thread, because dropping large tables takes a while.
             cx.call(Work::Discard(tables), CallPurpose::Discard);

@@ -490,7 +490,7 @@ mod tests {
         worker.storage.merging.look_at(VnodeId(0));
         worker.storage.maintain_runs(&mut worker.vnodes, &mut worker.cx);
         let merges = worker.cx.outputs.drain(..).find_map(|output| match output {
-            Output::Call { call: crate::engine::call::Call(Work::Merge(merges)), .. } => Some(merges),
+            Output::Call { call: crate::engine::call::Call(Work::Merge { merges, .. }), .. } => Some(merges),
             _ => None,
         });
         let merges = merges.unwrap();

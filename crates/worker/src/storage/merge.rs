@@ -1,16 +1,22 @@
 //! Merges runs in the background, with one call at a time.
+//!
+//! The further merges fall behind the flushes, the more they get: first shorter pauses, then normal priority and no
+//! pauses, and at last new messages are slowed down. So the number of runs is bounded under any load.
 
 use std::collections::BTreeSet;
 
 use iris_store::StoreError;
 use iris_tables::{MergePlan, Table, TableError, Window, plan_merges};
-use iris_types::limits::{MERGE_BATCH_BYTES, MERGE_RUNS_MAX};
+use iris_types::limits::{
+    APPENDED_MERGE_RUNS_MIN, MERGE_BATCH_BYTES, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE, OVERDUE_MERGE_RUNS,
+};
 use iris_types::{Monotonic, VnodeId};
 
 use crate::context::{CallPurpose, Context};
 use crate::engine::call::{Merge, Merged, Work};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
+use crate::pacing::Backlog;
 use crate::storage::Storage;
 use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 
@@ -36,16 +42,16 @@ pub(crate) struct MergeScheduler {
     blocked: BTreeSet<(VnodeId, Table, Window)>,
     /// Time at which the running or last call began.
     began: Monotonic,
-    /// End of the pause after the last call. No merge begins earlier, unless `is_behind`.
+    /// End of the pause after the last call. No merge begins earlier.
     pause_end: Monotonic,
-    /// `true` if so many runs waited for a merge at the last planning that merges are not paced.
-    is_behind: bool,
+    /// Backlog of merges at the last planning.
+    backlog: Backlog,
     retry_at: Option<Monotonic>,
     next_look: Monotonic,
 }
 
 impl MergeScheduler {
-    pub(crate) const fn new(mono: Monotonic) -> Self {
+    pub(crate) fn new(mono: Monotonic) -> Self {
         Self {
             candidates: BTreeSet::new(),
             running: Vec::new(),
@@ -54,7 +60,7 @@ impl MergeScheduler {
             blocked: BTreeSet::new(),
             began: mono,
             pause_end: mono,
-            is_behind: false,
+            backlog: backlog_of(&[]),
             retry_at: None,
             next_look: mono,
         }
@@ -120,7 +126,7 @@ impl Storage {
         if !self.merging.running.is_empty() || cx.read_only || cx.is_full {
             return;
         }
-        if cx.mono < self.merging.pause_end && !self.merging.is_behind {
+        if cx.mono < self.merging.pause_end {
             self.merging.next_look = self.merging.next_look.min(self.merging.pause_end);
             return;
         }
@@ -138,10 +144,10 @@ impl Storage {
             );
         }
         // Paced merges can fall behind the flushes. Then small merges would keep large ones from ever having their turn.
-        self.merging.is_behind = plans.iter().any(|(_, plan)| plan.inputs.len() >= MERGE_RUNS_MAX / 2);
-        let paced_bytes = cx.config.limits.pacing.merge_bytes;
-        let postponed =
-            postpone(&mut plans, if self.merging.is_behind { MERGE_BATCH_BYTES } else { paced_bytes });
+        self.merging.backlog = backlog_of(&plans);
+        let is_overdue = self.merging.backlog.is_overdue();
+        let bytes_max = if is_overdue { MERGE_BATCH_BYTES } else { cx.config.limits.pacing.merge_bytes };
+        let postponed = postpone(&mut plans, bytes_max);
         self.merging.candidates.extend(postponed.iter().map(|(vnode, _)| vnode));
         let mut merges = Vec::with_capacity(plans.len());
         for (vnode, plan) in plans {
@@ -155,13 +161,19 @@ impl Storage {
         }
         if !merges.is_empty() {
             self.merging.began = cx.mono;
-            cx.call(Work::Merge(merges), CallPurpose::Merge);
+            if self.merging.backlog.size >= MERGE_RUNS_MAX as u64 {
+                let bytes: u64 = merges.iter().map(|merge| merge.plan.bytes).sum();
+                cx.row_allowance = usize::try_from(bytes.max(MERGE_BATCH_BYTES) / MERGED_PER_NEW_BYTE).ok();
+            }
+            cx.call(Work::Merge { merges, is_overdue }, CallPurpose::Merge);
         }
     }
 
     pub(crate) fn merged(&mut self, cx: &mut Context, result: Result<Vec<Merged>, StoreError>) {
         let running = std::mem::take(&mut self.merging.running);
-        self.merging.pause_end = cx.config.limits.pacing.pause_end(self.merging.began, cx.mono);
+        cx.row_allowance = None;
+        self.merging.pause_end =
+            cx.config.limits.pacing.pause_end(self.merging.began, cx.mono, self.merging.backlog);
         match result {
             Ok(merged) => {
                 for ((vnode, plan), merged) in running.into_iter().zip(merged) {
@@ -213,6 +225,12 @@ impl Storage {
         self.merging.candidates.extend(vnodes);
         self.merging.retry_at = Some(cx.mono.plus_millis(RETRY_MS));
     }
+}
+
+/// Returns the backlog of merges, measured by the number of runs of the largest one in `plans`.
+fn backlog_of(plans: &[(VnodeId, MergePlan)]) -> Backlog {
+    let runs = plans.iter().map(|(_, plan)| plan.inputs.len()).max().unwrap_or(0);
+    Backlog { size: runs as u64, due: APPENDED_MERGE_RUNS_MIN as u64, overdue: OVERDUE_MERGE_RUNS as u64 }
 }
 
 /// Removes the merges that exceed `bytes_max` from `plans`, and returns them. The cheapest merges stay,

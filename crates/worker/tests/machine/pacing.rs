@@ -1,9 +1,10 @@
-//! Pacing of appends, flushes and merges on a database.
+//! Pacing of appends, flushes and merges.
 
 use iris_store::StoreError;
 use iris_store::memory::Operation;
-use iris_types::{BlockRef, RunName};
-use iris_worker::{Input, Pacing, WorkerLimits};
+use iris_types::limits::{MERGE_BATCH_BYTES, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE};
+use iris_types::{BlockRef, ErrorCode, RunName};
+use iris_worker::{CallQueue, Input, Pacing, WorkerLimits};
 
 use crate::world::*;
 
@@ -11,7 +12,7 @@ fn flushes(world: &World) -> u64 {
     world.statistics(|statistics| statistics.flushes)
 }
 
-/// Returns a worker with a flush under way that has taken 100 ms, and with more vnodes to flush.
+/// Returns a worker with a flush under way that has taken 50 ms, and with more vnodes to flush.
 fn after_a_slow_flush() -> World {
     let pacing = Pacing { flush_bytes: 1, busy_chunk_bytes: usize::MAX, ..Pacing::DATABASE };
     let mut world = World::new(1, WorkerLimits { pacing, ..WorkerLimits::default() });
@@ -19,7 +20,7 @@ fn after_a_slow_flush() -> World {
     world.hold = vec!["flush"];
     world.pass(world.limits.flush_interval_ms);
     assert_eq!(world.held.len(), 1);
-    world.pass(100);
+    world.pass(50);
     world.finish_held(0);
     assert_eq!((flushes(&world), world.held.len()), (1, 0));
     world
@@ -28,7 +29,7 @@ fn after_a_slow_flush() -> World {
 #[test]
 fn next_flush_follows_after_a_pause_that_grows_with_the_last_one() {
     let mut world = after_a_slow_flush();
-    world.pass(100 * Pacing::DATABASE.pause_factor - 1);
+    world.pass(50 * Pacing::DATABASE.pause_factor - 1);
     assert_eq!(world.held.len(), 0);
     world.pass(1);
     assert_eq!(world.held.len(), 1);
@@ -81,4 +82,52 @@ fn reads_while_merging(pacing: Pacing) -> bool {
 fn small_runs_of_a_database_are_merged_without_reading_them() {
     assert!(!reads_while_merging(Pacing::DATABASE));
     assert!(reads_while_merging(Pacing::FILES));
+}
+
+/// Returns a worker whose merges are held, with a call of them under way that was planned after `flushes` more flushes
+/// than the one before.
+fn with_merges_behind_by(flushes: usize) -> World {
+    let mut world = World::new(1, WorkerLimits::default());
+    let flush_message = |world: &mut World| {
+        world.send("alice", "bob", "hello");
+        world.pass(world.limits.flush_interval_ms);
+    };
+    world.hold = vec!["merge"];
+    while world.held.is_empty() {
+        flush_message(&mut world);
+    }
+    (0..flushes).for_each(|_| flush_message(&mut world));
+    world.finish_held(0);
+    assert_eq!(world.held.len(), 1);
+    world
+}
+
+/// Sends large messages until one is refused or they have `bytes_max`. Returns the bytes of those that were accepted.
+fn accepted_bytes(world: &mut World, bytes_max: u64) -> u64 {
+    let (text, mut bytes) = ("x".repeat(32_000), 0);
+    while bytes < bytes_max {
+        let send = message(world.id(), "bob", &text);
+        match world.send_as("alice", send) {
+            Ok(_) => bytes += text.len() as u64,
+            Err(code) => return if code == ErrorCode::Busy { bytes } else { panic!("{code:?}") },
+        }
+    }
+    bytes
+}
+
+#[test]
+fn merges_get_normal_priority_when_they_are_overdue() {
+    let queue = |flushes| with_merges_behind_by(flushes).held[0].2.queue();
+    assert_eq!([4, 20].map(queue), [CallQueue::Background, CallQueue::OverdueMerges]);
+}
+
+#[test]
+fn messages_are_slowed_down_only_while_merges_are_far_behind() {
+    let allowed = MERGE_BATCH_BYTES / MERGED_PER_NEW_BYTE;
+    assert!(accepted_bytes(&mut with_merges_behind_by(20), 2 * allowed) >= 2 * allowed);
+    let mut world = with_merges_behind_by(MERGE_RUNS_MAX);
+    let accepted = accepted_bytes(&mut world, 2 * allowed);
+    assert!((allowed * 9 / 10..=allowed).contains(&accepted), "{accepted}");
+    world.release();
+    world.send("alice", "bob", "the merges have caught up");
 }
