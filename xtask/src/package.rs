@@ -25,6 +25,7 @@ const TRYING: &[(&str, &str, &str)] = &[
 ];
 /// Files and directories of the repository, and their places in the package.
 const CONTENTS: &[(&str, &str)] = &[
+    ("deploy/debian/preinst", "DEBIAN/preinst"),
     ("deploy/debian/postinst", "DEBIAN/postinst"),
     ("deploy/debian/prerm", "DEBIAN/prerm"),
     ("deploy/debian/postrm", "DEBIAN/postrm"),

@@ -28,6 +28,8 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     // A real ACME authority, made for tests.
     ("ls", "/usr/bin/pebble", "pebble"),
     ("curl", "--version", "curl"),
+    // A second opinion on the certificates that the server makes.
+    ("openssl", "version", "openssl"),
     // This package also installs nginx.
     ("ls", "/usr/lib/nginx/modules/ngx_stream_module.so", "libnginx-mod-stream"),
 ];

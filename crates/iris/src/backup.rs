@@ -194,6 +194,7 @@ fn listed(lines: &[String]) -> String {
 /// Runs `iris backup`.
 pub(crate) fn run(arguments: &Backup) -> Result<()> {
     if let Some(directory) = &arguments.check {
+        owner::check_new(directory)?;
         print_line!("{}", check::check(directory, &arguments.server.configuration()?)?);
         return Ok(());
     }

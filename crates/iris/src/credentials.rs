@@ -36,6 +36,7 @@ pub(crate) struct RenewalState {
     failure: RwLock<Option<String>>,
     /// Ends the pause after a failed attempt.
     pub(crate) try_now: Notify,
+    has_own_authority: bool,
 }
 
 /// Beginning of the line with which `/readyz` and the log report a failed renewal.
@@ -48,6 +49,19 @@ impl RenewalState {
 
     pub(crate) fn set_failure(&self, failure: Option<String>) {
         *self.failure.write().unwrap_or_else(PoisonError::into_inner) = failure;
+    }
+
+    /// Returns a warning about the dates of the certificate in use, unless its next renewal will mend them.
+    fn problem(&self, validity: Validity, now: Timestamp) -> Option<String> {
+        let problem = format!("the certificate in use {}", validity.problem(now)?);
+        if self.has_own_authority {
+            Some(format!(
+                "{problem}: if its authority ends, too, remove both files of that and run `iris setup` again"
+            ))
+        } else {
+            // Some authorities issue certificates for only a few days.
+            self.failure().map(|_| problem)
+        }
     }
 }
 
@@ -105,7 +119,10 @@ impl Credentials {
         Ok(Self {
             clients: config.tls.as_ref().filter(|_| role.has_edge()).map(clients).transpose()?,
             nodes: config.cluster.as_ref().map(nodes).transpose()?,
-            renewal: config.renews_certificate().then(RenewalState::default),
+            renewal: config.renews_certificate().then(|| RenewalState {
+                has_own_authority: config.own_authority.is_some(),
+                ..RenewalState::default()
+            }),
             role,
             tokens: config.tokens.clone(),
             secret: RwLock::new(secret),
@@ -185,10 +202,10 @@ impl Credentials {
     }
 
     /// Returns a warning for each certificate in use that has expired, expires soon, or is not valid yet. See
-    /// [`Validity::problem`]. For a certificate that the server renews by itself, the warning is a failed renewal.
+    /// [`Validity::problem`].
     pub(crate) fn certificate_problems(&self, now: Timestamp) -> impl Iterator<Item = String> {
         let clients = match &self.renewal {
-            Some(renewal) => renewal.failure().map(|failure| format!("{NO_NEW_CERTIFICATE}: {failure}")),
+            Some(renewal) => self.validity().and_then(|validity| renewal.problem(validity, now)),
             None => self.clients.as_ref().and_then(|clients| clients.problem("certificate", now)),
         };
         clients

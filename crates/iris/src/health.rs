@@ -13,7 +13,7 @@ use iris_peer::{EdgeLinks, LinkStatus};
 use iris_store_local::LocalEngine;
 
 use crate::clock::wall;
-use crate::credentials::Credentials;
+use crate::credentials::{Credentials, NO_NEW_CERTIFICATE, RenewalState};
 use crate::status::{Phase, Status};
 
 /// Sources of the values on the HTTP pages for operators.
@@ -74,12 +74,14 @@ async fn ready(State(health): State<Health>) -> impl IntoResponse {
         .backups()
         .into_iter()
         .flat_map(|state| [state.backup_problem(now), state.check_problem(now)]);
+    let renewal = health.credentials.renewal().and_then(RenewalState::failure);
     // The server is ready even if its certificate ends soon, so the status code is unchanged and the problem is only
     // mentioned in the text.
     // The same holds while the vnodes of one core move: all other edges are in the same state.
     let problems = health
         .credentials
         .certificate_problems(now)
+        .chain(renewal.map(|failure| format!("{NO_NEW_CERTIFICATE}: {failure}")))
         .chain(links.and_then(without_owner))
         .chain(backups.flatten());
     (code, problems.fold(text.to_owned(), |text, problem| text + &problem + "\n"))

@@ -21,8 +21,8 @@ pub(crate) fn check(directory: &Path) -> Result<()> {
     found.map_or(Ok(()), |(file, owner)| refuse(directory, &file, owner))
 }
 
-/// Returns an error if `root` is about to create a data directory inside a directory of another user, whose server
-/// could then not open it.
+/// Returns an error if `root` is about to write in a directory of another user, or to create `directory` in one. That
+/// user's server could not open the new files, and its links could lead `root` to any file of the machine.
 ///
 /// # Errors
 /// As [`check`].

@@ -139,5 +139,5 @@ fn certificate_is_renewed_before_its_end_and_stays_if_the_authority_is_gone() {
     let left = metric(server.addresses[2], ENDS_IN).unwrap();
     assert!(left < 7.0, "the renewal was tried with {left} s of 18 left");
     let (code, text) = page(server.addresses[2], "/readyz");
-    assert!(code == 200 && text.contains(FAILED), "{text}");
+    assert!(code == 200 && text.contains(FAILED) && text.contains("the certificate in use end"), "{text}");
 }

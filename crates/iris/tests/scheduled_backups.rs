@@ -137,3 +137,15 @@ fn damaged_backup_fails_its_check_until_the_directory_is_replaced() {
     server.wait_for_log(CHECKED, checks + 1);
     check_ok(&server.doctor().1, "checked");
 }
+
+#[test]
+fn interrupted_check_is_not_repeated_at_the_start() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = scheduled(folder.path(), "every = \"1s\"");
+    fs::create_dir_all(server.file("backups/check")).unwrap();
+    server.start();
+    // The same thread would check between the first two backups.
+    server.wait_for_log(MADE, 2);
+    let log = server.log();
+    assert!(log.contains("was interrupted") && !log.contains(CHECKED), "{log}");
+}

@@ -10,7 +10,7 @@ use std::path::Path;
 
 use support::configured::Configured;
 use support::findings::{check_ok, shell};
-use support::pages::wait_for_metric;
+use support::pages::{page, wait_for_metric};
 use support::{PATIENCE, iris, run};
 
 fn with_own_authority(directory: &Path) -> (Configured, String) {
@@ -125,4 +125,72 @@ fn certificate_that_cannot_be_stored_is_served_and_stored_later() {
     failing(0.0);
     check_ok(&server.doctor().1, "served");
     assert_eq!(server.log().matches("get a new certificate").count(), 1);
+}
+
+#[test]
+fn lost_certificate_of_the_authority_is_made_again_and_devices_keep_their_trust() {
+    let folder = tempfile::tempdir().unwrap();
+    let (mut server, _) = with_own_authority(folder.path());
+    fs::remove_file(server.file("authority.pem")).unwrap();
+    assert_eq!(setup(folder.path(), &["localhost", "--own-authority"]).0, Some(0));
+    server.start();
+    assert!(server.first_page().is_some());
+}
+
+#[test]
+fn own_authority_is_only_for_servers() {
+    let folder = tempfile::tempdir().unwrap();
+    let (server, _) = with_own_authority(folder.path());
+    let purposes =
+        shell(&format!("openssl x509 -noout -purpose -in {}", server.file("authority.pem").display()));
+    assert!(
+        purposes.contains("\nSSL server CA : Yes") && purposes.contains("S/MIME signing CA : No"),
+        "{purposes}"
+    );
+}
+
+#[test]
+fn near_end_of_the_own_authority_is_reported() {
+    let folder = tempfile::tempdir().unwrap();
+    let (mut server, _) = with_own_authority(folder.path());
+    shell(&format!(
+        "cd {}; openssl x509 -in ca.pem -signkey authority.key -days 10 -out authority.pem",
+        folder.path().display()
+    ));
+    server.start();
+    server.wait_for_log("if its authority ends", 1);
+    let (code, text) = page(server.addresses[2], "/readyz");
+    assert!(code == 200 && text.contains("the certificate in use ends on"), "{text}");
+}
+
+#[test]
+fn link_in_the_place_of_a_temporary_file_is_not_followed() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("iris.toml"), "name = 'localhost'\nstate_directory = 'state'").unwrap();
+    shell(&format!(
+        "cd {}; echo kept > other; ln -s other master.key.$$.new; exec {} setup localhost --config iris.toml",
+        folder.path().display(),
+        env!("CARGO_BIN_EXE_iris")
+    ));
+    assert_eq!(fs::read_to_string(folder.path().join("other")).unwrap(), "kept\n");
+    assert!(fs::symlink_metadata(folder.path().join("master.key")).unwrap().is_file());
+}
+
+#[test]
+#[allow(clippy::print_stderr)]
+fn root_neither_sets_up_nor_checks_backups_in_a_directory_of_another_user() {
+    if !rustix::process::geteuid().is_root() {
+        return eprintln!("SKIPPED: only root can give a directory to another user");
+    }
+    let folder = tempfile::tempdir().unwrap();
+    let (server, _) = with_own_authority(folder.path());
+    let foreign = server.file("foreign");
+    fs::create_dir(&foreign).unwrap();
+    std::os::unix::fs::chown(&foreign, Some(65_534), None).unwrap();
+    let check =
+        run(iris().args(["backup", "--check"]).arg(&foreign).arg("--config").arg(server.file("iris.toml")));
+    for (code, _, errors) in [check, setup(&foreign, &["localhost"])] {
+        assert!(code == Some(1) && errors.contains("run it as the user of the server"), "{errors}");
+    }
+    assert_eq!(fs::read_dir(foreign).unwrap().count(), 0);
 }

@@ -35,6 +35,11 @@ pub(crate) fn check(directory: &Path, config: &Config) -> Result<String> {
     checked
 }
 
+/// Returns `true` if a check of `directory` has started a server on its copy, and has not ended.
+pub(super) fn is_unfinished(directory: &Path) -> bool {
+    directory.join(COPY).exists()
+}
+
 fn read_and_start(
     (directory, backups): (&Path, &BackupDirectory),
     name: &str,

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use anyhow::{Result, bail};
 use iris_edge::{Clock, SystemClock};
-use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_RETRY_MS};
+use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS};
 use iris_types::{Monotonic, Timestamp};
 
 use super::{BackupState, Source, check, yield_to_clients};
@@ -56,6 +56,11 @@ impl Schedule {
         let checked = state.check.filter(|check| check.is_good).map(|check| check.at);
         let mut backups = Timer::new(self.backup.every, state.newest, (wall(), now()));
         let mut checks = Timer::new(self.backup.check_every, checked, (wall(), now()));
+        // The check may have ended the process, for lack of memory. At once it would do so after every start.
+        if check::is_unfinished(&self.backup.directory) {
+            tracing::warn!("the last check of the backup was interrupted, so the next one waits");
+            checks.due = checks.due.max(now().plus_millis(checks.every_ms.min(BACKUP_MS_MAX)));
+        }
         while self.status.phase() != Phase::Draining {
             let began = now();
             if began >= backups.due {

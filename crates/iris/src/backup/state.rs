@@ -38,7 +38,6 @@ pub(crate) struct BackupState {
 impl Check {
     pub(super) fn write(self, directory: &Path) -> Result<()> {
         let text = format!("{} {}\n", if self.is_good { "good" } else { "failed" }, self.at.0);
-        // The server has to read the file even if root has written it.
         write_new(&directory.join(CHECKED), text.as_bytes(), 0o644)
     }
 

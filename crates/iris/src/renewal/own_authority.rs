@@ -3,6 +3,7 @@
 //! Devices have to trust it. Therefore it can sign only for the server's name and the names below it, so that its key is of
 //! no use against other sites.
 
+use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -28,10 +29,14 @@ use crate::config::OwnAuthority;
 const DAY: Duration = Duration::from_secs(86_400);
 const HOW: &str = "put the files of the authority back, or remove both and run `iris setup` again";
 
-/// Returns the certificate and the private key of a new authority for the server `name`, in PEM form.
-pub(crate) fn create(name: &str) -> Result<(String, Zeroizing<String>)> {
-    let key = KeyPair::generate()?;
-    Ok((authority(name).self_signed(&key)?.pem(), Zeroizing::new(key.serialize_pem())))
+/// Returns the private key of a new authority, in PEM form.
+pub(crate) fn new_key() -> Result<Zeroizing<String>> {
+    Ok(Zeroizing::new(KeyPair::generate()?.serialize_pem()))
+}
+
+/// Returns a certificate in PEM form for the authority of the server `name`, whose key is in `key_file`.
+pub(crate) fn certificate(key_file: &Path, name: &str) -> Result<String> {
+    Ok(authority(name).self_signed(&read_key(key_file)?)?.pem())
 }
 
 /// Returns a new certificate for `name`.
@@ -42,10 +47,7 @@ pub(super) fn issue(files: &OwnAuthority, name: &str) -> Result<Pem> {
     let (file, key_file) = (files.certificate_file.display(), files.key_file.display());
     let trusted = CertificateDer::from_pem_file(&files.certificate_file)
         .map_err(|error| anyhow!("cannot read the authority {file}: {error}\n  {HOW}"))?;
-    let signing_key = read_private(&files.key_file, "key of the authority", HOW)?;
-    let signing_key = KeyPair::from_pem(&String::from_utf8_lossy(&signing_key))
-        .ok()
-        .with_context(|| format!("{key_file} is no private key\n  {HOW}"))?;
+    let signing_key = read_key(&files.key_file)?;
     let mut params = valid_for(OWN_CERTIFICATE_DAYS, name);
     params.subject_alt_names.push(rcgen::SanType::DnsName(name.try_into()?));
     params.extended_key_usages.push(ExtendedKeyUsagePurpose::ServerAuth);
@@ -62,11 +64,19 @@ pub(super) fn issue(files: &OwnAuthority, name: &str) -> Result<Pem> {
     Ok(Zeroizing::new(certificate.pem() + &Zeroizing::new(key.serialize_pem())))
 }
 
+fn read_key(file: &Path) -> Result<KeyPair> {
+    KeyPair::from_pem(&String::from_utf8_lossy(&read_private(file, "key of the authority", HOW)?))
+        .ok()
+        .with_context(|| format!("{} is no private key\n  {HOW}", file.display()))
+}
+
 /// Returns the description of the authority for `name`. Certificates name it as their issuer, so it must not change.
 fn authority(name: &str) -> CertificateParams {
     let mut params = valid_for(OWN_AUTHORITY_DAYS, &format!("Iris authority of {name}"));
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign];
+    // The constraints of names below do not restrict certificates for mail or for programs.
+    params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     let all_addresses = [CidrSubnet::V4([0; 4], [0; 4]), CidrSubnet::V6([0; 16], [0; 16])];
     params.name_constraints = Some(NameConstraints {
         permitted_subtrees: vec![GeneralSubtree::DnsName(name.to_owned())],
@@ -102,8 +112,9 @@ mod tests {
 
     #[test]
     fn stolen_key_of_the_authority_signs_for_no_other_name_and_no_address() {
-        let (certificate, key) = create("chat.example.org").unwrap();
-        let issuer = Issuer::new(authority("chat.example.org"), KeyPair::from_pem(&key).unwrap());
+        let key = KeyPair::generate().unwrap();
+        let certificate = authority("chat.example.org").self_signed(&key).unwrap().pem();
+        let issuer = Issuer::new(authority("chat.example.org"), key);
         let is_trusted = |name: &str| {
             let params = CertificateParams::new([name.to_owned()]).unwrap();
             let forged = params.signed_by(&KeyPair::generate().unwrap(), &issuer).unwrap();

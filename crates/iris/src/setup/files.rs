@@ -1,15 +1,18 @@
 //! The files that `iris setup` writes: configuration, master key, token secret, and an own authority.
 
 use std::fs::{self, File, Permissions};
-use std::os::unix::fs::{PermissionsExt as _, chown};
+use std::os::unix::fs::{PermissionsExt as _, fchown};
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::{hexadecimal, random, write_new, write_private};
+use rustix::fs::{Mode, OFlags};
+use rustix::io::Errno;
 
 use crate::cli::Setup;
 use crate::config::{Config, OwnAuthority};
 use crate::credentials::read_certificate;
+use crate::owner;
 use crate::renewal::own_authority;
 use crate::storage::{Storage, check_master_key};
 
@@ -20,6 +23,7 @@ const GROUP: &str = "iris";
 pub(super) fn write(arguments: &Setup, file: &Path) -> Result<Config> {
     let directory = file.parent().context("--config has to name a file")?;
     let cannot = || format!("cannot write in {}: run this as root", directory.display());
+    owner::check_new(directory)?;
     fs::create_dir_all(directory).with_context(cannot)?;
     rustix::fs::access(directory, rustix::fs::Access::WRITE_OK).with_context(cannot)?;
     // Two commands at once could replace each other's master key.
@@ -89,11 +93,12 @@ fn existing(file: &Path, wanted: &Config) -> Result<Config> {
 }
 
 fn write_authority(files: &OwnAuthority, name: &str) -> Result<()> {
-    // The certificate is written last. No device can trust a key without it, so such a key may be replaced.
     if !files.certificate_file.exists() {
-        let (certificate, key) = own_authority::create(name)?;
-        write_private(&files.key_file, key.as_bytes())?;
-        write_public(&files.certificate_file, &certificate)?;
+        // An existing key stays, because devices may trust a copy of its certificate.
+        if !files.key_file.exists() {
+            write_private(&files.key_file, own_authority::new_key()?.as_bytes())?;
+        }
+        write_public(&files.certificate_file, &own_authority::certificate(&files.key_file, name)?)?;
     }
     let_server_read(&files.key_file)
 }
@@ -105,16 +110,21 @@ fn write_public(file: &Path, text: &str) -> Result<()> {
 }
 
 /// Lets the server read a secret that root has written, but not change it. Does nothing for other users, who run the server
-/// themselves, or on a machine without the package's group.
+/// themselves, or on a machine without the package's group. Leaves a link alone, because it may lead to any file.
 fn let_server_read(secret: &Path) -> Result<()> {
     let groups = fs::read_to_string("/etc/group").unwrap_or_default();
     let group = groups
         .lines()
         .find_map(|line| line.strip_prefix(GROUP)?.strip_prefix(':')?.split(':').nth(1)?.parse().ok());
-    if group.is_some() && rustix::process::geteuid().is_root() {
-        chown(secret, Some(0), group)
-            .and_then(|()| fs::set_permissions(secret, Permissions::from_mode(0o640)))
-            .with_context(|| format!("cannot give {} to the group {GROUP}", secret.display()))?;
+    if group.is_none() || !rustix::process::geteuid().is_root() {
+        return Ok(());
     }
-    Ok(())
+    let cannot = || format!("cannot give {} to the group {GROUP}", secret.display());
+    let file = match rustix::fs::open(secret, OFlags::NOFOLLOW | OFlags::CLOEXEC, Mode::empty()) {
+        Err(Errno::LOOP) => return Ok(()),
+        opened => File::from(opened.with_context(cannot)?),
+    };
+    fchown(&file, Some(0), group)
+        .and_then(|()| file.set_permissions(Permissions::from_mode(0o640)))
+        .with_context(cannot)
 }
