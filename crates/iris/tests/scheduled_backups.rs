@@ -149,3 +149,15 @@ fn interrupted_check_is_not_repeated_at_the_start() {
     let log = server.log();
     assert!(log.contains("was interrupted") && !log.contains(CHECKED), "{log}");
 }
+
+#[test]
+fn no_backup_is_removed_after_a_failed_check() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = scheduled(folder.path(), "every = \"1s\"\nkeep = 1");
+    // An interrupted check makes the next one wait, so that the result stays.
+    fs::create_dir_all(server.file("backups/check")).unwrap();
+    fs::write(server.file("backups/checked"), "failed 1\n").unwrap();
+    server.start();
+    server.wait_for_log(MADE, 3);
+    assert!(backups(&server).len() >= 3, "{}", server.log());
+}

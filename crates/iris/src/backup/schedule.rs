@@ -11,6 +11,7 @@ use iris_edge::{Clock, SystemClock};
 use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS};
 use iris_types::{Monotonic, Timestamp};
 
+use super::state::Check;
 use super::{BackupState, Source, check, yield_to_clients};
 use crate::clock::wall;
 use crate::config::{self, Config};
@@ -87,7 +88,9 @@ impl Schedule {
                     directory.display()
                 );
             }
-            self.source.back_up(directory, Some(*keep))
+            // While the newest backup is damaged, an old one may be the last good one.
+            let is_damaged = Check::read(directory).is_some_and(|check| !check.is_good);
+            self.source.back_up(directory, (!is_damaged).then_some(*keep))
         };
         self.failure = match back_up(&self.backup) {
             Ok(summary) => {

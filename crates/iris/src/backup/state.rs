@@ -42,7 +42,7 @@ impl Check {
     }
 
     /// Returns the last check in this backup directory. Returns `None` if its file is missing or damaged.
-    fn read(directory: &Path) -> Option<Self> {
+    pub(super) fn read(directory: &Path) -> Option<Self> {
         let text = std::fs::read_to_string(directory.join(CHECKED)).ok()?;
         let (result, at) = text.trim_end().split_once(' ')?;
         Some(Self { at: Timestamp(at.parse().ok()?), is_good: result == "good" })
