@@ -30,8 +30,8 @@ impl Shared {
     /// `pack_small_files` if it would get less space back than the new file's minimum of parity takes. `next_file` is
     /// the locked `runs_writer`.
     ///
-    /// Does nothing while such files waste only a small share of the store, and then begins with the oldest. Most runs of
-    /// a new file are merged soon, so that the file is removed without a copy.
+    /// Does nothing while such files waste only a small share of the store and of the free space, and then begins
+    /// with the oldest. Most runs of a new file are merged soon, so that the file is removed without a copy.
     pub(crate) fn compact_sparse_files(&self, next_file: &mut u64) -> Result<(), StoreError> {
         let is_sparse = |file: &RunFile| {
             file.live_bytes + HEADER_BYTES as u64 <= file.bytes / 2
@@ -40,7 +40,8 @@ impl Shared {
         let (wasted, all) = self.runs_ref().files.values().fold((0, 0), |(wasted, all), file| {
             (wasted + if is_sparse(file) { file.bytes - file.live_bytes } else { 0 }, all + file.bytes)
         });
-        if wasted < all / COMPACT_WASTE_DIVISOR {
+        let free = self.disk.space().map_or(0, |space| space.free_bytes);
+        if wasted < all.min(free) / COMPACT_WASTE_DIVISOR {
             return Ok(());
         }
         let selection = self.select(&is_sparse);

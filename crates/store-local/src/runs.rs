@@ -181,8 +181,9 @@ impl RunTable {
         }
         let file = disk.open(&run_file::name(number))?;
         if open.len() >= OPEN_FILES_MAX {
-            // The oldest file is closed, because the runs that are read most are rewritten often, and so are in new files.
-            open.pop_first();
+            // Closing the next file is about as good as closing a random one, and needs no record of uses.
+            let next = open.range(number..).chain(open.iter()).next().map(|(next, _)| *next);
+            next.and_then(|next| open.remove(&next));
         }
         open.insert(number, Arc::clone(&file));
         Ok(OpenRunFile { number, layout, file })

@@ -32,6 +32,10 @@ pub struct MergePlan {
     /// `true` if the inputs include the oldest runs of the table and time window. The merge then drops tombstones (rows
     /// that mark a key as removed), because no older value can reappear.
     pub has_oldest: bool,
+    /// Number of sequences that have piled up because this merge was not done earlier, at most `MERGE_RUNS_MAX`. It is the
+    /// size of the fullest level. In a window that has ended it counts only new sequences, because all levels are merged
+    /// at once there, however timely the earlier merges were.
+    pub piled_up: usize,
 }
 
 /// One sequence of runs, with its total size in bytes. Merges take whole sequences.
@@ -76,16 +80,20 @@ pub fn expired(manifest: &Manifest, table: Table, before: Window) -> Vec<RunName
 fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
     let first = runs.first()?;
     let sequences: Vec<Parts<'_>> = runs.chunk_by(continues).map(Parts::new).collect();
+    let is_over = first.table.is_over(first.window, today);
     let chosen = if first.table.is_replaced() {
         plan_replaced(&sequences)
-    } else if first.table.is_over(first.window, today) {
+    } else if is_over {
         sequences.split(|parts| parts.bytes > MERGE_BYTES_MAX / 2).find_map(plan_over)
     } else {
         let mut small = sequences.split(|parts| parts.bytes > RUN_BYTES_MAX / 2);
         small.find_map(|sequences| plan_level(sequences, APPENDED_MERGE_RUNS_MIN))
     };
     let chosen = chosen.filter(|chosen| chosen.len() > 1)?;
+    let levels = chosen.chunk_by(|one, other| one.level() == other.level());
+    let counted = levels.filter(|level| !is_over || level.first().is_some_and(|parts| parts.level() == 0));
     Some(MergePlan {
+        piled_up: counted.map(<[_]>::len).max().unwrap_or(0),
         inputs: chosen.iter().flat_map(|parts| parts.runs).map(|run| run.name).collect(),
         table: first.table,
         window: first.window,

@@ -365,7 +365,7 @@ pub const RUN_FILE_INDEX_BYTES_MAX: usize = 16 * 1_024 * 1_024;
 pub const RUN_FILES_OPEN_MAX: usize = 256;
 /// Bytes of runs that one compaction copies out of files with mostly dropped runs, so that these can be deleted.
 pub const COMPACT_BYTES: u64 = 16 * 1_024 * 1_024;
-/// Divisor that allows files with mostly dropped runs to waste a sixteenth of all run files before they are compacted.
+/// Divisor that allows files with mostly dropped runs to waste a sixteenth of all run files, or of the free space.
 pub const COMPACT_WASTE_DIVISOR: u64 = 16;
 /// Maximum number of run files that have less than four times the minimum of parity in needed runs. With one more, all are packed into one file.
 pub const SMALL_RUN_FILES_MAX: usize = 7;

@@ -133,6 +133,22 @@ fn large_appended_runs_are_merged_once_their_window_is_over() {
 }
 
 #[test]
+fn runs_count_as_piled_up_only_if_an_earlier_merge_was_due() {
+    let piled_up = |table, today, levels: &[u8]| {
+        let old = (1..).zip(levels).map(|(age, level)| meta(age, table, 0, *level, age.into(), 9_000));
+        let runs = old.chain([meta(99, Table::MessageIds, today, 0, 99, 9)]);
+        plan_merges(&Manifest::default().change(&[], runs)).pop().unwrap().piled_up
+    };
+    assert_eq!(piled_up(Table::Inbox, 0, &[0; 20]), 20);
+    assert_eq!(piled_up(Table::Users, 0, &[[2; 3], [1; 3], [0; 3]].concat()), 3);
+    assert_eq!(
+        piled_up(Table::Inbox, 2, &[&[3; 20][..], &[1; 7], &[0; 5]].concat()),
+        5,
+        "the window is over"
+    );
+}
+
+#[test]
 fn replaced_runs_are_rewritten_once_the_newer_ones_weigh_half() {
     let run = |level, age, kilobytes: u64| (Table::Users, 0, level, age, kilobytes * 1_000);
     check_plan(&[run(0, 1, 9)], None);

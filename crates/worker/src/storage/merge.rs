@@ -1,7 +1,7 @@
 //! Merges runs in the background, with one call at a time.
 //!
 //! The further merges fall behind the flushes, the more they get: first shorter pauses, then normal priority and no
-//! pauses, and at last new messages are slowed down. So the number of runs is bounded under any load.
+//! pauses, and at last new messages are slowed down. So runs do not pile up without end under lasting overload.
 
 use std::collections::BTreeSet;
 
@@ -227,9 +227,9 @@ impl Storage {
     }
 }
 
-/// Returns the backlog of merges, measured by the number of runs of the largest one in `plans`.
+/// Returns the backlog of merges, measured by the most sequences of runs that have piled up for one of `plans`.
 fn backlog_of(plans: &[(VnodeId, MergePlan)]) -> Backlog {
-    let runs = plans.iter().map(|(_, plan)| plan.inputs.len()).max().unwrap_or(0);
+    let runs = plans.iter().map(|(_, plan)| plan.piled_up).max().unwrap_or(0);
     Backlog { size: runs as u64, due: APPENDED_MERGE_RUNS_MIN as u64, overdue: OVERDUE_MERGE_RUNS as u64 }
 }
 
@@ -268,6 +268,7 @@ mod tests {
             level: 1,
             bytes,
             has_oldest: false,
+            piled_up: runs,
         };
         let mut plans: Vec<_> = (0..).map(VnodeId).zip(merges.iter().copied().map(plan)).collect();
         assert_eq!(postpone(&mut plans, MERGE_BATCH_BYTES).len() + plans.len(), merges.len());
