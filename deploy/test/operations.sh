@@ -54,7 +54,9 @@ inside 'systemd-analyze security iris.service | tail -n 1'
 send 'before the backup'
 
 documented 'Let people in 1'
-sed -n 's/.*token=//p' output >machine/srv/laptop.token
+printf '{"link": "%s", "device": "laptop", "password": "green tea at five"}' "$(sed -n 's/.*#link=//p' output)" >machine/srv/join.json
+inside "curl --silent --fail --json @join.json https://$NAME/api/v1/sign-in/link" |
+    sed -n 's/.*"token":"\([^"]*\)".*/\1/p' >machine/srv/laptop.token
 laptop="echo '{\"devices\": {}}' | iris chat --json --as alice --device laptop --server $NAME:443 \
     --ca /etc/ssl/certs/ca-certificates.crt --token-file laptop.token --state laptop"
 inside "$laptop" | grep -c '"devices"' >/dev/null

@@ -1,11 +1,10 @@
 // Every page and dialog, light and dark, on a desktop and on a phone, has to pass axe.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
+import { AXE, faults } from './axe.mjs';
 import { FIELD, openChat, say, waitForTicks } from './pages.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
-const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const DESKTOP = { viewport: { width: 1180, height: 760 } };
 const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true };
 
@@ -31,31 +30,6 @@ async function history() {
   await alice.press('[aria-label="Add people"]', 'Enter');
   await alice.click('text=Create group');
   await alice.waitForSelector('.bar h2:has-text("Team")');
-}
-
-/** What axe finds, in both themes. */
-async function faults(page, name) {
-  const found = [];
-  for (const colorScheme of ['light', 'dark']) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    await page.waitForFunction((theme) => document.documentElement.dataset.theme === theme, colorScheme);
-    const violations = await page.evaluate(async (isFirst) => {
-      // Colours are looked at once they have arrived.
-      const moving = () => document.getAnimations().filter(({ effect }) => effect.getTiming().iterations !== Infinity);
-      for (let frame = 0; frame < 2; frame += 1) {
-        await new Promise((resolve) => requestAnimationFrame(resolve));
-        await Promise.allSettled(moving().map(({ finished }) => finished));
-      }
-      // Themes differ in their colours alone.
-      const runOnly = isFirst ? ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] : ['color-contrast'];
-      return (await window.axe.run(document, { runOnly, resultTypes: ['violations'] })).violations.map(({ id, nodes }) => [
-        id,
-        nodes.map(({ html, any }) => `${html.slice(0, 120)} (${any[0]?.message})`),
-      ]);
-    }, colorScheme === 'light');
-    found.push(...violations.map(([id, nodes]) => `${name}, ${colorScheme}: ${id}: ${nodes.join(' | ')}`));
-  }
-  return found;
 }
 
 /** Where to look, each from the page before it. */

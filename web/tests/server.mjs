@@ -58,11 +58,17 @@ export class Server {
     return stdout.trim();
   }
 
+  /** Runs `iris admin`, and returns what it prints. */
+  async admin(...words) {
+    const { stdout } = await promisify(execFile)(BINARY, ['admin', ...words, '--dir', this.directory]);
+    return stdout.trim();
+  }
+
   /** A token for one device, as any JWT library of a back-end makes it. */
-  deviceToken(user, device) {
+  deviceToken(user, device, seconds = 3600) {
     const now = Math.floor(Date.now() / 1000);
     const part = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
-    const claims = { sub: user, dev: device, iat: now, exp: now + 3600, jti: randomUUID() };
+    const claims = { sub: user, dev: device, iat: now, exp: now + seconds, jti: randomUUID() };
     const signed = `${part({ alg: 'HS256', typ: 'JWT' })}.${part(claims)}`;
     const secret = readFileSync(this.ready.secret_file, 'utf8').trim();
     return `${signed}.${createHmac('sha256', secret).update(signed).digest('base64url')}`;

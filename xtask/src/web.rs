@@ -32,6 +32,7 @@ const BROWSER_TESTS: &[&str] = &[
     "surroundings.browser",
     "accessibility.browser",
     "history.browser",
+    "accounts.browser",
 ];
 
 /// Builds the SDK and the web client. With `check`, builds them into a temporary directory and compares them with the

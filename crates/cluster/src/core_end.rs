@@ -11,7 +11,7 @@ use crate::frame::hello::{Greeter, Hello};
 use crate::frame::to_core::{FromEdge, read_message};
 use crate::frame::to_edge::Writer;
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
-use crate::{Routed, ToCore, ToEdge};
+use crate::{ACCOUNT_REQUEST, Routed, ToCore, ToEdge};
 
 /// Request id with which the core answers a login, which has no id of its own.
 const LOGIN: RequestId = RequestId(0);
@@ -146,6 +146,9 @@ impl CoreEnd {
                 ToCore::Attach { session, .. } => {
                     self.to_edge.push_back(refusal(*session, LOGIN, ErrorCode::Busy));
                 }
+                ToCore::Account { session, .. } => {
+                    self.to_edge.push_back(refusal(*session, ACCOUNT_REQUEST, ErrorCode::Busy));
+                }
                 // Late typing notices are of no use.
                 ToCore::Request { request: Request::Typing { .. }, .. } => {}
                 ToCore::Request { request: Request::Acknowledge { .. }, .. }
@@ -270,7 +273,7 @@ fn note_session(
             (user, sessions.insert(id, Session { user: user.clone(), home, is_accepted: true }))
         }
         ToCore::Detach { user, .. } => (user, sessions.remove(&id)),
-        ToCore::Request { .. } => return None,
+        ToCore::Request { .. } | ToCore::Account { .. } => return None,
     };
     before.filter(|before| before.user != *user).map(|before| before.detach(id))
 }

@@ -24,6 +24,8 @@ pub use between_cores::BetweenCores;
 pub use core_end::CoreEnd;
 pub use edge_end::EdgeEnd;
 pub use edge_queue::EdgeQueue;
-pub use link::{CoreLink, EdgeLink, LinkedCore, RestartedVnodes, Routed, ToCore, ToEdge};
+pub use link::{
+    ACCOUNT_REQUEST, AccountBytes, CoreLink, EdgeLink, LinkedCore, RestartedVnodes, Routed, ToCore, ToEdge,
+};
 pub use peer_connection::LinkError;
 pub use routes::{LinkId, Routes};

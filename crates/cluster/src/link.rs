@@ -4,9 +4,24 @@ use std::borrow::Borrow;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use bytes::Bytes;
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
 use iris_types::{DeviceId, Epoch, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
+
+/// Request id with which a [`ToCore::Account`] is refused.
+pub const ACCOUNT_REQUEST: RequestId = RequestId(1);
+
+/// An encoded call about an account, or its answer. The link does not know their layouts.
+#[derive(Clone)]
+pub struct AccountBytes(pub Bytes);
+
+/// Shows only the length, because the bytes contain hashes of passwords.
+impl std::fmt::Debug for AccountBytes {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "AccountBytes({} bytes)", self.0.len())
+    }
+}
 
 /// Message from an edge to a core. It goes to the worker that owns the vnode returned by [`ToCore::home`].
 #[derive(Clone, Debug)]
@@ -35,6 +50,13 @@ pub enum ToCore {
         id: RequestId,
         request: Request,
     },
+    /// A call of the HTTP API about a user's account. `session` belongs to no connection, and is used for this call
+    /// alone. The answer is a [`ToEdge::Account`], or a refusal with the id [`ACCOUNT_REQUEST`].
+    Account {
+        session: ConnectionId,
+        user: UserId,
+        call: AccountBytes,
+    },
 }
 
 impl ToCore {
@@ -44,7 +66,7 @@ impl ToCore {
         match self {
             Self::Attach { login, .. } => vnodes.of_user(&login.user),
             Self::Register { registration, .. } => vnodes.of_user(&registration.user),
-            Self::Detach { user, .. } => vnodes.of_user(user),
+            Self::Detach { user, .. } | Self::Account { user, .. } => vnodes.of_user(user),
             Self::Request { user, request, .. } => request.home(user, vnodes),
         }
     }
@@ -56,6 +78,7 @@ impl ToCore {
             Self::Attach { session, .. }
             | Self::Register { session, .. }
             | Self::Detach { session, .. }
+            | Self::Account { session, .. }
             | Self::Request { session, .. } => *session,
         }
     }
@@ -83,6 +106,11 @@ pub enum ToEdge {
         session: ConnectionId,
         id: RequestId,
         answer: Answer,
+    },
+    /// Answer to a [`ToCore::Account`].
+    Account {
+        session: ConnectionId,
+        answer: AccountBytes,
     },
     /// An entry was committed to the inbox of the session's user. The entries of a session are sent in the order of
     /// their offsets.
@@ -135,6 +163,7 @@ impl ToEdge {
     pub const fn session(&self) -> Option<ConnectionId> {
         match self {
             Self::Answer { session, .. }
+            | Self::Account { session, .. }
             | Self::Push { session, .. }
             | Self::SyncNeeded { session, .. }
             | Self::Presence { session, .. }

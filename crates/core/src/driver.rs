@@ -1,19 +1,23 @@
 //! Runs a worker on a thread of its own. Passes events to the worker, and carries out its outputs.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use iris_cluster::{RestartedVnodes, Routed, ToCore, ToEdge};
+use iris_cluster::{AccountBytes, RestartedVnodes, Routed, ToCore, ToEdge};
 use iris_types::limits::INTAKE_PAUSE_MS_MAX;
-use iris_types::{ErrorCode, Monotonic, Timestamp};
-use iris_worker::{AdminAnswer, AdminId, Input, Output, StopReason, Worker, WorkerConfig, WorkerIndex};
+use iris_types::request::ConnectionId;
+use iris_types::{ErrorCode, Monotonic, Timestamp, UserId};
+use iris_worker::account::AccountCall;
+use iris_worker::{
+    AdminAnswer, AdminCommand, AdminId, Input, Output, StopReason, Worker, WorkerConfig, WorkerIndex,
+};
 
 use crate::call_queues::Job;
 use crate::edges::Outbox;
-use crate::event::{Event, input_of};
+use crate::event::Event;
 use crate::isolations::Order;
 use crate::mailbox::Mailbox;
 use crate::members::{Member, Peers};
@@ -72,8 +76,8 @@ pub(crate) struct Driver {
     /// Number of unfinished calls to the storage engine that have to end before the worker can restart.
     blocking_calls: usize,
     /// Ids of the admin commands that the worker has received and not answered. They are refused if the worker
-    /// restarts.
-    admin: BTreeSet<AdminId>,
+    /// restarts. An account call from an edge has the address for its answer, an operator's command has `None`.
+    admin: BTreeMap<AdminId, Option<ConnectionId>>,
     /// Reason why the worker has stopped. `None` while it runs.
     stopped: Option<StopReason>,
     /// `true` once the worker has finished its first start. Restarts are not counted in [`Progress`].
@@ -109,7 +113,7 @@ impl Driver {
             progress,
             vnodes: Arc::new(RestartedVnodes { vnodes, count }),
             blocking_calls: 0,
-            admin: BTreeSet::new(),
+            admin: BTreeMap::new(),
             stopped: None,
             has_been_ready: false,
             has_drained: false,
@@ -172,14 +176,14 @@ impl Driver {
     /// process if the worker does not serve its vnode with the epoch that the edge has named.
     fn take(&mut self, event: Event, now: Timestamp, mono: Monotonic) {
         let input = match event {
-            Event::FromEdge(message) => input_of(message),
+            Event::FromEdge(message) => return self.take_from_edge(message, now, mono),
             Event::Routed(Routed { epoch, message }) => {
                 // Sessions of a lost edge end under any epoch.
                 let is_end = matches!(message, ToCore::Detach { .. });
                 if !is_end && !self.worker.serves(message.home(self.vnodes.count), epoch) {
                     return;
                 }
-                input_of(message)
+                return self.take_from_edge(message, now, mono);
             }
             Event::Done { call, queue, result } => {
                 self.blocking_calls -= usize::from(queue.hinders_restart());
@@ -192,7 +196,7 @@ impl Driver {
             Event::FromWorker(message) => Input::FromWorker(message),
             Event::Unreachable(member) => Input::Unreachable(member),
             Event::Admin { id, command } => {
-                self.admin.insert(id);
+                self.admin.insert(id, None);
                 Input::Admin { id, command }
             }
             Event::Isolations(stored) => Input::Isolations(stored),
@@ -200,6 +204,45 @@ impl Driver {
             Event::Drain => Input::Drain,
         };
         self.handle(input, now, mono);
+    }
+
+    fn take_from_edge(&mut self, message: ToCore, now: Timestamp, mono: Monotonic) {
+        let input = match message {
+            ToCore::Attach { session, login } => Input::Attach { session, login },
+            ToCore::Register { session, registration } => Input::Register { session, registration },
+            ToCore::Detach { session, user } => Input::Detach { session, user },
+            ToCore::Request { session, user, device, id, request } => {
+                Input::Request { session, user, device, id, request }
+            }
+            ToCore::Account { session, user, call } => {
+                return self.take_account_call(session, user, &call, (now, mono));
+            }
+        };
+        self.handle(input, now, mono);
+    }
+
+    /// Passes an edge's call about an account to the worker. Refuses the calls that only operators may make.
+    #[cold]
+    fn take_account_call(
+        &mut self,
+        session: ConnectionId,
+        user: UserId,
+        AccountBytes(call): &AccountBytes,
+        (now, mono): (Timestamp, Monotonic),
+    ) {
+        let code = match AccountCall::decode(call) {
+            Ok(call) if call.is_for_operators() => ErrorCode::NotAllowed,
+            Ok(call) => {
+                let (id, command) =
+                    (self.shared.new_admin_id(), AdminCommand::Account { user, call: call.into() });
+                self.admin.insert(id, Some(session));
+                return self.handle(Input::Admin { id, command }, now, mono);
+            }
+            Err(_) => ErrorCode::UnknownOpcode,
+        };
+        // The edge may have linked since the last turn.
+        self.outbox.update();
+        self.outbox.push(session, account_answer(session, AdminAnswer::Refused(code.into())));
     }
 
     /// Ends the worker's turn, and carries out its outputs in order. Each event loop gets all of its messages together.
@@ -234,10 +277,10 @@ impl Driver {
                     Some(peers) => peers.push(to, message),
                     None => self.shared.send_to_worker(to, Event::FromWorker(message)),
                 },
-                Output::Admin { id, answer } => {
-                    self.admin.remove(&id);
-                    self.shared.answer_admin(id, answer);
-                }
+                Output::Admin { id, answer } => match self.admin.remove(&id).flatten() {
+                    Some(session) => outbox.push(session, account_answer(session, answer)),
+                    None => self.shared.answer_admin(id, answer),
+                },
                 Output::Revoked(revocation) => {
                     self.shared.on_revocation.get().into_iter().for_each(|report| report(revocation.clone()));
                 }
@@ -286,8 +329,12 @@ impl Driver {
         };
         let worker = self.index.0;
         (self.progress.report)(CoreEvent::Restarted { worker, reason, restarted });
-        for id in std::mem::take(&mut self.admin) {
-            self.shared.answer_admin(id, AdminAnswer::Refused(ErrorCode::Unavailable.into()));
+        for (id, session) in std::mem::take(&mut self.admin) {
+            let answer = AdminAnswer::Refused(ErrorCode::Unavailable.into());
+            match session {
+                Some(session) => self.outbox.push(session, account_answer(session, answer)),
+                None => self.shared.answer_admin(id, answer),
+            }
         }
         self.outbox.push_to_all(&ToEdge::VnodesRestarted(Arc::clone(&self.vnodes)));
         self.outbox.deliver();
@@ -320,6 +367,10 @@ impl IntakePause {
         let until = self.since?.plus_millis(INTAKE_PAUSE_MS_MAX);
         (now < until).then_some(until)
     }
+}
+
+fn account_answer(session: ConnectionId, answer: AdminAnswer) -> ToEdge {
+    ToEdge::Account { session, answer: AccountBytes(answer.of_account_call().encode()) }
 }
 
 const fn time_left(deadline: Monotonic, now: Monotonic) -> Duration {

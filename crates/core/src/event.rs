@@ -1,7 +1,7 @@
 //! Events that wake the thread of a worker.
 
 use iris_cluster::{Routed, ToCore};
-use iris_worker::{AdminCommand, AdminId, CallId, CallQueue, CallResult, Input, WorkerIndex, WorkerMessage};
+use iris_worker::{AdminCommand, AdminId, CallId, CallQueue, CallResult, WorkerIndex, WorkerMessage};
 
 use crate::mailbox::MemorySize;
 
@@ -45,20 +45,10 @@ impl MemorySize for Event {
         let more = match self {
             Self::FromEdge(ToCore::Request { request, .. })
             | Self::Routed(Routed { message: ToCore::Request { request, .. }, .. }) => request.heap_bytes(),
+            Self::FromEdge(ToCore::Account { call, .. })
+            | Self::Routed(Routed { message: ToCore::Account { call, .. }, .. }) => call.0.len(),
             _ => 0,
         };
         size_of::<Self>() + more
-    }
-}
-
-/// Converts a message from an edge into an input for a worker.
-pub(crate) fn input_of(message: ToCore) -> Input {
-    match message {
-        ToCore::Attach { session, login } => Input::Attach { session, login },
-        ToCore::Register { session, registration } => Input::Register { session, registration },
-        ToCore::Detach { session, user } => Input::Detach { session, user },
-        ToCore::Request { session, user, device, id, request } => {
-            Input::Request { session, user, device, id, request }
-        }
     }
 }

@@ -25,9 +25,10 @@ use iris_store::Engine;
 use iris_types::placement::VnodeCount;
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
+use iris_worker::account::AccountCall;
 use iris_worker::{
-    AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, Revocation, SharedCache, Statistics,
-    StopReason, WorkerConfig, WorkerIndex, WorkerLimits,
+    AdminAnswer, AdminCommand, AdminId, GroupCommand, Lift, Placement, Restarted, Revocation, SharedCache,
+    Statistics, StopReason, WorkerConfig, WorkerIndex, WorkerLimits,
 };
 
 use crate::call_queues::CallQueues;
@@ -186,6 +187,16 @@ impl Core {
         self.administer(&user.clone(), AdminCommand::RevokeDevice { user, device }, reply);
     }
 
+    /// Reads or changes a user's account for an operator. Calls `reply` once the change is durable.
+    pub fn call_account(&self, user: UserId, call: AccountCall, reply: AdminReply) {
+        self.administer(&user.clone(), AdminCommand::Account { user, call: Box::new(call) }, reply);
+    }
+
+    /// Lists a user's groups, or takes the user out of one. Calls `reply` once a change is durable.
+    pub fn command_groups(&self, user: UserId, command: GroupCommand, reply: AdminReply) {
+        self.administer(&user.clone(), AdminCommand::Groups { user, command }, reply);
+    }
+
     /// Revokes tokens or a device again, because the restore of a backup has undone their revocation. Calls `reply`
     /// once that is durable.
     pub fn repeat_revocation(&self, revocation: Revocation, reply: AdminReply) {
@@ -238,7 +249,7 @@ impl Core {
     }
 
     fn administer(&self, user: &UserId, command: AdminCommand, reply: AdminReply) {
-        let id = AdminId(self.shared.next_admin.fetch_add(1, Ordering::Relaxed));
+        let id = self.shared.new_admin_id();
         lock(&self.shared.answers).insert(id, reply);
         let worker = self.router.of_user(user);
         let told = self
@@ -309,6 +320,10 @@ impl CoreState {
         }
     }
 
+    pub(crate) fn new_admin_id(&self) -> AdminId {
+        AdminId(self.next_admin.fetch_add(1, Ordering::Relaxed))
+    }
+
     pub(crate) fn answer_admin(&self, id: AdminId, answer: AdminAnswer) {
         let reply = lock(&self.answers).remove(&id);
         if let Some(reply) = reply {
@@ -364,6 +379,10 @@ mod tests {
     use std::sync::mpsc;
     use std::time::Duration;
 
+    use iris_cluster::{AccountBytes, ToEdge};
+    use iris_types::request::ConnectionId;
+    use iris_worker::account::{AccountAnswer, AccountRefusal, SecretHash};
+
     use super::*;
 
     fn config(clock: CoreClock, report: EventHandler) -> CoreConfig {
@@ -387,6 +406,39 @@ mod tests {
     fn worker_without_seed_is_an_error() {
         let config = config(Arc::new(|| (Timestamp(1), Monotonic(1))), Arc::new(drop));
         assert!(Core::start(CoreConfig { seeds: Vec::new(), ..config }).is_err());
+    }
+
+    struct Inbox(mpsc::SyncSender<ToEdge>);
+
+    impl EdgeLink for Inbox {
+        fn deliver(&self, batch: &mut Vec<ToEdge>) {
+            batch.drain(..).for_each(|message| self.0.send(message).unwrap());
+        }
+    }
+
+    #[test]
+    fn edge_cannot_make_the_account_calls_of_operators() {
+        let (inbox, answers) = mpsc::sync_channel(4);
+        let config = config(Arc::new(|| (Timestamp(1), Monotonic(1))), Arc::new(drop));
+        let core = Core::start(CoreConfig { edges: vec![Arc::new(Inbox(inbox))], ..config }).unwrap();
+        let (link, user) = (SecretHash([1; 32]), UserId::new("anna").unwrap());
+        let session = ConnectionId { edge: 0, event_loop: 0, slot: 0, generation: 0 };
+        let not_allowed = AccountRefusal::Other(iris_types::ErrorCode::NotAllowed.into());
+        for (call, refusal) in [
+            (AccountCall::Invite { name: None, link }, not_allowed),
+            (AccountCall::Recover { link }, not_allowed),
+            (AccountCall::Resume, not_allowed),
+            (AccountCall::ReadLink { link }, AccountRefusal::InvalidLink),
+        ] {
+            core.submit(&mut vec![ToCore::Account {
+                session,
+                user: user.clone(),
+                call: AccountBytes(call.encode()),
+            }]);
+            let message = answers.recv_timeout(Duration::from_secs(10)).unwrap();
+            let refused = AccountAnswer::Refused(refusal).encode();
+            assert!(matches!(message, ToEdge::Account { answer, .. } if answer.0 == refused), "{call:?}");
+        }
     }
 
     #[test]

@@ -29,8 +29,8 @@ use crate::machine::{TokenCheck, TokenResult};
 use crate::rates::{Rate, TokenBuckets};
 use crate::token::{self, TokenError};
 
-const MINUTE_MS: u64 = 60_000; // layout
-const HOUR_MS: u64 = 3_600_000; // layout
+pub(crate) const MINUTE_MS: u64 = 60_000; // layout
+pub(crate) const HOUR_MS: u64 = 3_600_000; // layout
 
 /// Limits on connections and logins, which all event loops of an edge share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,13 +57,13 @@ impl Default for AdmissionLimits {
 /// Part of a client's address by which connections are counted: an IPv4 address, or the first 64 bits of an IPv6
 /// address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct AddressKey([u8; 8]);
+pub struct AddressKey([u8; 8]);
 
 /// Record of how a connection that has not logged in was counted against the rate limit of its client's IP address.
 /// [`Admission::logged_in`] uses it to undo the count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Reservation {
-    from: AddressKey,
+    pub(crate) from: AddressKey,
     allowance: Allowance,
     /// `true` if the connection came in on a web listener. Its login then also undoes the count of the HTTP connections
     /// that a browser is assumed to have used to load the web client.
@@ -237,7 +237,7 @@ impl Admission {
     }
 }
 
-fn rate_limited(wait_ms: u64) -> Refusal {
+pub(crate) fn rate_limited(wait_ms: u64) -> Refusal {
     Refusal::after(ErrorCode::RateLimited, u32::try_from(wait_ms).unwrap_or(u32::MAX))
 }
 

@@ -7,6 +7,7 @@ use iris_protocol::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
 
 use crate::admission::AdmissionLimits;
+use crate::api::ApiHandler;
 use crate::clock::Clock;
 use crate::inbox::EdgeInbox;
 use crate::machine::TokenCheck;
@@ -24,6 +25,8 @@ pub struct EdgeConfig {
     pub address: Option<SocketAddr>,
     /// Listeners for browsers.
     pub web: Vec<WebListener>,
+    /// Receiver of the requests to the HTTP API, on all listeners for browsers.
+    pub api: ApiHandler,
     /// Queues from the core to the event loops, from [`EdgeInbox::for_loops`]. The edge starts one event loop for each.
     /// The core gets the same queues.
     pub inboxes: Vec<Arc<EdgeInbox>>,

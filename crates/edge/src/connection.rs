@@ -1,5 +1,6 @@
 //! A client's connection: its socket, its encryption, its protocol, and incomplete input and output.
 
+mod api;
 mod output;
 
 use std::net::IpAddr;
@@ -125,7 +126,10 @@ impl Connection {
             Err(_) => self.end(context),
         }
         context.input = input;
-        let in_flight = self.machine().map_or(0, |machine| machine.requests_in_flight());
+        let Some(in_flight) = self.machine().map(|machine| machine.requests_in_flight()) else {
+            self.reading = Reading::Prompt;
+            return self.pass_on_api_request(context);
+        };
         self.reading =
             if in_flight < DEFERRABLE_REQUESTS_MIN { Reading::Prompt } else { Reading::Deferrable };
     }

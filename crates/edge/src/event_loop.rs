@@ -81,7 +81,8 @@ impl EventLoop {
             || io::Error::new(io::ErrorKind::InvalidInput, "more event loops than can be numbered");
         let inbox = Arc::clone(config.inboxes.get(number).ok_or_else(too_many)?);
         let number_in_sessions = u16::try_from(number).map_err(|_| too_many())?;
-        let context = LoopContext::new(number_in_sessions, config, admission, Arc::clone(&control.refusals));
+        let context =
+            LoopContext::new((number_in_sessions, &inbox), config, admission, Arc::clone(&control.refusals));
         let epoll = epoll::create(CreateFlags::CLOEXEC)?;
         epoll::add(&epoll, inbox.descriptor(), EventData::new_u64(INBOX), EventFlags::IN)?;
         let acceptors = (INBOX + 1..)
@@ -175,9 +176,20 @@ impl EventLoop {
 
     fn handle_event(&mut self, event: Event) {
         match event.data.u64() {
-            INBOX => self.inbox.reset_wake_up(),
+            INBOX => self.handle_wake_up(),
             token if Key::from_u64(token).generation == 0 => self.accept((token - INBOX - 1) as usize),
             data => self.handle_socket(Key::from_u64(data), event.flags),
+        }
+    }
+
+    fn handle_wake_up(&mut self) {
+        self.inbox.reset_wake_up();
+        for (address, response) in self.inbox.take_responses() {
+            let key = key_of(address);
+            if let Some(connection) = self.slab.at(key) {
+                connection.respond_to_api(response, &self.context);
+                self.schedule_flush(key);
+            }
         }
     }
 

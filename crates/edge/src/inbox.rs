@@ -5,12 +5,16 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use iris_cluster::{EdgeLink, EdgeQueue, ToEdge};
+use iris_protocol::http::ApiResponse;
+use iris_types::request::ConnectionId;
 use rustix::event::{EventfdFlags, eventfd};
 
 /// Queue of messages from the core to one event loop. Its length is limited, see [`EdgeQueue`].
 #[derive(Debug)]
 pub struct EdgeInbox {
     waiting: Mutex<EdgeQueue>,
+    /// Responses of the HTTP API with their connections: at most one for each connection.
+    responses: Mutex<Vec<(ConnectionId, ApiResponse)>>,
     /// `true` while the event loop is running and will check the queue before it sleeps again. Senders then skip the
     /// system call that wakes it.
     awake: AtomicBool,
@@ -24,7 +28,12 @@ impl EdgeInbox {
     /// An error of the system if the process has no descriptor left.
     pub fn new() -> std::io::Result<Self> {
         let wake_up = eventfd(0, EventfdFlags::CLOEXEC | EventfdFlags::NONBLOCK)?;
-        Ok(Self { waiting: Mutex::default(), awake: AtomicBool::new(true), wake_up })
+        Ok(Self {
+            waiting: Mutex::default(),
+            responses: Mutex::default(),
+            awake: AtomicBool::new(true),
+            wake_up,
+        })
     }
 
     /// Creates `event_loops` empty queues, one per event loop. The result is indexed by
@@ -40,6 +49,16 @@ impl EdgeInbox {
     pub fn wake(&self) {
         // The write fails only if the event loop was woken very often and has not run yet.
         let _ = rustix::io::write(&self.wake_up, &1_u64.to_ne_bytes());
+    }
+
+    /// Queues a response of the HTTP API. It always wakes the event loop, which looks for responses only when woken.
+    pub(crate) fn add_response(&self, connection: ConnectionId, response: ApiResponse) {
+        self.responses.lock().unwrap_or_else(PoisonError::into_inner).push((connection, response));
+        self.wake();
+    }
+
+    pub(crate) fn take_responses(&self) -> Vec<(ConnectionId, ApiResponse)> {
+        std::mem::take(&mut self.responses.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// Moves all queued messages to `items`, which must be empty. The queue reuses the old allocation of `items`.

@@ -10,9 +10,11 @@
 //! - [`TlsConfig`]: certificate and key.
 //! - [`AdmissionLimits`]: limits of connections and logins.
 //! - [`WebListener`]: a listener that serves the web client and its WebSockets.
+//! - [`ApiHandler`]: the receiver of requests to the HTTP API; [`ApiLimits`]: their limits.
 
 mod acceptor;
 mod admission;
+mod api;
 mod application_protocol;
 mod channel;
 mod ciphers;
@@ -43,7 +45,8 @@ pub mod token;
 mod waiting_output;
 pub mod web;
 
-pub use admission::AdmissionLimits;
+pub use admission::{AddressKey, AdmissionLimits};
+pub use api::{ApiHandler, ApiLimits, ApiReply};
 pub use clock::{Clock, Now, SystemClock};
 pub use config::{EdgeConfig, FailureHandler};
 pub use edge::{Edge, StartError, Statistics};

@@ -7,10 +7,12 @@ use iris_protocol::server::ServerConfig;
 use iris_types::ErrorCode;
 
 use crate::admission::Admission;
+use crate::api::ApiHandler;
 use crate::ciphers::Ciphers;
 use crate::clock::Now;
 use crate::config::EdgeConfig;
 use crate::control::Statistics;
+use crate::inbox::EdgeInbox;
 use crate::machine::{CoreBatch, TokenCheck};
 use crate::refusals::{RefusalReason, Refusals};
 use crate::tls::TlsConfig;
@@ -26,6 +28,9 @@ pub(crate) struct LoopContext {
     pub(crate) tls: TlsConfig,
     pub(crate) protocol: Arc<ServerConfig>,
     pub(crate) check: Arc<TokenCheck>,
+    pub(crate) api: ApiHandler,
+    /// Queue of this event loop, in which the HTTP API puts its responses.
+    pub(crate) inbox: Arc<EdgeInbox>,
     pub(crate) admission: Arc<Admission>,
     pub(crate) refusals: Arc<Refusals>,
     pub(crate) proxies: Arc<Proxies>,
@@ -45,7 +50,7 @@ pub(crate) struct LoopContext {
 
 impl LoopContext {
     pub(crate) fn new(
-        event_loop: u16,
+        (event_loop, inbox): (u16, &Arc<EdgeInbox>),
         config: &EdgeConfig,
         admission: Arc<Admission>,
         refusals: Arc<Refusals>,
@@ -56,6 +61,8 @@ impl LoopContext {
             tls: config.tls.clone(),
             protocol: Arc::clone(&config.protocol),
             check: Arc::clone(&config.token_check),
+            api: Arc::clone(&config.api),
+            inbox: Arc::clone(inbox),
             admission,
             refusals,
             proxies: Arc::clone(&config.proxies),

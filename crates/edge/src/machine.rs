@@ -105,6 +105,8 @@ impl EdgeMachine {
             ToEdge::RegisterSessions(_) => {}
             // These are for the links to the cores.
             ToEdge::Serving(_) | ToEdge::Cores(_) => {}
+            // Only the HTTP API makes such calls.
+            ToEdge::Account { .. } => {}
         }
     }
 
@@ -135,7 +137,7 @@ impl EdgeMachine {
             {
                 true
             }
-            ToCore::Request { request: Request::Typing { .. }, .. } => false,
+            ToCore::Request { request: Request::Typing { .. }, .. } | ToCore::Account { .. } => false,
             ToCore::Request { id, .. } => {
                 self.connection.answer(*id, Answer::Refused { refusal, server_time: now.wall });
                 false

@@ -8,7 +8,7 @@
 
 use std::fmt;
 
-use aws_lc_rs::digest;
+use aws_lc_rs::{digest, hmac};
 use iris_types::limits::{TOKEN_AHEAD_MS_MAX, TOKEN_BYTES_MAX, TOKEN_LIFETIME_S_MAX, TOKEN_SECRET_BYTES_MIN};
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
@@ -25,6 +25,7 @@ const DISTINCT_BYTES_MIN: usize = 9;
 pub struct TokenSecret {
     verifying: DecodingKey,
     signing: EncodingKey,
+    challenges: hmac::Key,
 }
 
 /// Reason why a secret is refused.
@@ -85,7 +86,19 @@ impl TokenSecret {
         if distinct_bytes(bytes) < DISTINCT_BYTES_MIN {
             return Err(WeakSecret::Uniform);
         }
-        Ok(Self { verifying: DecodingKey::from_secret(bytes), signing: EncodingKey::from_secret(bytes) })
+        // No token is signed over a text with spaces, so no token reveals this key.
+        let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, bytes), b"iris passkey challenges");
+        Ok(Self {
+            verifying: DecodingKey::from_secret(bytes),
+            signing: EncodingKey::from_secret(bytes),
+            challenges: hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()),
+        })
+    }
+
+    /// Returns a key that is derived from the secret. With it, any edge recognises the challenges of all edges.
+    #[must_use]
+    pub fn challenge_key(&self) -> &hmac::Key {
+        &self.challenges
     }
 }
 
@@ -96,7 +109,7 @@ impl fmt::Debug for TokenSecret {
 }
 
 /// Creates a signed token for `user` that is valid for `seconds` from `now` on. `jti` identifies the token and has to
-/// be unique: use random text. Without a `device`, any device can use the token.
+/// be unique, except among tokens that are always revoked together: use random text. Without a `device`, any device can use the token.
 ///
 /// # Errors
 /// [`MintError::Lifetime`] unless 1 <= `seconds` <= 86,400.
@@ -252,7 +265,9 @@ fn present<'de, T: Deserialize<'de>, D: Deserializer<'de>>(deserializer: D) -> R
     T::deserialize(deserializer).map(Some)
 }
 
-fn token_id(jti: &str) -> [u8; 16] {
+/// Returns the id under which tokens with this claim `jti` are revoked.
+#[must_use]
+pub fn token_id(jti: &str) -> [u8; 16] {
     let hash = digest::digest(&digest::SHA256, jti.as_bytes());
     let mut id = [0; 16];
     id.iter_mut().zip(hash.as_ref()).for_each(|(to, from)| *to = *from);

@@ -1,6 +1,7 @@
 //! `iris admin` and similar commands: requests to a running server through its administration socket, and changes of
 //! the data directory of a stopped server.
 
+mod accounts;
 pub(crate) mod cluster;
 pub(crate) mod dispatch;
 
@@ -47,6 +48,20 @@ pub(crate) enum AdminRequest {
         conversation: String,
     },
     LiftAll,
+    Account {
+        user: String,
+        change: AccountChange,
+    },
+}
+
+/// An operator's change of an account. `link` is the hash of the secret of a new link.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub(crate) enum AccountChange {
+    Invite { name: Option<String>, link: [u8; 32] },
+    Recover { link: [u8; 32] },
+    Suspend,
+    Resume,
 }
 
 /// A long-running request to the server: a backup or a repair. It runs on its own thread, so that other requests of

@@ -1,5 +1,7 @@
 //! The server's side of `iris admin`: a Unix socket that only the server's user can open.
 
+mod accounts;
+
 use std::io::{self, Write as _};
 use std::path::Path;
 use std::sync::Arc;
@@ -17,7 +19,7 @@ use tokio::sync::oneshot;
 use tokio::time::timeout;
 
 use crate::admin::cluster::{self, Report};
-use crate::admin::{AdminRequest, AdminResponse, Job};
+use crate::admin::{AccountChange, AdminRequest, AdminResponse, Job};
 use crate::backup;
 use crate::clock::wall;
 use crate::config::IN_A_DATABASE;
@@ -168,8 +170,26 @@ impl AdminSocket {
                 )?;
                 self.lift(Lift::Conversation(conversation)).await
             }
+            AdminRequest::Account { user, change } => {
+                self.change_account(&UserId::new(&user)?, &change).await
+            }
             AdminRequest::LiftAll => self.lift(Lift::All).await,
         }
+    }
+
+    async fn change_account(&self, user: &UserId, change: &AccountChange) -> Result<String> {
+        let text = accounts::change(&self.core, user, change).await?;
+        let text = self.recorded(text).await;
+        match change {
+            AccountChange::Resume => tokio::time::sleep(until_new_tokens(wall())).await,
+            AccountChange::Suspend => {
+                let advice = || format!("{text}\n  but the user has not left all groups: repeat the command");
+                let count = accounts::leave_groups(&self.core, user).await.with_context(advice)?;
+                return Ok(format!("{text}\ngroups left: {count}"));
+            }
+            AccountChange::Invite { .. } | AccountChange::Recover { .. } => {}
+        }
+        Ok(text)
     }
 
     /// Waits until all revocations so far are recorded in the backup directories, so that a restore cannot undo them.
@@ -285,7 +305,7 @@ fn reply_channel() -> (AdminReply, oneshot::Receiver<AdminAnswer>) {
 /// otherwise an empty list.
 async fn receive(answer: oneshot::Receiver<AdminAnswer>) -> Result<Vec<DeviceSummary>> {
     match answer.await.context("the server is stopping; ask again when it is back")? {
-        AdminAnswer::Done => Ok(Vec::new()),
+        AdminAnswer::Done | AdminAnswer::Account(_) | AdminAnswer::Groups { .. } => Ok(Vec::new()),
         AdminAnswer::Devices(items) => Ok(items),
         AdminAnswer::Refused(refusal) => bail!("refused: {refusal}"),
     }

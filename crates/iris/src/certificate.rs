@@ -2,6 +2,7 @@
 
 use iris_types::Timestamp;
 use iris_types::limits::CERTIFICATE_NOTICE_MS;
+use x509_parser::extensions::GeneralName;
 use x509_parser::pem::Pem;
 
 use crate::clock::date;
@@ -54,6 +55,16 @@ impl Validity {
             None
         }
     }
+}
+
+/// Returns the first DNS name without a wildcard of the first certificate in a PEM file. `None` if there is none.
+pub(crate) fn first_name(text: &[u8]) -> Option<String> {
+    let pem = Pem::iter_from_buffer(text).next()?.ok()?;
+    let certificate = pem.parse_x509().ok()?;
+    certificate.subject_alternative_name().ok()??.value.general_names.iter().find_map(|name| match name {
+        GeneralName::DNSName(name) if !name.contains('*') => Some((*name).to_owned()),
+        _ => None,
+    })
 }
 
 #[cfg(test)]

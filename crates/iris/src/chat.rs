@@ -18,8 +18,10 @@ use anyhow::{Context, Result, bail};
 use iris_client::{Client, ClientEvent, Event, Events, Options, Refusal, TokenSource, Trust, Versions};
 use iris_console::print_error;
 use iris_server_files::{DevFiles, Ready};
+use iris_types::DeviceId;
 
 use crate::cli::Chat;
+use crate::sign_in::Session;
 use crate::token::mint;
 
 /// Maximum time that `iris chat` waits for the acknowledgement of unsent messages before it ends.
@@ -67,6 +69,8 @@ pub(crate) fn is_full_screen(arguments: &Chat) -> bool {
 /// Runs the chat until its user ends it, or the server refuses the device for good.
 fn converse(arguments: &Chat) -> Result<Ended> {
     let options = options(arguments)?;
+    // A session has a device of its own.
+    let arguments = &Chat { device: options.device.clone(), ..arguments.clone() };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
         let (client, events) = Client::connect(options).await?;
@@ -127,12 +131,16 @@ fn options(arguments: &Chat) -> Result<Options> {
     };
     if let Some(server) = &arguments.server {
         let ca = arguments.ca.clone().context("give --ca FILE")?;
-        let token = arguments.token_file.clone().context("give --token-file FILE")?;
+        let state_dir = state(None)?;
+        let (token, device) = match &arguments.token_file {
+            Some(file) => (TokenSource::File(file.clone()), device),
+            None => from_session(Session::read(&state_dir)?, arguments)?,
+        };
         return Ok(Options {
             server: server.clone(),
             trust: Trust::File(ca),
-            token: TokenSource::File(token),
-            state_dir: state(None)?,
+            token,
+            state_dir,
             user,
             device,
             versions,
@@ -152,6 +160,18 @@ fn options(arguments: &Chat) -> Result<Options> {
         device,
         versions,
     })
+}
+
+/// Returns the source of a session's tokens, and its device.
+fn from_session(session: Session, arguments: &Chat) -> Result<(TokenSource, DeviceId)> {
+    if session.user != arguments.user.as_str() {
+        bail!("the session in --state belongs to {}", session.user);
+    }
+    let device = DeviceId::new(&session.device)?;
+    Ok((
+        TokenSource::Provider(Arc::new(move || session.token().map_err(|error| format!("{error:#}")))),
+        device,
+    ))
 }
 
 /// Returns the address of a development server from `ready.json`. If the server is not running, returns its last

@@ -1,5 +1,7 @@
 //! The command line: all commands with their arguments. Its comments are the help texts that users read.
 
+mod accounts;
+
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 use std::time::Duration;
@@ -10,6 +12,8 @@ use iris_types::limits::NODE_CERTIFICATE_DAYS;
 use iris_types::{DeviceId, UserId};
 
 use crate::config::{Role, interval};
+
+pub(crate) use self::accounts::{Accounts, NewLink, SignIn};
 
 /// Self-hosted messaging: durable, ordered, exactly once
 #[derive(Debug, Parser)]
@@ -29,6 +33,8 @@ pub(crate) enum Command {
     Serve(Serve),
     /// Chat in the terminal, or from a script with --json
     Chat(Chat),
+    /// Sign this terminal in to your account, with a code from the web client
+    SignIn(SignIn),
     /// Print a token for a user, and nothing else
     Token(Token),
     /// Administer a running server, or repair the data of a stopped one
@@ -140,7 +146,7 @@ pub(crate) struct Serve {
     pub(crate) print_config: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Clone, Debug, Args)]
 pub(crate) struct Chat {
     /// Your user name
     #[arg(long = "as", value_name = "USER")]
@@ -155,12 +161,12 @@ pub(crate) struct Chat {
     #[arg(long, default_value = "iris-dev", conflicts_with = "server")]
     pub(crate) dir: PathBuf,
     /// Address of a server that was not started with `iris dev`, as HOST:PORT. Several are separated by commas
-    #[arg(long, requires = "token_file", requires = "ca")]
+    #[arg(long, requires = "ca")]
     pub(crate) server: Option<String>,
     /// PEM file with the certificates to trust
     #[arg(long)]
     pub(crate) ca: Option<PathBuf>,
-    /// File with your token. It is read at each connect
+    /// File with your token. It is read at each connect. Without it, the session of `iris sign-in` in --state is used
     #[arg(long)]
     pub(crate) token_file: Option<PathBuf>,
     /// Name of this device
@@ -212,6 +218,8 @@ pub(crate) struct ServerSelection {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Admin {
+    #[command(flatten)]
+    Accounts(Accounts),
     /// List a user's devices
     Devices {
         #[arg(long)]

@@ -4,6 +4,7 @@
 
 mod admin;
 mod admin_socket;
+mod api;
 mod backup;
 mod certificate;
 mod certs;
@@ -31,6 +32,7 @@ mod scrub;
 mod serve;
 mod server;
 mod setup;
+mod sign_in;
 mod socket;
 mod stats;
 mod status;
@@ -55,6 +57,7 @@ fn main() -> ExitCode {
         Command::Setup(arguments) => setup::run(arguments),
         Command::Serve(arguments) => serve::run(arguments),
         Command::Chat(arguments) => return chat::run(arguments),
+        Command::SignIn(arguments) => sign_in::run(arguments),
         Command::Token(arguments) => token::run(arguments),
         Command::Admin(command) => admin::dispatch::run(command),
         Command::Doctor(arguments) => doctor::run(arguments),

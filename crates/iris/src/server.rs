@@ -98,7 +98,7 @@ async fn serve(
     let on_failure = failure_handler(reports.clone());
     let node = ClusterNode::open(config, &credentials, (clock_of_the_core(), Arc::clone(&on_failure)))?;
     let inboxes = edge::inboxes(config)?;
-    let queues = || inboxes.iter().map(|inbox| Arc::clone(inbox) as Arc<dyn EdgeLink>).collect();
+    let queues = || inboxes.queues();
     let storage = config.role.has_core().then(|| Storage::open_to_serve(config)).transpose()?;
     let renewal = Renewal::prepare(config, &credentials)?;
     // A restore writes files only, and an import has repeated its revocations before it copies them.

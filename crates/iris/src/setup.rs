@@ -41,12 +41,10 @@ pub(crate) fn run(arguments: &Setup) -> Result<()> {
     if let Some(authority) = &config.own_authority {
         print_line!("Every device has to trust {}.", authority.certificate_file.display());
     }
-    let port = config.web_address().map(|address| address.port()).filter(|port| *port != 443);
     print_line!(
-        "\nThere are no accounts. Each device gets in with a link that you make, and needs a new one after 24 hours:\n\n\
-         \x20   echo \"https://{name}{}/#user=alice&token=$(iris token --user alice --device laptop --secret-file {})\"",
-        port.map(|port| format!(":{port}")).unwrap_or_default(),
-        config.tokens.secret_file.display()
+        "\nInvite each person once, beginning with yourself. This prints the link with which they sign in:\n\n\
+         \x20   iris admin invite --user anna --name \"Anna Schmidt\" --config {}",
+        file.display()
     );
     Ok(())
 }

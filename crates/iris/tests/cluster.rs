@@ -9,7 +9,8 @@ use std::path::Path;
 
 use iris_testkit::postgres::query_at;
 use rustix::process::{Pid, Signal, kill_process};
-use serde_json::Value;
+use serde_json::{Value, json};
+use support::api::Api;
 use support::{Chat, DevServer, iris, run};
 
 const DOCUMENT: &str = include_str!("../../../docs/cluster.md");
@@ -105,6 +106,14 @@ fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
         );
     });
     let settled = ring.owners();
+    // Some of these users are on another core than the one that is asked.
+    let api = Api::of(&ring.server);
+    let sessions = USERS.map(|user| {
+        api.join(
+            &ring.admin(&format!("invite --user {user} --url https://chat.example.org")).unwrap(),
+            "laptop",
+        )
+    });
     assert!(
         ["core-1", "core-2", "core-3"].iter().all(|core| settled.contains(&(*core).into())),
         "{settled:?}"
@@ -137,8 +146,18 @@ fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
     let now = ring.sealed_logs();
     assert!(sealed.is_subset(&now) && now.iter().all(|log| log.ends_with("|0")), "{sealed:?} became {now:?}");
 
-    // Some of these users are on another core than the one that is asked.
-    for (user, chat) in USERS.iter().zip(0..) {
+    for session in &sessions {
+        assert_eq!(api.renew(session), Ok(()), "sessions outlive the failures");
+        assert_eq!(api.search(session, "fra"), ["frank"]);
+    }
+    for _ in 0..6 {
+        ring.chats[0].ask("group_create", json!({"name": "Team", "members": ["frank"]}), "group");
+        ring.chats[5].wait_for("member");
+    }
+    assert!(ring.admin("suspend --user frank").unwrap().contains("groups left: 6"));
+    assert_eq!(ring.chats[5].wait_for("error")["name"], "token_revoked");
+    assert_eq!(api.renew(&sessions[5]), Err("no_session".to_owned()));
+    for (user, chat) in USERS[..5].iter().zip(0..) {
         ring.admin(&format!("revoke --user {user} --device phone")).unwrap();
         assert_eq!(ring.chats[chat].wait_for("error")["name"], "device_revoked");
     }

@@ -45,9 +45,9 @@ fn server_with_an_own_authority_serves_browsers_and_other_clients_on_one_port() 
     let (_, findings) = server.doctor();
     ["certificate", "served", "master key"].into_iter().for_each(|what| check_ok(&findings, what));
 
-    let command =
-        output.lines().last().unwrap().replace("$(iris ", &format!("$({} ", env!("CARGO_BIN_EXE_iris")));
-    assert!(shell(&command).contains("/#user=alice&token=ey"), "{command}");
+    let command = output.lines().last().unwrap().replacen("iris", env!("CARGO_BIN_EXE_iris"), 1);
+    let link = shell(&command);
+    assert!(link.starts_with("https://localhost:") && link.contains("/#link=anna:"), "{command}: {link}");
     for secret in ["master.key", "tokens.secret", "authority.key", "state/certificates/localhost-own.pem"] {
         assert_eq!(fs::metadata(server.file(secret)).unwrap().mode() & 0o037, 0, "{secret}");
         assert!(!(server.log() + &output).contains(fs::read_to_string(server.file(secret)).unwrap().trim()));

@@ -2,6 +2,7 @@
 //! them only over HTTPS.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
+mod accounts;
 mod support;
 
 use std::io::{BufRead as _, BufReader, Read, Write};

@@ -1,5 +1,6 @@
 //! All limits of Iris, with unit and reason.
 
+mod accounts;
 mod clients;
 mod database;
 mod defects;
@@ -12,6 +13,7 @@ mod references;
 mod restores;
 mod runs;
 
+pub use accounts::*;
 pub use clients::*;
 pub use database::*;
 pub use defects::*;

@@ -45,15 +45,8 @@ pub fn decide(
     check_time(login.at, times)?;
     check_nonce(known, login, nonces)?;
     let is_registered = known.is_some_and(|devices| devices.device(&login.device).is_some());
-    let removed = match known {
-        Some(devices) if !is_registered => device_to_remove(devices, is_connected)?,
-        _ => None,
-    };
     let devices = state.devices.get_or_insert_default();
-    if !is_registered {
-        devices.list.retain(|device| Some(&device.name) != removed.as_ref());
-        register(devices, login, times.now);
-    }
+    let removed = register_device(devices, &login.device, is_connected, times.now)?;
     store_nonce(devices, login);
     devices.last_seen = times.now;
     let mut cursor = Offset::ZERO;
@@ -73,7 +66,7 @@ pub fn decide(
     Ok(Accepted { events, waits_for_commit, cursor, removed })
 }
 
-/// Checks that neither the device nor its token is revoked.
+/// Checks that neither the device nor its token is revoked, and that the user is not suspended.
 ///
 /// # Errors
 /// [`ErrorCode::TokenRevoked`] or [`ErrorCode::DeviceRevoked`].
@@ -188,9 +181,23 @@ fn device_to_remove(
     Ok(Some(longest.name.clone()))
 }
 
-fn register(devices: &mut Devices, login: &Login, now: Timestamp) {
+/// Registers a device, unless it is registered. Returns the device that was removed to make room for it.
+///
+/// # Errors
+/// [`ErrorCode::TooManyDevices`] if there is no room, and all devices are connected.
+pub(crate) fn register_device(
+    devices: &mut Devices,
+    name: &DeviceId,
+    is_connected: impl Fn(&DeviceId) -> bool,
+    now: Timestamp,
+) -> Result<Option<DeviceId>, ErrorCode> {
+    if devices.device(name).is_some() {
+        return Ok(None);
+    }
+    let removed = device_to_remove(devices, is_connected)?;
+    devices.list.retain(|device| Some(&device.name) != removed.as_ref());
     devices.list.push(Device {
-        name: login.device.clone(),
+        name: name.clone(),
         label: None,
         registered_at: now,
         last_login: now,
@@ -200,4 +207,5 @@ fn register(devices: &mut Devices, login: &Login, now: Timestamp) {
         fingerprint: None,
         has_synced: false,
     });
+    Ok(removed)
 }

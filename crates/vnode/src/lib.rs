@@ -9,8 +9,9 @@
 //! [`acknowledge`], [`read_inbox`], [`read_history`], [`read_group`], [`read_roster`], [`read_receipts`],
 //! [`block_user`], [`list_conversations`], [`list_devices`], [`rename_device`], [`revoke_device`], [`revoke_tokens`].
 //! State: [`Conversation`], [`Group`], [`UserState`], [`UserConversation`], [`Devices`], [`RevokedDevices`],
-//! [`streams`], [`stream_ends`]. Committed data: [`events`], and the [`rows`] that follow from them.
+//! [`account`], [`streams`], [`stream_ends`]. Committed data: [`events`], and the [`rows`] that follow from them.
 
+pub mod account;
 pub mod acknowledge;
 pub mod attach;
 pub mod block_user;

@@ -2,17 +2,18 @@
 //! older backup.
 //!
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
-//! 16, expires-at; 3 a device: its name.
+//! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account.
 
 use bytes::{BufMut, Bytes};
 use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::{DeviceId, Timestamp, UserId};
 
+use crate::account::{Account, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
 use crate::{ChunkNumber, UserState, attach, revoke_tokens};
 
-/// A record that tokens or a device of a user were revoked, and when. It is kept so that the revocation can be applied
+/// A record that a right of a user was withdrawn, and when. It is kept so that the revocation can be applied
 /// again after a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Revocation {
@@ -31,12 +32,19 @@ pub enum Revoked {
         expires_at: Timestamp,
     },
     Device(DeviceId),
+    /// The account's link, if it was made before the revocation.
+    Link,
+    /// The account's link, passwords and passkeys, if they were set before the revocation.
+    Credentials,
+    /// The account's link, and every sign-in and token until the suspension is lifted.
+    Account,
 }
 
 impl Revocation {
     /// Applies the revocation again after a restore, and returns the events, which have to be committed in one chunk.
     /// The original date is used, so that tokens issued since then stay valid. A device is revoked even if the user
-    /// does not have it, because it may have been registered after the backup.
+    /// does not have it, because it may have been registered after the backup. The caller has to end the
+    /// sessions that [`Self::ends`] selects.
     pub fn repeat(&self, state: &mut UserState, now: Timestamp, chunk: ChunkNumber) -> Vec<Event> {
         let (user, at) = (&self.user, self.at.min(now));
         match &self.revoked {
@@ -60,6 +68,35 @@ impl Revocation {
                 let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };
                 std::iter::once(revoked).chain(attach::devices_events(state, user, now, chunk)).collect()
             }
+            Revoked::Link | Revoked::Credentials | Revoked::Account => {
+                self.repeat_in_account(state);
+                account_event(state, user, chunk).into_iter().collect()
+            }
+        }
+    }
+
+    /// Withdraws the rights that the account had at the date of the revocation. Later ones stay.
+    fn repeat_in_account(&self, state: &mut UserState) {
+        // The account is created if necessary, because it may have been made after the backup.
+        let account = state.account.get_or_insert_with(|| Box::new(Account::new(&self.user)));
+        account.changed_at = account.changed_at.max(self.at);
+        account.link.take_if(|link| link.created_at < self.at);
+        if self.revoked == Revoked::Credentials && account.credentials_at < self.at {
+            account.credentials.clear();
+        }
+        account.is_suspended |= self.revoked == Revoked::Account && account.resumed_at < self.at;
+    }
+
+    /// Returns `true` if the revocation ends `session`, which could otherwise get a new token at once.
+    #[must_use]
+    pub fn ends(&self, session: &Session, now: Timestamp) -> bool {
+        match &self.revoked {
+            // A session seems to begin in the future if the clock was set back.
+            Revoked::AllTokens => session.created_at.min(now) <= self.at,
+            Revoked::Token { id, .. } => session.token == *id,
+            Revoked::Device(device) => session.device == *device,
+            // Each session that these changes end has a revocation of its own.
+            Revoked::Link | Revoked::Credentials | Revoked::Account => false,
         }
     }
 
@@ -88,6 +125,9 @@ impl Revocation {
                 bytes.put_u8(3);
                 put_name(bytes, device.as_bytes());
             }
+            Revoked::Link => bytes.put_u8(4),
+            Revoked::Credentials => bytes.put_u8(5),
+            Revoked::Account => bytes.put_u8(6),
         }
     }
 
@@ -114,6 +154,9 @@ impl Revocation {
             1 => Revoked::AllTokens,
             2 => Revoked::Token { id: reader.array()?, expires_at: reader.date()? },
             3 => Revoked::Device(reader.device()?),
+            4 => Revoked::Link,
+            5 => Revoked::Credentials,
+            6 => Revoked::Account,
             _ => return Err(reader.malformed()),
         };
         Ok(Self { user, at, revoked })

@@ -26,8 +26,10 @@ pub fn revoke_token(
     chunk: ChunkNumber,
 ) -> Event {
     let devices = state.devices.get_or_insert_default();
-    if !devices.revoked.iter().any(|(id, _)| *id == token) {
-        devices.revoked.push((token, expires_at));
+    match devices.revoked.iter_mut().find(|(id, _)| *id == token) {
+        // The tokens of a session share their id, and expire at different times.
+        Some((_, known)) => *known = expires_at.max(*known),
+        None => devices.revoked.push((token, expires_at)),
     }
     attach::devices_event(state, user, now, chunk)
 }

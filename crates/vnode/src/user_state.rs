@@ -3,6 +3,7 @@
 use iris_types::request::TokenInfo;
 use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings};
 
+use crate::account::Account;
 use crate::{ChunkNumber, Devices, RevokedDevices, Times};
 
 /// In-memory state of a user, on which logins and requests are decided: offsets of the inbox, devices, revocations and
@@ -26,11 +27,14 @@ pub struct UserState {
     pub devices: Option<Box<Devices>>,
     /// Devices that the user has revoked. `None` if the user has never revoked one.
     pub revoked: Option<Box<RevokedDevices>>,
+    /// The user's account. `None` if the user only gets tokens from a back-end.
+    pub account: Option<Box<Account>>,
     pub settings: Settings,
     /// Number of the chunk with the latest event that changed this user. Answers that depend on the current state are
     /// sent only after that chunk is committed.
     pub last_change: ChunkNumber,
-    /// Number of the chunk with the latest event that changed [`Self::devices`] or [`Self::revoked`].
+    /// Number of the chunk with the latest event that changed [`Self::devices`], [`Self::revoked`] or
+    /// [`Self::account`].
     pub devices_last_change: ChunkNumber,
 }
 
@@ -78,11 +82,12 @@ impl UserState {
         if is_revoked { Err(ErrorCode::DeviceRevoked) } else { Ok(()) }
     }
 
-    /// Returns `true` if a token is revoked, or may belong to a revoked device.
+    /// Returns `true` if a token is revoked, may belong to a revoked device, or belongs to a suspended user.
     #[must_use]
     pub fn is_revoked(&self, token: &TokenInfo) -> bool {
         let may_be_of_revoked = |revoked: &RevokedDevices| revoked.refuses_unbound(token.issued_at);
         self.devices.as_ref().is_some_and(|devices| devices.is_revoked(token))
+            || self.account.as_ref().is_some_and(|account| account.is_suspended)
             || !token.is_bound && self.revoked.as_deref().is_some_and(may_be_of_revoked)
     }
 
@@ -116,6 +121,7 @@ impl UserState {
     #[must_use]
     pub fn bytes(&self) -> usize {
         let devices = self.devices.as_ref().map_or(0, |devices| devices.bytes());
-        size_of::<Self>() + devices + self.revoked.as_ref().map_or(0, |revoked| revoked.bytes())
+        let account = self.account.as_ref().map_or(0, |account| account.bytes());
+        size_of::<Self>() + devices + account + self.revoked.as_ref().map_or(0, |revoked| revoked.bytes())
     }
 }

@@ -1,6 +1,10 @@
 //! Commands of operators about a user, and their answers.
 
-use iris_types::{DeviceId, DeviceSummary, Refusal, Timestamp, UserId};
+use iris_types::placement::VnodeCount;
+use iris_types::{
+    ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Timestamp, UserId, VnodeId,
+};
+use iris_vnode::account::{AccountAnswer, AccountCall};
 use iris_vnode::revocation::Revocation;
 
 /// Id that the driver gives to an admin command. The worker's answer carries the same id, so that the two can be
@@ -23,6 +27,19 @@ pub enum AdminCommand {
     RevokeDevice { user: UserId, device: DeviceId },
     /// Revokes tokens or a device again, because the restore of a backup has undone their revocation.
     Repeat(Revocation),
+    /// Reads or changes the user's account. The HTTP API of an edge makes such calls, too.
+    Account { user: UserId, call: Box<AccountCall> },
+    /// Lists the user's groups, or takes the user out of one.
+    Groups { user: UserId, command: GroupCommand },
+}
+
+/// An operator's command about the groups of a user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GroupCommand {
+    /// Lists the groups in one page of the user's conversations. The answer is [`AdminAnswer::Groups`].
+    List { after: Option<ConversationId> },
+    /// Leaves a group or declines its invitation. `id` is that of the message which tells the members.
+    Leave { group: ConversationId, id: MessageId },
 }
 
 impl AdminCommand {
@@ -34,7 +51,18 @@ impl AdminCommand {
             | Self::RevokeToken { user, .. }
             | Self::ListDevices { user }
             | Self::RevokeDevice { user, .. }
+            | Self::Account { user, .. }
+            | Self::Groups { user, .. }
             | Self::Repeat(Revocation { user, .. }) => user,
+        }
+    }
+
+    /// Returns the vnode that decides the command.
+    #[must_use]
+    pub fn home(&self, vnodes: VnodeCount) -> VnodeId {
+        match self {
+            Self::Groups { command: GroupCommand::Leave { group, .. }, .. } => vnodes.of_group(*group),
+            command => vnodes.of_user(command.user()),
         }
     }
 }
@@ -45,5 +73,26 @@ pub enum AdminAnswer {
     /// The revocation is durable, and the sessions of the revoked tokens or device are closed.
     Done,
     Devices(Vec<DeviceSummary>),
+    Account(Box<AccountAnswer>),
+    /// Groups of which the user is a member or to which the user is invited. `next` continues the list, and is `None`
+    /// at its end.
+    Groups {
+        groups: Vec<ConversationId>,
+        next: Option<ConversationId>,
+    },
     Refused(Refusal),
+}
+
+impl AdminAnswer {
+    /// Returns the answer to an [`AdminCommand::Account`], which the worker may also have refused before deciding it.
+    #[must_use]
+    pub fn of_account_call(self) -> AccountAnswer {
+        match self {
+            Self::Account(answer) => *answer,
+            Self::Refused(refusal) => AccountAnswer::Refused(refusal.into()),
+            Self::Done | Self::Devices(_) | Self::Groups { .. } => {
+                AccountAnswer::Refused(Refusal::new(ErrorCode::Unavailable).into())
+            }
+        }
+    }
 }

@@ -8,6 +8,7 @@ use iris_types::limits::{
 };
 use iris_types::{ConversationId, Monotonic, Position, VnodeId};
 
+use crate::admin::AdminCommand;
 use crate::commands::{QueuedCommand, UserCommand};
 use crate::engine::isolation::{ADMIN, Isolation, RequestIdentity};
 
@@ -42,6 +43,12 @@ impl RequestIdentity {
             UserCommand::Attach { login, .. } => (&login.user, "login"),
             UserCommand::Register { registration, .. } => (&registration.user, "login"),
             UserCommand::Request { caller, request } => (&caller.user, request.name()),
+            // An isolated user cannot sign in, because a revocation may be waiting to be repeated.
+            UserCommand::Admin { command: AdminCommand::Account { user, call }, .. }
+                if !call.is_for_operators() =>
+            {
+                (user, "account")
+            }
             UserCommand::Admin { command, .. } => (command.user(), ADMIN),
             UserCommand::AskPresence(_) | UserCommand::ShowPresence(_) | UserCommand::Permits { .. } => {
                 return None;

@@ -31,6 +31,8 @@ use crate::references::find::message_read;
 use crate::relays::state::Origin;
 use crate::requests::acknowledge::acknowledge;
 use crate::requests::attach::run_attach;
+use crate::requests::directory::directory_read;
+use crate::requests::leave_groups::run_group_command;
 use crate::requests::list_conversations::list_conversations;
 use crate::requests::list_devices::list_devices;
 use crate::requests::mark_read::mark_read;
@@ -90,8 +92,8 @@ pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command:
         return cx.push_output(Output::Admin { id, answer });
     }
     let user = command.user().clone();
-    let home = cx.config.vnodes.of_user(&user);
-    if !vnodes.accepts(home) {
+    let home = command.home(cx.config.vnodes);
+    if !vnodes.accepts(home) || matches!(command, AdminCommand::Groups { .. }) {
         return cx.relay(Origin::Admin(id), home, |reply_to| Ephemeral::Admin { reply_to, command });
     }
     user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
@@ -110,12 +112,17 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
             ask_receipts(vnodes, cx, caller, read, shows_reads);
         }
         Ephemeral::ReceiptsAnswer { number, answer } => cx.receipts_answered(number, answer),
-        // If the user's vnode has left, the sender passes the command on to the next owner.
+        // If the vnode has left, the sender passes the command on to the next owner.
+        Ephemeral::Admin { command, .. } if !vnodes.accepts(command.home(cx.config.vnodes)) => {}
+        Ephemeral::Admin { reply_to, command: AdminCommand::Groups { user, command } } => {
+            // A worker that drains takes no new requests.
+            if matches!(cx.phase, Phase::Serving) {
+                run_group_command(vnodes, cx, reply_to, user, command);
+            }
+        }
         Ephemeral::Admin { reply_to, command } => {
             let user = command.user().clone();
-            if vnodes.accepts(cx.config.vnodes.of_user(&user))
-                && let Some(id) = cx.run_for(reply_to)
-            {
+            if let Some(id) = cx.run_for(reply_to) {
                 user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
             }
         }
@@ -253,6 +260,7 @@ pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPur
                 dedup_read(vnodes, cx, (conversation, pending, is_previous), runs_version, result);
             }
             LoadPurpose::Message { asker, message, .. } => message_read(cx, asker, message, result),
+            LoadPurpose::Directory { id, memory, .. } => directory_read(cx, id, memory, result),
             LoadPurpose::Page(page) => page_read(vnodes, cx, *page, result),
         }
     }

@@ -48,7 +48,7 @@ mod takeover;
 mod tasks;
 pub mod worker;
 
-pub use admin::{AdminAnswer, AdminCommand, AdminId};
+pub use admin::{AdminAnswer, AdminCommand, AdminId, GroupCommand};
 pub use config::{MemberConfig, Placement, WorkerConfig, WorkerIndex, WorkerLimits};
 pub use engine::blocks::SharedCache;
 pub use engine::call::{Call, CallId, CallQueue, CallResult};
@@ -61,6 +61,7 @@ pub use engine::isolation::{Isolation, Lift, RequestIdentity};
 pub use engine::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_plan, member_index};
 pub use ephemeral::Ephemeral;
 pub use input::Input;
+pub use iris_vnode::account;
 pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::token_bucket::Rate;
 pub use members::status::{ClusterStatus, MemberStatus};

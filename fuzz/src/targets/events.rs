@@ -63,6 +63,8 @@ fn check(event: &Event) {
         Event::Devices { devices, .. } => Devices::decode(devices.clone()).map(drop),
         Event::Cursors { cursors, .. } => Cursors::decode(cursors.clone()).map(drop),
         Event::RevokedDevices { revoked, .. } => RevokedDevices::decode(revoked.clone()).map(drop),
+        Event::Account { account, .. } => iris_vnode::account::Account::decode(account).map(drop),
+        Event::Listed { name, .. } => iris_vnode::account::DisplayName::decode(name).map(drop),
         Event::Group { info: facts, .. } => GroupInfo::decode(facts.clone()).map(drop),
         Event::Member { member, .. } => Member::decode(member.clone()).map(drop),
         Event::UserConversation { row: line, .. } => UserConversation::decode(line.clone()).map(drop),

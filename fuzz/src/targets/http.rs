@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_protocol::http::{AllowedOrigins, Asset, Assets, HttpConnection, Site};
-use iris_types::limits::{HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX};
+use iris_protocol::http::{AllowedOrigins, ApiResponse, Asset, Assets, HttpConnection, Site};
+use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX};
 use iris_types::{Monotonic, Timestamp};
 
 const NOW: Monotonic = Monotonic(1_000);
@@ -37,13 +37,23 @@ fn outcome(bytes: &[u8], piece: usize) -> Outcome {
     let (mut taken, mut upgraded_at) = (0, None);
     for piece in bytes.chunks(piece) {
         let progress = connection.receive(piece, &site, Timestamp(0));
-        assert!(connection.heap_bytes() <= HTTP_HEAD_BYTES_MAX + 4 * HTTP_RESPONSES_MAX * size_of::<Bytes>());
+        let responses = 4 * HTTP_RESPONSES_MAX * size_of::<Bytes>();
+        assert!(connection.heap_bytes() <= HTTP_HEAD_BYTES_MAX + 2 * API_BODY_BYTES_MAX + responses);
         taken += progress.consumed;
         if progress.is_upgraded {
             upgraded_at = Some(taken);
             break;
         }
         assert_eq!(progress.consumed, piece.len(), "something is left over");
+    }
+    if let Some(request) = connection.take_api_request(NOW) {
+        assert_eq!(request.body.len(), request.head.body_bytes());
+        let body = format!("{} bytes", request.body.len()).into();
+        connection.respond_to_api(
+            ApiResponse { status: (202, "Accepted"), headers: Vec::new(), body },
+            &site,
+            Timestamp(0),
+        );
     }
     while connection.transmit(97, NOW, &mut out) {}
     assert_eq!(connection.pending_output_bytes(), 0);
@@ -69,6 +79,7 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
         get("/nothing", "").replace("GET", "HEAD"),
         get("/", "").replace("GET", "POST"),
         get("/", "Content-Length: 4\r\n"),
+        get("/api/v1/token", "Content-Length: 2\r\n").replace("GET", "POST") + "{}",
         get("/", "").repeat(12),
         get("/", "") + &websocket,
         websocket + "frames",

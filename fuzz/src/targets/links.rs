@@ -103,6 +103,7 @@ fn messages_to_core() -> Vec<ToCore> {
         ToCore::Attach { session, login },
         ToCore::Register { session, registration },
         ToCore::Detach { session, user: user.clone() },
+        ToCore::Account { session, user: user.clone(), call: iris_cluster::AccountBytes(vec![7].into()) },
     ];
     messages.extend(Request::samples().into_iter().zip(1..).map(|(request, id)| {
         let (user, device) = (user.clone(), device.clone());

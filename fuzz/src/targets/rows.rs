@@ -5,6 +5,7 @@ use std::fmt::Debug;
 
 use bytes::Bytes;
 use iris_types::{Seq, UserId};
+use iris_vnode::account::{Account, AccountAnswer, AccountCall};
 use iris_vnode::codec::Reader;
 use iris_vnode::devices::Cursors;
 use iris_vnode::group::{GroupInfo, Member};
@@ -20,7 +21,7 @@ use super::events::some_events;
 /// Length of the key in an input. The value follows it.
 const KEY_BYTES: usize = 24;
 /// Number of kinds of rows that the fuzz target knows.
-const KINDS: u8 = 19;
+const KINDS: u8 = 22;
 
 pub(crate) fn run(input: &[u8]) {
     let Some((kind, rest)) = input.split_first() else { return };
@@ -56,6 +57,11 @@ fn read(kind: u8, key: &[u8], value: Bytes) -> Result<(), Malformed> {
         15 => again(settings::decode(value)?, |one| settings::encode(*one), settings::decode),
         16 => again(rows::read_last_sent(value)?, |sent| rows::last_sent_value(*sent), rows::read_last_sent),
         17 => Cursors::decode(value).map(drop),
+        19 => again(Account::decode(&value)?, Account::encode, |value| Account::decode(&value)),
+        20 => again(AccountCall::decode(&value)?, AccountCall::encode, |value| AccountCall::decode(&value)),
+        21 => again(AccountAnswer::decode(&value)?, AccountAnswer::encode, |value| {
+            AccountAnswer::decode(&value)
+        }),
         _ => read_lists(key, &value),
     }
 }

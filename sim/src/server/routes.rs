@@ -106,7 +106,7 @@ impl World {
                         member.sessions.insert(*session, registration.user.clone());
                     }
                     ToCore::Detach { session, .. } => drop(member.sessions.remove(session)),
-                    ToCore::Request { .. } => {}
+                    ToCore::Request { .. } | ToCore::Account { .. } => {}
                 }
                 to_members.push((worker, routed));
             }

@@ -2,15 +2,17 @@
 
 import { effect, signal } from '@preact/signals';
 import { render } from 'preact';
+import { recallSessions } from './model/account.js';
 import { App } from './model/app.js';
 import { Profile, StorageMissing, type Session } from './model/profile.js';
-import { hasLink, signIn } from './model/signin.js';
+import { chooseUser, hasLink, signIn, takeAccountLink } from './model/signin.js';
+import { Welcome } from './ui/account.js';
 import { Conversation, NoConversation } from './ui/conversation.js';
 import { Dialogs } from './ui/dialogs.js';
 import { Logo } from './ui/icons.js';
 import { leaveKeysToInputMethods } from './ui/keys.js';
 import { Panels } from './ui/panels.js';
-import { Failed, SignIn, Stopped, StorageNotice } from './ui/screens.js';
+import { Failed, SignIn, SignedOut, Stopped, StorageNotice } from './ui/screens.js';
 import { Sidebar } from './ui/sidebar.js';
 import { followTheme } from './ui/theme.js';
 import { Voice } from './ui/voice.js';
@@ -33,11 +35,15 @@ function Page({ app }: { app: App }) {
   const { status, reason } = app.state.value;
   const open = app.open.value;
   const panel = app.panel.value;
-  const code = reason?.code ?? '';
+  const ended = app.tokens.ended.value;
+  const code = ended || (reason?.code ?? '');
   if (status === 'closed') return <Loading />;
   // What is being written can still be copied, and is kept when the page is loaded again.
   const hasNoStorage = app.hasNoStorage.value;
-  if (!hasNoStorage && (status === 'stopped' || code === 'token_expired')) {
+  const { isAccount } = app.session;
+  if (isAccount && (code === 'no_session' || code === 'token_revoked')) return <SignedOut session={app.session} profile={app.profile} />;
+  // The session of an account replaces an expired token by itself.
+  if (!hasNoStorage && (status === 'stopped' || ended !== '' || (code === 'token_expired' && !isAccount))) {
     return <Stopped session={app.session} code={code} profile={app.profile} />;
   }
   return (
@@ -78,14 +84,24 @@ async function main(): Promise<void> {
   // Another link opened in this tab signs in anew.
   addEventListener('hashchange', () => hasLink() && location.reload());
   const profile = await Profile.open();
+  const signedIn = (session: Session) => void start(session, profile).catch(failed);
+  const link = takeAccountLink();
+  if (link !== undefined) {
+    root.value = <Welcome link={link} profile={profile} signedIn={signedIn} />;
+    return;
+  }
   const session = await signIn(profile);
   if (session) return start(session, profile);
   const choose = async (user: string) => {
+    chooseUser(user);
     const chosen = await profile.session(user);
     if (chosen) await start(chosen, profile);
   };
+  if ((await profile.users()).length === 0) await recallSessions(profile);
   const users = await profile.users();
-  root.value = <SignIn users={users} choose={(user) => void choose(user).catch(failed)} />;
+  const [only] = users;
+  if (only !== undefined && users.length === 1 && (await profile.session(only))?.isAccount) return choose(only);
+  root.value = <SignIn users={users} profile={profile} signedIn={signedIn} choose={(user) => void choose(user).catch(failed)} />;
 }
 
 function failed(error: unknown): void {

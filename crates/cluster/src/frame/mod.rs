@@ -18,6 +18,8 @@ use iris_protocol::wire::{Reader, put_u16, put_u32};
 use iris_types::limits::LINK_FRAME_BYTES_MAX;
 use iris_types::request::ConnectionId;
 
+use crate::AccountBytes;
+
 /// Bytes before the payload of a frame.
 pub(crate) const HEADER_BYTES: usize = 5;
 
@@ -31,6 +33,7 @@ pub mod kind {
     pub const DETACH: u8 = 4;
     pub const REGISTER: u8 = 5;
     pub const REQUEST: u8 = 7;
+    pub const ACCOUNT_CALL: u8 = 16;
 
     // From a core, see [`super::to_edge`].
     pub const SERVING: u8 = 2;
@@ -41,6 +44,7 @@ pub mod kind {
     pub const PRESENCE: u8 = 12;
     pub const TYPING: u8 = 13;
     pub const SYNC_NEEDED: u8 = 14;
+    pub const ACCOUNT_ANSWER: u8 = 15;
 
     /// A part of a message from one core to another. See [`crate::BetweenCores`].
     pub const MESSAGE_PART: u8 = 18;
@@ -112,6 +116,16 @@ fn put_session(out: &mut Vec<u8>, session: ConnectionId) {
 /// the caller passes it as `edge`.
 fn read_session(reader: &mut Reader<'_>, edge: u32) -> Result<ConnectionId, DecodeError> {
     Ok(ConnectionId { edge, event_loop: reader.u16()?, slot: reader.u32()?, generation: reader.u32()? })
+}
+
+/// Appends an account call or its answer: length (2 bytes), bytes. The bodies of HTTP requests are too short to exceed it.
+fn put_account_bytes(out: &mut Vec<u8>, AccountBytes(bytes): &AccountBytes) {
+    put_u16(out, bytes.len() as u16);
+    out.extend_from_slice(bytes);
+}
+
+fn read_account_bytes(reader: &mut Reader<'_>) -> Result<AccountBytes, DecodeError> {
+    Ok(AccountBytes(bytes::Bytes::copy_from_slice(reader.long()?)))
 }
 
 #[cfg(test)]

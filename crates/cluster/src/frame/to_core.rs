@@ -8,7 +8,7 @@ use iris_protocol::{DecodeError, relay};
 use iris_types::request::{ConnectionId, CursorCheck, Login, Registration, Request, RequestId, TokenInfo};
 use iris_types::{DeviceId, Epoch, ErrorCode, VnodeId};
 
-use super::{FrameError, kind, put_frame, put_session, read_session};
+use super::{FrameError, kind, put_account_bytes, put_frame, put_session, read_account_bytes, read_session};
 use crate::{Routed, ToCore};
 
 /// A decoded frame from an edge: a message for a vnode, or a request that has to be refused.
@@ -55,7 +55,7 @@ pub enum FromEdge {
 ///     w  watched users: a Watch frame of the client protocol
 /// ```
 ///
-/// Detach has only the user. Request has user and device, and then:
+/// Detach has only the user. Account has the user, and the call behind its length (2). Request has user and device, and then:
 ///
 /// ```text
 ///     4  request id
@@ -68,6 +68,7 @@ pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, Routed { epoch, message }:
         ToCore::Register { .. } => kind::REGISTER,
         ToCore::Detach { .. } => kind::DETACH,
         ToCore::Request { .. } => kind::REQUEST,
+        ToCore::Account { .. } => kind::ACCOUNT_CALL,
     };
     put_frame(out, kind, |out| {
         put_u16(out, vnode.0);
@@ -90,6 +91,10 @@ pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, Routed { epoch, message }:
                 relay::put_watched(out, &registration.watched);
             }
             ToCore::Detach { user, .. } => put_name(out, user.as_bytes()),
+            ToCore::Account { user, call, .. } => {
+                put_name(out, user.as_bytes());
+                put_account_bytes(out, call);
+            }
             ToCore::Request { user, device, id, request, .. } => {
                 put_name(out, user.as_bytes());
                 put_name(out, device.as_bytes());
@@ -110,7 +115,7 @@ pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, Routed { epoch, message }:
 /// # Errors
 /// [`FrameError`] if an edge does not send this kind of frame, or if the layout is wrong.
 pub fn read_message(kind: u8, payload: &[u8], edge: u32) -> Result<FromEdge, FrameError> {
-    if !matches!(kind, kind::ATTACH | kind::REGISTER | kind::DETACH | kind::REQUEST) {
+    if !matches!(kind, kind::ATTACH | kind::REGISTER | kind::DETACH | kind::REQUEST | kind::ACCOUNT_CALL) {
         return Err(FrameError::Kind(kind));
     }
     read(kind, payload, edge).map_err(|error| FrameError::Payload { kind, error })
@@ -123,6 +128,7 @@ fn read(kind: u8, payload: &[u8], edge: u32) -> Result<FromEdge, DecodeError> {
     let user = reader.user()?;
     let message = match kind {
         kind::DETACH => ToCore::Detach { session, user },
+        kind::ACCOUNT_CALL => ToCore::Account { session, user, call: read_account_bytes(&mut reader)? },
         kind::ATTACH => {
             let (device, token) = (read_device(&mut reader)?, read_token(&mut reader)?);
             let login = Login { user, device, token, nonce: reader.array()?, at: reader.timestamp()? };

@@ -12,7 +12,7 @@ use iris_types::limits::{CORES_MAX, LINK_SHARED_BODY_BYTES};
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{Body, BodyKind, Epoch, ErrorCode, InboxEntry, InboxItem, VnodeId};
 
-use super::{FrameError, kind, put_frame, put_session, read_session};
+use super::{FrameError, kind, put_account_bytes, put_frame, put_session, read_account_bytes, read_session};
 use crate::ToEdge;
 
 /// Value of `ConnectionId::edge` with which an edge addresses its own connections.
@@ -44,6 +44,7 @@ impl Writer {
     ///
     /// Then come in Answer: request id (4), answer. Push: 1 when the body is that of the push before (1), entry.
     /// SyncNeeded: offset (8). Presence and Typing: a frame of the client protocol. Close: error code (2).
+    /// Account: length (2), answer.
     ///
     /// Serving has no address:
     ///
@@ -56,6 +57,7 @@ impl Writer {
     pub fn put(&mut self, out: &mut Vec<u8>, message: &ToEdge) {
         let kind = match message {
             ToEdge::Answer { .. } => kind::ANSWER,
+            ToEdge::Account { .. } => kind::ACCOUNT_ANSWER,
             ToEdge::Push { .. } => kind::PUSH,
             ToEdge::SyncNeeded { .. } => kind::SYNC_NEEDED,
             ToEdge::Presence { .. } => kind::PRESENCE,
@@ -74,6 +76,7 @@ impl Writer {
                     put_u32(out, id.0);
                     relay::put_answer(out, answer);
                 }
+                ToEdge::Account { answer, .. } => put_account_bytes(out, answer),
                 ToEdge::Push { entry, .. } => self.put_push(out, entry),
                 ToEdge::SyncNeeded { offset, .. } => put_u64(out, offset.0),
                 ToEdge::Presence { presence, .. } => relay::put_presence(out, presence),
@@ -115,7 +118,7 @@ impl MessageReader {
     /// # Errors
     /// [`FrameError`] if a core does not send this kind of frame, or if the layout is wrong.
     pub fn read(&mut self, kind: u8, payload: &[u8]) -> Result<ToEdge, FrameError> {
-        if !matches!(kind, kind::SERVING | kind::CORES | kind::ANSWER..=kind::SYNC_NEEDED) {
+        if !matches!(kind, kind::SERVING | kind::CORES | kind::ANSWER..=kind::ACCOUNT_ANSWER) {
             return Err(FrameError::Kind(kind));
         }
         let mut reader = Reader::new(payload);
@@ -136,6 +139,7 @@ impl MessageReader {
                 let id = RequestId(reader.u32()?);
                 ToEdge::Answer { session, id, answer: relay::read_answer(reader)? }
             }
+            kind::ACCOUNT_ANSWER => ToEdge::Account { session, answer: read_account_bytes(reader)? },
             kind::PUSH => ToEdge::Push { session, entry: Arc::new(self.read_push(reader)?) },
             kind::SYNC_NEEDED => ToEdge::SyncNeeded { session, offset: reader.offset()? },
             kind::PRESENCE => ToEdge::Presence { session, presence: relay::read_presence(reader)? },

@@ -20,7 +20,7 @@ use iris_types::{ErrorCode, Monotonic, Timestamp, VnodeId};
 use self::outgoing::{Outgoing, Place, answer_id};
 pub use self::owners::LinkId;
 use self::owners::Owners;
-use crate::{RestartedVnodes, Routed, ToCore, ToEdge};
+use crate::{ACCOUNT_REQUEST, RestartedVnodes, Routed, ToCore, ToEdge};
 
 /// Router of an edge. It sends each message of the event loops to the core that owns its vnode, and keeps requests
 /// until they are answered, to send them again if the owner changes.
@@ -118,7 +118,7 @@ impl Routes {
                 ToCore::Attach { session, .. } => {
                     self.sessions.insert(*session, Session { home: vnode, is_accepted: false });
                 }
-                ToCore::Register { .. } | ToCore::Request { .. } => {}
+                ToCore::Register { .. } | ToCore::Request { .. } | ToCore::Account { .. } => {}
             }
             // The next owner gets acknowledgements with the registrations, and does not know connections that have ended.
             // Typing notices would come too late.
@@ -168,6 +168,10 @@ impl Routes {
                 } else if self.is_home_of(*session, link) {
                     self.receive_unawaited(message);
                 }
+            }
+            ToEdge::Account { session, .. } => {
+                let awaited = self.outgoing.answered(link, *session, ACCOUNT_REQUEST, &Answer::Done);
+                self.to_edge.extend(awaited.map(|_| message));
             }
             // Messages of an earlier owner are dropped. The registration at the present one brings everything up to date.
             _ if message.session().is_some_and(|session| self.is_home_of(session, link)) => {

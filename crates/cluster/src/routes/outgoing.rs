@@ -11,7 +11,7 @@ use iris_types::request::{Answer, AnswerKind, ConnectionId, Request, RequestId};
 use iris_types::{Monotonic, VnodeId};
 
 use super::owners::{LinkId, OwnerChange};
-use crate::ToCore;
+use crate::{ACCOUNT_REQUEST, ToCore};
 
 /// Divisor of `LINK_ITEMS_MAX` and `LINK_BYTES_MAX`: messages for vnodes without an owner may take half of each. The
 /// rest is for the other vnodes.
@@ -264,6 +264,7 @@ impl Outgoing {
 pub(super) fn answer_id(message: &ToCore) -> Option<RequestId> {
     match message {
         ToCore::Attach { .. } => Some(ACKNOWLEDGE_REQUEST),
+        ToCore::Account { .. } => Some(ACCOUNT_REQUEST),
         ToCore::Request { id, request, .. } if request.properties().answer != AnswerKind::None => Some(*id),
         ToCore::Request { .. } | ToCore::Register { .. } | ToCore::Detach { .. } => None,
     }

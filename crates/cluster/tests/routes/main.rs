@@ -3,7 +3,7 @@
 
 mod schedules;
 
-use iris_cluster::{LinkId, Routes, ToCore, ToEdge};
+use iris_cluster::{AccountBytes, LinkId, Routes, ToCore, ToEdge};
 use iris_protocol::server::SYNC_REQUEST;
 use iris_types::limits::{HELD_REQUEST_MS_MAX, LINK_ITEMS_MAX, LINK_LOSS_MS_MAX};
 use iris_types::placement::VnodeCount;
@@ -116,6 +116,7 @@ impl Edge {
             ToCore::Request { id, .. } => format!("request {} in {}", id.0, routed.epoch.0),
             ToCore::Attach { session, .. } => format!("attach {}", session.slot),
             ToCore::Register { session, .. } => format!("register {}", session.slot),
+            ToCore::Account { session, .. } => format!("account {}", session.slot),
             ToCore::Detach { session, .. } => format!("detach {}", session.slot),
         });
         text.collect()
@@ -130,6 +131,7 @@ impl Edge {
                 format!("{} {}", refusal.code.name(), id.0)
             }
             ToEdge::Answer { id, .. } => format!("answer {}", id.0),
+            ToEdge::Account { session, .. } => format!("account {}", session.slot),
             ToEdge::Close { session, .. } => format!("close {}", session.slot),
             ToEdge::RegisterSessions(asked) => {
                 format!("register {:?}", asked.vnodes.iter().map(|vnode| vnode.0).collect::<Vec<_>>())
@@ -162,6 +164,20 @@ fn new_owner_gets_sessions_then_unanswered_requests_and_other_vnodes_go_on() {
         edge.sent(B),
         ["register 0", "request 1 in 6", "request 3 in 6", "request 4 in 6", "detach 0"]
     );
+}
+
+#[test]
+fn account_call_follows_its_vnode_and_is_answered_once() {
+    let (mut edge, session, bytes) = (Edge::new(), session(4), AccountBytes(vec![7].into()));
+    edge.submit(ToCore::Account { session, user: user(session), call: bytes.clone() });
+    assert_eq!(edge.sent(A), ["account 4"]);
+    edge.serving(B, &[(0, 6)], START);
+    edge.0.register(0, Vec::new());
+    assert_eq!((edge.sent(B), edge.heard()), (vec!["account 4".to_owned()], vec!["register [0]".to_owned()]));
+    for (link, expected) in [(A, &NOTHING[..]), (B, &["account 4"]), (B, &NOTHING)] {
+        edge.0.receive(link, ToEdge::Account { session, answer: bytes.clone() }, START);
+        assert_eq!(edge.heard(), expected);
+    }
 }
 
 #[test]

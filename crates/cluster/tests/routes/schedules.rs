@@ -71,6 +71,7 @@ impl Core {
             }
             ToCore::Register { .. } => assert!(self.sessions.insert(session), "registered twice"),
             ToCore::Detach { .. } => drop(self.sessions.remove(&session)),
+            ToCore::Account { .. } => panic!("no schedule has account calls"),
             ToCore::Request { id, .. } => {
                 assert!(self.last.insert((vnode, session), id) < Some(id), "out of order, or twice");
                 // An answer without a session is allowed only for a connection that has ended.

@@ -126,6 +126,7 @@ impl State {
                 self.sessions.remove(&session);
                 self.detached.push(user);
             }
+            ToCore::Account { .. } => panic!("an event loop makes no account calls"),
             ToCore::Request { session, user, id, request, .. } => {
                 self.requests += 1;
                 self.request(session, user, id, request, out);

@@ -146,6 +146,7 @@ impl World {
         let failed = Arc::clone(&failures);
         let config = EdgeConfig {
             address: Some(SocketAddr::from(([127, 0, 0, 1], 0))),
+            api: Arc::new(|_, _, _| ()),
             web,
             inboxes,
             tls,

@@ -2,11 +2,12 @@
 
 use anyhow::{Result, bail};
 
-use super::{AdminRequest, cluster, revocation, run_request};
+use super::{AdminRequest, accounts, cluster, revocation, run_request};
 use crate::cli::Admin;
 
 pub(crate) fn run(command: &Admin) -> Result<()> {
     match command {
+        Admin::Accounts(command) => accounts::run(command),
         Admin::Devices { user, server } => {
             run_request(server, &AdminRequest::ListDevices { user: user.to_string() })
         }

@@ -207,7 +207,10 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
             let answer = tokio::time::timeout(Duration::from_millis(REVOCATIONS_REPEAT_MS_MAX), answer).await;
             let advice = "cannot store a revocation from before the restore: check the disk, and start again";
             match answer.context(advice)?.context(advice)? {
-                AdminAnswer::Done | AdminAnswer::Devices(_) => {}
+                AdminAnswer::Done
+                | AdminAnswer::Devices(_)
+                | AdminAnswer::Account(_)
+                | AdminAnswer::Groups { .. } => {}
                 AdminAnswer::Refused(refusal) if refusal.code == iris_types::ErrorCode::DataCorrupt => {
                     tracing::error!(user = %revocation.user, "a revocation waits until the user's data are repaired; the user is refused until `iris repair` or a restart repeats it");
                     left.push(revocation.clone());

@@ -5,11 +5,12 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_edge::{
-    AdmissionLimits, CoreLink, Edge, EdgeConfig, EdgeInbox, FailureHandler, RefusalReason, SystemClock,
-    WebAddress, WebListener,
+    AdmissionLimits, CoreLink, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason,
+    SystemClock, WebAddress, WebListener,
 };
 use iris_protocol::{DrainHint, Versions};
 
+use crate::api::{self, Answers};
 use crate::config::Config;
 use crate::credentials::Credentials;
 use crate::dev::PlainWeb;
@@ -20,15 +21,29 @@ const DRAIN_GRACE: Duration = Duration::from_secs(5);
 /// once.
 const DRAIN_HINT: DrainHint = DrainHint { reconnect_after_ms: 200, jitter_ms: 1_000 };
 
-/// Creates one queue for each event loop of the edge, through which it receives answers and pushes from cores. Returns
-/// an empty list if the process has no edge.
-pub(super) fn inboxes(config: &Config) -> Result<Vec<Arc<EdgeInbox>>> {
+/// The queues through which an edge receives answers and pushes from cores.
+pub(super) struct Inboxes {
+    /// One queue for each event loop. Empty if the process has no edge.
+    loops: Vec<Arc<EdgeInbox>>,
+    api: Arc<Answers>,
+}
+
+impl Inboxes {
+    /// Returns the queues in the order of their numbers. Returns none if the process has no edge.
+    pub(super) fn queues(&self) -> Vec<Arc<dyn EdgeLink>> {
+        let api = (!self.loops.is_empty()).then(|| Arc::clone(&self.api) as Arc<dyn EdgeLink>);
+        self.loops.iter().map(|inbox| Arc::clone(inbox) as Arc<dyn EdgeLink>).chain(api).collect()
+    }
+}
+
+pub(super) fn inboxes(config: &Config) -> Result<Inboxes> {
     let loops = match config.server.event_loops {
         _ if !config.role.has_edge() => 0,
         0 => std::thread::available_parallelism().map_or(1, usize::from),
         loops => loops,
     };
-    Ok(EdgeInbox::for_loops(u16::try_from(loops).unwrap_or(u16::MAX))?)
+    let loops = u16::try_from(loops).unwrap_or(u16::MAX);
+    Ok(Inboxes { loops: EdgeInbox::for_loops(loops)?, api: Arc::new(Answers::new(loops)) })
 }
 
 /// Returns the listeners for browsers: first HTTPS, then plain HTTP.
@@ -44,7 +59,7 @@ pub(super) fn start(
     config: &Config,
     plain: Option<&PlainWeb>,
     (credentials, connections_max): (&Arc<Credentials>, usize),
-    inboxes: Vec<Arc<EdgeInbox>>,
+    inboxes: Inboxes,
     (core, on_failure): (Arc<dyn CoreLink>, FailureHandler),
 ) -> Result<Edge> {
     let versions = config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));
@@ -52,10 +67,22 @@ pub(super) fn start(
     let (tls, credentials) =
         (credentials.tls().context("an edge needs the section [tls]")?, Arc::clone(credentials));
     let accept_unbound = config.tokens.accept_unbound;
+    let admission = AdmissionLimits {
+        connections_per_minute: config.limits.connections_per_minute,
+        logins_per_minute: config.limits.logins_per_minute,
+        failed_logins_per_hour: config.limits.failed_logins_per_hour,
+    };
+    let api = api::start(
+        (Arc::clone(&core), inboxes.api),
+        Arc::clone(&credentials),
+        admission,
+        Arc::clone(&on_failure),
+    )?;
     let edge = EdgeConfig {
         address: (!config.has_one_port()).then_some(config.server.listen),
         web: web_listeners(config, plain),
-        inboxes,
+        api,
+        inboxes: inboxes.loops,
         tls,
         token_check: Arc::new(move |token, device, now| {
             iris_edge::token::verify(&credentials.secret(), accept_unbound, token, device, now)
@@ -65,11 +92,7 @@ pub(super) fn start(
         connections_max,
         output_bytes_max: iris_types::limits::ALL_OUTPUT_BYTES_MAX,
         proxies: Arc::new(config.proxies.clone().into()),
-        admission: AdmissionLimits {
-            connections_per_minute: config.limits.connections_per_minute,
-            logins_per_minute: config.limits.logins_per_minute,
-            failed_logins_per_hour: config.limits.failed_logins_per_hour,
-        },
+        admission,
         on_failure,
     };
     Ok(Edge::start(edge, core)?)

@@ -1,6 +1,7 @@
 //! Starts real processes for end-to-end tests: a development server, and clients with `--json`.
 #![allow(dead_code, unreachable_pub, clippy::unwrap_used, clippy::disallowed_methods)] // each test binary uses its part
 
+pub mod api;
 pub mod cluster;
 pub mod configured;
 pub mod findings;

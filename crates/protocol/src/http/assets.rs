@@ -8,7 +8,7 @@ use bytes::Bytes;
 use iris_types::Timestamp;
 use sha1::{Digest as _, Sha1};
 
-use super::{AllowedOrigins, NOT_FOUND, RequestHead};
+use super::{AllowedOrigins, ApiResponse, NOT_FOUND, RequestHead};
 
 const OK: (u16, &str) = (200, "OK");
 const NOT_MODIFIED: (u16, &str) = (304, "Not Modified");
@@ -94,6 +94,22 @@ impl Assets {
             Some(asset) => writer.asset(asset, head, is_head),
             None => writer.note(NOT_FOUND, "There is nothing here.\n", is_head),
         }
+    }
+}
+
+impl Response {
+    /// Returns a response of the API with the headers that all responses have. No cache may keep it.
+    pub(super) fn of_api(
+        response: ApiResponse,
+        (allowed_origins, host): (&AllowedOrigins, &str),
+        now: Timestamp,
+        is_last: bool,
+    ) -> Self {
+        let mut writer = ResponseWriter::new(now, is_last, allowed_origins, host);
+        writer.header("Cache-Control", "no-store");
+        response.headers.iter().for_each(|(name, value)| writer.header(name, value));
+        writer.header("Content-Length", &response.body.len().to_string());
+        writer.finish(response.status, response.body)
     }
 }
 

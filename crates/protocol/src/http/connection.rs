@@ -5,15 +5,16 @@ use std::collections::VecDeque;
 use std::fmt;
 
 use bytes::{Buf as _, Bytes};
-use iris_types::limits::{HTTP_CONNECTION_MS_MAX, HTTP_RESPONSES_MAX};
+use iris_types::limits::{API_CALL_MS_MAX, HTTP_CONNECTION_MS_MAX, HTTP_HEAD_MS_MAX, HTTP_RESPONSES_MAX};
 use iris_types::{Monotonic, Timestamp};
 
-use super::{HeadReader, RequestHead, Site, WEBSOCKET_PATH};
+use super::assets::Response;
+use super::{ApiRequest, ApiResponse, HeadReader, RequestHead, Site, WEBSOCKET_PATH};
 use crate::proxy::Forwarded;
 use crate::websocket::{Upgrade, UpgradeError};
 
-/// State machine of the server's side of an HTTP connection. Its memory is bounded: it buffers the headers of one
-/// incomplete request and of at most [`HTTP_RESPONSES_MAX`] responses. Response bodies are shared by all connections.
+/// State machine of the server's side of an HTTP connection. Its memory is bounded: it buffers one request, one
+/// response of the API, and the headers of at most [`HTTP_RESPONSES_MAX`] responses. Files are shared by all connections.
 pub struct HttpConnection {
     head: HeadReader,
     /// Heads and bodies of responses that are not sent yet, in their order.
@@ -27,6 +28,18 @@ pub struct HttpConnection {
     /// Reason why a request was refused during the current call of [`Self::receive`], which returns and clears it.
     /// `None` if no request was refused.
     refused: Option<UpgradeError>,
+    /// The request to the API that has no response yet. No further request is read meanwhile.
+    api: Option<Box<ApiExchange>>,
+}
+
+/// A request to the API, from its head to its response.
+struct ApiExchange {
+    /// The request while its body is being read. `None` once [`HttpConnection::take_api_request`] has passed it on.
+    request: Option<ApiRequest>,
+    /// Name of the server in the client's URL.
+    host: String,
+    /// `true` if the connection closes after the response.
+    is_last: bool,
 }
 
 /// Result of [`HttpConnection::receive`].
@@ -57,6 +70,7 @@ impl HttpConnection {
             ends_at: now.plus_millis(HTTP_CONNECTION_MS_MAX),
             proxy: None,
             refused: None,
+            api: None,
         }
     }
 
@@ -78,16 +92,20 @@ impl HttpConnection {
     pub fn receive(&mut self, bytes: &[u8], site: &Site, wall: Timestamp) -> HttpProgress {
         let mut rest = bytes;
         while !self.is_last && !rest.is_empty() {
+            if let Some(exchange) = &mut self.api {
+                rest = exchange.receive(rest);
+                continue; // The bytes were for the body, or are dropped.
+            }
             match self.head.receive(rest) {
                 Ok(progress) => {
                     rest = rest.get(progress.consumed..).unwrap_or_default();
                     let Some(head) = progress.head else { continue }; // The head needs more bytes.
-                    match self.respond(&head, site, wall) {
+                    match self.respond(head, site, wall) {
                         Ok(Answer::WebSocket { client }) => {
                             let consumed = bytes.len() - rest.len();
                             return HttpProgress { consumed, is_upgraded: true, client, refused: None };
                         }
-                        Ok(Answer::File) => {}
+                        Ok(Answer::Response) => {}
                         Err(error) => self.refuse(error),
                     }
                 }
@@ -96,6 +114,26 @@ impl HttpConnection {
         }
         let refused = self.refused.take();
         HttpProgress { consumed: bytes.len(), is_upgraded: false, client: None, refused }
+    }
+
+    /// Returns the request to the API once it is complete. The caller has to pass its response to
+    /// [`Self::respond_to_api`].
+    pub fn take_api_request(&mut self, now: Monotonic) -> Option<ApiRequest> {
+        let exchange = self.api.as_mut()?;
+        let request = exchange.request.take_if(|request| request.body.len() == request.head.body_bytes())?;
+        // A request that comes shortly before the end of the connection still gets its response.
+        let answered_by = now.plus_millis(API_CALL_MS_MAX + HTTP_HEAD_MS_MAX);
+        exchange.is_last |= self.ends_at < answered_by;
+        self.ends_at = self.ends_at.max(answered_by);
+        Some(request)
+    }
+
+    /// Queues the response to the request that [`Self::take_api_request`] has returned.
+    pub fn respond_to_api(&mut self, response: ApiResponse, site: &Site, wall: Timestamp) {
+        // The deadline has passed.
+        let Some(exchange) = self.api.take_if(|exchange| exchange.request.is_none()) else { return };
+        self.is_last |= exchange.is_last;
+        self.queue(Response::of_api(response, (&site.allowed_origins, &exchange.host), wall, self.is_last));
     }
 
     /// Moves at most `room` bytes of responses to `out`. Returns `true` if there were any. When all responses are sent,
@@ -129,19 +167,21 @@ impl HttpConnection {
     /// bytes of [`Self::transmit`].
     #[must_use]
     pub fn is_closing(&self) -> bool {
-        self.is_last
+        self.is_last && self.api.is_none()
     }
 
     /// Reads no further requests, and closes the connection after the last response.
     pub fn close(&mut self) {
         self.is_last = true;
+        self.api.take_if(|exchange| exchange.request.is_some());
     }
 
     /// Returns the time at which [`Self::handle_deadline`] has to be called, `None` if the connection can be closed
     /// now.
     #[must_use]
     pub fn deadline(&self) -> Option<Monotonic> {
-        match (self.waiting.is_empty(), self.is_last) {
+        let awaits_api = self.api.as_ref().is_some_and(|exchange| exchange.request.is_none());
+        match (self.waiting.is_empty() && !awaits_api, self.is_last) {
             (true, true) => None,
             (true, false) => Some(self.head.deadline().min(self.ends_at)),
             (false, _) => Some(self.ends_at),
@@ -154,6 +194,7 @@ impl HttpConnection {
         if self.deadline().is_some_and(|deadline| now >= deadline) {
             self.is_last = true;
             self.waiting = VecDeque::new();
+            self.api = None;
         }
     }
 
@@ -161,26 +202,45 @@ impl HttpConnection {
     /// share.
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
-        self.head.heap_bytes() + self.waiting.capacity() * size_of::<Bytes>()
+        let request = self.api.as_ref().and_then(|exchange| exchange.request.as_ref());
+        request.map_or(0, |request| request.body.capacity())
+            + self.head.heap_bytes()
+            + self.waiting.capacity() * size_of::<Bytes>()
     }
 
-    fn respond(&mut self, head: &RequestHead, site: &Site, wall: Timestamp) -> Result<Answer, UpgradeError> {
-        let forwarded = self.proxy.map(|proxy| Forwarded::of(head, &site.proxies, proxy)).transpose()?;
+    fn respond(&mut self, head: RequestHead, site: &Site, wall: Timestamp) -> Result<Answer, UpgradeError> {
+        let forwarded = self.proxy.map(|proxy| Forwarded::of(&head, &site.proxies, proxy)).transpose()?;
         let host = forwarded.as_ref().and_then(|forwarded| forwarded.host.as_deref()).unwrap_or(head.host());
         if !site.allowed_origins.allows_host(host) {
             return Err(UpgradeError::Forbidden);
         }
         if head.path() == WEBSOCKET_PATH {
-            self.upgrade(head, host, site)?;
+            self.upgrade(&head, host, site)?;
             return Ok(Answer::WebSocket { client: forwarded.map(|forwarded| forwarded.client) });
         }
         // Each response is up to two items of the queue: head and body.
         let is_full = self.waiting.len() + 2 >= 2 * HTTP_RESPONSES_MAX;
-        self.is_last = is_full || head.is_old() || head.lists("connection", "close");
-        let response = site.assets.respond(head, (&site.allowed_origins, host), wall, self.is_last);
+        let is_last = is_full || head.is_old() || head.lists("connection", "close");
+        if head.is_for_api() {
+            let origin =
+                head.single("origin")?.map(str::from_utf8).transpose().map_err(|_| UpgradeError::Origin)?;
+            if !site.allowed_origins.allows_websocket(host, origin) {
+                return Err(UpgradeError::Forbidden);
+            }
+            let (host, origin) = (host.to_owned(), origin.map(str::to_owned));
+            let client = forwarded.map(|forwarded| forwarded.client);
+            let request = Some(ApiRequest { head, body: Vec::new(), origin, client });
+            self.api = Some(Box::new(ApiExchange { request, host, is_last }));
+        } else {
+            self.is_last = is_last;
+            self.queue(site.assets.respond(&head, (&site.allowed_origins, host), wall, is_last));
+        }
+        Ok(Answer::Response)
+    }
+
+    fn queue(&mut self, response: Response) {
         self.waiting.push_back(response.head.into());
         self.waiting.extend((!response.body.is_empty()).then_some(response.body));
-        Ok(Answer::File)
     }
 
     fn upgrade(&mut self, head: &RequestHead, host: &str, site: &Site) -> Result<(), UpgradeError> {
@@ -206,9 +266,28 @@ impl HttpConnection {
     }
 }
 
+impl ApiExchange {
+    /// Appends the beginning of `bytes` to the body, and returns the rest. Bytes behind a complete request belong to one
+    /// that the client has sent without waiting. They are dropped, and the connection closes after the response.
+    fn receive<'a>(&mut self, bytes: &'a [u8]) -> &'a [u8] {
+        match self.request.as_mut().filter(|request| request.body.len() < request.head.body_bytes()) {
+            Some(request) => {
+                let (body, rest) =
+                    bytes.split_at(bytes.len().min(request.head.body_bytes() - request.body.len()));
+                request.body.extend_from_slice(body);
+                rest
+            }
+            None => {
+                self.is_last = true;
+                &[]
+            }
+        }
+    }
+}
+
 /// Outcome of an accepted HTTP request: an ordinary response, or an upgrade to a WebSocket.
 enum Answer {
-    File,
+    Response,
     /// The connection becomes a WebSocket. `client` is the address of its client if a proxy forwarded the request.
     WebSocket {
         client: Option<IpAddr>,

@@ -1,10 +1,12 @@
-//! Parser for the head of an HTTP/1.1 request: its request line and headers (RFC 9112). Requests with a body are
-//! refused. Ambiguous heads are refused too, because attackers use them to smuggle requests past a proxy.
+//! Parser for the head of an HTTP/1.1 request: its request line and headers (RFC 9112). Only requests to the API may
+//! have a body, and it must have a `Content-Length`. Ambiguous heads are refused too, because attackers use them to smuggle requests past a proxy.
 
 use std::fmt;
 
 use iris_types::Monotonic;
-use iris_types::limits::{HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
+use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
+
+use super::API_PATH;
 
 /// Incremental parser for the head of an HTTP request: its request line and headers. It buffers at most
 /// [`HTTP_HEAD_BYTES_MAX`] bytes, and is ready for the next request once a head is complete.
@@ -25,13 +27,14 @@ pub struct HeadProgress {
     pub head: Option<RequestHead>,
 }
 
-/// The request line and headers of an HTTP request that has no body. All lines are well formed, and there is exactly
+/// The request line and headers of an HTTP request. All lines are well formed, and there is exactly
 /// one header `Host`.
 pub struct RequestHead {
     bytes: Vec<u8>,
     method_ends: usize,
     target_ends: usize,
     is_old: bool,
+    body_bytes: usize,
 }
 
 /// Reason why the head of a request is refused.
@@ -55,8 +58,10 @@ pub enum HeadError {
     Host,
     #[error("a header that has one value is there twice")]
     Repeated,
-    #[error("the request has a body")]
+    #[error("the request has a body where none is allowed, or without a valid length")]
     Body,
+    #[error("the body is longer than {API_BODY_BYTES_MAX} bytes")]
+    BodyTooLong,
 }
 
 impl HeadReader {
@@ -136,7 +141,7 @@ impl RequestHead {
     /// characters and ends with an empty line.
     fn parse(bytes: Vec<u8>) -> Result<Self, HeadError> {
         let (method_ends, target_ends, is_old) = request_line(&bytes).ok_or(HeadError::RequestLine)?;
-        let head = Self { bytes, method_ends, target_ends, is_old };
+        let mut head = Self { bytes, method_ends, target_ends, is_old, body_bytes: 0 };
         if !head.lines().all(|line| header(line).is_some_and(|(name, _)| is_token(name))) {
             return Err(HeadError::Header);
         }
@@ -144,11 +149,32 @@ impl RequestHead {
         if !is_host(host) {
             return Err(HeadError::Host);
         }
-        let has_length = head.single("content-length")?.is_some_and(|length| length != b"0");
-        if has_length || head.values("transfer-encoding").next().is_some() {
+        head.body_bytes = head.announced_body_bytes()?;
+        Ok(head)
+    }
+
+    fn announced_body_bytes(&self) -> Result<usize, HeadError> {
+        let length = self.single("content-length")?.unwrap_or(b"0");
+        let is_number =
+            length.first().is_some_and(|first| *first != b'0') && length.iter().all(u8::is_ascii_digit);
+        if self.values("transfer-encoding").next().is_some()
+            || length != b"0" && !(is_number && self.is_for_api())
+        {
             return Err(HeadError::Body);
         }
-        Ok(head)
+        text(length).parse().ok().filter(|bytes| *bytes <= API_BODY_BYTES_MAX).ok_or(HeadError::BodyTooLong)
+    }
+
+    /// Returns `true` if the HTTP API answers the request. It answers no `HEAD`, whose response must not have a body.
+    #[must_use]
+    pub fn is_for_api(&self) -> bool {
+        self.path().starts_with(API_PATH) && self.method() != "HEAD"
+    }
+
+    /// Returns the length of the body that follows the head.
+    #[must_use]
+    pub fn body_bytes(&self) -> usize {
+        self.body_bytes
     }
 
     #[must_use]

@@ -1,17 +1,21 @@
-//! The server's end of HTTP/1.1, as far as browsers need it to load the web client and to open a WebSocket.
+//! The server's end of HTTP/1.1, as far as browsers need it to load the web client, to call the API and to open
+//! a WebSocket.
 //!
 //! - [`HttpConnection`]: a connection from its first byte to its end, or until it becomes a WebSocket. It answers
 //!   requests in their order, and its memory is bounded.
-//! - [`HeadReader`], [`RequestHead`]: the head of a request. Requests have no body.
+//! - [`HeadReader`], [`RequestHead`]: the head of a request. Only requests to the API have a body.
+//! - [`ApiRequest`], [`ApiResponse`]: a request to the HTTP API, and its response.
 //! - [`Assets`]: the files of the web client, in memory, and the responses to requests for them.
 //! - [`Site`]: the assets and the [`AllowedOrigins`] of a listener.
 
 mod allowed_origins;
+mod api;
 mod assets;
 mod connection;
 mod head;
 
 pub use self::allowed_origins::AllowedOrigins;
+pub use self::api::{ApiRequest, ApiResponse};
 pub use self::assets::{Asset, Assets};
 pub use self::connection::{HttpConnection, HttpProgress};
 pub(crate) use self::head::is_host;
@@ -19,6 +23,8 @@ pub use self::head::{HeadError, HeadProgress, HeadReader, RequestHead};
 
 /// Path of the URL at which browsers open WebSockets.
 pub const WEBSOCKET_PATH: &str = "/ws";
+/// Beginning of all paths of the HTTP API.
+pub const API_PATH: &str = "/api/";
 /// Status code and reason phrase of the response to a request for a file that does not exist.
 pub const NOT_FOUND: (u16, &str) = (404, "Not Found");
 

@@ -97,6 +97,7 @@ impl UpgradeError {
             Self::Head(HeadError::TooLong | HeadError::TooManyHeaders) => {
                 (431, "Request Header Fields Too Large")
             }
+            Self::Head(HeadError::BodyTooLong) => (413, "Content Too Large"),
             Self::Head(_) | Self::Forwarded(_) | Self::Origin | Self::Key | Self::Pipelined => {
                 (400, "Bad Request")
             }

@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
+mod api;
+
 use std::sync::Arc;
 
 use bytes::Bytes;

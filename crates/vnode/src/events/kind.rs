@@ -19,6 +19,8 @@ pub(super) const PARKED: u8 = 16;
 pub(super) const UNPARKED: u8 = 17;
 pub(super) const SKIPPED: u8 = 18;
 pub(super) const CURSORS: u8 = 19;
+pub(super) const ACCOUNT: u8 = 20;
+pub(super) const LISTED: u8 = 21;
 // The events of the following kinds refer to the last message of the chunk.
 pub(super) const ENTRY_OF_MESSAGE: u8 = 32;
 pub(super) const GROUP_ENTRIES_OF_MESSAGE: u8 = 33;

@@ -27,6 +27,8 @@
 //!     16, the user's row of the conversation list, [`crate::UserConversation`] if the user joins with the message
 //! 18. offsets skipped: user, offset up to which the inbox has no entries
 //! 19. cursors of the devices: user, [`crate::devices::Cursors`]
+//! 20. account: user, [`crate::account::Account`]
+//! 21. entry of the user directory: user, row of [`crate::account::DirectoryEntry`]
 //!
 //! Most events of a chunk follow from a message. They name the last message of the chunk instead of repeating it:
 //!
@@ -51,6 +53,7 @@ use iris_types::{
     Timestamp, UserId, VnodeId,
 };
 
+use crate::account::DirectoryEntry;
 use crate::codec::put_varint;
 use crate::conversation::{Author, Side};
 use crate::devices::Cursors;
@@ -99,6 +102,16 @@ pub enum Event {
     RevokedDevices {
         user: UserId,
         revoked: Bytes,
+    },
+    /// New state of a user's account. `account` is an encoded `Account`.
+    Account {
+        user: UserId,
+        account: Bytes,
+    },
+    /// New entry of the user directory. `name` is an encoded `DisplayName`.
+    Listed {
+        user: UserId,
+        name: Bytes,
     },
     /// New title, description and settings of a group. `info` is an encoded `GroupInfo`.
     Group {
@@ -302,6 +315,10 @@ impl Event {
             Self::RevokedDevices { user, revoked } => {
                 rows.put(Table::Users, none, &rows::revoked_devices_key(user), revoked);
             }
+            Self::Account { user, account } => {
+                rows.put(Table::Users, none, &rows::account_key(user), account)
+            }
+            Self::Listed { user, name } => rows.put(Table::Users, none, &DirectoryEntry::key(user), name),
             Self::Group { group, info } => {
                 rows.put(Table::Conversations, none, &rows::group_key(*group), info);
             }

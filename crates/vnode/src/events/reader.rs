@@ -116,6 +116,8 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         kind::DEVICES => Event::Devices { user: fields.user()?, devices: fields.rest() },
         kind::CURSORS => Event::Cursors { user: fields.user()?, cursors: fields.rest() },
         kind::REVOKED_DEVICES => Event::RevokedDevices { user: fields.user()?, revoked: fields.rest() },
+        kind::ACCOUNT => Event::Account { user: fields.user()?, account: fields.rest() },
+        kind::LISTED => Event::Listed { user: fields.user()?, name: fields.rest() },
         kind::SETTINGS => Event::Settings { user: fields.user()?, settings: fields.rest() },
         kind::GROUP => Event::Group { group: fields.conversation()?, info: fields.rest() },
         kind::MEMBER => {

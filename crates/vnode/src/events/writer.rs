@@ -154,6 +154,8 @@ impl ChunkWriter {
             Event::Devices { user, devices } => put_named(bytes, user, devices, kind::DEVICES),
             Event::Cursors { user, cursors } => put_named(bytes, user, cursors, kind::CURSORS),
             Event::RevokedDevices { user, revoked } => put_named(bytes, user, revoked, kind::REVOKED_DEVICES),
+            Event::Account { user, account } => put_named(bytes, user, account, kind::ACCOUNT),
+            Event::Listed { user, name } => put_named(bytes, user, name, kind::LISTED),
             Event::Settings { user, settings } => put_named(bytes, user, settings, kind::SETTINGS),
             Event::Group { group, info } => {
                 bytes.put_slice(&group.0);

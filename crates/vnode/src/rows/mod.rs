@@ -6,6 +6,8 @@
 //! | Messages      | conversation 16, seq 8                  | author, id 16, sent-at, body |
 //! | Inbox         | user, 0, offset 8                       | [`crate::item`] |
 //! | MessageIds    | id 16, first 8 bytes of the conversation | seq |
+//! | Users         | `#`, 0, user                            | [`crate::account::DirectoryEntry`]; in one vnode only |
+//! | Users         | user, 0, 1                              | [`crate::account::Account`]; none if a back-end issues the tokens |
 //! | Users         | user, 0, 2                              | [`crate::Devices`] |
 //! | Users         | user, 0, 3                              | last offset |
 //! | Users         | user, 0, 4                              | trimmed-to: entries up to here are deleted |

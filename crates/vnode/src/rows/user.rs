@@ -6,13 +6,14 @@ use bytes::{BufMut, Bytes};
 use iris_types::{Offset, UserId};
 
 use super::build;
+use crate::account::Account;
 use crate::codec::{Malformed, Reader, put_varint};
 use crate::devices::Cursors;
 use crate::page::Row;
 use crate::{Devices, RevokedDevices, UserState, settings};
 
 /// Maximum number of rows that store the state of one user, which [`read_user`] decodes.
-pub const USER_ROWS_MAX: usize = 6; // layout
+pub const USER_ROWS_MAX: usize = 7; // layout
 
 /// Lowest number that is reserved for future kinds of a user's rows which a login does not need. The key of a user's
 /// row ends with the number of its kind (`UserPart`), and a login reads only the kinds below this number.
@@ -21,6 +22,7 @@ const OTHER_PARTS: u8 = 64; // layout
 /// Kinds of rows that store the state of a user. The number is the last byte of the row's key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum UserPart {
+    Account = 1,
     Devices = 2,
     LastOffset = 3,
     TrimmedTo = 4,
@@ -32,6 +34,7 @@ pub(super) enum UserPart {
 impl UserPart {
     const fn from_number(number: u8) -> Option<Self> {
         match number {
+            1 => Some(Self::Account),
             2 => Some(Self::Devices),
             3 => Some(Self::LastOffset),
             4 => Some(Self::TrimmedTo),
@@ -48,6 +51,7 @@ impl UserPart {
 pub fn user_keys(user: &UserId) -> [Bytes; USER_ROWS_MAX] {
     let name = user.as_bytes();
     [
+        user_key(name, UserPart::Account),
         user_key(name, UserPart::Devices),
         user_key(name, UserPart::LastOffset),
         user_key(name, UserPart::TrimmedTo),
@@ -77,12 +81,14 @@ pub fn user_range(user: &UserId) -> Range<Bytes> {
 pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
     let (mut last, mut trimmed) = (Offset::ZERO, Offset::ZERO);
     let (mut devices, mut cursors, mut settings, mut revoked) = (None, None, None, None);
+    let mut account = None;
     for (key, value) in rows {
         let part = split_user_key(&key).and_then(|(_, part)| match part {
             [part] => UserPart::from_number(*part),
             _ => None,
         });
         match part {
+            Some(UserPart::Account) => account = Some(Box::new(Account::decode(&value)?)),
             Some(UserPart::Devices) => devices = Some(Devices::decode(value)?),
             Some(UserPart::LastOffset) => last = read_offset(value)?,
             Some(UserPart::TrimmedTo) => trimmed = read_offset(value)?,
@@ -99,7 +105,7 @@ pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
         None => return Err(Malformed("devices without cursors")),
     };
     let settings = settings.unwrap_or_default();
-    Ok(UserState { revoked, settings, ..UserState::new(last, trimmed, devices) })
+    Ok(UserState { revoked, account, settings, ..UserState::new(last, trimmed, devices) })
 }
 
 #[must_use]
@@ -114,6 +120,11 @@ pub fn put_last_offset_key(bytes: &mut Vec<u8>, user: &UserId) {
 #[must_use]
 pub fn trimmed_key(user: &[u8]) -> Bytes {
     user_key(user, UserPart::TrimmedTo)
+}
+
+#[must_use]
+pub fn account_key(user: &UserId) -> Bytes {
+    user_key(user.as_bytes(), UserPart::Account)
 }
 
 #[must_use]

@@ -20,6 +20,7 @@ use iris_vnode::{
     StoredMessage, UserConversation, item, rows, settings,
 };
 
+use crate::accounts::sample_account;
 use crate::chunks::chunk;
 use crate::{NOW, body, device, id, user};
 
@@ -216,6 +217,8 @@ pub(crate) fn direct_events() -> Vec<Event> {
         Event::Devices { user: user("a"), devices: devices().encode() },
         Event::Cursors { user: user("a"), cursors: devices().encode_cursors() },
         Event::RevokedDevices { user: user("a"), revoked: revoked().encode() },
+        Event::Account { user: user("a"), account: sample_account().encode() },
+        Event::Listed { user: user("a"), name: sample_account().name.encode() },
         Event::DirectMembers {
             conversation: ConversationId([3; 16]),
             members: rows::direct_members_value(&direct()),

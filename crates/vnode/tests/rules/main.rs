@@ -1,6 +1,7 @@
 //! Rules of the domain as data: state, command, expected decision.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
+mod accounts;
 mod chunks;
 mod creations;
 mod devices;

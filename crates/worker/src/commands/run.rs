@@ -17,6 +17,7 @@ use crate::defects::Decision;
 use crate::delivery::streams::has_stream_capacity;
 use crate::engine::call::ReadResult;
 use crate::engine::isolation::RequestIdentity;
+use crate::ephemeral::ReplyTo;
 use crate::loading::reads::refusal_of;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
@@ -173,7 +174,11 @@ fn check_quota(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> 
     match permit(vnodes, cx, &user, key) {
         QuotaDecision::Granted => None,
         QuotaDecision::Waiting => Some(Readiness::Waiting),
-        QuotaDecision::Refused(refusal) => Some(Readiness::Refused(refusal)),
+        QuotaDecision::Refused(refusal) => {
+            // Only an operator's changes are relayed. A user must not be able to prevent them by using up the quota.
+            let is_relayed = ReplyTo::behind(vnodes.queued(slot, 0)?.1.caller.session).is_some();
+            (!is_relayed).then_some(Readiness::Refused(refusal))
+        }
     }
 }
 

@@ -9,6 +9,7 @@ use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
 use iris_vnode::{ChunkNumber, read_history, read_inbox};
 
+use crate::admin::AdminId;
 use crate::commands::Caller;
 use crate::engine::call::Read;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
@@ -75,6 +76,12 @@ pub(crate) enum LoadPurpose {
         message: MessageKey,
     },
     Page(Box<Page>),
+    /// The read gets a page of the user directory, for the call `id`.
+    Directory {
+        id: AdminId,
+        vnode: VnodeId,
+        memory: Vec<Row>,
+    },
 }
 
 /// A requested page of an inbox, a history or a conversation list, whose rows are being read from runs. `memory` has

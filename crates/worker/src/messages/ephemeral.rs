@@ -10,10 +10,11 @@ use iris_types::{
     ConversationId, DeviceSummary, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage, Refusal, Target,
     Timestamp, Typing, UserId,
 };
-use iris_vnode::codec::{Malformed, Reader, put_name, put_varint};
+use iris_vnode::account::{AccountAnswer, AccountCall};
+use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 use iris_vnode::revocation::Revocation;
 
-use crate::admin::{AdminAnswer, AdminCommand};
+use crate::admin::{AdminAnswer, AdminCommand, GroupCommand};
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, RemoteCaller, ReplyTo, WatchPresence};
 
@@ -137,10 +138,17 @@ value!(WorkerIndex, |value, into| into.put_u16(value.0), |reader| reader.u16().m
 value!(Timestamp, |value, into| put_varint(into, value.0), |reader| reader.varint().map(Self));
 value!(iris_types::Seq, |value, into| put_varint(into, value.0), |reader| reader.seq());
 value!(ConversationId, |value, into| into.put_slice(&value.0), |reader| reader.conversation());
+value!(iris_types::MessageId, |value, into| into.put_slice(&value.to_bytes()), |reader| reader.message());
 value!(UserId, |value, into| put_name(into, value.as_bytes()), |reader| reader.user());
 value!(iris_types::DeviceId, |value, into| put_name(into, value.as_bytes()), |reader| reader.device());
 value!(iris_types::DeviceLabel, |value, into| put_name(into, value.as_bytes()), |reader| {
     reader.optional_label()?.ok_or(reader.malformed())
+});
+value!(Box<AccountCall>, |value, into| put_sized(into, &value.encode()), |reader| {
+    AccountCall::decode(&reader.sized()?).map(Box::new)
+});
+value!(Box<AccountAnswer>, |value, into| put_sized(into, &value.encode()), |reader| {
+    AccountAnswer::decode(&reader.sized()?).map(Box::new)
 });
 // The code of a later version becomes one that makes the caller try again.
 value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
@@ -246,6 +254,11 @@ impl Field for AdminCommand {
                 put!(into, &4_u64, &revocation.user);
                 revocation.put_without_user(into);
             }
+            Self::Account { user, call } => put!(into, &5_u64, user, call),
+            Self::Groups { user, command: GroupCommand::List { after } } => put!(into, &6_u64, user, after),
+            Self::Groups { user, command: GroupCommand::Leave { group, id } } => {
+                put!(into, &7_u64, user, group, id)
+            }
         }
     }
 
@@ -256,6 +269,12 @@ impl Field for AdminCommand {
             (2, user) => Ok(Self::ListDevices { user }),
             (3, user) => Ok(Self::RevokeDevice { user, device: get(reader)? }),
             (4, user) => Revocation::read_of(user, reader).map(Self::Repeat),
+            (5, user) => Ok(Self::Account { user, call: get(reader)? }),
+            (6, user) => Ok(Self::Groups { user, command: GroupCommand::List { after: get(reader)? } }),
+            (7, user) => Ok(Self::Groups {
+                user,
+                command: GroupCommand::Leave { group: get(reader)?, id: get(reader)? },
+            }),
             _ => Err(reader.malformed()),
         }
     }
@@ -267,6 +286,8 @@ impl Field for AdminAnswer {
             Self::Done => put!(into, &0_u64),
             Self::Devices(devices) => put!(into, &1_u64, devices),
             Self::Refused(refusal) => put!(into, &2_u64, refusal),
+            Self::Account(answer) => put!(into, &3_u64, answer),
+            Self::Groups { groups, next } => put!(into, &4_u64, groups, next),
         }
     }
 
@@ -275,6 +296,8 @@ impl Field for AdminAnswer {
             0 => Ok(Self::Done),
             1 => get(reader).map(Self::Devices),
             2 => get(reader).map(Self::Refused),
+            3 => get(reader).map(Self::Account),
+            4 => Ok(Self::Groups { groups: get(reader)?, next: get(reader)? }),
             _ => Err(reader.malformed()),
         }
     }

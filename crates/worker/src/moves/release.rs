@@ -132,7 +132,9 @@ impl Context {
         let mut purposes = under_way.flatten().chain(self.loading.planned());
         purposes.any(|purpose| match purpose {
             LoadPurpose::Page(page) => page.rows.vnode == vnode,
-            LoadPurpose::Message { vnode: home, .. } => *home == vnode,
+            LoadPurpose::Message { vnode: home, .. } | LoadPurpose::Directory { vnode: home, .. } => {
+                *home == vnode
+            }
             _ => false,
         })
     }

@@ -4,8 +4,10 @@
 use std::collections::BTreeSet;
 
 use iris_types::limits::{RELAY_MS_MAX, RELAY_RESEND_MS, RELAYS_MAX};
-use iris_types::request::Answer;
-use iris_types::{ErrorCode, ReceiptPage, Refusal, VnodeId};
+use iris_types::request::{Answer, ConversationPage};
+use iris_types::{
+    ConversationSummary, ConversationTitle, ErrorCode, MembershipStatus, ReceiptPage, Refusal, VnodeId,
+};
 use iris_vnode::ChunkNumber;
 
 use crate::admin::AdminAnswer;
@@ -80,12 +82,20 @@ impl Context {
         }
     }
 
-    /// Sends the answer to a request for receipts back to the worker that has passed the request on.
+    /// Sends the answer to a request for receipts, or to a command about groups, back to the worker that has passed the request on.
     pub(crate) fn answer_relayed(&mut self, ReplyTo { worker, number }: ReplyTo, answer: Answer) {
         let answer = match answer {
             Answer::Receipts(page) => Ok(page),
             Answer::Refused { refusal, .. } => Err(refusal),
-            _ => return self.defect("an answer of the wrong kind to a request for receipts"),
+            Answer::Sent(_) | Answer::Done => {
+                return self
+                    .send_ephemeral_to(worker, Ephemeral::AdminAnswer { number, answer: AdminAnswer::Done });
+            }
+            Answer::Conversations(page) => {
+                return self
+                    .send_ephemeral_to(worker, Ephemeral::AdminAnswer { number, answer: groups_of(&page) });
+            }
+            _ => return self.defect("an answer of the wrong kind to a relayed request"),
         };
         self.send_ephemeral_to(worker, Ephemeral::ReceiptsAnswer { number, answer });
     }
@@ -118,5 +128,16 @@ impl Context {
                 self.push_output(Output::Admin { id, answer: AdminAnswer::Refused(refusal) })
             }
         }
+    }
+}
+
+fn groups_of(page: &ConversationPage) -> AdminAnswer {
+    let is_present = |item: &&ConversationSummary| {
+        matches!(item.with, ConversationTitle::Group(_)) && item.standing != MembershipStatus::Gone
+    };
+    let groups = page.items.iter().filter(is_present).map(|item| item.conversation).collect();
+    AdminAnswer::Groups {
+        groups,
+        next: page.items.last().filter(|_| page.more).map(|item| item.conversation),
     }
 }

@@ -1,9 +1,12 @@
 //! Client requests, one file each: accepted here, and decided once all data that they need is loaded.
 
+pub(crate) mod account;
 pub(crate) mod acknowledge;
 pub(crate) mod attach;
 pub(crate) mod block_user;
 pub(crate) mod change_group;
+pub(crate) mod directory;
+pub(crate) mod leave_groups;
 pub(crate) mod list_conversations;
 pub(crate) mod list_devices;
 pub(crate) mod mark_read;

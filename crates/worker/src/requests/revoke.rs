@@ -10,6 +10,7 @@ use crate::context::Context;
 use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
+use crate::requests::account::{end_sessions, run_account_call};
 use crate::requests::list_devices::devices_of;
 use crate::requests::revoke_device::{Report, commit_revocation, end_revoked};
 use crate::tasks::Effect;
@@ -43,6 +44,8 @@ pub(crate) fn run_admin(
         AdminCommand::RevokeDevice { user, device } => {
             return revoke_device(vnodes, cx, slot, id, &user, &device);
         }
+        AdminCommand::Account { call, .. } => return run_account_call(vnodes, cx, slot, id, *call),
+        AdminCommand::Groups { .. } => return cx.defect("a command about groups that was not relayed"),
         AdminCommand::Repeat(revocation) => {
             for event in revocation.repeat(state, times.now, chunk) {
                 commit(vnodes, cx, vnode, event, None);
@@ -51,13 +54,15 @@ pub(crate) fn run_admin(
             if let Revoked::Device(device) = &revocation.revoked {
                 end_revoked(cx, &revocation.user, device, None, chunk);
             } else {
-                cx.after_commit(chunk, Effect::Revoke { user: revocation.user, except: None });
+                cx.after_commit(chunk, Effect::Revoke { user: revocation.user.clone(), except: None });
             }
+            end_sessions(vnodes, cx, slot, chunk, |session| revocation.ends(session, times.now));
             return cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
         }
     };
     commit(vnodes, cx, vnode, event, None);
     let revocation = Revocation { user: user.clone(), at: times.now, revoked };
+    end_sessions(vnodes, cx, slot, chunk, |session| revocation.ends(session, times.now));
     cx.after_commit(chunk, Effect::Revoked(Box::new(revocation)));
     cx.after_commit(chunk, Effect::Revoke { user, except: None });
     cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });

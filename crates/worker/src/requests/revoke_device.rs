@@ -5,7 +5,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, ConnectionId, RevokeDevice};
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
 use iris_vnode::revocation::{Revocation, Revoked};
-use iris_vnode::{ChunkNumber, Event, revoke_device};
+use iris_vnode::{ChunkNumber, Event, account, revoke_device};
 
 use crate::commands::Caller;
 use crate::context::Context;
@@ -69,11 +69,13 @@ pub(crate) fn commit_revocation(
     let (vnode, name) = (user.vnode, user.user.clone());
     let state = user.state.as_mut().ok_or(ErrorCode::Unavailable)?;
     let events = revoke_device::decide(state, &name, device, times, chunk)?;
+    // This revokes nothing further, because the device is revoked.
+    let ended = account::end_sessions(state, &name, (times.now, chunk), |session| session.device == *device);
     let after = state.devices_last_change;
     let revoked = Revoked::Device(device.clone());
     let is_reported = events.is_some() || report == Report::Always;
     let revocation = is_reported.then(|| Box::new(Revocation { user: name, at: times.now, revoked }));
-    for event in events.into_iter().flatten() {
+    for event in events.into_iter().flatten().chain(ended.events) {
         let is_left_out = matches!(event, Event::RevokedDevices { .. });
         if !(is_left_out && is_planted(Bug::RevocationNotStored)) {
             commit(vnodes, cx, vnode, event, None);

@@ -2,8 +2,11 @@
 
 import { batch, computed, signal } from '@preact/signals';
 import { Iris, IrisError, type Events, type Outgoing, type State, type Target } from '@iris/sdk';
+import { Tokens } from './account.js';
+import { post } from './api.js';
 import { Arrivals } from './arrivals.js';
 import { Chat, directKey, groupKey, type ChatKey } from './chat.js';
+import { openDirectory } from './directory.js';
 import { authorOf } from './entry.js';
 import { explain } from './errors.js';
 import { listed } from './list.js';
@@ -56,6 +59,7 @@ export class App {
     readonly iris: Iris,
     readonly session: Session,
     readonly profile: Profile,
+    readonly tokens: Tokens,
   ) {
     this.#memory = new Memory(profile, session.user);
     this.pages = new Pages(iris, (error) => this.#failed(error));
@@ -64,21 +68,19 @@ export class App {
   static async start(session: Session, profile: Profile): Promise<App> {
     const { user, device } = session;
     const url = `${location.protocol === 'https:' ? 'wss:' : 'ws:'}//${location.host}/ws`;
-    const token = async () => {
-      const kept = await profile.session(user).catch(() => undefined);
-      return kept?.device === device ? kept.token : session.token;
-    };
+    const tokens = new Tokens(session, profile);
+    if (session.isAccount) openDirectory(user);
     const iris = await Iris.connect({
       url,
       user,
       device,
-      token,
+      token: () => tokens.get(),
       wasm: new URL('iris_client_web_bg.wasm', import.meta.url),
       ticker: new URL('ticker.js', import.meta.url),
     });
     // The link may have named another device than the former one.
     iris.replaceFormerDevices().catch((error: unknown) => console.error('iris: a former device was not replaced', error));
-    const app = new App(iris, session, profile);
+    const app = new App(iris, session, profile, tokens);
     profile.listen((change) => app.#heard(change));
     app.preferences.value = await profile.preferences(user);
     const [marks, drafts] = await Promise.all([profile.marks(user), profile.drafts(user)]);
@@ -165,7 +167,7 @@ export class App {
         break;
       case 'signedIn': {
         const { status, reason } = this.state.value;
-        const isOut = status === 'stopped' || reason?.code === 'token_expired';
+        const isOut = status === 'stopped' || reason?.code === 'token_expired' || this.session.isAccount;
         if (isOut || change.device !== this.session.device) location.reload();
         break;
       }
@@ -195,6 +197,7 @@ export class App {
   #stateIs(state: State): void {
     const was = this.state.value;
     this.state.value = state;
+    if (state.reason?.code === 'token_expired') this.tokens.forget();
     if (state.status === 'stopped' && state.reason?.code === 'database_failed') this.hasNoStorage.value = true;
     // Nobody knows who is there, until the server says it again; a tab that takes over has to ask anew.
     if (state.status !== 'live' && state.status !== 'syncing') {
@@ -429,6 +432,8 @@ export class App {
       this.dialog.value = 'signOut';
       return;
     }
+    // Only the server can end a session and delete its cookie.
+    if (this.session.isAccount && !(await this.run(() => post('sign-out', { user: this.user })))) return;
     this.#memory.close();
     await this.iris.close(0);
     if (await this.run(() => this.profile.signOut(this.session))) this.#leave();

@@ -6,6 +6,7 @@ import type { App } from './app.js';
 import { isLookedAt } from './attention.js';
 import { changeText } from './change.js';
 import type { Chat } from './chat.js';
+import { displayName } from './directory.js';
 import { authorOf } from './entry.js';
 import { notify } from './notify.js';
 import { announce } from './voice.js';
@@ -73,7 +74,7 @@ export class Arrivals {
     app.pages.mendHoles(chat);
     if (!own && !chat.isGroup && !chat.online.value && chat.lastSeen.value === null) app.watchAnew();
     if (own || !isNews || chat.muted.value) return undefined;
-    const title = chat.isGroup ? `${chat.name.value}, ${author}` : author;
+    const title = chat.isGroup ? `${chat.name.value}, ${displayName(author)}` : displayName(author);
     const text = isChange
       ? changeText(entry, author, app.user)
       : (entry.text ?? 'sent something this client cannot show');

@@ -1,11 +1,12 @@
 /** Changes of groups in sentences. */
 
 import type { Change } from '@iris/sdk';
+import { displayName } from './directory.js';
 
 /** Describes a change that the user `by` made, for the user `me`. */
 export function changeText(change: Change, by: string, me: string): string {
-  const who = by === me ? 'You' : by;
-  const whom = (user: string) => (user === me ? 'you' : user);
+  const who = by === me ? 'You' : displayName(by);
+  const whom = (user: string) => (user === me ? 'you' : displayName(user));
   switch (change.change) {
     case 'created':
       return `${who} created the group “${change.name}”`;
@@ -24,7 +25,7 @@ export function changeText(change: Change, by: string, me: string): string {
     case 'described':
       return change.description === '' ? `${who} removed the description` : `${who} changed the description`;
     case 'role':
-      return change.user === me ? `${who} made you ${change.role}` : `${who} made ${change.user} ${change.role}`;
+      return `${who} made ${whom(change.user)} ${change.role}`;
     case 'policy':
       return `${who} changed what members may do`;
     default:

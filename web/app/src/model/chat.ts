@@ -1,7 +1,8 @@
 /** One chat: what the list shows of it, and its timeline. */
 
-import { signal } from '@preact/signals';
+import { signal, type Signal } from '@preact/signals';
 import type { Entry, Flags, Last, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
+import { nameSignal } from './directory.js';
 import { lastOf } from './entry.js';
 import { Timeline } from './timeline.js';
 
@@ -23,7 +24,8 @@ export class Chat {
   readonly unreadTold = signal<number | undefined>(undefined);
   readonly draft = signal('');
   readonly waiting = signal<Outgoing[]>([]);
-  readonly name = signal('');
+  /** The title of a group, or the display name of the other person. */
+  readonly name: Signal<string>;
   readonly muted = signal(false);
   readonly pinned = signal(false);
   readonly archived = signal(false);
@@ -46,7 +48,7 @@ export class Chat {
     readonly user: string | undefined,
     readonly group: string | undefined,
   ) {
-    this.name.value = user ?? 'Group';
+    this.name = user === undefined ? signal('Group') : nameSignal(user);
   }
 
   get key(): ChatKey {

@@ -24,6 +24,10 @@ export type Typed =
   | { is: 'known'; user: string }
   /** Several people have this name, with other capitals. */
   | { is: 'ambiguous'; users: string[] }
+  /** The directory has not answered yet. */
+  | { is: 'searching' }
+  /** The directory has nobody of this name. */
+  | { is: 'nobody' }
   /** Nobody the client knows of. The server does not tell whether there is such a person. */
   | { is: 'unknown'; user: string };
 
@@ -49,6 +53,10 @@ export function aboutName(typed: Typed): string {
   switch (typed.is) {
     case 'ambiguous':
       return `There is more than one: ${typed.users.join(', ')}. Choose one.`;
+    case 'searching':
+      return 'Searching…';
+    case 'nobody':
+      return 'Nobody here has such a name.';
     case 'unknown':
       return `You do not know anybody called ${typed.user} yet. Check each letter, also capitals: Iris cannot tell whether there is such a person.`;
     default:

@@ -12,7 +12,9 @@ const STORES = ['chats', 'drafts', 'preferences'] as const;
 /** A user's sign-in on this browser profile. */
 export interface Session {
   user: string;
+  /** The token of a link. Empty for an account, whose tokens come from the server. */
   token: string;
+  isAccount?: true;
   /** As the token says; random, made once per user and profile, where it does not. */
   device: string;
 }
@@ -76,6 +78,14 @@ export class Profile {
     const session = { user, token, device: device ?? former?.device ?? newDevice() };
     await this.keep(session);
     this.#tell({ kind: 'signedIn', user, device: session.device });
+    return session;
+  }
+
+  /** Remembers the session of an account, for which the server has set a cookie. */
+  async signInToAccount(user: string, device: string): Promise<Session> {
+    const session: Session = { user, token: '', device, isAccount: true };
+    await this.keep(session);
+    this.#tell({ kind: 'signedIn', user, device });
     return session;
   }
 
@@ -204,7 +214,7 @@ function ofUser(user: string): IDBKeyRange {
   return IDBKeyRange.bound([user], [user, []]);
 }
 
-function newDevice(): string {
+export function newDevice(): string {
   const random = crypto.getRandomValues(new Uint8Array(8));
   return `web-${Array.from(random, (byte) => byte.toString(16).padStart(2, '0')).join('')}`;
 }

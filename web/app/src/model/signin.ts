@@ -4,6 +4,7 @@ import { isName } from './names.js';
 import type { Profile, Session } from './profile.js';
 
 const TAB_USER = 'iris.user';
+const ACCOUNT_LINK = '#link=';
 
 /** Reads `#user=…&token=…` and drops it from the address at once: it must not stay in history or be shared. */
 export async function signIn(profile: Profile): Promise<Session | undefined> {
@@ -12,7 +13,9 @@ export async function signIn(profile: Profile): Promise<Session | undefined> {
     const { subject, device } = claimsOf(given.token);
     const user = subject ?? given.user;
     chooseUser(user);
-    return profile.signIn(user, given.token, device);
+    // Anybody can make such a link, so it must not replace the session of an account.
+    const former = await profile.session(user);
+    return former?.isAccount ? former : profile.signIn(user, given.token, device);
   }
   const user = sessionStorage.getItem(TAB_USER);
   return user === null ? undefined : profile.session(user);
@@ -28,7 +31,16 @@ export function forgetUser(): void {
 
 export function hasLink(): boolean {
   const parameters = new URLSearchParams(location.hash.slice(1));
-  return parameters.has('user') && parameters.has('token');
+  return location.hash.startsWith(ACCOUNT_LINK) || (parameters.has('user') && parameters.has('token'));
+}
+
+/** Reads the `#link=…` of an invitation or recovery, and drops it from the address. */
+export function takeAccountLink(): string | undefined {
+  if (!location.hash.startsWith(ACCOUNT_LINK)) return undefined;
+  // A user name may contain a plus sign, which is no space here.
+  const link = new URLSearchParams(location.hash.slice(1).replaceAll('+', '%2B')).get('link') ?? '';
+  history.replaceState(null, '', location.pathname + location.search);
+  return link;
 }
 
 function fragment(): { user: string; token: string } | undefined {

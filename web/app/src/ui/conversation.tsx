@@ -3,6 +3,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
+import { displayName } from '../model/directory.js';
 import { textOf } from '../model/entry.js';
 import { lastSeen } from '../model/format.js';
 import { fold } from '../model/names.js';
@@ -73,7 +74,7 @@ function Foot({ app, chat }: { app: App; chat: Chat }) {
 
 function Presence({ chat }: { chat: Chat }) {
   if (chat.typing.value.size > 0) {
-    return <span class="bar-status is-typing">{chat.isGroup ? `${[...chat.typing.value].join(', ')} typing…` : 'typing…'}</span>;
+    return <span class="bar-status is-typing">{chat.isGroup ? `${[...chat.typing.value].map(displayName).join(', ')} typing…` : 'typing…'}</span>;
   }
   if (chat.isGroup) {
     const { value } = chat.size;
@@ -131,7 +132,7 @@ export function NoConversation({ app }: { app: App }) {
   return (
     <section class="conversation nothing-open" aria-label="No chat is open">
       <Logo size={72} />
-      <h2>{hasChats ? 'Pick a chat' : `Hello, ${app.user}`}</h2>
+      <h2>{hasChats ? 'Pick a chat' : `Hello, ${displayName(app.user)}`}</h2>
       <p>{hasChats ? 'Your conversations are on the left.' : 'Write to anybody on this server by their name.'}</p>
       <button type="button" class="button" onClick={() => (app.dialog.value = 'newChat')}>
         <Icon name="compose" size={18} /> New chat

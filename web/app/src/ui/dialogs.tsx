@@ -4,9 +4,9 @@ import { useState } from 'preact/hooks';
 import type { Policy } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { people } from '../model/list.js';
-import { findPerson, fold } from '../model/names.js';
+import { displayName } from '../model/directory.js';
 import { Icon } from './icons.js';
-import { NameHint, nameOf } from './names.js';
+import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar, Dialog, IconButton, Switch } from './parts.js';
 
 export function Dialogs({ app }: { app: App }) {
@@ -23,15 +23,11 @@ export function Dialogs({ app }: { app: App }) {
   }
 }
 
-/** People to choose from, of those whose names contain what is typed. */
-function matching(known: readonly string[], typed: string): string[] {
-  return known.filter((user) => fold(user).includes(fold(typed.trim())));
-}
-
 function NewChat({ app, close }: { app: App; close: () => void }) {
   const [name, setName] = useState('');
   const others = people(app.chats.value.values()).filter((user) => user !== app.user);
-  const typed = findPerson(name, [...others, app.user]);
+  const { typed, matches } = usePerson(name, [...others, app.user]);
+  const offered = matches.filter((user) => user !== app.user);
   const chosen = nameOf(typed);
   const open = (user: string) => {
     close();
@@ -67,7 +63,7 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
               New group
             </button>
           )}
-          {chosen !== undefined && !others.includes(chosen) && (
+          {chosen !== undefined && !offered.includes(chosen) && !others.includes(chosen) && (
             <button type="submit" class="pick">
               <Avatar name={chosen} />
               <span>
@@ -75,10 +71,10 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
               </span>
             </button>
           )}
-          {matching(others, name).map((user) => (
+          {offered.map((user) => (
             <button key={user} type="button" class="pick" onClick={() => open(user)}>
-              <Avatar name={user} />
-              {user}
+              <Avatar name={displayName(user)} />
+              <PersonName user={user} />
             </button>
           ))}
         </div>
@@ -121,7 +117,7 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
   const [isAdding, setAdding] = useState(true);
   const [isOpen, setOpen] = useState(false);
   const others = people(app.chats.value.values()).filter((user) => user !== app.user);
-  const typed = findPerson(person, others);
+  const { typed, matches } = usePerson(person, others);
   const chosen = nameOf(typed);
   const add = (user: string) => {
     if (user !== app.user && !members.includes(user)) setMembers([...members, user]);
@@ -159,7 +155,7 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
         <div class="chips">
           {members.map((user) => (
             <span key={user} class="chip">
-              {user}
+              {displayName(user)}
               <IconButton icon="close" label={`Leave out ${user}`} onClick={() => setMembers(members.filter((member) => member !== user))} />
             </span>
           ))}
@@ -181,12 +177,12 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
         />
         <NameHint typed={typed} />
         <div class="pick-list">
-          {matching(others, person)
-            .filter((user) => !members.includes(user))
+          {matches
+            .filter((user) => user !== app.user && !members.includes(user))
             .map((user) => (
               <button key={user} type="button" class="pick" onClick={() => add(user)}>
-                <Avatar name={user} />
-                {user}
+                <Avatar name={displayName(user)} />
+                <PersonName user={user} />
                 <Icon name="plus" size={18} />
               </button>
             ))}

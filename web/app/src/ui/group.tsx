@@ -5,9 +5,9 @@ import type { Group, Policy, Role, RosterItem } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { people } from '../model/list.js';
-import { findPerson } from '../model/names.js';
+import { displayName } from '../model/directory.js';
 import { Icon } from './icons.js';
-import { NameHint, nameOf } from './names.js';
+import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar } from './parts.js';
 
 /** Members that one look brings. */
@@ -18,7 +18,7 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   const [about, setGroup] = useState<Group>();
   const [title, setTitle] = useState(chat.name.value);
   const [person, setPerson] = useState('');
-  const typed = findPerson(person, people(app.chats.value.values()));
+  const { typed } = usePerson(person, people(app.chats.value.values()));
   const chosen = nameOf(typed);
   const name = chat.group ?? '';
   const members = chat.members.value;
@@ -121,9 +121,9 @@ function MemberLine({ app, group, member, mine, act }: LineProps) {
   };
   return (
     <li class="member">
-      <Avatar name={user} size="s" />
+      <Avatar name={displayName(user)} size="s" />
       <span class="member-name">
-        {user}
+        <PersonName user={user} />
         {user === app.user && <small> (you)</small>}
         {role === 'invited' && <small> invited</small>}
       </span>

@@ -5,6 +5,7 @@ import { memo } from './memo.js';
 import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
+import { displayName } from '../model/directory.js';
 import { authorOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { colourOf, dayName, dayOf, fullTime, timeOfDay } from '../model/format.js';
@@ -82,7 +83,7 @@ export const Row = memo(function Row({ entry, place, own, tick, showsName, found
           data-seq={entry.seq}
         >
           <div class="bubble">
-            {showsName && place.opens && <span class={`bubble-name ink-${colourOf(entry.from)}`}>{entry.from}</span>}
+            {showsName && place.opens && <span class={`bubble-name ink-${colourOf(entry.from)}`}>{displayName(entry.from)}</span>}
             <Content text={entry.text} kind={entry.kind} />
             <span class="bubble-meta">
               <time title={fullTime(entry.sent_at)}>{timeOfDay(entry.sent_at)}</time>

@@ -1,13 +1,58 @@
-/** What to say about the name that somebody types. */
+/** Finds the person whose name somebody types, and says what was found. */
 
-import { aboutName, type Typed } from '../model/names.js';
+import { useEffect, useState } from 'preact/hooks';
+import { displayName, hasDirectory, search } from '../model/directory.js';
+import { aboutName, findPerson, fold, type Typed } from '../model/names.js';
+
+/** Pause in typing after which the directory is asked. */
+const PAUSE_MS = 150;
+
+/** Returns who is meant by `text`, and all people to choose from: those of `known` who match, and those of the directory. */
+export function usePerson(text: string, known: readonly string[]): { typed: Typed; matches: string[] } {
+  const wanted = text.trim();
+  const [found, setFound] = useState<{ wanted: string; users: string[] | undefined }>();
+  useEffect(() => {
+    if (!hasDirectory() || wanted === '') return undefined;
+    let isCurrent = true;
+    const take = (users: string[] | undefined) => isCurrent && setFound({ wanted, users });
+    const timer = setTimeout(() => void search(wanted).then(take, () => take(undefined)), PAUSE_MS);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [wanted]);
+  const isAnswered = found?.wanted === wanted;
+  const listed = isAnswered ? found.users : undefined;
+  const isMatch = (user: string) => [user, displayName(user)].some((name) => fold(name).includes(fold(wanted)));
+  const matches = [...new Set([...known.filter(isMatch), ...(listed ?? [])])];
+  const typed = findPerson(text, [...new Set([...known, ...matches])]);
+  if (!hasDirectory() || (typed.is !== 'unknown' && typed.is !== 'invalid')) return { typed, matches };
+  if (!isAnswered) return { typed: { is: 'searching' }, matches };
+  // Without an answer of the directory, a message can still be written to an exact name.
+  if (!listed) return { typed, matches };
+  const [first, second] = matches;
+  if (first === undefined) return { typed: { is: 'nobody' }, matches };
+  return { typed: second === undefined ? { is: 'known', user: first } : { is: 'ambiguous', users: matches }, matches };
+}
+
+/** A person's display name, and the user name if it differs, because two people may have one display name. */
+export function PersonName({ user }: { user: string }) {
+  const name = displayName(user);
+  return (
+    <span>
+      {name}
+      {name !== user && <small class="hint"> {user}</small>}
+    </span>
+  );
+}
 
 /** Stands below a field, also while nothing is wrong: it says which names there are. */
 export function NameHint({ id, typed }: { id?: string; typed: Typed }) {
-  const isWrong = typed.is === 'invalid' || typed.is === 'ambiguous';
+  const isWrong = typed.is === 'invalid' || typed.is === 'nobody' || (typed.is === 'ambiguous' && !hasDirectory());
+  const found = typed.is === 'known' ? `Found: ${displayName(typed.user)}` : 'Type the first letters of a name.';
   return (
     <p id={id} class={`hint${isWrong ? ' is-wrong' : ''}`} role="status">
-      {aboutName(typed)}
+      {hasDirectory() && (typed.is === 'known' || typed.is === 'nothing') ? found : aboutName(typed)}
     </p>
   );
 }

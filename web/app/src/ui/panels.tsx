@@ -3,10 +3,13 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Device, Settings as UserSettings } from '@iris/sdk';
 import type { App } from '../model/app.js';
+import { displayName } from '../model/directory.js';
 import { fullTime, shortTime } from '../model/format.js';
 import { askPermission, permission } from '../model/notify.js';
+import { AddDevice } from './account.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
+import { PersonName } from './names.js';
 import { Avatar, IconButton, SidePanel, Switch } from './parts.js';
 import { setTheme, theme, type Theme } from './theme.js';
 
@@ -45,9 +48,11 @@ function Settings({ app, close }: { app: App; close: () => void }) {
   return (
     <SidePanel title="Settings" close={close}>
       <div class="person-card">
-        <Avatar name={app.user} size="l" />
+        <Avatar name={displayName(app.user)} size="l" />
         <div>
-          <strong>{app.user}</strong>
+          <strong>
+            <PersonName user={app.user} />
+          </strong>
           <small>{app.session.device}</small>
         </div>
       </div>
@@ -140,6 +145,7 @@ function Devices({ app, close }: { app: App; close: () => void }) {
           <DeviceLine key={device.device} app={app} device={device} changed={() => void load()} />
         ))}
       </ul>
+      {app.session.isAccount && <AddDevice user={app.user} />}
     </SidePanel>
   );
 }

@@ -4,42 +4,54 @@ import { useEffect } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { explainCode } from '../model/errors.js';
 import type { Profile, Session } from '../model/profile.js';
-import { chooseUser, forgetUser } from '../model/signin.js';
+import { forgetUser } from '../model/signin.js';
+import { SignInForm } from './account.js';
 import { Icon, Logo } from './icons.js';
 import { Avatar } from './parts.js';
 
-export function SignIn({ users, choose }: { users: string[]; choose: (user: string) => void }) {
+interface SignInProps {
+  users: string[];
+  profile: Profile;
+  choose: (user: string) => void;
+  signedIn: (session: Session) => void;
+}
+
+export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
   return (
     <main class="screen">
       <Logo size={64} />
       <h1>Welcome to Iris</h1>
-      {users.length > 0 ? (
+      {users.length > 0 && (
         <>
           <p>Go on as</p>
           <div class="screen-users">
             {users.map((user) => (
-              <button
-                key={user}
-                type="button"
-                class="pick"
-                onClick={() => {
-                  chooseUser(user);
-                  choose(user);
-                }}
-              >
+              <button key={user} type="button" class="pick" onClick={() => choose(user)}>
                 <Avatar name={user} />
                 {user}
               </button>
             ))}
           </div>
-          <p class="hint">For somebody else, open their sign-in link.</p>
-        </>
-      ) : (
-        <>
-          <p>Open the sign-in link that you were given.</p>
-          <p class="hint">You have none, or it has run out? Whoever runs this server makes you a new one.</p>
         </>
       )}
+      <SignInForm profile={profile} signedIn={signedIn} />
+      <p class="hint">New here, or lost your password or passkey? Whoever runs this server makes you a link.</p>
+    </main>
+  );
+}
+
+/** The session of an account has ended. Its messages are kept for the next sign-in. */
+export function SignedOut({ session, profile }: { session: Session; profile: Profile }) {
+  const forget = () => profile.signOut(session).then(() => location.reload(), console.error);
+  return (
+    <main class="screen" aria-live="assertive">
+      <Logo size={64} />
+      <h1>You were signed out</h1>
+      <p>Sign in again to go on. Your messages are kept.</p>
+      <SignInForm profile={profile} user={session.user} signedIn={() => location.reload()} />
+      <button type="button" class="link" onClick={() => void forget()}>
+        Delete the messages of {session.user} from this browser
+      </button>
     </main>
   );
 }
@@ -47,7 +59,7 @@ export function SignIn({ users, choose }: { users: string[]; choose: (user: stri
 /** Why nothing more is tried, and what to do about it. */
 export function Stopped(props: { session: Session; code: string; profile: Profile }) {
   const { session, code, profile } = props;
-  const { title, text, again } = explanation(code, session.user);
+  const { title, text, again } = explanation(code, session);
   useEffect(() => {
     // Whoever revokes a device does not want its messages to be read there.
     if (code === 'device_revoked') profile.signOut(session).then(forgetUser, console.error);
@@ -75,7 +87,12 @@ interface Explanation {
   again?: string;
 }
 
-function explanation(code: string, user: string): Explanation {
+function explanation(code: string, { user, isAccount }: Session): Explanation {
+  if (isAccount && code === 'device_revoked') {
+    return { title: 'This browser was signed out', text: 'It was revoked, and what it kept was deleted.', again: 'Sign in again' };
+  }
+  // The server's secret was replaced. The session gets a new token.
+  if (isAccount && code === 'bad_token') return { title: 'Iris had to stop', text: 'You are still signed in.', again: 'Load again' };
   const ask = `Whoever runs this server makes a new one for ${user}.`;
   switch (code) {
     case 'token_expired':

@@ -4,6 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
+import { displayName } from '../model/directory.js';
 import { isLost } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
@@ -43,7 +44,7 @@ export function Sidebar({ app }: { app: App }) {
         />
       </label>
       <Banner app={app} />
-      <div class="chat-list" role="list" ref={list}>
+      <div class="chat-list" role={chats.length > 0 ? 'list' : undefined} ref={list}>
         {chats.map((chat) => (
           <Row key={chat.key} app={app} chat={chat} />
         ))}
@@ -134,7 +135,7 @@ function Preview({ app, chat }: { app: App; chat: Chat }) {
   return (
     <span class="chat-row-preview">
       {own && <Ticks state={tickOf(chat, last.seq)} />}
-      {chat.isGroup && !own && <span class="chat-row-from">{last.from}: </span>}
+      {chat.isGroup && !own && <span class="chat-row-from">{displayName(last.from)}: </span>}
       {last.text?.trimStart() ?? 'Message of another kind'}
     </span>
   );

@@ -7,6 +7,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { isLookedAt } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
+import { displayName } from '../model/directory.js';
 import { authorOf, textOf } from '../model/entry.js';
 import { isAnswered } from '../model/list.js';
 import { aboutName, fold } from '../model/names.js';
@@ -242,7 +243,7 @@ function Beginning({ app, chat }: { app: App; chat: Chat }) {
 function Typing({ chat }: { chat: Chat }) {
   return (
     <div class="message opens closes">
-      <div class="bubble bubble-typing" role="status" aria-label={`${[...chat.typing.value].join(', ')} typing`}>
+      <div class="bubble bubble-typing" role="status" aria-label={`${[...chat.typing.value].map(displayName).join(', ')} typing`}>
         <span />
         <span />
         <span />

@@ -72,6 +72,11 @@ fn correct_state(
     }
     devices.revoked_before = devices.revoked_before.max(draft.now);
     let known = state.last.max(state.trimmed).max(in_inbox).max(devices.greatest_cursor());
+    // The remaining row may be an old one, with a password or a session that was withdrawn since.
+    if let Some(mut account) = state.account {
+        account.withdraw_access();
+        put(corrected, &rows::account_key(user), &account.encode());
+    }
     put(corrected, &devices_key, &devices.encode());
     put(corrected, &cursors_key, &devices.encode_cursors());
     put_gap(corrected, user, Offset(known.0.saturating_add(SKIPPED_OFFSETS)));

@@ -1,0 +1,137 @@
+//! The way from event loops to the HTTP API and back, and the rate limits of the API.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use iris_protocol::http::{ApiRequest, ApiResponse};
+use iris_types::limits::{RATE_VISITS_FACTOR, WRONG_PASSWORDS_FACTOR};
+use iris_types::request::ConnectionId;
+use iris_types::{Monotonic, Refusal, UserId};
+
+use crate::admission::{AddressKey, AdmissionLimits, HOUR_MS, MINUTE_MS, rate_limited};
+use crate::inbox::EdgeInbox;
+use crate::rates::{Rate, TokenBuckets};
+
+/// Function that gets each complete request to the HTTP API, with the address of its client. It runs on an event loop,
+/// so it must not block.
+pub type ApiHandler = Arc<dyn Fn(ApiRequest, AddressKey, ApiReply) + Send + Sync>;
+
+/// The way back to the connection that waits for a response. If it is dropped, the connection ends at its deadline.
+pub struct ApiReply {
+    pub(crate) inbox: Arc<EdgeInbox>,
+    pub(crate) connection: ConnectionId,
+}
+
+impl ApiReply {
+    /// Passes the response to the connection's event loop, which drops it if the connection has ended.
+    pub fn send(self, response: ApiResponse) {
+        self.inbox.add_response(self.connection, response);
+    }
+}
+
+/// Rate limits of the HTTP API of one edge.
+///
+/// Unlike a token, a password has to be refused before it is checked. One address cannot use up an account's attempts,
+/// and no limit on passwords affects sessions, passkeys or links.
+#[derive(Debug)]
+pub struct ApiLimits(Mutex<Counts>);
+
+#[derive(Debug)]
+struct Counts {
+    requests: TokenBuckets<AddressKey>,
+    requests_of_user: TokenBuckets<UserId>,
+    passwords_of_pair: TokenBuckets<(UserId, AddressKey)>,
+    passwords_of_account: TokenBuckets<UserId>,
+    passwords_of_address: TokenBuckets<AddressKey>,
+}
+
+impl ApiLimits {
+    #[must_use]
+    pub fn new(limits: AdmissionLimits) -> Self {
+        let requests = limits.connections_per_minute.saturating_mul(RATE_VISITS_FACTOR);
+        let wider = Rate::new(limits.failed_logins_per_hour.saturating_mul(WRONG_PASSWORDS_FACTOR), HOUR_MS);
+        Self(Mutex::new(Counts {
+            requests: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
+            requests_of_user: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
+            passwords_of_pair: TokenBuckets::new(Rate::new(limits.failed_logins_per_hour, HOUR_MS)),
+            passwords_of_account: TokenBuckets::new(wider),
+            passwords_of_address: TokenBuckets::new(wider),
+        }))
+    }
+
+    /// Counts a request.
+    ///
+    /// # Errors
+    /// `rate_limited`, with the time to wait.
+    pub fn count_request(&self, from: AddressKey, now: Monotonic) -> Result<(), Refusal> {
+        self.lock().requests.take(&from, now).map_err(rate_limited)
+    }
+
+    /// Counts a request for its signed-in user instead of its address, because a whole office may share an address.
+    ///
+    /// # Errors
+    /// `rate_limited`, with the time to wait. Then the request still counts for the address.
+    pub fn move_request(&self, from: AddressKey, user: &UserId, now: Monotonic) -> Result<(), Refusal> {
+        let mut counts = self.lock();
+        counts.requests_of_user.take(user, now).map_err(rate_limited)?;
+        counts.requests.give_back(&from, 1);
+        Ok(())
+    }
+
+    /// Counts a password as wrong before it is checked, so that concurrent attempts cannot exceed the limits.
+    ///
+    /// # Errors
+    /// `rate_limited`, with the time to wait. Then nothing is counted.
+    pub fn count_password(&self, user: &UserId, from: AddressKey, now: Monotonic) -> Result<(), Refusal> {
+        let (mut counts, pair) = (self.lock(), (user.clone(), from));
+        let of_account = counts.passwords_of_account.wait_ms(user, now);
+        let of_address = counts.passwords_of_address.wait_ms(&from, now);
+        match counts.passwords_of_pair.wait_ms(&pair, now).max(of_account).max(of_address) {
+            0 => {
+                counts.passwords_of_pair.count(&pair, now);
+                counts.passwords_of_account.count(user, now);
+                counts.passwords_of_address.count(&from, now);
+                Ok(())
+            }
+            wait_ms => Err(rate_limited(wait_ms)),
+        }
+    }
+
+    /// Undoes [`Self::count_password`], because the password was right or could not be checked.
+    pub fn forgive_password(&self, user: &UserId, from: AddressKey) {
+        let mut counts = self.lock();
+        counts.passwords_of_pair.give_back(&(user.clone(), from), 1);
+        counts.passwords_of_account.give_back(user, 1);
+        counts.passwords_of_address.give_back(&from, 1);
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Counts> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+
+    /// Returns how many of 1,000 wrong passwords are checked.
+    fn checked(limits: &ApiLimits, attempt: impl Fn(u16) -> (u16, u16)) -> usize {
+        let is_checked = |(user, address): (u16, u16)| {
+            let [high, low] = address.to_be_bytes();
+            let from = AddressKey::of(([10, 0, high, low], 1).into());
+            limits.count_password(&UserId::new(&format!("u{user}")).unwrap(), from, Monotonic(0)).is_ok()
+        };
+        (0..1_000).filter(|number| is_checked(attempt(*number))).count()
+    }
+
+    #[test]
+    fn wrong_passwords_are_limited_by_account_and_address() {
+        let limits = || ApiLimits::new(AdmissionLimits::default());
+        assert_eq!(checked(&limits(), |number| (0, number)), 100);
+        assert_eq!(checked(&limits(), |number| (number, 0)), 100);
+        let limits = limits();
+        assert_eq!(checked(&limits, |_| (0, 0)), 10);
+        assert_eq!(checked(&limits, |_| (0, 1)), 10, "one address does not lock the user out");
+    }
+}

@@ -1,0 +1,62 @@
+//! `iris admin invite`, `recover`, `suspend` and `resume`.
+//!
+//! The command makes the secret of a link itself, and sends only its hash to the server.
+
+use anyhow::{Context, Result, bail};
+use iris_server_files::{DevFiles, Ready};
+use iris_types::UserId;
+
+use super::{AccountChange, AdminRequest, ask, run_request};
+use crate::api::secret::Secret;
+use crate::certificate::first_name;
+use crate::cli::{Accounts, NewLink, ServerSelection};
+use crate::config::Config;
+
+pub(super) fn run(command: &Accounts) -> Result<()> {
+    match command {
+        Accounts::Invite { name, link: new } => {
+            let name = name.as_ref().map(|name| name.as_str().to_owned());
+            print_link(new, |link| AccountChange::Invite { name, link })
+        }
+        Accounts::Recover(new) => print_link(new, |link| AccountChange::Recover { link }),
+        Accounts::Suspend { user, server } => run_request(server, &request(user, AccountChange::Suspend)),
+        Accounts::Resume { user, server } => run_request(server, &request(user, AccountChange::Resume)),
+    }
+}
+
+fn request(user: &UserId, change: AccountChange) -> AdminRequest {
+    AdminRequest::Account { user: user.to_string(), change }
+}
+
+/// Gives the account a new link. Prints it alone on standard output, so that a script can pass it on.
+fn print_link(new: &NewLink, change: impl FnOnce([u8; 32]) -> AccountChange) -> Result<()> {
+    let (NewLink { user, url, server }, secret) = (new, Secret::for_link()?);
+    let url = match url {
+        Some(url) if url.starts_with("https://") || url.starts_with("http://localhost") => url.clone(),
+        Some(_) => bail!("--url begins with https://"),
+        None => web_address(server)?,
+    };
+    let said = ask(&server.socket()?, &request(user, change(secret.hash().0)))?;
+    iris_console::print_error!("{said}");
+    // Browsers do not send the fragment, so no proxy logs the secret, and no preview of the link uses it.
+    Ok(iris_console::print(format_args!("{}/#link={user}:{}\n", url.trim_end_matches('/'), secret.text()))?)
+}
+
+/// Returns the address at which browsers reach the server.
+fn web_address(server: &ServerSelection) -> Result<String> {
+    let Some(file) = &server.config else {
+        // Passkeys need a name, and do not work with 127.0.0.1.
+        let ready = Ready::read(&DevFiles::new(&server.dir)?.ready())?;
+        return Ok(format!("http://localhost:{}", ready.web_address.port()));
+    };
+    let config = Config::read(file)?;
+    let own = || {
+        let port = config.web_address().filter(|_| config.role.has_edge())?.port();
+        let of_certificate = || first_name(&std::fs::read(&config.tls.as_ref()?.certificate_file).ok()?);
+        let name = config.name.clone().or_else(of_certificate)?;
+        Some(if port == 443 { format!("https://{name}") } else { format!("https://{name}:{port}") })
+    };
+    own().context(
+        "the address of the web client does not follow from this configuration: give --url https://NAME",
+    )
+}

@@ -1,0 +1,124 @@
+//! The HTTP API of an edge: sign-in, the renewal of tokens, and the search for users.
+//! `docs/accounts.md` describes its requests.
+//!
+//! Event loops pass whole requests to one thread, which works on a bounded number at a time. It keeps only rate
+//! limits and a copy of the user directory: the user's vnode decides every sign-in and renewal ([`calls`]). Passwords are hashed on a further thread.
+
+mod calls;
+mod directory;
+mod passkeys;
+mod password_rules;
+mod passwords;
+mod problem;
+mod request;
+pub(crate) mod secret;
+mod service;
+mod sessions;
+mod sign_in;
+mod users;
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+use iris_edge::{
+    AddressKey, AdmissionLimits, ApiHandler, ApiLimits, ApiReply, Clock as _, CoreLink, FailureHandler,
+    SystemClock,
+};
+use iris_protocol::http::{ApiRequest, ApiResponse};
+use iris_types::limits::API_REQUESTS_MAX;
+use tokio::sync::mpsc;
+use tokio::task::JoinSet;
+
+pub(crate) use self::calls::Answers;
+use self::calls::Calls;
+use self::passwords::Hasher;
+use self::problem::Problem;
+use self::request::Request;
+use self::service::Service;
+use crate::credentials::Credentials;
+
+/// Interval at which the number of refused sign-ins is logged.
+const SUMMARY: Duration = Duration::from_secs(60);
+
+type Queued = (ApiRequest, AddressKey, ApiReply);
+
+/// Starts the threads of the API, and returns the function that passes requests to them. They end when that function is
+/// dropped.
+pub(crate) fn start(
+    (core, answers): (Arc<dyn CoreLink>, Arc<Answers>),
+    credentials: Arc<Credentials>,
+    limits: AdmissionLimits,
+    on_failure: FailureHandler,
+) -> Result<ApiHandler> {
+    let service = Arc::new(Service {
+        calls: Calls { core, answers },
+        hasher: Hasher::start()?,
+        credentials,
+        limits: ApiLimits::new(limits),
+        clock: SystemClock::new(),
+        directory: Default::default(),
+        refused: 0.into(),
+    });
+    let (queue, queued) = mpsc::channel(API_REQUESTS_MAX);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
+    #[allow(clippy::disallowed_methods, reason = "the binary starts its threads; this one ends by itself")]
+    std::thread::Builder::new()
+        .name("api".to_owned())
+        .spawn(move || runtime.block_on(serve(service, queued, on_failure)))
+        .context("cannot start the thread of the HTTP API")?;
+    Ok(Arc::new(move |request, from, reply| {
+        if let Err(refused) = queue.try_send((request, from, reply)) {
+            refused.into_inner().2.send(Problem::busy().into());
+        }
+    }))
+}
+
+async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_failure: FailureHandler) {
+    let (mut working, mut summaries) = (JoinSet::new(), tokio::time::interval(SUMMARY));
+    loop {
+        tokio::select! {
+            biased;
+            () = service.calls.answer_registration() => {}
+            _ = summaries.tick() => match service.refused.swap(0, Ordering::Relaxed) {
+                0 => {}
+                count => tracing::info!("refused sign-ins in the last minute: {count}"),
+            },
+            Some(ended) = working.join_next() => {
+                if ended.is_err() {
+                    on_failure("the HTTP API panicked".to_owned());
+                }
+            }
+            next = queued.recv(), if working.len() < API_REQUESTS_MAX => {
+                let Some((request, from, reply)) = next else { return }; // The edge has stopped.
+                let service = Arc::clone(&service);
+                working.spawn(async move {
+                    reply.send(respond(&service, request, from).await.unwrap_or_else(ApiResponse::from));
+                });
+            }
+        }
+    }
+}
+
+async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Result<ApiResponse, Problem> {
+    service.limits.count_request(from, service.clock.now().monotonic)?;
+    let request = Request::checked(request, from)?;
+    let signed_in = match request.path().strip_prefix("/api/v1/").ok_or(Problem::NotFound)? {
+        "link" => return sign_in::read_link(service, &request).await,
+        "passkey-challenge" => return sign_in::challenge(service),
+        "sessions" => return Ok(sessions::list(&request)),
+        "token" => return sessions::renew(service, &request).await,
+        "sign-out" => return sessions::sign_out(service, &request).await,
+        "device-code" => return sessions::offer_code(service, &request).await,
+        "users/search" => return users::search(service, &request).await,
+        "users/profiles" => return users::profiles(service, &request).await,
+        "sign-in/code" => sign_in::with_code(service, &request).await,
+        "sign-in/link" => sign_in::with_link(service, &request).await,
+        "sign-in/password" => sign_in::with_password(service, &request).await,
+        "sign-in/passkey" => sign_in::with_passkey(service, &request).await,
+        _ => return Err(Problem::NotFound),
+    };
+    service.refused.fetch_add(u64::from(signed_in.is_err()), Ordering::Relaxed);
+    signed_in
+}

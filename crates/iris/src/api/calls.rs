@@ -1,0 +1,107 @@
+//! Calls from the HTTP API to the vnode of a user.
+//!
+//! For the link to the cores, the API is one more event loop, without connections. So its calls find the owner of a
+//! vnode, wait during a fail-over and are sent again exactly as the requests of clients are.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use iris_cluster::{AccountBytes, CoreLink, EdgeLink, ToCore, ToEdge};
+use iris_types::UserId;
+use iris_types::limits::API_CALL_MS_MAX;
+use iris_types::request::{Answer, ConnectionId};
+use iris_worker::account::{AccountAnswer, AccountCall};
+use tokio::sync::{Notify, oneshot};
+
+use super::problem::Problem;
+
+/// Receiver of the cores' messages for the HTTP API.
+pub(crate) struct Answers {
+    /// Number under which the link knows the API: the one after that of the last event loop.
+    event_loop: u16,
+    last_call: AtomicU64,
+    /// Calls without an answer. Each belongs to a request in progress, which bounds their number.
+    waiting: Mutex<BTreeMap<ConnectionId, oneshot::Sender<AccountAnswer>>>,
+    /// Signal that the link waits for the API's answer to a [`ToEdge::RegisterSessions`].
+    registration: Notify,
+}
+
+/// The API's end of the link to the cores.
+pub(super) struct Calls {
+    pub(super) core: Arc<dyn CoreLink>,
+    pub(super) answers: Arc<Answers>,
+}
+
+impl Answers {
+    pub(crate) fn new(event_loop: u16) -> Self {
+        Self { event_loop, last_call: 0.into(), waiting: Mutex::default(), registration: Notify::new() }
+    }
+
+    fn waiting(&self) -> MutexGuard<'_, BTreeMap<ConnectionId, oneshot::Sender<AccountAnswer>>> {
+        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns an address that no other call has.
+    fn new_address(&self) -> ConnectionId {
+        let number = self.last_call.fetch_add(1, Ordering::Relaxed);
+        ConnectionId {
+            edge: 0,
+            event_loop: self.event_loop,
+            slot: number as u32,
+            generation: (number >> 32) as u32,
+        }
+    }
+}
+
+impl EdgeLink for Answers {
+    fn deliver(&self, batch: &mut Vec<ToEdge>) {
+        for message in batch.drain(..) {
+            let (address, answer) = match message {
+                ToEdge::Account { session, answer } => (session, AccountAnswer::decode(&answer.0).ok()),
+                ToEdge::Answer { session, answer: Answer::Refused { refusal, .. }, .. } => {
+                    (session, Some(AccountAnswer::Refused(refusal.into())))
+                }
+                ToEdge::RegisterSessions(_) => {
+                    self.registration.notify_one();
+                    continue;
+                }
+                _ => continue,
+            };
+            // If only a later version knows the answer, the sender is dropped, and the call fails as unavailable.
+            if let (Some(sender), Some(answer)) = (self.waiting().remove(&address), answer) {
+                drop(sender.send(answer));
+            }
+        }
+    }
+}
+
+impl Calls {
+    /// Makes a call, and waits for its answer. A refusal is an error.
+    pub(super) async fn call(&self, user: &UserId, call: &AccountCall) -> Result<AccountAnswer, Problem> {
+        let (session, (sender, receiver)) = (self.answers.new_address(), oneshot::channel());
+        self.answers.waiting().insert(session, sender);
+        let mut batch =
+            vec![ToCore::Account { session, user: user.clone(), call: AccountBytes(call.encode()) }];
+        self.core.submit(&mut batch);
+        let answer = if batch.is_empty() {
+            let answer = tokio::time::timeout(Duration::from_millis(API_CALL_MS_MAX), receiver).await;
+            answer.ok().and_then(Result::ok).ok_or(Problem::unavailable())
+        } else {
+            Err(Problem::busy())
+        };
+        self.answers.waiting().remove(&session);
+        match answer? {
+            AccountAnswer::Refused(refusal) => Err(refusal.into()),
+            answer => Ok(answer),
+        }
+    }
+
+    /// Waits until the link asks for the API's connections, and answers that there are none. The link holds back all
+    /// requests for vnodes with a new owner until then.
+    pub(super) async fn answer_registration(&self) {
+        self.answers.registration.notified().await;
+        self.core.register(self.answers.event_loop, Vec::new());
+    }
+}

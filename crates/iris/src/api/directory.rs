@@ -1,0 +1,88 @@
+//! An edge's copy of the user directory, and the search in it.
+
+use iris_types::limits::{
+    DIRECTORY_COPY_MS, DIRECTORY_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, USERS_FOUND_MAX,
+};
+use iris_types::{Monotonic, UserId};
+use iris_worker::account::{AccountAnswer, AccountCall, DIRECTORY_HOME, DirectoryEntry};
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
+
+use super::calls::Calls;
+use super::problem::Problem;
+
+/// The users of the directory, as they were a moment ago. They are read when somebody searches.
+#[derive(Default)]
+pub(super) struct Directory {
+    /// Each user with the words of both names, as [`words`] returns them.
+    users: Vec<(UserId, String)>,
+    fresh_until: Monotonic,
+}
+
+impl Directory {
+    /// Reads the directory again if the copy is old.
+    pub(super) async fn refresh(&mut self, calls: &Calls, now: Monotonic) -> Result<(), Problem> {
+        if now < self.fresh_until {
+            return Ok(());
+        }
+        let (home, mut users) = (UserId::new(DIRECTORY_HOME).map_err(Problem::internal)?, Vec::new());
+        while users.len() < DIRECTORY_ENTRIES_MAX {
+            let after = users.last().map(|(user, _): &(UserId, String)| user.clone());
+            let AccountAnswer::Directory { entries } =
+                calls.call(&home, &AccountCall::ReadDirectory { after }).await?
+            else {
+                return Err(Problem::unavailable());
+            };
+            users.extend(entries.iter().map(searchable));
+            if entries.len() < DIRECTORY_PAGE_ENTRIES_MAX {
+                break;
+            }
+        }
+        *self = Self { fresh_until: now.plus_millis(DIRECTORY_COPY_MS + users.len() as u64), users };
+        Ok(())
+    }
+
+    /// Returns the first users in whose names each word of `text` begins a word.
+    pub(super) fn search(&self, text: &str) -> Vec<UserId> {
+        let wanted: Vec<String> = words(text).split_whitespace().map(|word| format!(" {word}")).collect();
+        let found = self.users.iter().filter(|(_, words)| wanted.iter().all(|word| words.contains(word)));
+        found
+            .take(if wanted.is_empty() { 0 } else { USERS_FOUND_MAX })
+            .map(|(user, _)| user.clone())
+            .collect()
+    }
+}
+
+fn searchable(DirectoryEntry { user, name }: &DirectoryEntry) -> (UserId, String) {
+    (user.clone(), words(&format!("{user} {}", name.as_str())))
+}
+
+/// Returns a text in small letters and without accents, with a space before each word.
+fn words(text: &str) -> String {
+    let letters = text.nfkd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase);
+    std::iter::once(' ')
+        .chain(letters.map(|letter| if letter.is_alphanumeric() { letter } else { ' ' }))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+
+    #[test]
+    fn search_matches_beginnings_of_words_without_case_and_accents() {
+        let entry = |(user, name): (&str, &str)| DirectoryEntry {
+            user: user.parse().unwrap(),
+            name: name.parse().unwrap(),
+        };
+        let entries = [("b.weber", "Ben Weber"), ("jm", "José Müller-Benz"), ("ruben", "Ruben")].map(entry);
+        let directory = Directory { users: entries.iter().map(searchable).collect(), ..Directory::default() };
+        let found = |text| directory.search(text).iter().map(UserId::to_string).collect::<Vec<_>>().join(" ");
+        assert_eq!(
+            ["BEN", "mul jose", "b.web", "eber", " "].map(found),
+            ["b.weber jm", "jm", "b.weber", "", ""]
+        );
+    }
+}

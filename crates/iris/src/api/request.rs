@@ -1,0 +1,79 @@
+//! A request to the HTTP API that cannot be forged by another site, and the response to it.
+
+use iris_edge::AddressKey;
+use iris_protocol::http::{ApiRequest, ApiResponse};
+use iris_types::{DeviceId, UserId};
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::problem::Problem;
+
+const JSON: &str = "application/json";
+
+/// A POST request with a JSON body.
+///
+/// Three things keep other sites from sending one with a user's cookie: the listener has refused foreign origins, no
+/// page may send JSON to another origin without a preflight request, which is refused, and cookies are `SameSite=Strict`.
+pub(super) struct Request {
+    inner: ApiRequest,
+    pub(super) from: AddressKey,
+}
+
+impl Request {
+    pub(super) fn checked(inner: ApiRequest, from: AddressKey) -> Result<Self, Problem> {
+        if inner.head.method() != "POST" {
+            return Err(Problem::Method);
+        }
+        let request = Self { inner, from };
+        let media_type = request.headers("content-type").next().and_then(|value| value.split(';').next());
+        if media_type.is_some_and(|given| given.trim().eq_ignore_ascii_case(JSON)) {
+            Ok(request)
+        } else {
+            Err(Problem::MediaType)
+        }
+    }
+
+    pub(super) fn path(&self) -> &str {
+        self.inner.head.path()
+    }
+
+    /// Returns the origin of the page that has sent the request, `None` if the client is not a browser.
+    pub(super) fn origin(&self) -> Option<&str> {
+        self.inner.origin.as_deref()
+    }
+
+    pub(super) fn headers<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        self.inner.head.values(name).filter_map(|value| str::from_utf8(value).ok())
+    }
+
+    /// Returns the names and values of all cookies that are text. Other servers on the host may have set any bytes.
+    pub(super) fn cookies(&self) -> impl Iterator<Item = (&str, &str)> {
+        let cookies = self.inner.head.values("cookie").flat_map(|value| value.split(|byte| *byte == b';'));
+        cookies.filter_map(|cookie| str::from_utf8(cookie).ok()?.trim().split_once('='))
+    }
+
+    /// Parses the body. The parser's message is not passed on, because it may quote a password.
+    pub(super) fn body<'a, T: Deserialize<'a>>(&'a self) -> Result<T, Problem> {
+        serde_json::from_slice(&self.inner.body).map_err(|_| {
+            Problem::BadRequest("The body is not JSON, or a field is missing or has the wrong type.")
+        })
+    }
+}
+
+pub(super) fn user(name: &str) -> Result<UserId, Problem> {
+    UserId::new(name).map_err(|_| Problem::BadRequest("A user name has 1 to 64 letters, digits or . _ @ + -"))
+}
+
+pub(super) fn device(name: &str) -> Result<DeviceId, Problem> {
+    DeviceId::new(name)
+        .map_err(|_| Problem::BadRequest("A device name has 1 to 64 letters, digits or . _ @ + -"))
+}
+
+/// Returns a successful response.
+pub(super) fn ok(body: &Value) -> ApiResponse {
+    ApiResponse {
+        status: (200, "OK"),
+        headers: vec![("Content-Type", JSON.to_owned())],
+        body: body.to_string().into(),
+    }
+}

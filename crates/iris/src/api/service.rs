@@ -1,0 +1,23 @@
+//! The parts of the HTTP API that all requests share.
+
+use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
+
+use iris_edge::{ApiLimits, SystemClock};
+
+use super::calls::Calls;
+use super::directory::Directory;
+use super::passwords::Hasher;
+use crate::credentials::Credentials;
+
+pub(super) struct Service {
+    pub(super) calls: Calls,
+    pub(super) hasher: Hasher,
+    pub(super) credentials: Arc<Credentials>,
+    pub(super) limits: ApiLimits,
+    pub(super) clock: SystemClock,
+    /// Searches wait at this lock while one of them reads the directory.
+    pub(super) directory: tokio::sync::Mutex<Directory>,
+    /// Number of sign-ins that were refused since the last line in the log.
+    pub(super) refused: AtomicU64,
+}

@@ -1,0 +1,132 @@
+//! Sessions at the HTTP API: where a client keeps the secret, the renewal of tokens, and signing out.
+//!
+//! A browser gets the secret as a cookie that its scripts cannot read, one for each user. Other clients get it in the
+//! body, and send it as `Authorization: Bearer SECRET`.
+
+use iris_edge::Clock as _;
+use iris_protocol::http::ApiResponse;
+use iris_server_files::hexadecimal;
+use iris_types::UserId;
+use iris_types::limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
+use iris_worker::account::{AccountAnswer, AccountCall};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::problem::Problem;
+use super::request::{self, Request, ok};
+use super::secret::{Secret, sha256};
+use super::service::Service;
+
+#[derive(Deserialize)]
+struct Body {
+    user: String,
+    device: Option<String>,
+}
+
+/// Lists the users for whom a browser has a cookie. It does not tell if their sessions have ended.
+pub(super) fn list(request: &Request) -> ApiResponse {
+    ok(&json!({"users": cookies(request).map(|(user, _)| user.to_string()).collect::<Vec<_>>()}))
+}
+
+pub(super) async fn renew(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let body: Body = request.body()?;
+    let (user, device) =
+        (request::user(&body.user)?, body.device.as_deref().map(request::device).transpose()?);
+    let secret = secret_of(request, &user).ok_or(Problem::NoSession)?;
+    let answer = service.calls.call(&user, &AccountCall::Renew { secret: secret.hash(), device }).await?;
+    service.limits.move_request(request.from, &user, service.clock.now().monotonic)?;
+    granted(service, request, (&user, &secret), answer)
+}
+
+/// Checks that the request comes from a session of `user`.
+pub(super) async fn check(service: &Service, request: &Request, user: &UserId) -> Result<(), Problem> {
+    let secret = secret_of(request, user).ok_or(Problem::NoSession)?.hash();
+    match service.calls.call(user, &AccountCall::CheckSession { secret }).await? {
+        AccountAnswer::SignedIn => {
+            Ok(service.limits.move_request(request.from, user, service.clock.now().monotonic)?)
+        }
+        _ => Err(Problem::unavailable()),
+    }
+}
+
+/// Makes a code with which another device of the user can sign in.
+pub(super) async fn offer_code(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let user = request::user(&request.body::<Body>()?.user)?;
+    let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
+    let code = Secret::for_device().map_err(Problem::internal)?;
+    service.calls.call(&user, &AccountCall::OfferCode { secret, code: code.hash_of_code() }).await?;
+    Ok(ok(&json!({"code": code.text(), "expires_in_s": DEVICE_CODE_MS / 1_000})))
+}
+
+/// Ends the session, and deletes its cookie. Succeeds also if it has ended before.
+pub(super) async fn sign_out(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let user = request::user(&request.body::<Body>()?.user)?;
+    if let Some(secret) = secret_of(request, &user) {
+        service.calls.call(&user, &AccountCall::SignOut { secret: secret.hash() }).await?;
+    }
+    let mut response = ok(&json!({}));
+    response.headers.extend(request.origin().map(|origin| set_cookie(origin, &user, "", 0)));
+    Ok(response)
+}
+
+/// Issues the token that the vnode's `answer` has granted, and returns the response with it and with the secret.
+pub(super) fn granted(
+    service: &Service,
+    request: &Request,
+    (user, secret): (&UserId, &Secret),
+    answer: AccountAnswer,
+) -> Result<ApiResponse, Problem> {
+    let AccountAnswer::Granted { device, name, at } = answer else { return Err(Problem::unavailable()) };
+    let key = service.credentials.secret();
+    let token = iris_edge::token::mint(&key, user, Some(&device), at, SESSION_TOKEN_S, &secret.token_name())
+        .map_err(Problem::internal)?;
+    let mut body = json!({
+        "user": user.as_str(),
+        "device": device.as_str(),
+        "name": name.as_str(),
+        "token": token,
+        "expires_in_s": SESSION_TOKEN_S,
+    });
+    let Some(origin) = request.origin() else {
+        body["secret"] = secret.text().into();
+        return Ok(ok(&body));
+    };
+    // The vnode knows the secret's hash, so the text is one that this server has made.
+    let mut response = ok(&body);
+    response.headers.push(set_cookie(origin, user, &format!("{user}:{}", secret.text()), SESSION_COOKIE_S));
+    Ok(response)
+}
+
+/// Returns the secret that the client claims for `user`.
+fn secret_of(request: &Request, user: &UserId) -> Option<Secret> {
+    match request.origin() {
+        Some(_) => cookies(request).find_map(|(owner, secret)| (owner == *user).then_some(secret)),
+        None => request.headers("authorization").next()?.strip_prefix("Bearer ").map(Secret::claimed),
+    }
+}
+
+/// Returns the user and the secret in each cookie of this server. Returns none for a request without an origin.
+fn cookies(request: &Request) -> impl Iterator<Item = (UserId, Secret)> {
+    request.cookies().filter_map(|(name, value)| {
+        let (user, secret) = value.split_once(':')?;
+        let user = UserId::new(user).ok()?;
+        (name == cookie_name(request.origin()?, &user)).then(|| (user, Secret::claimed(secret)))
+    })
+}
+
+/// Returns the name of a user's cookie. It depends on the origin, because browsers share cookies among all ports of a
+/// host. The prefix `__Host-` keeps neighbouring hosts from setting it, but needs HTTPS, which `iris dev` may not use.
+fn cookie_name(origin: &str, user: &UserId) -> String {
+    let prefix = if is_secure(origin) { "__Host-" } else { "" };
+    format!("{prefix}iris-{}", hexadecimal(&sha256(format!("{origin} {user}").as_bytes())[..8]).as_str())
+}
+
+fn set_cookie(origin: &str, user: &UserId, value: &str, seconds: u64) -> (&'static str, String) {
+    let (name, secure) = (cookie_name(origin, user), if is_secure(origin) { "; Secure" } else { "" });
+    ("Set-Cookie", format!("{name}={value}; Max-Age={seconds}; Path=/; HttpOnly; SameSite=Strict{secure}"))
+}
+
+/// Returns `false` only for the loopback listener of `iris dev`, because no other listener allows such an origin.
+fn is_secure(origin: &str) -> bool {
+    !origin.starts_with("http://")
+}

@@ -1,0 +1,189 @@
+//! Signing in with a link, a password, a passkey or a code. The edge checks the proof, and the user's vnode decides.
+
+use iris_edge::Clock as _;
+use iris_protocol::http::ApiResponse;
+use iris_types::{DeviceId, Timestamp, UserId};
+use iris_worker::account::{AccountAnswer, AccountCall, Credential, NewSession, PasswordHash, SecretHash};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::passkeys::{self, Assertion, Ceremony, Registration};
+use super::password_rules;
+use super::passwords::Password;
+use super::problem::Problem;
+use super::request::{self, Request, ok};
+use super::secret::Secret;
+use super::service::Service;
+use super::sessions;
+
+#[derive(Deserialize)]
+struct LinkBody {
+    link: String,
+}
+
+#[derive(Deserialize)]
+struct UseLinkBody {
+    link: String,
+    device: String,
+    password: Option<Password>,
+    passkey: Option<Registration>,
+}
+
+#[derive(Deserialize)]
+struct PasswordBody {
+    user: String,
+    device: String,
+    password: Password,
+}
+
+#[derive(Deserialize)]
+struct PasskeyBody {
+    user: String,
+    device: String,
+    passkey: Assertion,
+}
+
+#[derive(Deserialize)]
+struct CodeBody {
+    user: String,
+    device: String,
+    code: String,
+}
+
+/// Tells whose link it is, without using it.
+pub(super) async fn read_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let (user, link) = parse_link(&request.body::<LinkBody>()?.link)?;
+    match service.calls.call(&user, &AccountCall::ReadLink { link }).await? {
+        AccountAnswer::Link { name, is_recovery } => {
+            Ok(ok(&json!({"user": user.as_str(), "name": name.as_str(), "recovery": is_recovery})))
+        }
+        _ => Err(Problem::unavailable()),
+    }
+}
+
+pub(super) fn challenge(service: &Service) -> Result<ApiResponse, Problem> {
+    let challenge =
+        passkeys::challenge(service.credentials.secret().challenge_key(), service.clock.now().wall);
+    Ok(ok(&json!({"challenge": challenge.map_err(Problem::internal)?})))
+}
+
+pub(super) async fn with_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let body: UseLinkBody = request.body()?;
+    let ((user, link), device) = (parse_link(&body.link)?, request::device(&body.device)?);
+    // Only the holder of a link may make the server hash a new password.
+    service.calls.call(&user, &AccountCall::ReadLink { link }).await?;
+    let credential = match (body.password, body.passkey) {
+        (Some(password), None) => {
+            password_rules::check(password.text(), &user).map_err(Problem::WeakPassword)?;
+            Credential::Password(service.hasher.hash(password).await?)
+        }
+        (None, Some(passkey)) => {
+            Credential::Passkey(in_ceremony(service, request, |ceremony| passkey.verify(ceremony))?)
+        }
+        _ => return Err(Problem::BadRequest("Give either a password or a passkey.")),
+    };
+    begin(service, request, (&user, device), "a link", |session| AccountCall::UseLink {
+        link,
+        credential,
+        session,
+    })
+    .await
+}
+
+pub(super) async fn with_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let body: PasswordBody = request.body()?;
+    let (typed, device) = (request::user(&body.user)?, request::device(&body.device)?);
+    // All spellings of a name share their attempts.
+    let counted = request::user(&body.user.to_ascii_lowercase())?;
+    service.limits.count_password(&counted, request.from, service.clock.now().monotonic)?;
+    let checked = check_password(service, [typed, counted.clone()], body.password).await;
+    if checked.as_ref().err() != Some(&Problem::WrongPassword) {
+        service.limits.forgive_password(&counted, request.from);
+    }
+    let (user, credentials_at) = checked?;
+    let call = |session| AccountCall::SignIn { credentials_at, challenge: None, session };
+    begin(service, request, (&user, device), "a password", call).await
+}
+
+pub(super) async fn with_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let body: PasskeyBody = request.body()?;
+    let (user, device) = (request::user(&body.user)?, request::device(&body.device)?);
+    let (credentials, credentials_at) = read_credentials(service, &user).await?;
+    let challenge =
+        Some(in_ceremony(service, request, |ceremony| body.passkey.verify(ceremony, &credentials))?);
+    let call = |session| AccountCall::SignIn { credentials_at, challenge, session };
+    let begun = begin(service, request, (&user, device), "a passkey", call).await;
+    begun.map_err(|problem| if problem == Problem::WrongPassword { Problem::WrongPasskey } else { problem })
+}
+
+pub(super) async fn with_code(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let body: CodeBody = request.body()?;
+    let (user, device) = (request::user(&body.user)?, request::device(&body.device)?);
+    let code = Secret::claimed(&body.code).hash_of_code();
+    let begun =
+        begin(service, request, (&user, device), "a code", |session| AccountCall::UseCode { code, session })
+            .await;
+    begun.map_err(|problem| if problem == Problem::InvalidLink { Problem::InvalidCode } else { problem })
+}
+
+/// Returns the user whose password this is, and the date of the user's credentials. The first name that has a password
+/// counts: the one that was typed, or else the same in small letters, because phones begin words with a capital.
+async fn check_password(
+    service: &Service,
+    names: [UserId; 2],
+    password: Password,
+) -> Result<(UserId, Timestamp), Problem> {
+    let mut found: Option<(PasswordHash, (UserId, Timestamp))> = None;
+    for user in &names[..if names[0] == names[1] { 1 } else { 2 }] {
+        let (credentials, set_at) = read_credentials(service, user).await?;
+        let hash = credentials.iter().find_map(|credential| match credential {
+            Credential::Password(hash) => Some(*hash),
+            Credential::Passkey(_) => None,
+        });
+        found = found.or(hash.map(|hash| (hash, (user.clone(), set_at))));
+    }
+    let (hash, owner) = found.unzip();
+    let is_right = service.hasher.verify(password, hash).await?;
+    owner.filter(|_| is_right).ok_or(Problem::WrongPassword)
+}
+
+async fn read_credentials(service: &Service, user: &UserId) -> Result<(Vec<Credential>, Timestamp), Problem> {
+    match service.calls.call(user, &AccountCall::ReadCredentials).await? {
+        AccountAnswer::Credentials { list, set_at } => Ok((list, set_at)),
+        _ => Err(Problem::unavailable()),
+    }
+}
+
+/// Makes a secret, asks the vnode for a session with it, and returns the response with its first token. `method` is for
+/// the log.
+async fn begin(
+    service: &Service,
+    request: &Request,
+    (user, device): (&UserId, DeviceId),
+    method: &str,
+    call: impl FnOnce(NewSession) -> AccountCall,
+) -> Result<ApiResponse, Problem> {
+    let secret = Secret::for_session().map_err(Problem::internal)?;
+    let token = iris_edge::token::token_id(&secret.token_name());
+    let call = call(NewSession { device: device.clone(), secret: secret.hash(), token });
+    let answer = service.calls.call(user, &call).await?;
+    tracing::info!(%user, %device, "signed in with {method}");
+    sessions::granted(service, request, (user, &secret), answer)
+}
+
+fn in_ceremony<T>(
+    service: &Service,
+    request: &Request,
+    verify: impl FnOnce(&Ceremony<'_>) -> Option<T>,
+) -> Result<T, Problem> {
+    let origin = request.origin().ok_or(Problem::BadRequest("Passkeys need the header Origin."))?;
+    let secret = service.credentials.secret();
+    verify(&Ceremony { origin, key: secret.challenge_key(), now: service.clock.now().wall })
+        .ok_or(Problem::WrongPasskey)
+}
+
+/// Splits the text `USER:SECRET` of a link.
+fn parse_link(link: &str) -> Result<(UserId, SecretHash), Problem> {
+    let (user, secret) = link.split_once(':').ok_or(Problem::InvalidLink)?;
+    Ok((UserId::new(user).map_err(|_| Problem::InvalidLink)?, Secret::claimed(secret).hash()))
+}

@@ -1,0 +1,77 @@
+//! Display names, and the search for colleagues. Only a signed-in user may ask for them.
+
+use iris_edge::Clock as _;
+use iris_protocol::http::ApiResponse;
+use iris_types::UserId;
+use iris_types::limits::{DISPLAY_NAME_BYTES_MAX, PROFILES_MAX, USERS_FOUND_MAX};
+use iris_worker::account::{AccountAnswer, AccountCall};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::problem::Problem;
+use super::request::{self, Request, ok};
+use super::service::Service;
+use super::sessions;
+
+#[derive(Deserialize)]
+struct SearchBody {
+    user: String,
+    text: String,
+}
+
+#[derive(Deserialize)]
+struct ProfilesBody {
+    user: String,
+    users: Vec<String>,
+}
+
+/// Finds the users who can be written to: those with a matching name in the directory, and the one whose user name is
+/// the text. That one may have tokens from a back-end instead of an account.
+pub(super) async fn search(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let SearchBody { user, text } = request.body()?;
+    if text.len() > DISPLAY_NAME_BYTES_MAX {
+        return Err(Problem::BadRequest("The text is longer than any name."));
+    }
+    sessions::check(service, request, &request::user(&user)?).await?;
+    let mut found = {
+        let mut directory = service.directory.lock().await;
+        directory.refresh(&service.calls, service.clock.now().monotonic).await?;
+        directory.search(&text)
+    };
+    if let Ok(exact) = UserId::new(&text) {
+        found.retain(|user| *user != exact);
+        found.insert(0, exact);
+    }
+    let mut users = read(service, found).await?;
+    users.retain(|profile| profile["suspended"] == false);
+    users.truncate(USERS_FOUND_MAX);
+    Ok(ok(&json!({"users": users})))
+}
+
+pub(super) async fn profiles(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let ProfilesBody { user, users } = request.body()?;
+    if users.len() > PROFILES_MAX {
+        return Err(Problem::BadRequest("A request names at most 50 users."));
+    }
+    sessions::check(service, request, &request::user(&user)?).await?;
+    let users = users.iter().map(|name| request::user(name)).collect::<Result<_, _>>()?;
+    Ok(ok(&json!({"users": read(service, users).await?})))
+}
+
+/// Returns the profiles of those users who exist.
+async fn read(service: &Service, users: Vec<UserId>) -> Result<Vec<Value>, Problem> {
+    let mut profiles = Vec::new();
+    for user in users {
+        match service.calls.call(&user, &AccountCall::ReadProfile).await {
+            Ok(AccountAnswer::Profile { name: Some(name), is_suspended }) => {
+                profiles
+                    .push(json!({"user": user.as_str(), "name": name.as_str(), "suspended": is_suspended}));
+            }
+            Ok(_) => {}
+            // One user with damaged rows must not stop every search that would find that user.
+            Err(Problem::Refused(refusal)) if !refusal.code.is_retryable() => {}
+            Err(problem) => return Err(problem),
+        }
+    }
+    Ok(profiles)
+}

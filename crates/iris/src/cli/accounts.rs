@@ -1,0 +1,69 @@
+//! Arguments of `iris sign-in`, and of the commands of `iris admin` that manage accounts.
+
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand};
+use iris_types::UserId;
+use iris_worker::account::DisplayName;
+
+use super::ServerSelection;
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum Accounts {
+    /// Make an account, and print the link with which its user chooses a passkey or a password. The link works once,
+    /// within 7 days. Repeat the command to replace a link that was not used
+    Invite {
+        /// Display name, like "Anna Schmidt"
+        #[arg(long)]
+        name: Option<DisplayName>,
+        #[command(flatten)]
+        link: NewLink,
+    },
+    /// Print a link for a user who cannot sign in any more. It works once, within 24 hours. Using it replaces the
+    /// password or passkey, and signs out all other devices
+    Recover(NewLink),
+    /// Sign a user out everywhere, refuse every sign-in and token until `iris admin resume`, and take the user out of all
+    /// groups
+    Suspend {
+        #[arg(long)]
+        user: UserId,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Let a suspended user sign in again. Groups have to add the user anew
+    Resume {
+        #[arg(long)]
+        user: UserId,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct NewLink {
+    /// Name with which the user signs in, like `anna`. It never changes
+    #[arg(long)]
+    pub(crate) user: UserId,
+    /// Address of the web client, like https://chat.example.org. Unless given, it follows from the server's name
+    /// or certificate, and its port
+    #[arg(long)]
+    pub(crate) url: Option<String>,
+    #[command(flatten)]
+    pub(crate) server: ServerSelection,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct SignIn {
+    /// Your user name
+    #[arg(long = "as", value_name = "USER")]
+    pub(crate) user: UserId,
+    /// Address of the web client, like https://chat.example.org
+    #[arg(long)]
+    pub(crate) url: String,
+    /// PEM file with the certificates to trust
+    #[arg(long)]
+    pub(crate) ca: PathBuf,
+    /// Directory for the session and the messages of this device
+    #[arg(long)]
+    pub(crate) state: PathBuf,
+}

@@ -1,0 +1,133 @@
+//! `iris sign-in`, and the session with which `iris chat` then gets its tokens from the HTTP API.
+
+use std::io::{Read as _, Write as _};
+use std::net::{TcpStream, ToSocketAddrs as _};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context, Result, anyhow, bail};
+use iris_console::{print_error, print_line};
+use iris_server_files::{hexadecimal, random, read_private, write_private};
+use iris_types::limits::{API_CALL_MS_MAX, API_RESPONSE_BYTES_MAX, HTTP_HEAD_MS_MAX};
+use rustls_pki_types::pem::PemObject as _;
+use rustls_pki_types::{CertificateDer, ServerName};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::cli::SignIn;
+
+/// Name of the file with the session, in the directory of the device.
+const FILE: &str = "session.json";
+
+/// The session of a terminal. Its file is readable only by its owner.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Session {
+    /// Host and port of the web client.
+    host: String,
+    /// File with the certificates to trust.
+    ca: PathBuf,
+    pub(crate) user: String,
+    pub(crate) device: String,
+    secret: String,
+}
+
+pub(crate) fn run(SignIn { user, url, ca, state }: &SignIn) -> Result<()> {
+    let host = url.strip_prefix("https://").context("--url begins with https://")?.trim_end_matches('/');
+    let ca = std::fs::canonicalize(ca).with_context(|| format!("cannot read {}", ca.display()))?;
+    std::fs::create_dir_all(state).with_context(|| format!("cannot create {}", state.display()))?;
+    // The messages in the directory belong to the device that has signed in there before.
+    let device = match state.join(FILE).exists().then(|| Session::read(state)).transpose()? {
+        Some(former) if former.user == user.as_str() => former.device,
+        Some(former) => bail!("{} belongs to {}: give another --state", state.display(), former.user),
+        None => format!("terminal-{}", hexadecimal(&*random::<4>()?).as_str()),
+    };
+    print_error!(
+        "Open {url} where you are signed in, choose Settings, Devices, Add a device, and type the code:"
+    );
+    let mut code = String::new();
+    std::io::stdin().read_line(&mut code).context("cannot read the code")?;
+    let mut session =
+        Session { host: host.to_owned(), ca, user: user.to_string(), device, secret: String::new() };
+    let body = json!({"user": session.user, "device": session.device, "code": code.trim()});
+    session.secret = session.ask("sign-in/code", &body, "secret")?;
+    write_private(&state.join(FILE), &serde_json::to_vec(&session)?)?;
+    print_line!("Signed in as {user}. `iris chat` with the same --state needs no --token-file.");
+    Ok(())
+}
+
+impl Session {
+    /// Reads the session from the directory of a device.
+    pub(crate) fn read(state: &Path) -> Result<Self> {
+        let (file, how) = (state.join(FILE), "run `iris sign-in`, or give --token-file");
+        // The parser's message is left out, because it may quote the secret.
+        serde_json::from_slice(&read_private(&file, "session", how)?)
+            .map_err(|_| anyhow!("{} is damaged: delete it, and {how}", file.display()))
+    }
+
+    /// Asks the server for a new token. Blocks.
+    pub(crate) fn token(&self) -> Result<String> {
+        self.ask("token", &json!({"user": self.user, "device": self.device}), "token")
+    }
+
+    /// Sends a request to the HTTP API, and returns one field of the response.
+    fn ask(&self, path: &str, body: &Value, field: &str) -> Result<String> {
+        let response = self
+            .exchange(path, &body.to_string())
+            .with_context(|| format!("cannot ask https://{}", self.host))?;
+        let (head, body) = response.split_once("\r\n\r\n").unwrap_or((&response, ""));
+        let body: Value = serde_json::from_str(body).unwrap_or_default();
+        match (body[field].as_str(), body["code"].as_str(), body["detail"].as_str()) {
+            (Some(value), ..) => Ok(value.to_owned()),
+            (_, Some("device_revoked"), _) => {
+                bail!("this device was revoked: run `iris sign-in` with another --state")
+            }
+            (_, Some("no_session"), _) => bail!("the session has ended: run `iris sign-in` again"),
+            (.., Some(detail)) => bail!("{}", detail.escape_debug()),
+            _ => bail!("https://{} answers {:?}", self.host, head.lines().next().unwrap_or_default()),
+        }
+    }
+
+    /// Sends a request, and returns the whole response. With HTTP/1.0, no proxy divides the response into chunks.
+    fn exchange(&self, path: &str, body: &str) -> Result<String> {
+        let Self { host, secret, .. } = self;
+        let (name, port) = match host.rsplit_once(':').filter(|_| !host.ends_with(']')) {
+            Some((name, port)) => (name, port.parse().context("the port is not a number")?),
+            None => (host.as_str(), 443),
+        };
+        let name = name.trim_matches(['[', ']']);
+        let connect = |address| TcpStream::connect_timeout(&address, Duration::from_millis(HTTP_HEAD_MS_MAX));
+        let none = Err(std::io::ErrorKind::AddrNotAvailable.into());
+        let socket = (name, port)
+            .to_socket_addrs()?
+            .fold(none, |socket, address| socket.or_else(|_| connect(address)))?;
+        socket.set_read_timeout(Some(Duration::from_millis(API_CALL_MS_MAX + HTTP_HEAD_MS_MAX)))?;
+        let client = rustls::ClientConnection::new(self.tls()?, ServerName::try_from(name.to_owned())?)?;
+        let mut stream = rustls::StreamOwned::new(client, socket);
+        let request = format!(
+            "POST /api/v1/{path} HTTP/1.0\r\nHost: {host}\r\nAuthorization: Bearer {secret}\r\n\
+             Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
+            body.len()
+        );
+        stream.write_all(request.as_bytes())?;
+        let mut response = Vec::new();
+        match stream.take(API_RESPONSE_BYTES_MAX).read_to_end(&mut response) {
+            // Some proxies close without telling TLS. A body that was cut short is no valid JSON.
+            Err(error) if error.kind() != std::io::ErrorKind::UnexpectedEof => Err(error.into()),
+            _ => Ok(String::from_utf8_lossy(&response).into_owned()),
+        }
+    }
+
+    fn tls(&self) -> Result<Arc<rustls::ClientConfig>> {
+        let mut roots = rustls::RootCertStore::empty();
+        let certificates =
+            CertificateDer::pem_file_iter(&self.ca).and_then(Iterator::collect::<Result<Vec<_>, _>>);
+        roots.add_parsable_certificates(
+            certificates.with_context(|| format!("cannot read {}", self.ca.display()))?,
+        );
+        let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
+        let builder =
+            rustls::ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
+        Ok(Arc::new(builder.with_root_certificates(roots).with_no_client_auth()))
+    }
+}

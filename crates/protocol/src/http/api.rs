@@ -1,0 +1,41 @@
+//! Requests to the HTTP API, and its responses. They are passed on whole, so no slow client holds up the API.
+
+use core::net::IpAddr;
+use std::fmt;
+
+use bytes::Bytes;
+
+use super::RequestHead;
+
+/// A complete request to the HTTP API.
+pub struct ApiRequest {
+    pub head: RequestHead,
+    pub body: Vec<u8>,
+    /// Value of the header `Origin`, which the listener allows. `None` if the client is not a browser.
+    pub origin: Option<String>,
+    /// Address of the client as a trusted proxy has reported it. `None` if no proxy forwarded the request.
+    pub client: Option<IpAddr>,
+}
+
+/// A response of the HTTP API. The connection adds the length and the headers that all responses have.
+pub struct ApiResponse {
+    /// Status code and reason phrase.
+    pub status: (u16, &'static str),
+    /// Names and values. A value must not contain a line break.
+    pub headers: Vec<(&'static str, String)>,
+    pub body: Bytes,
+}
+
+/// Shows nothing, because requests contain passwords and secrets.
+impl fmt::Debug for ApiRequest {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("ApiRequest(..)")
+    }
+}
+
+/// Shows only the status, because responses contain tokens and secrets.
+impl fmt::Debug for ApiResponse {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "ApiResponse({})", self.status.0)
+    }
+}

@@ -1,0 +1,65 @@
+//! Limits of accounts, sessions and the HTTP API.
+
+/// Milliseconds for which an invitation link is valid: a week, so that it outlasts a short holiday.
+pub const INVITATION_LINK_MS: u64 = 7 * 24 * 3_600_000;
+/// Milliseconds for which a recovery link is valid. It is shorter than an invitation, because it opens an account that
+/// has messages.
+pub const RECOVERY_LINK_MS: u64 = 24 * 3_600_000;
+/// Milliseconds without a renewal of its token after which a session ends: 90 days.
+pub const SESSION_IDLE_MS_MAX: u64 = 90 * 24 * 3_600_000;
+/// Milliseconds by which the stored time of a session's last use may be behind. It saves a write for most renewals.
+pub const SESSION_USE_INTERVAL_MS: u64 = 3_600_000;
+/// Lifetime in seconds of the tokens that a session gets: 12 hours.
+pub const SESSION_TOKEN_S: u64 = 12 * 3_600;
+/// Seconds for which a browser keeps the cookie of a session after each renewal: 400 days, the most that browsers allow.
+pub const SESSION_COOKIE_S: u64 = 400 * 24 * 3_600;
+/// Number of a user's revoked tokens from which on only a link signs the user in, until some have expired. Each session
+/// that ends adds one, and each login writes all of them.
+pub const SESSIONS_ENDED_MAX: usize = 256;
+/// Maximum length in bytes of a display name.
+pub const DISPLAY_NAME_BYTES_MAX: usize = 100;
+
+/// Minimum number of characters in a password.
+pub const PASSWORD_CHARACTERS_MIN: usize = 12;
+/// Maximum number of characters in a password.
+pub const PASSWORD_CHARACTERS_MAX: usize = 256;
+/// Memory in KiB that Argon2id uses for one password, as OWASP recommends for two passes.
+pub const PASSWORD_HASH_KIB: u32 = 19 * 1_024;
+/// Passes of Argon2id over its memory.
+pub const PASSWORD_HASH_PASSES: u32 = 2;
+/// Maximum number of passwords that wait to be hashed: about two seconds of work. Further ones get `busy`.
+pub const PASSWORDS_WAITING_MAX: usize = 64;
+/// Wrong passwords per hour for one account from all addresses, and from one address for all accounts, as a multiple
+/// of [`super::FAILED_LOGINS_PER_HOUR`]. That limit itself applies to one account from one address, so that a single
+/// address cannot lock a user out.
+pub const WRONG_PASSWORDS_FACTOR: u32 = 10;
+
+/// Milliseconds within which a passkey has to answer a challenge.
+pub const PASSKEY_CHALLENGE_MS: u64 = 5 * 60_000;
+/// Maximum length in bytes of a passkey's id (WebAuthn level 3, section 7.1), and of its public key.
+pub const PASSKEY_FIELD_BYTES_MAX: usize = 1_023;
+
+/// Maximum size in bytes of the body of a request to the HTTP API. The largest one registers a passkey.
+pub const API_BODY_BYTES_MAX: usize = 16 * 1_024;
+/// Maximum number of requests that the HTTP API of one process works on, and of those that wait. Further ones get `busy`.
+pub const API_REQUESTS_MAX: usize = 256;
+/// Milliseconds for which the HTTP API waits for an answer from a core. It is longer than a fail-over.
+pub const API_CALL_MS_MAX: u64 = super::HELD_REQUEST_MS_MAX + 5_000;
+
+/// Milliseconds for which the code is valid with which a signed-in device lets another one sign in.
+pub const DEVICE_CODE_MS: u64 = 10 * 60_000;
+/// Maximum size in bytes of a response that the terminal client reads from the HTTP API.
+pub const API_RESPONSE_BYTES_MAX: u64 = 64 * 1_024;
+
+/// Entries of the user directory in one answer from its vnode: at most 43 KiB.
+pub const DIRECTORY_PAGE_ENTRIES_MAX: usize = 256;
+/// Maximum number of users that an edge searches by a part of their name (about 20 MB). Further ones are found only by
+/// their exact user name.
+pub const DIRECTORY_ENTRIES_MAX: usize = 100_000;
+/// Milliseconds for which an edge searches its copy of the user directory before it reads it again. Each entry adds a
+/// millisecond, so that a large directory is read less often.
+pub const DIRECTORY_COPY_MS: u64 = 2_000;
+/// Maximum number of users in the result of a search.
+pub const USERS_FOUND_MAX: usize = 20;
+/// Maximum number of users whose display names one request asks for.
+pub const PROFILES_MAX: usize = 50;

@@ -1,0 +1,358 @@
+//! Decides calls about an account.
+//!
+//! Every sign-in, by any method, passes [`Deciding::admit`], and every token is granted by [`Deciding::grant`]. A
+//! refused call changes nothing.
+
+use iris_types::limits::{
+    DEVICE_CODE_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS, SESSION_IDLE_MS_MAX,
+    SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_MAX, TOKEN_AHEAD_MS_MAX,
+};
+use iris_types::request::TokenInfo;
+use iris_types::{DeviceId, ErrorCode, Offset, Refusal, Timestamp, UserId};
+
+use super::call::{AccountAnswer, AccountCall, AccountRefusal, NewSession};
+use super::state::{Account, Credential, DisplayName, Link, SecretHash, Session};
+use super::withdraw::{Changes, account_event, end_sessions};
+use crate::revocation::{Revocation, Revoked};
+use crate::{ChunkNumber, Times, UserState, attach, revoke_tokens};
+
+/// Circumstances of a decision.
+pub struct Situation<'a> {
+    pub user: &'a UserId,
+    pub times: Times,
+    /// Chunk that will contain the events.
+    pub chunk: ChunkNumber,
+    /// `true` while the disk is nearly full. A renewal then does not store its time.
+    pub is_full: bool,
+    /// Tells which of the user's devices are connected.
+    pub is_connected: &'a dyn Fn(&DeviceId) -> bool,
+}
+
+/// Result of a call. The answer may leave only after the events are committed.
+#[derive(Debug)]
+pub struct Decision {
+    pub answer: AccountAnswer,
+    pub changes: Changes,
+    /// Device that was removed, because it has signed out or to make room for another.
+    pub removed: Option<DeviceId>,
+}
+
+/// Decides a call, and changes `state` accordingly.
+pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>) -> Decision {
+    let now = situation.times.now;
+    if let Some(devices) = &mut state.devices {
+        devices.correct_dates(situation.times);
+    }
+    let was_known = state.account.is_some() || state.devices.is_some() || state.last > Offset::ZERO;
+    let mut deciding = Deciding { state, situation, now, changes: Changes::default(), removed: None };
+    let done = |()| AccountAnswer::Done { was_known };
+    let answer = match call {
+        AccountCall::Invite { name, link } => deciding.invite(name, link).map(done),
+        AccountCall::Recover { link } => deciding.set_link(link, RECOVERY_LINK_MS).map(done),
+        AccountCall::Suspend => {
+            deciding.suspend();
+            Ok(done(()))
+        }
+        AccountCall::Resume => deciding.resume().map(done),
+        AccountCall::ReadLink { link } => deciding.account_of_link(link).map(|account| AccountAnswer::Link {
+            name: account.name.clone(),
+            is_recovery: !account.credentials.is_empty(),
+        }),
+        AccountCall::UseLink { link, credential, session } => deciding.use_link(link, credential, session),
+        AccountCall::ReadCredentials => Ok(deciding.credentials()),
+        AccountCall::SignIn { credentials_at, challenge, session } => {
+            deciding.sign_in(credentials_at, challenge, session)
+        }
+        AccountCall::Renew { secret, device } => deciding.renew(secret, device.as_ref()),
+        AccountCall::SignOut { secret } => {
+            deciding.sign_out(secret);
+            Ok(done(()))
+        }
+        AccountCall::CheckSession { secret } => {
+            deciding.live_session(secret).map(|_| AccountAnswer::SignedIn)
+        }
+        AccountCall::OfferCode { secret, code } => deciding.offer_code(secret, code).map(done),
+        AccountCall::UseCode { code, session } => deciding.use_code(code, session),
+        AccountCall::ReadProfile => Ok(deciding.profile()),
+        // The worker answers these from rows, because they are not about one account.
+        AccountCall::List { .. } | AccountCall::ReadDirectory { .. } => {
+            Err(Refusal::new(ErrorCode::WrongState).into())
+        }
+    };
+    let Deciding { changes, removed, .. } = deciding;
+    Decision { answer: answer.unwrap_or_else(AccountAnswer::Refused), changes, removed }
+}
+
+type Decided<T> = Result<T, AccountRefusal>;
+
+/// A decision in progress.
+struct Deciding<'a> {
+    state: &'a mut UserState,
+    situation: Situation<'a>,
+    now: Timestamp,
+    changes: Changes,
+    removed: Option<DeviceId>,
+}
+
+impl Deciding<'_> {
+    fn invite(&mut self, name: Option<DisplayName>, link: SecretHash) -> Decided<()> {
+        let user = self.situation.user;
+        match self.state.account.as_deref() {
+            Some(account) if account.is_suspended => return Err(AccountRefusal::Suspended),
+            Some(account) if !account.credentials.is_empty() => return Err(AccountRefusal::Exists),
+            // Otherwise `Ben` and `ben` could be two people. Users who have logged in with a token keep their names.
+            None if self.state.devices.is_none() && user.as_bytes().iter().any(u8::is_ascii_uppercase) => {
+                return Err(AccountRefusal::CapitalLetters);
+            }
+            _ => {}
+        }
+        let account = self.state.account.get_or_insert_with(|| Box::new(Account::new(user)));
+        if let Some(name) = name {
+            account.name = name;
+        }
+        self.set_link(link, INVITATION_LINK_MS)
+    }
+
+    fn set_link(&mut self, secret: SecretHash, lifetime_ms: u64) -> Decided<()> {
+        let now = self.now;
+        let account = self.active_account()?;
+        let created_at = account.next_change(now);
+        let link = Link { secret, created_at, expires_at: now.plus_millis(lifetime_ms) };
+        if account.link.replace(link).is_some() {
+            self.report(created_at, Revoked::Link);
+        }
+        self.store_account();
+        Ok(())
+    }
+
+    /// Suspends the user. A user without an account gets one, so that tokens from a back-end are refused, too.
+    fn suspend(&mut self) {
+        let Situation { user, times, chunk, .. } = self.situation;
+        let account = self.state.account.get_or_insert_with(|| Box::new(Account::new(user)));
+        (account.is_suspended, account.link) = (true, None);
+        let at = account.next_change(times.now);
+        self.end_sessions(|_| true);
+        self.changes.events.push(revoke_tokens::revoke_user(self.state, user, times, chunk));
+        self.report(at, Revoked::Account);
+        self.report(times.now, Revoked::AllTokens);
+        self.store_account();
+    }
+
+    fn resume(&mut self) -> Decided<()> {
+        let Situation { user, times, chunk, .. } = self.situation;
+        let account = self.state.account.as_mut().ok_or(AccountRefusal::NoAccount)?;
+        if std::mem::take(&mut account.is_suspended) {
+            account.resumed_at = account.next_change(times.now);
+            // A back-end may have issued tokens during the suspension.
+            self.changes.events.push(revoke_tokens::revoke_user(self.state, user, times, chunk));
+            self.store_account();
+        }
+        Ok(())
+    }
+
+    fn use_link(
+        &mut self,
+        link: SecretHash,
+        credential: Credential,
+        new: NewSession,
+    ) -> Decided<AccountAnswer> {
+        if let Some(session) = self.session(new.secret) {
+            return self.grant(&session); // The call is repeated.
+        }
+        self.account_of_link(link)?;
+        let (session, now) = (self.admit(new)?, self.now);
+        self.end_sessions(|other| other.secret != session.secret);
+        let account = self.active_account()?;
+        let at = account.next_change(now);
+        (account.link, account.credentials, account.credentials_at) = (None, vec![credential], at);
+        self.report(at, Revoked::Credentials);
+        self.store_account();
+        self.grant(&session)
+    }
+
+    fn credentials(&self) -> AccountAnswer {
+        let account = self.state.account.as_deref();
+        AccountAnswer::Credentials {
+            list: account.map(|account| account.credentials.clone()).unwrap_or_default(),
+            set_at: account.map_or(Timestamp(0), |account| account.credentials_at),
+        }
+    }
+
+    fn sign_in(
+        &mut self,
+        credentials_at: Timestamp,
+        challenge: Option<Timestamp>,
+        new: NewSession,
+    ) -> Decided<AccountAnswer> {
+        if let Some(session) = self.session(new.secret) {
+            return self.grant(&session); // The call is repeated.
+        }
+        let (times, now) = (self.situation.times, self.now);
+        let account = self.active_account()?;
+        times.correct(&mut account.last_challenge, LOGIN_SKEW_MS_MAX);
+        let is_stale = |at| at <= account.last_challenge || at > now.plus_millis(LOGIN_SKEW_MS_MAX);
+        let is_replaced = account.credentials.is_empty() || account.credentials_at != credentials_at;
+        if is_replaced || challenge.is_some_and(is_stale) {
+            return Err(AccountRefusal::StaleCredentials);
+        }
+        self.check_ended_sessions()?;
+        let session = self.admit(new)?;
+        let account = self.active_account()?;
+        account.last_challenge = challenge.unwrap_or(account.last_challenge);
+        self.store_account();
+        self.grant(&session)
+    }
+
+    fn offer_code(&mut self, secret: SecretHash, code: SecretHash) -> Decided<()> {
+        self.live_session(secret)?;
+        let expires_at = self.now.plus_millis(DEVICE_CODE_MS);
+        self.change_session(secret, |session| session.code = Some((code, expires_at)))
+    }
+
+    fn use_code(&mut self, code: SecretHash, new: NewSession) -> Decided<AccountAnswer> {
+        if let Some(session) = self.session(new.secret) {
+            return self.grant(&session); // The call is repeated.
+        }
+        let mut sessions = self.state.account.iter().flat_map(|account| &account.sessions);
+        let offers =
+            |session: &&Session| session.code.is_some_and(|(own, until)| own == code && self.now < until);
+        let offering = sessions.find(offers).ok_or(AccountRefusal::InvalidLink)?.secret;
+        self.check_ended_sessions()?;
+        let session = self.admit(new)?;
+        self.change_session(offering, |session| session.code = None)?;
+        self.grant(&session)
+    }
+
+    fn profile(&self) -> AccountAnswer {
+        let account = self.state.account.as_deref();
+        let has_logged_in =
+            self.state.devices.as_ref().is_some_and(|devices| devices.last_seen > Timestamp(0));
+        let of_back_end = has_logged_in.then(|| self.situation.user.into());
+        AccountAnswer::Profile {
+            name: account.map(|account| account.name.clone()).or(of_back_end),
+            is_suspended: account.is_some_and(|account| account.is_suspended),
+        }
+    }
+
+    fn renew(&mut self, secret: SecretHash, device: Option<&DeviceId>) -> Decided<AccountAnswer> {
+        let now = self.now;
+        let Some(session) = self.session(secret) else {
+            device.map_or(Ok(()), |device| self.state.check_device(device)).map_err(Refusal::new)?;
+            return Err(AccountRefusal::NoSession);
+        };
+        let granted = self.grant(&session)?;
+        if now.0.abs_diff(session.used_at.0) >= SESSION_USE_INTERVAL_MS && !self.situation.is_full {
+            self.change_session(secret, |session| session.used_at = now)?;
+        }
+        Ok(granted)
+    }
+
+    fn sign_out(&mut self, secret: SecretHash) {
+        let Some(Session { device, .. }) = self.session(secret) else { return }; // The session has ended before.
+        self.end_sessions(|session| session.secret == secret);
+        self.state.devices.get_or_insert_default().list.retain(|registered| registered.name != device);
+        self.removed = Some(device);
+        self.store_devices();
+    }
+
+    /// Adds a session, and registers its device, so that the user sees it and can revoke it. It replaces an earlier
+    /// session of the device. The caller has checked a link, code or credential, and has to store the account.
+    fn admit(&mut self, NewSession { device, secret, token }: NewSession) -> Decided<Session> {
+        let session = Session { device, secret, token, created_at: self.now, used_at: self.now, code: None };
+        self.grant(&session)?;
+        let devices = self.state.devices.get_or_insert_default();
+        let removed =
+            attach::register_device(devices, &session.device, self.situation.is_connected, self.now)
+                .map_err(Refusal::new)?;
+        self.end_sessions(|other| other.device == session.device || Some(&other.device) == removed.as_ref());
+        self.removed = removed;
+        self.active_account()?.sessions.push(session.clone());
+        self.store_devices();
+        Ok(session)
+    }
+
+    /// Returns the answer that lets an edge issue a token to the session, unless that token would be refused.
+    fn grant(&mut self, session: &Session) -> Decided<AccountAnswer> {
+        let (name, now) = (self.active_account()?.name.clone(), self.now);
+        self.state.check_device(&session.device).map_err(Refusal::new)?;
+        // Tokens are dated in whole seconds.
+        let at = Timestamp(now.0 - now.0 % 1_000);
+        let is_revoked = |issued_at| {
+            self.state.is_revoked(&TokenInfo {
+                id: session.token,
+                issued_at,
+                expires_at: now,
+                is_bound: true,
+            })
+        };
+        if is_revoked(Timestamp(u64::MAX)) || now.millis_since(session.used_at) > SESSION_IDLE_MS_MAX {
+            return Err(AccountRefusal::NoSession);
+        }
+        if is_revoked(at) {
+            // All tokens were revoked a moment ago, together with those that are dated slightly ahead.
+            return Err(Refusal::after(ErrorCode::Busy, 2 * TOKEN_AHEAD_MS_MAX as u32).into());
+        }
+        Ok(AccountAnswer::Granted { device: session.device.clone(), name, at })
+    }
+
+    fn active_account(&mut self) -> Decided<&mut Account> {
+        let account = self.state.account.as_deref_mut().ok_or(AccountRefusal::NoAccount)?;
+        if account.is_suspended { Err(AccountRefusal::Suspended) } else { Ok(account) }
+    }
+
+    /// Returns the account if `secret` opens it. The refusal does not tell if the account exists.
+    fn account_of_link(&self, secret: SecretHash) -> Decided<&Account> {
+        let opens = |link: Link| link.secret == secret && self.now < link.expires_at;
+        let account = self.state.account.as_deref();
+        account
+            .filter(|account| !account.is_suspended && account.link.is_some_and(opens))
+            .ok_or(AccountRefusal::InvalidLink)
+    }
+
+    fn session(&self, secret: SecretHash) -> Option<Session> {
+        self.state.account.as_ref()?.sessions.iter().find(|session| session.secret == secret).cloned()
+    }
+
+    /// Returns the session with this secret if it could get a token now.
+    fn live_session(&mut self, secret: SecretHash) -> Decided<Session> {
+        let session = self.session(secret).ok_or(AccountRefusal::NoSession)?;
+        self.grant(&session).map(|_| session)
+    }
+
+    /// Changes the session with this secret if there is one, and stores the account.
+    fn change_session(&mut self, secret: SecretHash, change: impl FnMut(&mut Session)) -> Decided<()> {
+        self.active_account()?
+            .sessions
+            .iter_mut()
+            .filter(|session| session.secret == secret)
+            .for_each(change);
+        self.store_account();
+        Ok(())
+    }
+
+    /// Refuses a sign-in if so many sessions have ended lately that the list of their tokens is long.
+    fn check_ended_sessions(&self) -> Decided<()> {
+        let revoked = self.state.devices.iter().flat_map(|devices| &devices.revoked);
+        let is_full = revoked.filter(|(_, expires_at)| *expires_at > self.now).count() >= SESSIONS_ENDED_MAX;
+        if is_full { Err(Refusal::new(ErrorCode::RateLimited).into()) } else { Ok(()) }
+    }
+
+    fn end_sessions(&mut self, ends: impl FnMut(&Session) -> bool) {
+        let ended = end_sessions(self.state, self.situation.user, (self.now, self.situation.chunk), ends);
+        self.changes.events.extend(ended.events);
+        self.changes.revocations.extend(ended.revocations);
+    }
+
+    fn report(&mut self, at: Timestamp, revoked: Revoked) {
+        self.changes.revocations.push(Revocation { user: self.situation.user.clone(), at, revoked });
+    }
+
+    fn store_account(&mut self) {
+        self.changes.events.extend(account_event(self.state, self.situation.user, self.situation.chunk));
+    }
+
+    fn store_devices(&mut self) {
+        let Situation { user, chunk, .. } = self.situation;
+        self.changes.events.extend(attach::devices_events(self.state, user, self.now, chunk));
+    }
+}

@@ -1,0 +1,171 @@
+//! State of an account.
+
+use std::fmt;
+
+use bytes::Bytes;
+use iris_types::limits::DISPLAY_NAME_BYTES_MAX;
+use iris_types::{DeviceId, Timestamp, UserId};
+
+/// A user's account.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Account {
+    pub name: DisplayName,
+    /// `true` while every sign-in and every token of the user is refused.
+    pub is_suspended: bool,
+    /// Date of the last change of link, credentials or suspension. It grows with each such change, even if the clock is
+    /// set back, so that a revocation which is repeated after a restore can be compared with the dates below.
+    pub changed_at: Timestamp,
+    /// Date at which the last suspension was lifted, 0 if there was none.
+    pub resumed_at: Timestamp,
+    /// The link that has not been used yet. A new link replaces it.
+    pub link: Option<Link>,
+    /// Credentials with which the user signs in. Empty until a link is used.
+    pub credentials: Vec<Credential>,
+    /// Date at which `credentials` were set. A sign-in names it, to prove that it has checked the present ones.
+    pub credentials_at: Timestamp,
+    /// Date of the last challenge with which a passkey has signed in. Only later challenges are accepted, so that a
+    /// signature cannot be replayed.
+    pub last_challenge: Timestamp,
+    /// At most one session for each registered device.
+    pub sessions: Vec<Session>,
+}
+
+/// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DisplayName(String);
+
+/// Error for a text that is no [`DisplayName`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "a display name has 1 to {DISPLAY_NAME_BYTES_MAX} bytes, no control characters, and no spaces around it"
+)]
+pub struct InvalidDisplayName;
+
+/// SHA-256 of the random secret of a link or session. Comparing hashes takes a time that tells nothing about the secret.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct SecretHash(pub [u8; 32]);
+
+/// An invitation or recovery link. Its holder can set the account's credentials once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Link {
+    pub secret: SecretHash,
+    pub created_at: Timestamp,
+    pub expires_at: Timestamp,
+}
+
+/// The stored part of an authentication method.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Credential {
+    Password(PasswordHash),
+    Passkey(Passkey),
+}
+
+/// Argon2id hash of a password (version 0x13, one lane), with the costs at which it was computed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct PasswordHash {
+    pub memory_kib: u32,
+    pub passes: u32,
+    pub salt: [u8; 16],
+    pub hash: [u8; 32],
+}
+
+/// Public part of a WebAuthn credential.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Passkey {
+    pub id: Bytes,
+    pub algorithm: PasskeyAlgorithm,
+    /// The key as SubjectPublicKeyInfo in DER.
+    pub public_key: Bytes,
+}
+
+/// Signature algorithm of a passkey.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PasskeyAlgorithm {
+    Es256,
+    EdDsa,
+    Rs256,
+}
+
+/// A device's lasting right to new tokens.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Session {
+    pub device: DeviceId,
+    pub secret: SecretHash,
+    /// Id that all tokens of this session share, so that one revocation refuses all of them.
+    pub token: [u8; 16],
+    pub created_at: Timestamp,
+    pub used_at: Timestamp,
+    /// Hash and expiry of the code with which this session lets another device sign in. It ends with the session.
+    pub code: Option<(SecretHash, Timestamp)>,
+}
+
+impl Account {
+    /// Returns an account without link, credentials and sessions. Its display name is the user's name.
+    #[must_use]
+    pub fn new(user: &UserId) -> Self {
+        Self {
+            name: user.into(),
+            is_suspended: false,
+            changed_at: Timestamp(0),
+            resumed_at: Timestamp(0),
+            link: None,
+            credentials: Vec::new(),
+            credentials_at: Timestamp(0),
+            last_challenge: Timestamp(0),
+            sessions: Vec::new(),
+        }
+    }
+
+    /// Removes link, credentials and sessions, so that the user needs a new link.
+    pub fn withdraw_access(&mut self) {
+        (self.link, self.credentials, self.sessions) = (None, Vec::new(), Vec::new());
+    }
+
+    /// Advances [`Self::changed_at`], and returns it as the date of a change that is made at `now`.
+    pub(super) fn next_change(&mut self, now: Timestamp) -> Timestamp {
+        self.changed_at = now.max(self.changed_at.plus_millis(1));
+        self.changed_at
+    }
+
+    /// Returns the approximate memory that the account takes, in bytes.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        size_of::<Self>() + self.name.0.len() + self.credentials.len() * 256 + self.sessions.len() * 128
+    }
+}
+
+impl DisplayName {
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+}
+
+impl From<&UserId> for DisplayName {
+    fn from(user: &UserId) -> Self {
+        Self(user.to_string())
+    }
+}
+
+impl std::str::FromStr for DisplayName {
+    type Err = InvalidDisplayName;
+
+    fn from_str(text: &str) -> Result<Self, InvalidDisplayName> {
+        let is_valid = (1..=DISPLAY_NAME_BYTES_MAX).contains(&text.len())
+            && text.trim() == text
+            && !text.contains(char::is_control);
+        if is_valid { Ok(Self(text.to_owned())) } else { Err(InvalidDisplayName) }
+    }
+}
+
+impl fmt::Debug for SecretHash {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("SecretHash(..)")
+    }
+}
+
+impl fmt::Debug for PasswordHash {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("PasswordHash(..)")
+    }
+}

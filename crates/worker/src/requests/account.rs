@@ -1,0 +1,90 @@
+//! Calls about accounts, and the end of sessions.
+
+use iris_vnode::ChunkNumber;
+use iris_vnode::account::{self, AccountAnswer, AccountCall, Changes, Decision, Session, Situation};
+
+use crate::admin::{AdminAnswer, AdminId};
+use crate::context::Context;
+use crate::log::commit::commit;
+use crate::memory::refs::UserRef;
+use crate::memory::vnodes::Vnodes;
+use crate::requests::directory::{list_user, read_directory};
+use crate::tasks::Effect;
+
+pub(crate) fn run_account_call(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    id: AdminId,
+    call: AccountCall,
+) {
+    if let Some(refusal) = cx.change_refusal().filter(|_| call.adds_right()) {
+        return cx.answer_admin(id, AdminAnswer::Refused(refusal));
+    }
+    let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
+    let user = vnodes.users.get_mut(slot);
+    let loaded =
+        user.and_then(|user| Some((user.vnode, user.user.clone(), &user.sessions, user.state.as_mut()?)));
+    let Some((vnode, user, connections, state)) = loaded else {
+        return cx.defect("an account call for a user who is not loaded");
+    };
+    let call = match call {
+        AccountCall::List { entry } => return list_user(vnodes, cx, vnode, id, entry),
+        AccountCall::ReadDirectory { after } => return read_directory(vnodes, cx, vnode, id, after.as_ref()),
+        call => call,
+    };
+    let is_connected = |device: &_| connections.iter().any(|connection| connection.device == *device);
+    let situation = Situation { user: &user, times, chunk, is_full: cx.is_full, is_connected: &is_connected };
+    let Decision { answer, changes, removed } = account::decide(state, call, situation);
+    let after = match answer {
+        _ if !changes.events.is_empty() => chunk,
+        // A worker that has lost the vnode without noticing must not grant a token, or confirm a sign-out.
+        AccountAnswer::Granted { .. } => cx.prove_ownership(),
+        AccountAnswer::Done { .. } if cx.is_member => cx.prove_ownership(),
+        // Strangers can get the other answers, so these cause no write. Nobody gets in by one that is outdated.
+        _ => state.devices_last_change,
+    };
+    commit_changes(vnodes, cx, slot, changes, chunk);
+    if let Some(device) = removed {
+        vnodes.look_at_cursors(vnode, slot);
+        cx.after_commit(chunk, Effect::CloseDeviceConnection { user, device });
+    }
+    cx.after_commit(after, Effect::Admin { id, answer: AdminAnswer::Account(Box::new(answer)) });
+}
+
+/// Ends the sessions that `ends` selects among those of the user in `slot`. `chunk` is the open chunk.
+pub(crate) fn end_sessions(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    chunk: ChunkNumber,
+    ends: impl FnMut(&Session) -> bool,
+) {
+    let loaded = vnodes.users.get_mut(slot).and_then(|user| Some((&user.user, user.state.as_mut()?)));
+    let Some((user, state)) = loaded else { return cx.defect("a session of a user who is not loaded") };
+    let changes = account::end_sessions(state, user, (cx.now, chunk), ends);
+    commit_changes(vnodes, cx, slot, changes, chunk);
+}
+
+/// Adds the events to the open `chunk`. After its commit, reports the revocations and closes the connections whose tokens
+/// are revoked.
+fn commit_changes(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    changes: Changes,
+    chunk: ChunkNumber,
+) {
+    let Some((vnode, user)) = vnodes.users.get(slot).map(|user| (user.vnode, user.user.clone())) else {
+        return cx.defect("an account of a user who is not in memory");
+    };
+    for event in changes.events {
+        commit(vnodes, cx, vnode, event, None);
+    }
+    if !changes.revocations.is_empty() {
+        for revocation in changes.revocations {
+            cx.after_commit(chunk, Effect::Revoked(Box::new(revocation)));
+        }
+        cx.after_commit(chunk, Effect::Revoke { user, except: None });
+    }
+}

@@ -1,0 +1,39 @@
+/** Requests to the server's HTTP API. The secret of a session is in a cookie, which this page cannot read. */
+
+import { explainCode } from './errors.js';
+
+/** A refusal of the API, or a failure to reach it. Its message is a sentence for people. */
+export class ApiError extends Error {
+  constructor(
+    readonly code: string,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+/** The answer to a sign-in or a renewal. */
+export interface Granted {
+  user: string;
+  device: string;
+  name: string;
+  token: string;
+  expires_in_s: number;
+}
+
+/** Codes that the client protocol has, too. The page has better words for them than the server. */
+const OF_PROTOCOL = ['busy', 'data_corrupt', 'draining', 'rate_limited', 'storage_full', 'too_many_devices', 'unavailable'];
+
+export async function post<T>(path: string, body: object): Promise<T> {
+  const response = await fetch(`/api/v1/${path}`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify(body),
+    // With the page's own policy, some browsers would send the origin `null`.
+    referrerPolicy: 'same-origin',
+  }).catch(() => undefined);
+  const answer = (await response?.json().catch(() => undefined)) as (T & { code?: string; detail?: string }) | undefined;
+  if (response?.ok && answer) return answer;
+  const code = answer?.code ?? 'unavailable';
+  throw new ApiError(code, OF_PROTOCOL.includes(code) ? explainCode(code) : (answer?.detail ?? explainCode(code)));
+}

@@ -1,0 +1,153 @@
+// Accounts in a real browser, with the keyboard alone: links, passwords, passkeys, sessions, and the search for colleagues.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { AXE, faults } from './axe.mjs';
+import { FIELD, waitForText, waitForTicks } from './pages.mjs';
+import { LIMIT, browser, server } from './world.mjs';
+
+const PASSWORD = 'green tea at five';
+const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true };
+
+/** Opens a page in a new browser profile. An exception in the page fails the test. */
+async function visit(t, url, options) {
+  const profile = await browser.profile(options);
+  await profile.addInitScript(AXE);
+  const [page, errors] = [await profile.newPage(), []];
+  page.on('pageerror', (error) => errors.push(error.message));
+  t.after(() => profile.close().then(() => assert.deepEqual(errors, [])));
+  await page.goto(url);
+  return page;
+}
+
+/** Presses Tab until the element has the focus, then types, and presses Enter. */
+async function enter(page, selector, text = '') {
+  const element = page.locator(selector).first();
+  await element.waitFor();
+  for (let presses = 0; !(await element.evaluate((one) => one === document.activeElement)); presses += 1) {
+    assert.ok(presses < 40, `the keyboard does not reach ${selector}`);
+    await page.keyboard.press('Tab');
+  }
+  if (text !== '') await page.keyboard.press('Control+a');
+  await page.keyboard.type(text);
+  await page.keyboard.press('Enter');
+}
+
+async function join(t, user, name) {
+  const page = await visit(t, await server.admin('invite', '--user', user, '--name', name));
+  await enter(page, '[name=password]', PASSWORD);
+  await page.waitForSelector('.sidebar');
+  return page;
+}
+
+async function assertAccessible(page, name) {
+  assert.equal((await faults(page, name)).join('\n'), '');
+}
+
+async function signOut(page) {
+  await enter(page, '[aria-label="Settings"]');
+  await enter(page, 'button:has-text("Sign out of this browser")');
+  await page.waitForSelector('text=Welcome to Iris');
+}
+
+test('an invited person chooses a password, finds a colleague by name, and stays signed in', LIMIT, async (t) => {
+  const ben = await join(t, 'b.weber', 'Ben Weber');
+  const link = await server.admin('invite', '--user', 'anna+x', '--name', 'Anna Schmidt');
+  const anna = await visit(t, link, PHONE);
+  await enter(anna, '[name=password]', 'too short');
+  await anna.waitForSelector('[role=alert]:has-text("12 to 256 characters")');
+  assert.equal(await anna.textContent('h1'), 'Welcome, Anna Schmidt');
+  assert.ok(!anna.url().includes('#'), 'the secret does not stay in the address');
+  await assertAccessible(anna, 'invitation');
+  await enter(anna, '[name=password]', PASSWORD);
+  await enter(anna, '[aria-label="New chat"]');
+  await enter(anna, '[aria-label="Name of a person"]', 'bne');
+  await anna.waitForSelector('text=Nobody here has such a name');
+  await anna.keyboard.press('Control+a');
+  await anna.keyboard.type('web');
+  await anna.waitForSelector('text=Found: Ben Weber');
+  await assertAccessible(anna, 'search');
+  await anna.keyboard.press('Enter');
+  await anna.fill(FIELD, 'Hello, Ben');
+  await enter(anna, 'button[aria-label="Send"]');
+  await enter(ben, '.chat-row:has-text("Anna Schmidt")');
+  await waitForText(ben, 'Hello, Ben');
+  assert.equal(await anna.evaluate(() => document.cookie), '', 'scripts cannot read the secret');
+
+  // A browser has deleted everything but the cookie.
+  const origin = new URL(link).origin;
+  const later = await visit(t, 'about:blank', { storageState: { cookies: await anna.context().cookies(), origins: [] } });
+  await anna.close();
+  await later.goto(origin);
+  await later.waitForSelector('.chat-row:has-text("Ben Weber")');
+  assert.equal((await server.admin('devices', '--user', 'anna+x')).split('\n').length, 1, 'it is the same device');
+  await signOut(later);
+  assert.deepEqual(await later.context().cookies(), []);
+  await later.goto(link);
+  await later.waitForSelector('text=This link does not work any more');
+  await assertAccessible(later, 'used link');
+  await enter(later, 'button:has-text("Go on")');
+  await enter(later, '[name=user]', 'anna+x');
+  await enter(later, '[name=password]', 'not her password');
+  await later.waitForSelector('[role=alert]:has-text("password is wrong")');
+  await assertAccessible(later, 'sign-in');
+  await enter(later, '[name=password]', PASSWORD);
+  await later.waitForSelector('.chat-row:has-text("Ben Weber")');
+});
+
+test('an open page replaces its expired token by itself', LIMIT, async (t) => {
+  const page = await join(t, 'carl', 'Carl');
+  const [device] = (await server.admin('devices', '--user', 'carl')).split(' ');
+  // The first token lasts three seconds, although the page believes in twelve hours.
+  await page.route('**/api/v1/token', (route) => route.fulfill({ json: { token: server.deviceToken('carl', device, 3), expires_in_s: 43_200 } }), { times: 1 });
+  await Promise.all([page.waitForResponse('**/api/v1/token'), page.reload()]);
+  const renewed = await page.waitForResponse('**/api/v1/token');
+  assert.equal((await renewed.json()).device, device);
+  await enter(page, '[aria-label="New chat"]');
+  await enter(page, '[aria-label="Name of a person"]', 'carl');
+  await enter(page, FIELD, 'Still here');
+  await waitForTicks(page, 'sent', 1);
+});
+
+test('a passkey is made with a link, signs in again, and ends with a recovery', LIMIT, async (t) => {
+  const page = await visit(t, await server.admin('invite', '--user', 'dora'));
+  const protocol = await page.context().newCDPSession(page);
+  await protocol.send('WebAuthn.enable');
+  const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
+  await protocol.send('WebAuthn.addVirtualAuthenticator', { options });
+  await enter(page, 'button:has-text("Use a passkey")');
+  await signOut(page);
+  const sent = page.waitForRequest('**/api/v1/sign-in/passkey');
+  await enter(page, 'button:has-text("Sign in with a passkey")');
+  await page.waitForSelector('.sidebar');
+  const replay = (body) => fetch('/api/v1/sign-in/passkey', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body }).then((answer) => answer.json());
+  assert.equal((await page.evaluate(replay, (await sent).postData())).code, 'wrong_passkey', 'a signature works once');
+
+  const other = await visit(t, await server.admin('recover', '--user', 'dora'));
+  await other.waitForSelector('text=Welcome back, dora');
+  await enter(other, '[name=password]', PASSWORD);
+  await page.waitForSelector('text=You were signed out');
+  await enter(page, 'button:has-text("Sign in with a passkey")');
+  await page.waitForSelector('[role=alert]:has-text("This passkey is not accepted")');
+  await assertAccessible(page, 'signed out');
+});
+
+test('a suspended person is out at once, and a browser that was revoked while closed deletes its messages', LIMIT, async (t) => {
+  const page = await join(t, 'emil', 'Emil');
+  await enter(page, '[aria-label="Settings"]');
+  await enter(page, 'button:has-text("Devices")');
+  await enter(page, 'button:has-text("Add a device")');
+  await page.waitForSelector('text=within 10 minutes');
+  await assertAccessible(page, 'code');
+  await server.admin('suspend', '--user', 'emil');
+  await enter(page, '[name=password]', PASSWORD);
+  await page.waitForSelector('[role=alert]:has-text("suspended")');
+  await server.admin('resume', '--user', 'emil');
+  await enter(page, '[name=password]', PASSWORD);
+  await page.waitForSelector('.sidebar');
+  const [origin, [device]] = [new URL(page.url()).origin, (await server.admin('devices', '--user', 'emil')).split(' ')];
+  await page.goto('about:blank');
+  await server.admin('revoke', '--user', 'emil', '--device', device);
+  await page.goto(origin);
+  await page.waitForSelector('text=This browser was signed out');
+  await page.waitForFunction(async (name) => !(await indexedDB.databases()).some((one) => one.name.includes(name)), device);
+});

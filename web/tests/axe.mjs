@@ -1,0 +1,29 @@
+// Checks of accessibility with axe. A page needs `AXE` as a script before it is checked.
+import { readFileSync } from 'node:fs';
+
+export const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
+
+/** What axe finds, in both themes. */
+export async function faults(page, name) {
+  const found = [];
+  for (const colorScheme of ['light', 'dark']) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await page.waitForFunction((theme) => document.documentElement.dataset.theme === theme, colorScheme);
+    const violations = await page.evaluate(async (isFirst) => {
+      // Colours are looked at once they have arrived.
+      const moving = () => document.getAnimations().filter(({ effect }) => effect.getTiming().iterations !== Infinity);
+      for (let frame = 0; frame < 2; frame += 1) {
+        await new Promise((resolve) => requestAnimationFrame(resolve));
+        await Promise.allSettled(moving().map(({ finished }) => finished));
+      }
+      // Themes differ in their colours alone.
+      const runOnly = isFirst ? ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] : ['color-contrast'];
+      return (await window.axe.run(document, { runOnly, resultTypes: ['violations'] })).violations.map(({ id, nodes }) => [
+        id,
+        nodes.map(({ html, any }) => `${html.slice(0, 120)} (${any[0]?.message})`),
+      ]);
+    }, colorScheme === 'light');
+    found.push(...violations.map(([id, nodes]) => `${name}, ${colorScheme}: ${id}: ${nodes.join(' | ')}`));
+  }
+  return found;
+}
