@@ -134,6 +134,23 @@ fn each_withdrawal_closes_the_connection_ends_the_session_and_outlives_a_restore
 }
 
 #[test]
+fn recovery_closes_all_ten_connections_of_an_intruder() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let api = Api::of(&server);
+    api.join(&admin(&server, "invite --user anna"), "d0");
+    let mut chats: Vec<Chat> = (0..iris_types::limits::DEVICES_PER_USER_MAX)
+        .map(|number| connected(&server, &api.sign_in("anna", &format!("d{number}"), PASSWORD).unwrap()))
+        .collect();
+    assert_eq!(api.sign_in("anna", "laptop", PASSWORD), refused("too_many_devices"));
+    let laptop = api.use_link(&admin(&server, "recover --user anna"), "laptop", "another long password");
+    connected(&server, &laptop.unwrap());
+    for chat in &mut chats {
+        assert_eq!(chat.wait_for("error")["name"], "token_revoked");
+    }
+}
+
+#[test]
 fn browser_gets_a_cookie_that_works_only_with_its_origin_and_json() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));

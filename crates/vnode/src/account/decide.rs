@@ -160,6 +160,8 @@ impl Deciding<'_> {
             return self.grant(&session); // The call is repeated.
         }
         self.account_of_link(link)?;
+        // Any device may make room. Otherwise an intruder could prevent the recovery by keeping all devices connected.
+        self.situation.is_connected = &|_| false;
         let (session, now) = (self.admit(new)?, self.now);
         self.end_sessions(|other| other.secret != session.secret);
         let account = self.active_account()?;

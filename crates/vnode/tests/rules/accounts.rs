@@ -27,6 +27,7 @@ struct Anna {
     rows: BTreeMap<Bytes, Bytes>,
     revocations: Vec<Revocation>,
     now: u64,
+    are_devices_connected: bool,
 }
 
 fn session(name: &str, number: u16) -> NewSession {
@@ -56,8 +57,9 @@ pub(crate) fn sample_account() -> Account {
 impl Anna {
     /// Returns an account whose phone has session 1, with an unused recovery link and an unused code.
     fn new() -> Self {
-        let (mut anna, link) =
-            (Self { rows: BTreeMap::new(), revocations: Vec::new(), now: NOW }, SecretHash([9; 32]));
+        let mut anna =
+            Self { rows: BTreeMap::new(), revocations: Vec::new(), now: NOW, are_devices_connected: false };
+        let link = SecretHash([9; 32]);
         anna.call(AccountCall::Invite { name: "Anna".parse().ok(), link }).unwrap();
         anna.call(use_link(link, session("phone", 1))).unwrap();
         anna.call(AccountCall::Recover { link: LINK }).unwrap();
@@ -86,7 +88,7 @@ impl Anna {
             times: times(self.now),
             chunk: ChunkNumber(1),
             is_full: false,
-            is_connected: &|_| false,
+            is_connected: &|_| self.are_devices_connected,
         };
         let decision = account::decide(&mut state, call, situation);
         assert_eq!(AccountAnswer::decode(&decision.answer.encode()).as_ref(), Ok(&decision.answer));
@@ -277,6 +279,19 @@ fn many_sign_ins_are_limited_but_do_not_prevent_a_recovery() {
         (2..1_000).take_while(|number| anna.sign_in(session("phone", *number), None).is_ok()).count();
     assert_eq!(accepted, SESSIONS_ENDED_MAX);
     anna.call(use_link(LINK, session("laptop", 1_000))).unwrap();
+}
+
+#[test]
+fn recovery_succeeds_although_an_intruder_keeps_all_devices_connected() {
+    let mut anna = Anna { are_devices_connected: true, ..Anna::new() };
+    for number in 2..=DEVICES_PER_USER_MAX as u16 {
+        anna.sign_in(session(&format!("d{number}"), number), None).unwrap();
+    }
+    let too_many = Refusal::new(ErrorCode::TooManyDevices).into();
+    assert_eq!(anna.sign_in(session("laptop", 100), None), Err(too_many));
+    anna.call(use_link(LINK, session("laptop", 100))).unwrap();
+    assert_eq!(anna.ways_in(), "back-end");
+    assert_eq!(anna.state().account.unwrap().sessions.len(), 1);
 }
 
 #[test]
