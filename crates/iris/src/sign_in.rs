@@ -1,7 +1,9 @@
 //! `iris sign-in`, and the session with which `iris chat` then gets its tokens from the HTTP API.
 
+use std::fs::DirBuilder;
 use std::io::{Read as _, Write as _};
 use std::net::{TcpStream, ToSocketAddrs as _};
+use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -35,7 +37,9 @@ pub(crate) struct Session {
 pub(crate) fn run(SignIn { user, url, ca, state }: &SignIn) -> Result<()> {
     let host = url.strip_prefix("https://").context("--url begins with https://")?.trim_end_matches('/');
     let ca = std::fs::canonicalize(ca).with_context(|| format!("cannot read {}", ca.display()))?;
-    std::fs::create_dir_all(state).with_context(|| format!("cannot create {}", state.display()))?;
+    // The directory will hold the messages, too.
+    let created = DirBuilder::new().recursive(true).mode(0o700).create(state);
+    created.with_context(|| format!("cannot create {}", state.display()))?;
     // The messages in the directory belong to the device that has signed in there before.
     let device = match state.join(FILE).exists().then(|| Session::read(state)).transpose()? {
         Some(former) if former.user == user.as_str() => former.device,

@@ -1,6 +1,7 @@
 //! Accounts and sessions with the real binary: the commands of `docs/accounts.md`, and the HTTP API.
 
 use std::io::{BufRead as _, BufReader, Write as _};
+use std::os::unix::fs::PermissionsExt as _;
 use std::os::unix::net::UnixStream;
 use std::path::Path;
 
@@ -245,6 +246,8 @@ fn terminal_signs_in_once_with_a_code_and_renews_its_tokens() {
     };
     let (code, _, errors) = sign_in();
     assert_eq!(code, Some(0), "{errors}");
+    let mode = |path: &Path| std::fs::metadata(path).unwrap().permissions().mode() & 0o777;
+    assert_eq!((mode(&state), mode(&state.join("session.json"))), (0o700, 0o600));
     assert!(sign_in().2.contains("This code is wrong, used or expired"));
     for _ in 0..2 {
         let mut chat = Chat::with(&[&common[..], &["--server", address]].concat());
