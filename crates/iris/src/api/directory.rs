@@ -1,5 +1,7 @@
 //! An edge's copy of the user directory, and the search in it.
 
+use std::collections::BTreeSet;
+
 use iris_types::limits::{
     DIRECTORY_COPY_MS, DIRECTORY_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, USERS_FOUND_MAX,
 };
@@ -44,7 +46,9 @@ impl Directory {
 
     /// Returns the first users in whose names each word of `text` begins a word.
     pub(super) fn search(&self, text: &str) -> Vec<UserId> {
-        let wanted: Vec<String> = words(text).split_whitespace().map(|word| format!(" {word}")).collect();
+        // A set, because a text that repeats a common word would multiply the work for each user.
+        let wanted: BTreeSet<String> =
+            words(text).split_whitespace().map(|word| format!(" {word}")).collect();
         let found = self.users.iter().filter(|(_, words)| wanted.iter().all(|word| words.contains(word)));
         found
             .take(if wanted.is_empty() { 0 } else { USERS_FOUND_MAX })
