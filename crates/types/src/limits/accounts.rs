@@ -16,6 +16,8 @@ pub const SESSION_COOKIE_S: u64 = 400 * 24 * 3_600;
 /// Number of a user's revoked tokens from which on only a link signs the user in, until some have expired. Each session
 /// that ends adds one, and each login writes all of them.
 pub const SESSIONS_ENDED_MAX: usize = 256;
+/// The same limit for revoked tokens together with those that have expired but are still stored.
+pub const SESSIONS_ENDED_KEPT_MAX: usize = 4 * SESSIONS_ENDED_MAX;
 /// Maximum length in bytes of a display name.
 pub const DISPLAY_NAME_BYTES_MAX: usize = 100;
 

@@ -1,7 +1,7 @@
 //! Calls about an account, and their answers.
 //!
-//! A call may be decided twice, because it is sent again when its vnode gets another owner. The second decision changes
-//! nothing that the first has not.
+//! A call may be decided twice, because it is sent again when its vnode gets another owner. The second decision grants
+//! and withdraws nothing that the first has not.
 
 use iris_types::{DeviceId, Refusal, Timestamp, UserId};
 
@@ -126,7 +126,7 @@ impl AccountCall {
         )
     }
 
-    /// Returns `true` if the call stores a new right. Such calls are refused while the disk is nearly full.
+    /// Returns `true` if the call stores a new right. Such calls are refused while the disk is full.
     #[must_use]
     pub const fn adds_right(&self) -> bool {
         matches!(

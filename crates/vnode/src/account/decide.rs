@@ -5,7 +5,7 @@
 
 use iris_types::limits::{
     DEVICE_CODE_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS, SESSION_IDLE_MS_MAX,
-    SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_MAX, TOKEN_AHEAD_MS_MAX,
+    SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX, TOKEN_AHEAD_MS_MAX,
 };
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Offset, Refusal, Timestamp, UserId};
@@ -22,7 +22,7 @@ pub struct Situation<'a> {
     pub times: Times,
     /// Chunk that will contain the events.
     pub chunk: ChunkNumber,
-    /// `true` while the disk is nearly full. A renewal then does not store its time.
+    /// `true` while the disk is full. A renewal then does not store its time.
     pub is_full: bool,
     /// Tells which of the user's devices are connected.
     pub is_connected: &'a dyn Fn(&DeviceId) -> bool,
@@ -334,8 +334,9 @@ impl Deciding<'_> {
 
     /// Refuses a sign-in if so many sessions have ended lately that the list of their tokens is long.
     fn check_ended_sessions(&self) -> Decided<()> {
-        let revoked = self.state.devices.iter().flat_map(|devices| &devices.revoked);
-        let is_full = revoked.filter(|(_, expires_at)| *expires_at > self.now).count() >= SESSIONS_ENDED_MAX;
+        let revoked = self.state.devices.as_ref().map_or(&[][..], |devices| &devices.revoked);
+        let unexpired = revoked.iter().filter(|(_, expires_at)| *expires_at > self.now).count();
+        let is_full = unexpired >= SESSIONS_ENDED_MAX || revoked.len() >= SESSIONS_ENDED_KEPT_MAX;
         if is_full { Err(Refusal::new(ErrorCode::RateLimited).into()) } else { Ok(()) }
     }
 

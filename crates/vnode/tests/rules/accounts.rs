@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use iris_types::limits::{
-    DEVICE_CODE_MS, DEVICES_PER_USER_MAX, RECOVERY_LINK_MS, SESSION_IDLE_MS_MAX, SESSIONS_ENDED_MAX,
+    DEVICE_CODE_MS, DEVICES_PER_USER_MAX, RECOVERY_LINK_MS, SESSION_IDLE_MS_MAX, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX,
 };
 use iris_types::request::TokenInfo;
 use iris_types::{ErrorCode, Refusal, Timestamp};
@@ -279,6 +279,16 @@ fn many_sign_ins_are_limited_but_do_not_prevent_a_recovery() {
         (2..1_000).take_while(|number| anna.sign_in(session("phone", *number), None).is_ok()).count();
     assert_eq!(accepted, SESSIONS_ENDED_MAX);
     anna.call(use_link(LINK, session("laptop", 1_000))).unwrap();
+}
+
+#[test]
+fn sessions_that_end_day_after_day_are_limited_too() {
+    let mut anna = Anna::new();
+    for number in 2..1_300 {
+        anna.now += if number % 200 == 0 { DAY_MS } else { 0 };
+        _ = anna.sign_in(session("laptop", number), None);
+    }
+    assert_eq!(anna.state().devices.unwrap().revoked.len(), SESSIONS_ENDED_KEPT_MAX);
 }
 
 #[test]

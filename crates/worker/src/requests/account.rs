@@ -1,7 +1,7 @@
 //! Calls about accounts, and the end of sessions.
 
 use iris_vnode::ChunkNumber;
-use iris_vnode::account::{self, AccountAnswer, AccountCall, Changes, Decision, Session, Situation};
+use iris_vnode::account::{self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, Session, Situation};
 
 use crate::admin::{AdminAnswer, AdminId};
 use crate::context::Context;
@@ -36,12 +36,18 @@ pub(crate) fn run_account_call(
     let is_connected = |device: &_| connections.iter().any(|connection| connection.device == *device);
     let situation = Situation { user: &user, times, chunk, is_full: cx.is_full, is_connected: &is_connected };
     let Decision { answer, changes, removed } = account::decide(state, call, situation);
+    // A member that has lost the vnode without noticing must not grant a token, confirm a sign-out, or end a session that it
+    // does not know. A full disk would commit no proof, and must not keep users from reading.
+    let is_final = matches!(
+        answer,
+        AccountAnswer::Refused(AccountRefusal::NoSession | AccountRefusal::InvalidLink) if state.account.is_some()
+    );
     let after = match answer {
         _ if !changes.events.is_empty() => chunk,
-        // A worker that has lost the vnode without noticing must not grant a token, or confirm a sign-out.
-        AccountAnswer::Granted { .. } => cx.prove_ownership(),
         AccountAnswer::Done { .. } if cx.is_member => cx.prove_ownership(),
-        // Strangers can get the other answers, so these cause no write. Nobody gets in by one that is outdated.
+        _ if !cx.is_member || cx.is_full => state.devices_last_change,
+        AccountAnswer::Granted { .. } => cx.prove_ownership(),
+        _ if is_final => cx.prove_ownership(),
         _ => state.devices_last_change,
     };
     commit_changes(vnodes, cx, slot, changes, chunk);
