@@ -5,7 +5,9 @@ mod schedules;
 
 use iris_cluster::{AccountBytes, LinkId, Routes, ToCore, ToEdge};
 use iris_protocol::server::SYNC_REQUEST;
-use iris_types::limits::{HELD_REQUEST_MS_MAX, LINK_ITEMS_MAX, LINK_LOSS_MS_MAX};
+use iris_types::limits::{
+    CUT_OFF_HEARTBEATS, HEARTBEAT_MS, HELD_REQUEST_MS_MAX, LINK_ITEMS_MAX, LINK_LOSS_MS_MAX,
+};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{
     Answer, Attached, ConnectionId, CursorCheck, InboxPage, Login, Registration, Request, RequestId,
@@ -221,6 +223,16 @@ fn vnode_without_an_owner_refuses_its_requests_and_then_closes_its_users() {
 }
 
 #[test]
+fn request_is_held_through_a_fail_over_of_the_database_that_takes_30_s() {
+    let mut edge = Edge::new();
+    edge.ask(0, 1);
+    edge.sent(A);
+    edge.serving(A, &[], START.plus_millis(CUT_OFF_HEARTBEATS * HEARTBEAT_MS));
+    edge.0.handle_deadline(START.plus_millis(30_000));
+    assert_eq!(edge.heard(), NOTHING);
+}
+
+#[test]
 fn links_that_break_again_and_again_extend_no_bound() {
     for life_ms in [200, 5_000] {
         let (mut edge, mut heard) = (Edge::new(), Vec::new());
@@ -232,7 +244,9 @@ fn links_that_break_again_and_again_extend_no_bound() {
             edge.0.link_lost(LinkId(number), START.plus_millis(lost_ms));
             heard.extend(edge.heard().into_iter().map(|text| format!("{text} at {lost_ms}")));
         }
-        assert_eq!(heard, ["unavailable 1 at 15000", "close 0 at 20000", "close 1 at 20000"]);
+        let refused = format!("unavailable 1 at {}", HELD_REQUEST_MS_MAX.next_multiple_of(life_ms));
+        heard.sort();
+        assert_eq!(heard, ["close 0 at 20000", "close 1 at 20000", &refused]);
     }
 }
 

@@ -50,8 +50,9 @@ pub const LINK_GREETING_MS_MAX: u64 = 3_000;
 /// Greatest pause in milliseconds before a node connects to a core again after a network failure. The pause is random,
 /// so that nodes do not all come at once. It is short, because requests of clients wait meanwhile.
 pub const LINK_RETRY_MS_MAX: u64 = 200;
-/// Milliseconds for which an edge keeps requests for a vnode without an owner. Afterwards they are refused.
-pub const HELD_REQUEST_MS_MAX: u64 = 15_000;
+/// Milliseconds for which an edge keeps requests for a vnode without an owner. Afterwards they are refused. Together with
+/// [`super::CUT_OFF_HEARTBEATS`] it outlasts a fail-over of the database, because refused clients wait seconds before a retry.
+pub const HELD_REQUEST_MS_MAX: u64 = 19_000;
 /// Milliseconds without an owner of a vnode after which an edge closes the connections of the vnode's users. Otherwise
 /// they would stay open even if their device or token were revoked, because only the owner reports revocations.
 pub const LINK_LOSS_MS_MAX: u64 = 20_000;

@@ -1,7 +1,9 @@
 //! Calls about accounts, and the end of sessions.
 
 use iris_vnode::ChunkNumber;
-use iris_vnode::account::{self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, Session, Situation};
+use iris_vnode::account::{
+    self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, Session, Situation,
+};
 
 use crate::admin::{AdminAnswer, AdminId};
 use crate::context::Context;
