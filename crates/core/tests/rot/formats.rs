@@ -19,6 +19,7 @@ use iris_types::{
 };
 use iris_worker::{Cell, ClusterId, Generation, Isolation};
 
+use crate::example_accounts;
 use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
 
@@ -76,11 +77,13 @@ fn write(disk: &SimDisk) {
         Answer::Done
     );
     server.acknowledge("alice", 2);
+    example_accounts::write_before_flush(&mut server);
     server.settle();
     server.settle();
     server.maintain();
     server.send("alice", "carol", id(6), "only in the log");
     sent(server.ask("dave", to_group(7, "I do"))).unwrap();
+    example_accounts::write_after_flush(&mut server);
     disk.kill();
 }
 
@@ -118,6 +121,7 @@ fn seen(server: &mut Server) -> String {
         panic!("no receipts");
     };
     writeln!(seen, "bob's message: {} have it, {} have read it", receipts.delivered, receipts.read).unwrap();
+    example_accounts::describe(server, &mut seen);
     seen
 }
 
@@ -231,6 +235,7 @@ fn data_of_every_format_is_read_and_continued() {
         let again = sent(server.ask("alice", message(id(6), "carol", "only in the log"))).unwrap();
         assert_eq!(again.seq, Seq(1));
         assert_eq!(server.send("carol", "alice", id(8), "new").seq, Seq(2));
+        example_accounts::continue_with(&mut server);
         let before = seen(&mut server);
         server.settle();
         server.stop();

@@ -1,0 +1,119 @@
+//! The accounts in the data directories of [`crate::formats`].
+
+use std::fmt::Write as _;
+
+use bytes::Bytes;
+use iris_worker::account::{
+    AccountAnswer, AccountCall, AccountRefusal, Credential, DIRECTORY_HOME, DirectoryEntry, NewSession,
+    Passkey, PasskeyAlgorithm, PasswordHash, SecretHash,
+};
+
+use crate::server::{Server, device, user};
+
+/// Hashes of each user's link and session, and of the code that erin's session offers.
+const LINK: SecretHash = SecretHash([0x11; 32]);
+const SESSION: SecretHash = SecretHash([0x12; 32]);
+const CODE: SecretHash = SecretHash([0x13; 32]);
+const PASSWORD: Credential =
+    Credential::Password(PasswordHash { memory_kib: 19_456, passes: 2, salt: [0x14; 16], hash: [0x15; 32] });
+
+fn passkey() -> Credential {
+    Credential::Passkey(Passkey {
+        id: Bytes::from_static(b"id of a passkey"),
+        algorithm: PasskeyAlgorithm::EdDsa,
+        public_key: Bytes::from_static(b"its public key"),
+    })
+}
+
+/// Returns a session for another device than the user's first.
+fn other_session(number: u8) -> NewSession {
+    let device = iris_types::DeviceId::new(&format!("d{number}")).unwrap();
+    NewSession { device, secret: SecretHash([number; 32]), token: [number; 16] }
+}
+
+#[track_caller]
+fn change(server: &mut Server, name: &str, call: AccountCall) {
+    let answer = server.call_account(name, call);
+    assert!(
+        matches!(answer, AccountAnswer::Done { .. } | AccountAnswer::Granted { .. }),
+        "{name}: {answer:?}"
+    );
+}
+
+/// Invites a user as `iris admin invite` does. With a `credential`, the user also uses the link.
+fn invite(server: &mut Server, name: &str, display_name: &str, credential: Option<Credential>) {
+    let entry = DirectoryEntry { user: user(name), name: display_name.parse().unwrap() };
+    change(server, name, AccountCall::Invite { name: Some(entry.name.clone()), link: LINK });
+    change(server, DIRECTORY_HOME, AccountCall::List { entry });
+    if let Some(credential) = credential {
+        let session = NewSession { device: device(), secret: SESSION, token: [0x16; 16] };
+        change(server, name, AccountCall::UseLink { link: LINK, credential, session });
+    }
+}
+
+/// Writes accounts with a password, with a passkey and with an unused link, and a suspended one.
+pub(crate) fn write_before_flush(server: &mut Server) {
+    invite(server, "erin", "Erin Müller", Some(PASSWORD));
+    change(server, "erin", AccountCall::OfferCode { secret: SESSION, code: CODE });
+    invite(server, "frank", "Frank Key", Some(passkey()));
+    invite(server, "grace", "Grace Invited", None);
+    invite(server, "heidi", "Heidi Suspended", Some(PASSWORD));
+    change(server, "heidi", AccountCall::Suspend);
+}
+
+/// Writes an account that is in the log only.
+pub(crate) fn write_after_flush(server: &mut Server) {
+    invite(server, "ivan", "Ivan Late", Some(PASSWORD));
+}
+
+/// Describes the accounts of all users in the directory, in words that do not change with the code.
+pub(crate) fn describe(server: &mut Server, seen: &mut String) {
+    let read = AccountCall::ReadDirectory { after: None };
+    let AccountAnswer::Directory { entries } = server.call_account(DIRECTORY_HOME, read) else {
+        panic!("no directory")
+    };
+    for entry in entries {
+        let mut call = |call| server.call_account(entry.user.as_str(), call);
+        let (
+            AccountAnswer::Profile { name: Some(name), is_suspended },
+            AccountAnswer::Credentials { list, .. },
+        ) = (call(AccountCall::ReadProfile), call(AccountCall::ReadCredentials))
+        else {
+            panic!("no account of {}", entry.user)
+        };
+        assert_eq!(name, entry.name);
+        let facts = [
+            ("password", list.contains(&PASSWORD)),
+            ("passkey", list.contains(&passkey())),
+            ("session", call(AccountCall::CheckSession { secret: SESSION }) == AccountAnswer::SignedIn),
+            ("unused link", matches!(call(AccountCall::ReadLink { link: LINK }), AccountAnswer::Link { .. })),
+            ("suspended", is_suspended),
+        ];
+        let facts: Vec<&str> = facts.into_iter().filter_map(|(fact, holds)| holds.then_some(fact)).collect();
+        writeln!(seen, "account {}, {}: {}", entry.user, name.as_str(), facts.join(", ")).unwrap();
+    }
+}
+
+/// Renews tokens, signs in with the stored credentials, uses the link, lifts the suspension and adds an account.
+pub(crate) fn continue_with(server: &mut Server) {
+    let renew = || AccountCall::Renew { secret: SESSION, device: Some(device()) };
+    for name in ["erin", "frank", "ivan"] {
+        change(server, name, renew());
+        let AccountAnswer::Credentials { set_at, .. } =
+            server.call_account(name, AccountCall::ReadCredentials)
+        else {
+            panic!("no credentials of {name}")
+        };
+        let sign_in =
+            AccountCall::SignIn { credentials_at: set_at, challenge: None, session: other_session(1) };
+        change(server, name, sign_in);
+    }
+    change(
+        server,
+        "grace",
+        AccountCall::UseLink { link: LINK, credential: passkey(), session: other_session(2) },
+    );
+    change(server, "heidi", AccountCall::Resume);
+    assert_eq!(server.call_account("heidi", renew()), AccountAnswer::Refused(AccountRefusal::NoSession));
+    invite(server, "judy", "Judy New", Some(PASSWORD));
+}
