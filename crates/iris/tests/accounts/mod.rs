@@ -1,5 +1,7 @@
 //! Accounts and sessions with the real binary: the commands of `docs/accounts.md`, and the HTTP API.
 
+mod months;
+
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::os::unix::fs::PermissionsExt as _;
 use std::os::unix::net::UnixStream;

@@ -37,12 +37,20 @@ pub fn command<'a>(advice: &'a str, beginning: &str) -> &'a str {
     advice.split('`').find(|text| text.starts_with(beginning)).unwrap_or_else(|| panic!("{advice}"))
 }
 
-/// Returns the findings of `iris doctor` under a wrong clock. A test must not set the clock of the machine, so
-/// libfaketime changes it for this process. `offset` is the error of the clock, for example `-2h`.
-pub fn findings_with_clock(offset: &str, server: &Configured) -> String {
+/// Returns the environment variables that give a process a wrong clock. A test must not set the clock of the machine, so
+/// libfaketime changes it for that process. `offset` is the error of the clock, for example `-2h`.
+pub fn wrong_clock(offset: &str) -> Vec<(&'static str, String)> {
     let library = shell("ls /usr/lib/*/faketime/libfaketimeMT.so.1");
-    let mut doctor = super::iris();
-    doctor.args(["doctor", "--config"]).arg(server.file("iris.toml"));
-    doctor.env("LD_PRELOAD", library.lines().next().unwrap()).env("FAKETIME", offset);
-    run(doctor.env("FAKETIME_DONT_FAKE_MONOTONIC", "1").env("NO_FAKE_STAT", "1")).1
+    let variables = [
+        ("LD_PRELOAD", library.lines().next().unwrap()),
+        ("FAKETIME", offset),
+        ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
+        ("NO_FAKE_STAT", "1"),
+    ];
+    variables.map(|(name, value)| (name, value.to_owned())).into()
+}
+
+/// Returns the findings of `iris doctor` under a [`wrong_clock`].
+pub fn findings_with_clock(offset: &str, server: &Configured) -> String {
+    run(super::iris().args(["doctor", "--config"]).arg(server.file("iris.toml")).envs(wrong_clock(offset))).1
 }

@@ -218,14 +218,13 @@ impl Chat {
     }
 
     pub fn with(arguments: &[&str]) -> Self {
-        let mut child = iris()
-            .args(["chat", "--json"])
-            .args(arguments)
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::inherit())
-            .spawn()
-            .unwrap();
+        Self::spawn(iris().args(["chat", "--json"]).args(arguments))
+    }
+
+    /// Starts a client with a whole command line.
+    pub fn spawn(command: &mut Command) -> Self {
+        let mut child =
+            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::inherit()).spawn().unwrap();
         let input = child.stdin.take();
         let lines = lines_of(child.stdout.take().unwrap());
         Self { child, input, lines, seen: Vec::new(), asked: 0 }
