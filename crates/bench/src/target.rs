@@ -160,7 +160,7 @@ impl OwnServer {
             .arg("dev")
             .arg("--dir")
             .arg(&directory)
-            .args(["--listen", "127.0.0.1:0", "--overrides"])
+            .args(["--listen", "127.0.0.1:0", "--no-accounts", "--overrides"])
             .arg(self.overrides())
             .args(self.cores.map(|cores| format!("--cluster={cores}")))
             .stdin(Stdio::null())

@@ -58,6 +58,7 @@ pub(crate) enum AdminRequest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum AccountChange {
+    Create { name: String },
     Invite { name: Option<String>, link: [u8; 32] },
     Recover { link: [u8; 32] },
     Suspend,
@@ -105,6 +106,12 @@ fn revocation(user: Option<&UserId>, device: Option<&DeviceId>, token: Option<&s
         (None, _, Some(token)) => AdminRequest::RevokeToken { token: token.to_owned() },
         (None, _, None) => bail!("give --user or --token"),
     })
+}
+
+/// Gives a user whom the server does not know an account, for which nobody has a link.
+pub(crate) fn create_account(server: &ServerSelection, user: &str, name: &str) -> Result<()> {
+    let change = AccountChange::Create { name: name.to_owned() };
+    ask(&server.socket()?, &AdminRequest::Account { user: user.to_owned(), change }).map(drop)
 }
 
 /// Sends a request to the server and prints the reply.

@@ -187,7 +187,7 @@ impl AdminSocket {
                 let count = accounts::leave_groups(&self.core, user).await.with_context(advice)?;
                 return Ok(format!("{text}\ngroups left: {count}"));
             }
-            AccountChange::Invite { .. } | AccountChange::Recover { .. } => {}
+            AccountChange::Create { .. } | AccountChange::Invite { .. } | AccountChange::Recover { .. } => {}
         }
         Ok(text)
     }

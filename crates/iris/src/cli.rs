@@ -73,6 +73,9 @@ pub(crate) struct Dev {
     /// TOML file with values that replace defaults of [server], [storage], [limits] and [worker]
     #[arg(long, hide = true)]
     pub(crate) overrides: Option<PathBuf>,
+    /// Make no accounts at the first start, so that a benchmark or test begins with empty data
+    #[arg(long, hide = true)]
+    pub(crate) no_accounts: bool,
 }
 
 /// Returns a loopback address with this port.

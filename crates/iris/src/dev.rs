@@ -17,7 +17,8 @@ use iris_types::UserId;
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 use serde::Deserialize;
 
-use crate::cli::Dev;
+use crate::admin::create_account;
+use crate::cli::{Dev, ServerSelection};
 use crate::config::{
     Admin, Config, Limits, Postgres, Proxies, Role, Server, Storage, Tls, Tokens, Web, Worker,
 };
@@ -49,8 +50,9 @@ impl PlainWeb {
     }
 }
 
-/// Users for whom the server prints a link to the web client.
-const DEMO_USERS: [&str; 3] = ["alice", "bob", "carol"];
+/// Users who get an account, each with its display name. The server prints a link to the web client for each.
+const DEMO_USERS: [(&str, &str); 3] =
+    [("alice", "Alice Adams"), ("bob", "Bob Brown"), ("carol", "Carol Clark")];
 
 pub(crate) fn run(arguments: &Dev) -> Result<()> {
     let files = DevFiles::new(&arguments.dir)?;
@@ -63,7 +65,11 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
     let start =
         |cores| cluster::DevCluster::start(&files, cores, arguments.overrides.as_deref(), &mut config);
     let cluster = arguments.cluster.map(start).transpose()?;
-    let result = server::run(&config, Some(&plain), |serving| {
+    let result = server::run(&config, Some(&plain), async |serving| {
+        // `announce` writes this file, so a first start that was killed before it is a first start again.
+        if !arguments.no_accounts && !files.last_address().exists() {
+            create_accounts(&arguments.dir).await;
+        }
         announce(&files, &config.limits, serving)?;
         cluster.iter().for_each(cluster::DevCluster::show);
         Ok(())
@@ -144,6 +150,20 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
     }
 }
 
+/// Gives the demo users accounts, through the socket of `iris admin`, which also reaches the cores of a cluster. A failure
+/// is only logged, because the printed links need no account.
+async fn create_accounts(directory: &Path) {
+    let server = ServerSelection { config: None, dir: directory.to_owned() };
+    let create = move || DEMO_USERS.iter().try_for_each(|(user, name)| create_account(&server, user, name));
+    #[allow(clippy::disallowed_methods, reason = "the calling thread has to serve the socket meanwhile")]
+    let created = tokio::task::spawn_blocking(create).await;
+    if let Err(error) = created.unwrap_or_else(|error| Err(error.into())) {
+        tracing::warn!(
+            "not all of alice, bob and carol have an account: {error:#}\n  `iris admin invite` makes one"
+        );
+    }
+}
+
 fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> {
     let (Some(address), Some(web_address), Some(web_https_address)) =
         (serving.address, serving.http_address, serving.https_address)
@@ -192,7 +212,7 @@ fn links(files: &DevFiles, web: SocketAddr) -> Result<BTreeMap<String, String>> 
         let token = crate::token::mint(&files.secret(), &UserId::new(name)?, None, TOKEN_LIFETIME_S_MAX)?;
         Ok((name.to_owned(), format!("http://{web}/#user={name}&token={token}")))
     };
-    DEMO_USERS.into_iter().map(link).collect()
+    DEMO_USERS.into_iter().map(|(name, _)| link(name)).collect()
 }
 
 /// Returns the path of this program, for the commands that are printed.

@@ -13,7 +13,7 @@ pub(crate) fn run(arguments: &Serve) -> Result<()> {
     let Some(file) = &arguments.config else {
         bail!("give --config FILE; `iris serve --print-config` prints one")
     };
-    server::run(&Config::read(file)?.with_role(arguments.role)?, None, |serving| {
+    server::run(&Config::read(file)?.with_role(arguments.role)?, None, async |serving| {
         let clients = serving.address.map(|address| format!(" at {address}"));
         let web = serving.https_address.map(|address| format!("; web client at https://{address}/"));
         let nodes =

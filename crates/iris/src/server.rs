@@ -78,7 +78,7 @@ impl Serving {
 pub(crate) fn run(
     config: &Config,
     plain: Option<&PlainWeb>,
-    serving: impl FnOnce(&Serving) -> Result<()>,
+    serving: impl AsyncFnOnce(&Serving) -> Result<()>,
 ) -> Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(serve(config, plain, serving))
@@ -87,7 +87,7 @@ pub(crate) fn run(
 async fn serve(
     config: &Config,
     plain: Option<&PlainWeb>,
-    serving: impl FnOnce(&Serving) -> Result<()>,
+    serving: impl AsyncFnOnce(&Serving) -> Result<()>,
 ) -> Result<()> {
     // Nothing is open during this wait, so a signal may end the process.
     let turn = DataTurn::wait(config.storage.directory.as_deref().filter(|_| config.role.has_core()));
@@ -141,7 +141,7 @@ async fn serve(
         data.map(|(core, storage)| storage.maintain(core, &status, clock_of_the_core())).transpose()?;
     start_schedule(config, storage.as_ref(), &status)?;
     renewal.map(Renewal::start).transpose()?;
-    serving(&addresses)?;
+    serving(&addresses).await?;
     announce_start(&addresses);
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge)).await?;
     status.enter(Phase::Draining);

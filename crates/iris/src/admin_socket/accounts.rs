@@ -11,11 +11,20 @@ use iris_worker::{AdminAnswer, GroupCommand};
 use tokio::sync::oneshot;
 
 use crate::admin::AccountChange;
+use crate::api::secret::Secret;
 use crate::clock::wall;
 
 /// Changes an account. Returns the text for the operator, which is also logged.
 pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -> Result<String> {
     let call = match change {
+        AccountChange::Create { name } => match ask(core, user, AccountCall::ReadProfile).await? {
+            // The secret is dropped, so only a later link opens the account.
+            AccountAnswer::Profile { name: None, .. } => {
+                AccountCall::Invite { name: Some(name.parse()?), link: Secret::for_link()?.hash() }
+            }
+            // An earlier attempt may have ended before the user was listed.
+            _ => return list(core, user).await.map(|()| format!("{user} exists already")),
+        },
         AccountChange::Invite { name, link } => AccountCall::Invite {
             name: name.as_deref().map(str::parse).transpose()?,
             link: SecretHash(*link),
@@ -29,11 +38,12 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
         AccountAnswer::Refused(refusal) => bail!("{user}: {refusal}{}", way_out(refusal)),
         _ => bail!("the answer of the core makes no sense: another version?"),
     };
-    if matches!(change, AccountChange::Invite { .. } | AccountChange::Recover { .. }) {
+    if !matches!(change, AccountChange::Suspend | AccountChange::Resume) {
         // The link is printed only after this, so everybody who can sign in can be found.
         list(core, user).await.context("cannot add the user to the directory: repeat the command")?;
     }
     Ok(match (change, was_known) {
+        (AccountChange::Create { .. }, _) => format!("{user} has an account"),
         (AccountChange::Invite { .. }, false) => {
             format!("{user} is invited: the link works once, within 7 days")
         }

@@ -137,6 +137,36 @@ fn each_withdrawal_closes_the_connection_ends_the_session_and_outlives_a_restore
 }
 
 #[test]
+fn demo_users_have_accounts_from_the_first_start_and_later_starts_change_none() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = DevServer::new(&folder.path().join("dev")).with_accounts().started();
+    let link = admin(&server, "recover --user alice");
+    admin(&server, "suspend --user carol");
+    server.kill();
+    // Without this file the start counts as the first, as after a restore into a new directory.
+    std::fs::remove_file(iris_server_files::DevFiles::new(server.directory()).unwrap().last_address())
+        .unwrap();
+    server.restart();
+    let api = Api::of(&server);
+    let alice = api.join(&link, "phone");
+    assert_eq!(alice["name"], "Alice Adams");
+    assert_eq!(
+        ["adams", "brown", "clark"].map(|text| api.search(&alice, text).join(" ")),
+        ["alice", "bob", ""]
+    );
+    assert_eq!(api.sign_in("bob", "phone", PASSWORD), refused("wrong_password"));
+    let printed = |user: &str| {
+        let ready = server.ready();
+        let token = ready["web_links"][user].as_str().unwrap().split_once("&token=").unwrap().1;
+        chat(&server, &json!({"user": user, "device": "web", "token": token}))
+    };
+    for user in ["alice", "bob"] {
+        printed(user).wait_for("synced");
+    }
+    assert_eq!(printed("carol").wait_for("error")["name"], "token_revoked");
+}
+
+#[test]
 fn recovery_closes_all_ten_connections_of_an_intruder() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));

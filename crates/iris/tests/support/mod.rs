@@ -33,6 +33,7 @@ pub struct DevServer {
     prefix: Vec<String>,
     arguments: Vec<String>,
     overrides: Option<PathBuf>,
+    has_accounts: bool,
 }
 
 impl DevServer {
@@ -53,6 +54,7 @@ impl DevServer {
             prefix: Vec::new(),
             arguments: Vec::new(),
             overrides: None,
+            has_accounts: false,
         }
     }
 
@@ -80,6 +82,12 @@ impl DevServer {
         self
     }
 
+    /// Lets the first start make the accounts of alice, bob and carol. Other servers begin with empty data.
+    pub fn with_accounts(mut self) -> Self {
+        self.has_accounts = true;
+        self
+    }
+
     /// Changes settings of [server], [storage] and [worker] for the next start. `toml` contains them as TOML.
     pub fn overridden(mut self, toml: &str) -> Self {
         let file = self.directory.with_extension("overrides.toml");
@@ -99,7 +107,7 @@ impl DevServer {
             None => iris(),
         };
         command.args(["dev", "--dir"]).arg(&self.directory).args(["--listen", &self.address]);
-        command.args(&self.arguments);
+        command.args(&self.arguments).args((!self.has_accounts).then_some("--no-accounts"));
         if let Some(file) = &self.overrides {
             command.arg("--overrides").arg(file);
         }
