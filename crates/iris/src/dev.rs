@@ -3,6 +3,7 @@
 pub(crate) mod cluster;
 mod databases;
 mod processes;
+mod writeback;
 
 use std::collections::BTreeMap;
 use std::fs::{self, File, TryLockError};

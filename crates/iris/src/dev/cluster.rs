@@ -22,6 +22,7 @@ use toml::{Table, toml};
 
 use super::databases;
 use super::processes::{Process, bound_to_this_thread, run};
+use super::writeback::Writeback;
 use crate::admin::cluster::Report;
 use crate::config::{self, Config, Role};
 
@@ -229,7 +230,9 @@ impl Supervisor {
              Only while db-1, the primary, is away do messages wait.",
             processes.join(", ")
         );
+        let (homes, mut writeback) = (databases::addresses(&directory(&self.files)), Writeback::default());
         loop {
+            homes.iter().for_each(|home| _ = writeback.start(home));
             self.restart_ended();
             self.show_changes();
             if is_shown.recv_timeout(PAUSE) == Err(RecvTimeoutError::Disconnected) {
