@@ -221,7 +221,7 @@ impl Driver {
         self.handle(input, now, mono);
     }
 
-    /// Passes an edge's call about an account to the worker. Refuses the calls that only operators may make.
+    /// Passes an edge's call about an account to the worker. Refuses an operator's call that names no role.
     #[cold]
     fn take_account_call(
         &mut self,
@@ -233,8 +233,7 @@ impl Driver {
         let code = match AccountCall::decode(call) {
             Ok(call) if call.is_for_operators() => ErrorCode::NotAllowed,
             Ok(call) => {
-                let (id, command) =
-                    (self.shared.new_admin_id(), AdminCommand::Account { user, call: call.into() });
+                let (id, command) = (self.shared.new_admin_id(), AdminCommand::of_account_call(user, call));
                 self.admin.insert(id, Some(session));
                 return self.handle(Input::Admin { id, command }, now, mono);
             }

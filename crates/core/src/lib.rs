@@ -27,8 +27,8 @@ use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
 use iris_worker::account::AccountCall;
 use iris_worker::{
-    AdminAnswer, AdminCommand, AdminId, GroupCommand, Lift, Placement, Restarted, Revocation, SharedCache,
-    Statistics, StopReason, WorkerConfig, WorkerIndex, WorkerLimits,
+    AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, Revocation, SharedCache, Statistics,
+    StopReason, WorkerConfig, WorkerIndex, WorkerLimits,
 };
 
 use crate::call_queues::CallQueues;
@@ -189,12 +189,7 @@ impl Core {
 
     /// Reads or changes a user's account for an operator. Calls `reply` once the change is durable.
     pub fn call_account(&self, user: UserId, call: AccountCall, reply: AdminReply) {
-        self.administer(&user.clone(), AdminCommand::Account { user, call: Box::new(call) }, reply);
-    }
-
-    /// Lists a user's groups, or takes the user out of one. Calls `reply` once a change is durable.
-    pub fn command_groups(&self, user: UserId, command: GroupCommand, reply: AdminReply) {
-        self.administer(&user.clone(), AdminCommand::Groups { user, command }, reply);
+        self.administer(&user.clone(), AdminCommand::of_account_call(user, call), reply);
     }
 
     /// Revokes tokens or a device again, because the restore of a backup has undone their revocation. Calls `reply`

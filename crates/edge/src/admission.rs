@@ -112,6 +112,16 @@ impl AddressKey {
     }
 }
 
+impl std::fmt::Display for AddressKey {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self.0 {
+            [0, 0, 0, 0, 0, 0, 0, 0] => f.write_str("::/64"),
+            [0, 0, 0, 0, ip @ ..] => std::net::Ipv4Addr::from(ip).fmt(f),
+            key => write!(f, "{}/64", std::net::Ipv6Addr::from(u128::from(u64::from_be_bytes(key)) << 64)),
+        }
+    }
+}
+
 impl Reservation {
     const fn new(from: AddressKey, allowance: Allowance, is_of_page: bool) -> Self {
         Self { from, allowance, is_of_page, login_until: Monotonic(u64::MAX) }

@@ -2,6 +2,7 @@
 //! the data directory of a stopped server.
 
 mod accounts;
+mod audit;
 pub(crate) mod cluster;
 pub(crate) mod dispatch;
 
@@ -15,6 +16,7 @@ use iris_server_files::DevFiles;
 use iris_types::{DeviceId, UserId};
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::accounts::invite_first_owner;
 use crate::cli::{Dev, ServerSelection};
 use crate::config::{Config, OF_AN_EDGE};
 use crate::dev::default_configuration;
@@ -52,18 +54,39 @@ pub(crate) enum AdminRequest {
         user: String,
         change: AccountChange,
     },
+    /// Request for a page of the audit log. The reply is a [`crate::audit::Page`] as JSON.
+    Audit(crate::audit::Filter),
 }
 
 /// An operator's change of an account. `link` is the hash of the secret of a new link.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum AccountChange {
-    Create { name: String },
-    Invite { name: Option<String>, link: [u8; 32] },
-    Recover { link: [u8; 32] },
+    Create {
+        name: String,
+    },
+    Invite {
+        name: Option<String>,
+        role: Option<String>,
+        link: [u8; 32],
+    },
+    /// Invites an owner if nobody else has an account and nobody has signed in. Otherwise the reply is [`HAS_USERS`].
+    InviteFirstOwner {
+        name: Option<String>,
+        link: [u8; 32],
+    },
+    SetRole {
+        role: String,
+    },
+    Recover {
+        link: [u8; 32],
+    },
     Suspend,
     Resume,
 }
+
+/// Reason with which [`AccountChange::InviteFirstOwner`] is refused.
+pub(crate) const HAS_USERS: &str = "the server has users already";
 
 /// A long-running request to the server: a backup or a repair. It runs on its own thread, so that other requests of
 /// `iris admin` are served meanwhile.

@@ -1,6 +1,7 @@
 //! The server's side of `iris admin`: a Unix socket that only the server's user can open.
 
 mod accounts;
+mod audit;
 
 use std::io::{self, Write as _};
 use std::path::Path;
@@ -24,6 +25,7 @@ use crate::backup;
 use crate::clock::wall;
 use crate::config::IN_A_DATABASE;
 use crate::credentials::Credentials;
+use crate::management;
 use crate::status::Status;
 
 /// Maximum length in bytes of a request from `iris admin`. The longest request contains a token.
@@ -58,6 +60,7 @@ impl AdminSocket {
     }
 
     async fn serve_connection(&self, mut stream: UnixStream) -> Result<()> {
+        let from = format!("server, uid {}", stream.peer_cred()?.uid());
         let (read, mut write) = stream.split();
         let mut line = String::new();
         let mut request = BufReader::new(read.take(REQUEST_BYTES));
@@ -73,7 +76,7 @@ impl AdminSocket {
         }
         let reply = match serde_json::from_str(&line) {
             Ok(request) => {
-                timeout(ANSWER_TIME_LIMIT, self.answer(request)).await.context("no answer in time")?
+                timeout(ANSWER_TIME_LIMIT, self.answer(request, &from)).await.context("no answer in time")?
             }
             Err(error) => AdminResponse::Refused { reason: format!("not a request: {error}") },
         };
@@ -108,12 +111,9 @@ impl AdminSocket {
         Ok(())
     }
 
-    async fn answer(&self, request: AdminRequest) -> AdminResponse {
-        let is_change = !matches!(
-            request,
-            AdminRequest::ListDevices { .. } | AdminRequest::Status | AdminRequest::ListIsolations
-        );
-        reply(self.act(request).await, is_change)
+    async fn answer(&self, request: AdminRequest, from: &str) -> AdminResponse {
+        let result = audit::run(&self.core, &request, from, self.act(request.clone())).await;
+        reply(result, audit::action(&request).is_some())
     }
 
     async fn act(&self, request: AdminRequest) -> Result<String> {
@@ -173,6 +173,9 @@ impl AdminSocket {
             AdminRequest::Account { user, change } => {
                 self.change_account(&UserId::new(&user)?, &change).await
             }
+            AdminRequest::Audit(filter) => {
+                Ok(serde_json::to_string(&filter.search(&*self.core, filter.position()?).await?)?)
+            }
             AdminRequest::LiftAll => self.lift(Lift::All).await,
         }
     }
@@ -184,10 +187,10 @@ impl AdminSocket {
             AccountChange::Resume => tokio::time::sleep(until_new_tokens(wall())).await,
             AccountChange::Suspend => {
                 let advice = || format!("{text}\n  but the user has not left all groups: repeat the command");
-                let count = accounts::leave_groups(&self.core, user).await.with_context(advice)?;
+                let count = management::leave_groups(&*self.core, user).await.with_context(advice)?;
                 return Ok(format!("{text}\ngroups left: {count}"));
             }
-            AccountChange::Create { .. } | AccountChange::Invite { .. } | AccountChange::Recover { .. } => {}
+            _ => {}
         }
         Ok(text)
     }
@@ -204,7 +207,7 @@ impl AdminSocket {
     async fn lift(&self, lift: Lift) -> Result<String> {
         let lifted = isolations(|reply| self.core.lift_isolations(lift, reply)).await?;
         if lifted.is_empty() {
-            bail!("there is no such isolation: `iris admin isolated` lists all");
+            bail!(audit::Unchanged("there is no such isolation: `iris admin isolated` lists all".to_owned()));
         }
         let text = format!("served again: {}", lifted.join(", "));
         match &self.backup {
@@ -307,7 +310,7 @@ async fn receive(answer: oneshot::Receiver<AdminAnswer>) -> Result<Vec<DeviceSum
     match answer.await.context("the server is stopping; ask again when it is back")? {
         AdminAnswer::Done | AdminAnswer::Account(_) | AdminAnswer::Groups { .. } => Ok(Vec::new()),
         AdminAnswer::Devices(items) => Ok(items),
-        AdminAnswer::Refused(refusal) => bail!("refused: {refusal}"),
+        AdminAnswer::Refused(refusal) => Err(audit::refused(refusal.into(), format!("refused: {refusal}"))),
     }
 }
 

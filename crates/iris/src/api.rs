@@ -1,9 +1,11 @@
-//! The HTTP API of an edge: sign-in, the renewal of tokens, and the search for users.
+//! The HTTP API of an edge: sign-in, the renewal of tokens, the search for users, and the console.
 //! `docs/accounts.md` describes its requests.
 //!
 //! Event loops pass whole requests to one thread, which works on a bounded number at a time. It keeps only rate
 //! limits and a copy of the user directory: the user's vnode decides every sign-in and renewal ([`calls`]). Passwords are hashed on a further thread.
 
+mod account;
+mod admin;
 mod calls;
 mod directory;
 mod passkeys;
@@ -104,13 +106,23 @@ async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_fai
 async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Result<ApiResponse, Problem> {
     service.limits.count_request(from, service.clock.now().monotonic)?;
     let request = Request::checked(request, from)?;
-    let signed_in = match request.path().strip_prefix("/api/v1/").ok_or(Problem::NotFound)? {
+    let path = request.path().strip_prefix("/api/v1/").ok_or(Problem::NotFound)?;
+    if let Some(path) = path.strip_prefix("admin/") {
+        // The box keeps the other requests small.
+        return Box::pin(admin::respond(service, &request, path)).await;
+    }
+    let signed_in = match path {
         "link" => return sign_in::read_link(service, &request).await,
         "passkey-challenge" => return sign_in::challenge(service),
         "sessions" => return Ok(sessions::list(&request)),
         "token" => return sessions::renew(service, &request).await,
         "sign-out" => return sessions::sign_out(service, &request).await,
         "device-code" => return sessions::offer_code(service, &request).await,
+        "account" => return account::read(service, &request).await,
+        "account/password" => return account::set_password(service, &request).await,
+        "account/add-passkey" => return account::add_passkey(service, &request).await,
+        "account/remove-passkey" => return account::remove_passkey(service, &request).await,
+        "reauthenticate" => return account::reauthenticate(service, &request).await,
         "users/search" => return users::search(service, &request).await,
         "users/profiles" => return users::profiles(service, &request).await,
         "sign-in/code" => sign_in::with_code(service, &request).await,

@@ -13,7 +13,7 @@ use iris_types::{DeviceId, UserId};
 
 use crate::config::{Role, interval};
 
-pub(crate) use self::accounts::{Accounts, NewLink, SignIn};
+pub(crate) use self::accounts::{Accounts, Audit, NewLink, SignIn};
 
 /// Self-hosted messaging: durable, ordered, exactly once
 #[derive(Debug, Parser)]
@@ -123,6 +123,12 @@ pub(crate) struct Setup {
     /// Private key of that certificate
     #[arg(long, requires = "certificate_file")]
     pub(crate) key_file: Option<PathBuf>,
+    /// User name of the first owner. Unless given, it is the name of the person who has run sudo, or else `owner`
+    #[arg(long, value_name = "USER")]
+    pub(crate) owner: Option<UserId>,
+    /// Display name of the first owner, like "Anna Schmidt"
+    #[arg(long, value_name = "NAME")]
+    pub(crate) owner_name: Option<iris_worker::account::DisplayName>,
     /// Configuration file to write. The secrets are written beside it. With another file, no service is started
     #[arg(long, default_value = Setup::CONFIG)]
     pub(crate) config: PathBuf,
@@ -223,6 +229,8 @@ pub(crate) struct ServerSelection {
 pub(crate) enum Admin {
     #[command(flatten)]
     Accounts(Accounts),
+    /// Print the audit log, the newest entry first: the changes made in the console and with `iris admin`
+    Audit(Audit),
     /// List a user's devices
     Devices {
         #[arg(long)]

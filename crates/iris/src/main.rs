@@ -5,6 +5,7 @@
 mod admin;
 mod admin_socket;
 mod api;
+mod audit;
 mod backup;
 mod certificate;
 mod certs;
@@ -23,6 +24,7 @@ mod give_up;
 mod health;
 mod import;
 mod log;
+mod management;
 mod master_key;
 mod memory;
 mod metrics;

@@ -1,8 +1,10 @@
-//! `iris setup`: writes the configuration and the secrets of a named server, and starts it as a service.
+//! `iris setup`: writes the configuration and the secrets of a named server, starts it as a service, and invites its
+//! first owner.
 //!
 //! It never replaces a configuration or a secret, so it can be repeated after any failure.
 
 mod files;
+mod owner;
 mod service;
 
 use std::net::{IpAddr, ToSocketAddrs as _, UdpSocket};
@@ -41,12 +43,7 @@ pub(crate) fn run(arguments: &Setup) -> Result<()> {
     if let Some(authority) = &config.own_authority {
         print_line!("Every device has to trust {}.", authority.certificate_file.display());
     }
-    print_line!(
-        "\nInvite each person once, beginning with yourself. This prints the link with which they sign in:\n\n\
-         \x20   iris admin invite --user anna --name \"Anna Schmidt\" --config {}",
-        file.display()
-    );
-    Ok(())
+    owner::print_link(arguments, &file)
 }
 
 /// Prints where the name leads. Another address is no error, because a router may forward it to this machine.

@@ -10,13 +10,14 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
 use iris_console::{print_error, print_line};
-use iris_server_files::{hexadecimal, random, read_private, write_private};
+use iris_server_files::{read_private, write_private};
 use iris_types::limits::{API_CALL_MS_MAX, API_RESPONSE_BYTES_MAX, HTTP_HEAD_MS_MAX};
 use rustls_pki_types::pem::PemObject as _;
 use rustls_pki_types::{CertificateDer, ServerName};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use crate::api::secret::Secret;
 use crate::cli::SignIn;
 
 /// Name of the file with the session, in the directory of the device.
@@ -31,6 +32,9 @@ pub(crate) struct Session {
     ca: PathBuf,
     pub(crate) user: String,
     pub(crate) device: String,
+    /// Secret from which `device` is derived. With it, the terminal can sign in again under that name.
+    #[serde(default)]
+    device_key: String,
     secret: String,
 }
 
@@ -41,19 +45,28 @@ pub(crate) fn run(SignIn { user, url, ca, state }: &SignIn) -> Result<()> {
     let created = DirBuilder::new().recursive(true).mode(0o700).create(state);
     created.with_context(|| format!("cannot create {}", state.display()))?;
     // The messages in the directory belong to the device that has signed in there before.
-    let device = match state.join(FILE).exists().then(|| Session::read(state)).transpose()? {
-        Some(former) if former.user == user.as_str() => former.device,
+    let (device, device_key) = match state.join(FILE).exists().then(|| Session::read(state)).transpose()? {
+        Some(former) if former.user == user.as_str() => (former.device, former.device_key),
         Some(former) => bail!("{} belongs to {}: give another --state", state.display(), former.user),
-        None => format!("terminal-{}", hexadecimal(&*random::<4>()?).as_str()),
+        None => {
+            let key = Secret::for_session()?;
+            (key.terminal_name()?.to_string(), key.text().to_owned())
+        }
     };
     print_error!(
         "Open {url} where you are signed in, choose Settings, Devices, Add a device, and type the code:"
     );
     let mut code = String::new();
     std::io::stdin().read_line(&mut code).context("cannot read the code")?;
-    let mut session =
-        Session { host: host.to_owned(), ca, user: user.to_string(), device, secret: String::new() };
-    let body = json!({"user": session.user, "device": session.device, "code": code.trim()});
+    let mut session = Session {
+        host: host.to_owned(),
+        ca,
+        user: user.to_string(),
+        device,
+        device_key,
+        secret: String::new(),
+    };
+    let body = json!({"user": session.user, "device": session.device, "device_key": session.device_key, "code": code.trim()});
     session.secret = session.ask("sign-in/code", &body, "secret")?;
     write_private(&state.join(FILE), &serde_json::to_vec(&session)?)?;
     print_line!("Signed in as {user}. `iris chat` with the same --state needs no --token-file.");
@@ -86,6 +99,7 @@ impl Session {
             (_, Some("device_revoked"), _) => {
                 bail!("this device was revoked: run `iris sign-in` with another --state")
             }
+            (_, Some("device_exists"), _) => bail!("the name of this device is in use: give another --state"),
             (_, Some("no_session"), _) => bail!("the session has ended: run `iris sign-in` again"),
             (.., Some(detail)) => bail!("{}", detail.escape_debug()),
             _ => bail!("https://{} answers {:?}", self.host, head.lines().next().unwrap_or_default()),

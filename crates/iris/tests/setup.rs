@@ -47,7 +47,7 @@ fn server_with_an_own_authority_serves_browsers_and_other_clients_on_one_port() 
 
     let command = output.lines().last().unwrap().replacen("iris", env!("CARGO_BIN_EXE_iris"), 1);
     let link = shell(&command);
-    assert!(link.starts_with("https://localhost:") && link.contains("/#link=anna:"), "{command}: {link}");
+    assert!(link.starts_with("https://localhost:") && link.contains("/#link="), "{command}: {link}");
     for secret in ["master.key", "tokens.secret", "authority.key", "state/certificates/localhost-own.pem"] {
         assert_eq!(fs::metadata(server.file(secret)).unwrap().mode() & 0o037, 0, "{secret}");
         assert!(!(server.log() + &output).contains(fs::read_to_string(server.file(secret)).unwrap().trim()));

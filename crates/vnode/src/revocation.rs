@@ -2,13 +2,14 @@
 //! older backup.
 //!
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
-//! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account.
+//! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
+//! remains 1.
 
 use bytes::{BufMut, Bytes};
 use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::{DeviceId, Timestamp, UserId};
 
-use crate::account::{Account, Session, account_event};
+use crate::account::{Account, Field as _, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
 use crate::{ChunkNumber, UserState, attach, revoke_tokens};
@@ -38,6 +39,8 @@ pub enum Revoked {
     Credentials,
     /// The account's link, and every sign-in and token until the suspension is lifted.
     Account,
+    /// Any greater role than this one, if it was given before the revocation.
+    RolesAbove(Role),
 }
 
 impl Revocation {
@@ -68,6 +71,14 @@ impl Revocation {
                 let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };
                 std::iter::once(revoked).chain(attach::devices_events(state, user, now, chunk)).collect()
             }
+            // An account that was made after the backup has no role.
+            Revoked::RolesAbove(role) => {
+                if let Some(account) = state.account.as_mut().filter(|account| account.role_at < self.at) {
+                    (account.role, account.changed_at) =
+                        (account.role.min(*role), account.changed_at.max(self.at));
+                }
+                account_event(state, user, chunk).into_iter().collect()
+            }
             Revoked::Link | Revoked::Credentials | Revoked::Account => {
                 self.repeat_in_account(state);
                 account_event(state, user, chunk).into_iter().collect()
@@ -96,7 +107,7 @@ impl Revocation {
             Revoked::Token { id, .. } => session.token == *id,
             Revoked::Device(device) => session.device == *device,
             // Each session that these changes end has a revocation of its own.
-            Revoked::Link | Revoked::Credentials | Revoked::Account => false,
+            Revoked::Link | Revoked::Credentials | Revoked::Account | Revoked::RolesAbove(_) => false,
         }
     }
 
@@ -128,6 +139,10 @@ impl Revocation {
             Revoked::Link => bytes.put_u8(4),
             Revoked::Credentials => bytes.put_u8(5),
             Revoked::Account => bytes.put_u8(6),
+            Revoked::RolesAbove(role) => {
+                bytes.put_u8(7);
+                role.put(bytes);
+            }
         }
     }
 
@@ -157,6 +172,7 @@ impl Revocation {
             4 => Revoked::Link,
             5 => Revoked::Credentials,
             6 => Revoked::Account,
+            7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };
         Ok(Self { user, at, revoked })

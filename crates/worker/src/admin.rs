@@ -4,7 +4,7 @@ use iris_types::placement::VnodeCount;
 use iris_types::{
     ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Timestamp, UserId, VnodeId,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall};
+use iris_vnode::account::{AccountAnswer, AccountCall, Role};
 use iris_vnode::revocation::Revocation;
 
 /// Id that the driver gives to an admin command. The worker's answer carries the same id, so that the two can be
@@ -43,6 +43,22 @@ pub enum GroupCommand {
 }
 
 impl AdminCommand {
+    /// Returns the command that carries out a call. Calls about groups are not decided with the user's account.
+    #[must_use]
+    pub fn of_account_call(user: UserId, call: AccountCall) -> Self {
+        let inner = match &call {
+            AccountCall::OnBehalf { role: Role::Administrator | Role::Owner, call, .. } => call,
+            call => call,
+        };
+        match *inner {
+            AccountCall::ListGroups { after } => Self::Groups { user, command: GroupCommand::List { after } },
+            AccountCall::LeaveGroup { group, id } => {
+                Self::Groups { user, command: GroupCommand::Leave { group, id } }
+            }
+            _ => Self::Account { user, call: Box::new(call) },
+        }
+    }
+
     /// Returns the user whom the command is about.
     #[must_use]
     pub const fn user(&self) -> &UserId {
@@ -90,9 +106,9 @@ impl AdminAnswer {
         match self {
             Self::Account(answer) => *answer,
             Self::Refused(refusal) => AccountAnswer::Refused(refusal.into()),
-            Self::Done | Self::Devices(_) | Self::Groups { .. } => {
-                AccountAnswer::Refused(Refusal::new(ErrorCode::Unavailable).into())
-            }
+            Self::Done => AccountAnswer::Done { was_known: true },
+            Self::Groups { groups, next } => AccountAnswer::Groups { groups, next },
+            Self::Devices(_) => AccountAnswer::Refused(Refusal::new(ErrorCode::Unavailable).into()),
         }
     }
 }

@@ -260,7 +260,9 @@ pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPur
                 dedup_read(vnodes, cx, (conversation, pending, is_previous), runs_version, result);
             }
             LoadPurpose::Message { asker, message, .. } => message_read(cx, asker, message, result),
-            LoadPurpose::Directory { id, memory, .. } => directory_read(cx, id, memory, result),
+            LoadPurpose::Directory { id, listing, memory, .. } => {
+                directory_read(cx, id, &listing, memory, result)
+            }
             LoadPurpose::Page(page) => page_read(vnodes, cx, *page, result),
         }
     }

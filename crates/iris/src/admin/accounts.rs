@@ -1,12 +1,13 @@
-//! `iris admin invite`, `recover`, `suspend` and `resume`.
+//! `iris admin invite`, `recover`, `role`, `suspend` and `resume`.
 //!
 //! The command makes the secret of a link itself, and sends only its hash to the server.
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::{DevFiles, Ready};
 use iris_types::UserId;
+use iris_worker::account::DisplayName;
 
-use super::{AccountChange, AdminRequest, ask, run_request};
+use super::{AccountChange, AdminRequest, HAS_USERS, ask, run_request};
 use crate::api::secret::Secret;
 use crate::certificate::first_name;
 use crate::cli::{Accounts, NewLink, ServerSelection};
@@ -14,13 +15,35 @@ use crate::config::Config;
 
 pub(super) fn run(command: &Accounts) -> Result<()> {
     match command {
-        Accounts::Invite { name, link: new } => {
+        Accounts::Invite { name, role, link: new } => {
             let name = name.as_ref().map(|name| name.as_str().to_owned());
-            print_link(new, |link| AccountChange::Invite { name, link })
+            let role = role.map(|role| role.name().to_owned());
+            print_link(new, |link| AccountChange::Invite { name, role, link })
         }
         Accounts::Recover(new) => print_link(new, |link| AccountChange::Recover { link }),
+        Accounts::Role { user, role, server } => {
+            run_request(server, &request(user, AccountChange::SetRole { role: role.name().to_owned() }))
+        }
         Accounts::Suspend { user, server } => run_request(server, &request(user, AccountChange::Suspend)),
         Accounts::Resume { user, server } => run_request(server, &request(user, AccountChange::Resume)),
+    }
+}
+
+/// Returns the link for the first owner, or `None` if the server has users already.
+pub(crate) fn invite_first_owner(
+    server: &ServerSelection,
+    user: &UserId,
+    name: Option<&DisplayName>,
+) -> Result<Option<String>> {
+    let (url, secret) = (web_address(server)?, Secret::for_link()?);
+    let change = AccountChange::InviteFirstOwner {
+        name: name.map(|name| name.as_str().to_owned()),
+        link: secret.hash().0,
+    };
+    match ask(&server.socket()?, &request(user, change)) {
+        Ok(_) => Ok(Some(address_of_link(&url, user, &secret))),
+        Err(error) if error.to_string() == HAS_USERS => Ok(None),
+        Err(error) => Err(error.context("cannot invite the owner")),
     }
 }
 
@@ -38,8 +61,12 @@ fn print_link(new: &NewLink, change: impl FnOnce([u8; 32]) -> AccountChange) -> 
     };
     let said = ask(&server.socket()?, &request(user, change(secret.hash().0)))?;
     iris_console::print_error!("{said}");
+    Ok(iris_console::print(format_args!("{}\n", address_of_link(&url, user, &secret)))?)
+}
+
+fn address_of_link(url: &str, user: &UserId, secret: &Secret) -> String {
     // Browsers do not send the fragment, so no proxy logs the secret, and no preview of the link uses it.
-    Ok(iris_console::print(format_args!("{}/#link={user}:{}\n", url.trim_end_matches('/'), secret.text()))?)
+    format!("{}/#link={}", url.trim_end_matches('/'), secret.link_of(user))
 }
 
 /// Returns the address at which browsers reach the server.

@@ -2,12 +2,13 @@
 
 use anyhow::{Result, bail};
 
-use super::{AdminRequest, accounts, cluster, revocation, run_request};
+use super::{AdminRequest, accounts, audit, cluster, revocation, run_request};
 use crate::cli::Admin;
 
 pub(crate) fn run(command: &Admin) -> Result<()> {
     match command {
         Admin::Accounts(command) => accounts::run(command),
+        Admin::Audit(arguments) => audit::run(arguments),
         Admin::Devices { user, server } => {
             run_request(server, &AdminRequest::ListDevices { user: user.to_string() })
         }

@@ -9,13 +9,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use iris_cluster::{AccountBytes, CoreLink, EdgeLink, ToCore, ToEdge};
-use iris_types::UserId;
-use iris_types::limits::API_CALL_MS_MAX;
+use iris_types::limits::{API_CALL_MS_MAX, BUSY_RETRY_AFTER_MS};
 use iris_types::request::{Answer, ConnectionId};
-use iris_worker::account::{AccountAnswer, AccountCall};
+use iris_types::{ErrorCode, Refusal, UserId};
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
 use tokio::sync::{Notify, oneshot};
 
 use super::problem::Problem;
+use crate::management::UNAVAILABLE;
 
 /// Receiver of the cores' messages for the HTTP API.
 pub(crate) struct Answers {
@@ -80,6 +81,15 @@ impl EdgeLink for Answers {
 impl Calls {
     /// Makes a call, and waits for its answer. A refusal is an error.
     pub(super) async fn call(&self, user: &UserId, call: &AccountCall) -> Result<AccountAnswer, Problem> {
+        Ok(self.ask(user, call).await?)
+    }
+
+    /// Does the same as [`Self::call`], but returns the refusal as the vnode has given it.
+    pub(super) async fn ask(
+        &self,
+        user: &UserId,
+        call: &AccountCall,
+    ) -> Result<AccountAnswer, AccountRefusal> {
         let (session, (sender, receiver)) = (self.answers.new_address(), oneshot::channel());
         self.answers.waiting().insert(session, sender);
         let mut batch =
@@ -87,13 +97,13 @@ impl Calls {
         self.core.submit(&mut batch);
         let answer = if batch.is_empty() {
             let answer = tokio::time::timeout(Duration::from_millis(API_CALL_MS_MAX), receiver).await;
-            answer.ok().and_then(Result::ok).ok_or(Problem::unavailable())
+            answer.ok().and_then(Result::ok).ok_or(UNAVAILABLE)
         } else {
-            Err(Problem::busy())
+            Err(Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS).into())
         };
         self.answers.waiting().remove(&session);
         match answer? {
-            AccountAnswer::Refused(refusal) => Err(refusal.into()),
+            AccountAnswer::Refused(refusal) => Err(refusal),
             answer => Ok(answer),
         }
     }

@@ -46,14 +46,21 @@ impl Directory {
 
     /// Returns the first users in whose names each word of `text` begins a word.
     pub(super) fn search(&self, text: &str) -> Vec<UserId> {
+        self.matching(text).take(USERS_FOUND_MAX).cloned().collect()
+    }
+
+    /// Returns all such users, in ascending order.
+    pub(super) fn matching(&self, text: &str) -> impl Iterator<Item = &UserId> {
         // A set, because a text that repeats a common word would multiply the work for each user.
         let wanted: BTreeSet<String> =
             words(text).split_whitespace().map(|word| format!(" {word}")).collect();
-        let found = self.users.iter().filter(|(_, words)| wanted.iter().all(|word| words.contains(word)));
-        found
-            .take(if wanted.is_empty() { 0 } else { USERS_FOUND_MAX })
-            .map(|(user, _)| user.clone())
-            .collect()
+        let matches = move |words: &str| !wanted.is_empty() && wanted.iter().all(|word| words.contains(word));
+        self.users.iter().filter(move |(_, words)| matches(words)).map(|(user, _)| user)
+    }
+
+    /// Makes the next search read the directory again.
+    pub(super) fn expire(&mut self) {
+        self.fresh_until = Monotonic::default();
     }
 }
 
@@ -62,7 +69,7 @@ fn searchable(DirectoryEntry { user, name }: &DirectoryEntry) -> (UserId, String
 }
 
 /// Returns a text in small letters and without accents, with a space before each word.
-fn words(text: &str) -> String {
+pub(super) fn words(text: &str) -> String {
     let letters = text.nfkd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase);
     std::iter::once(' ')
         .chain(letters.map(|letter| if letter.is_alphanumeric() { letter } else { ' ' }))

@@ -31,6 +31,30 @@ pub(super) enum Problem {
     NoSession,
     #[error("This account is suspended.")]
     Suspended,
+    #[error("Give your password or a passkey again.")]
+    NotFresh,
+    #[error("Only administrators and owners may do this.")]
+    NotAllowed,
+    #[error("Only an owner may do this.")]
+    OwnersOnly,
+    #[error("You cannot do this to your own account. Ask another owner or administrator.")]
+    OwnAccount,
+    #[error("There is no such account.")]
+    NoAccount,
+    #[error("This user name is taken. Give another one.")]
+    Exists,
+    #[error("This user is suspended. Resume the account first.")]
+    TargetSuspended,
+    #[error("This owner's account has changed at the same moment. Look at it again.")]
+    Conflict,
+    #[error("The user is suspended, but has not left all groups. Suspend the user again.")]
+    GroupsNotLeft,
+    #[error("You have a device of this name already. Sign in as a new device.")]
+    DeviceExists,
+    #[error("An account has at most 10 passkeys. Remove one first.")]
+    TooManyPasskeys,
+    #[error("This is your only way to sign in. Add a password or another passkey first.")]
+    LastCredential,
     /// A reason that the client protocol has, too.
     #[error("The server has refused the request: {0}.")]
     Refused(#[from] Refusal),
@@ -51,11 +75,26 @@ impl Problem {
         Self::unavailable()
     }
 
+    /// Returns the problem for a refusal that concerns the target of an administrator's request, and not its caller.
+    pub(super) fn about_target(refusal: AccountRefusal) -> Self {
+        match refusal {
+            AccountRefusal::NoAccount => Self::NoAccount,
+            AccountRefusal::Suspended => Self::TargetSuspended,
+            refusal => refusal.into(),
+        }
+    }
+
+    pub(super) const fn code(self) -> &'static str {
+        self.status_and_code().1
+    }
+
     /// Returns the status of the response, and the stable name of the problem.
     const fn status_and_code(self) -> ((u16, &'static str), &'static str) {
         const BAD_REQUEST: (u16, &str) = (400, "Bad Request");
         // 401 would require a scheme of HTTP authentication.
         const FORBIDDEN: (u16, &str) = (403, "Forbidden");
+        const CONFLICT: (u16, &str) = (409, "Conflict");
+        const UNAVAILABLE: (u16, &str) = (503, "Service Unavailable");
         match self {
             Self::NotFound => (NOT_FOUND, "not_found"),
             Self::Method => ((405, "Method Not Allowed"), "bad_request"),
@@ -68,11 +107,24 @@ impl Problem {
             Self::InvalidCode => (FORBIDDEN, "invalid_code"),
             Self::NoSession => (FORBIDDEN, "no_session"),
             Self::Suspended => (FORBIDDEN, "suspended"),
+            Self::NotFresh => (FORBIDDEN, "reauthentication_required"),
+            Self::NotAllowed => (FORBIDDEN, "not_allowed"),
+            Self::OwnersOnly => (FORBIDDEN, "owners_only"),
+            Self::OwnAccount => (FORBIDDEN, "own_account"),
+            Self::NoAccount => (NOT_FOUND, "no_account"),
+            Self::Exists => (CONFLICT, "exists"),
+            Self::TargetSuspended => (CONFLICT, "target_suspended"),
+            Self::Conflict => (CONFLICT, "conflict"),
+            Self::GroupsNotLeft => (UNAVAILABLE, "groups_not_left"),
+            Self::DeviceExists => (CONFLICT, "device_exists"),
+            Self::TooManyPasskeys => (CONFLICT, "too_many_passkeys"),
+            Self::LastCredential => (CONFLICT, "last_credential"),
             Self::Refused(Refusal { code, .. }) => {
                 let status = match code {
                     ErrorCode::RateLimited => (429, "Too Many Requests"),
-                    ErrorCode::DeviceRevoked | ErrorCode::TooManyDevices => FORBIDDEN,
-                    _ => (503, "Service Unavailable"),
+                    ErrorCode::DeviceRevoked | ErrorCode::TooManyDevices | ErrorCode::NotAllowed => FORBIDDEN,
+                    ErrorCode::UnknownDevice => NOT_FOUND,
+                    _ => UNAVAILABLE,
                 };
                 (status, code.name())
             }
@@ -87,9 +139,14 @@ impl From<AccountRefusal> for Problem {
             AccountRefusal::NoSession => Self::NoSession,
             AccountRefusal::StaleCredentials | AccountRefusal::NoAccount => Self::WrongPassword,
             AccountRefusal::Suspended => Self::Suspended,
-            AccountRefusal::Exists | AccountRefusal::CapitalLetters => {
-                Refusal::new(ErrorCode::NotAllowed).into()
-            }
+            AccountRefusal::Exists => Self::Exists,
+            AccountRefusal::CapitalLetters => Self::BadRequest("A new user name has no capital letters."),
+            AccountRefusal::NotFresh => Self::NotFresh,
+            AccountRefusal::OwnersOnly => Self::OwnersOnly,
+            AccountRefusal::Conflict => Self::Conflict,
+            AccountRefusal::DeviceExists => Self::DeviceExists,
+            AccountRefusal::TooManyPasskeys => Self::TooManyPasskeys,
+            AccountRefusal::LastCredential => Self::LastCredential,
             AccountRefusal::Other(refusal) => refusal.into(),
         }
     }

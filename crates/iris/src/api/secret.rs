@@ -3,6 +3,7 @@
 use anyhow::Result;
 use aws_lc_rs::digest::{SHA256, digest};
 use iris_server_files::{hexadecimal, random};
+use iris_types::{DeviceId, UserId};
 use iris_worker::account::SecretHash;
 use zeroize::Zeroizing;
 
@@ -15,7 +16,7 @@ impl Secret {
         Ok(Self(hexadecimal(&*random::<16>()?)))
     }
 
-    pub(super) fn for_session() -> Result<Self> {
+    pub(crate) fn for_session() -> Result<Self> {
         Ok(Self(hexadecimal(&*random::<32>()?)))
     }
 
@@ -32,12 +33,23 @@ impl Secret {
         SecretHash(sha256(&digits.to_ascii_lowercase()))
     }
 
-    pub(super) fn claimed(text: &str) -> Self {
+    pub(crate) fn claimed(text: &str) -> Self {
         Self(Zeroizing::new(text.to_owned()))
     }
 
     pub(crate) fn text(&self) -> &str {
         &self.0
+    }
+
+    /// Returns the text behind `#link=` for the secret of a link.
+    pub(crate) fn link_of(&self, user: &UserId) -> String {
+        format!("{user}:{}", self.text())
+    }
+
+    /// Returns the name of the terminal that has this secret as its key. Only that terminal can prove the name to be its own.
+    pub(crate) fn terminal_name(&self) -> Result<DeviceId> {
+        let hash = sha256(&[b"terminal ", self.0.as_bytes()].concat());
+        Ok(DeviceId::new(&format!("terminal-{}", hexadecimal(&hash[..10]).as_str()))?)
     }
 
     pub(crate) fn hash(&self) -> SecretHash {

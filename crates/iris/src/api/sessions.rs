@@ -8,7 +8,7 @@ use iris_protocol::http::ApiResponse;
 use iris_server_files::hexadecimal;
 use iris_types::UserId;
 use iris_types::limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
-use iris_worker::account::{AccountAnswer, AccountCall};
+use iris_worker::account::{AccountAnswer, AccountCall, Role, SecretHash};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -21,6 +21,33 @@ use super::service::Service;
 struct Body {
     user: String,
     device: Option<String>,
+}
+
+/// The signed-in user who has sent a request, with the rights that the account has now.
+pub(super) struct Caller {
+    pub(super) user: UserId,
+    pub(super) secret: SecretHash,
+    pub(super) role: Role,
+    /// Time for which the session needs no re-authentication.
+    pub(super) fresh_for_ms: u32,
+}
+
+#[derive(Deserialize)]
+struct CallerBody {
+    user: String,
+}
+
+/// Checks that the request comes from a session of the user in its field `user`, and reads that user's rights.
+pub(super) async fn caller(service: &Service, request: &Request) -> Result<Caller, Problem> {
+    let user = request::user(&request.body::<CallerBody>()?.user)?;
+    let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
+    let AccountAnswer::Rights { role, fresh_for_ms } =
+        service.calls.call(&user, &AccountCall::ReadRights { secret }).await?
+    else {
+        return Err(Problem::unavailable());
+    };
+    service.limits.move_request(request.from, &user, service.clock.now().monotonic)?;
+    Ok(Caller { user, secret, role, fresh_for_ms })
 }
 
 /// Lists the users for whom a browser has a cookie. It does not tell if their sessions have ended.
@@ -76,7 +103,9 @@ pub(super) fn granted(
     (user, secret): (&UserId, &Secret),
     answer: AccountAnswer,
 ) -> Result<ApiResponse, Problem> {
-    let AccountAnswer::Granted { device, name, at } = answer else { return Err(Problem::unavailable()) };
+    let AccountAnswer::Granted { device, name, at, role } = answer else {
+        return Err(Problem::unavailable());
+    };
     let key = service.credentials.secret();
     let token = iris_edge::token::mint(&key, user, Some(&device), at, SESSION_TOKEN_S, &secret.token_name())
         .map_err(Problem::internal)?;
@@ -84,6 +113,7 @@ pub(super) fn granted(
         "user": user.as_str(),
         "device": device.as_str(),
         "name": name.as_str(),
+        "role": role.name(),
         "token": token,
         "expires_in_s": SESSION_TOKEN_S,
     });

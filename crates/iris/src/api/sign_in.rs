@@ -48,6 +48,7 @@ struct CodeBody {
     user: String,
     device: String,
     code: String,
+    device_key: Option<String>,
 }
 
 /// Tells whose link it is, without using it.
@@ -93,14 +94,7 @@ pub(super) async fn with_link(service: &Service, request: &Request) -> Result<Ap
 pub(super) async fn with_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let body: PasswordBody = request.body()?;
     let (typed, device) = (request::user(&body.user)?, request::device(&body.device)?);
-    // All spellings of a name share their attempts.
-    let counted = request::user(&body.user.to_ascii_lowercase())?;
-    service.limits.count_password(&counted, request.from, service.clock.now().monotonic)?;
-    let checked = check_password(service, [typed, counted.clone()], body.password).await;
-    if checked.as_ref().err() != Some(&Problem::WrongPassword) {
-        service.limits.forgive_password(&counted, request.from);
-    }
-    let (user, credentials_at) = checked?;
+    let (user, credentials_at) = check_password(service, request, &typed, true, body.password).await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge: None, session };
     begin(service, request, (&user, device), "a password", call).await
 }
@@ -120,15 +114,36 @@ pub(super) async fn with_code(service: &Service, request: &Request) -> Result<Ap
     let body: CodeBody = request.body()?;
     let (user, device) = (request::user(&body.user)?, request::device(&body.device)?);
     let code = Secret::claimed(&body.code).hash_of_code();
-    let begun =
-        begin(service, request, (&user, device), "a code", |session| AccountCall::UseCode { code, session })
-            .await;
+    let is_own_name = body
+        .device_key
+        .is_some_and(|key| Secret::claimed(&key).terminal_name().is_ok_and(|own| own == device));
+    let call = |session| AccountCall::UseCode { code, session, is_own_name };
+    let begun = begin(service, request, (&user, device), "a code", call).await;
     begun.map_err(|problem| if problem == Problem::InvalidLink { Problem::InvalidCode } else { problem })
 }
 
-/// Returns the user whose password this is, and the date of the user's credentials. The first name that has a password
-/// counts: the one that was typed, or else the same in small letters, because phones begin words with a capital.
-async fn check_password(
+/// Checks a password within the limits on wrong ones. Returns its user, and the date of the user's credentials. A name
+/// that `was_typed` is also tried in small letters, because phones begin words with a capital.
+pub(super) async fn check_password(
+    service: &Service,
+    request: &Request,
+    name: &UserId,
+    was_typed: bool,
+    password: Password,
+) -> Result<(UserId, Timestamp), Problem> {
+    // All spellings of a name share their attempts.
+    let counted = request::user(&name.as_str().to_ascii_lowercase())?;
+    service.limits.count_password(&counted, request.from, service.clock.now().monotonic)?;
+    let names = [name, if was_typed { &counted } else { name }].map(UserId::clone);
+    let checked = compare_password(service, names, password).await;
+    if checked.as_ref().err() != Some(&Problem::WrongPassword) {
+        service.limits.forgive_password(&counted, request.from);
+    }
+    checked
+}
+
+/// Compares a password with that of the first name that has one.
+async fn compare_password(
     service: &Service,
     names: [UserId; 2],
     password: Password,
@@ -147,7 +162,10 @@ async fn check_password(
     owner.filter(|_| is_right).ok_or(Problem::WrongPassword)
 }
 
-async fn read_credentials(service: &Service, user: &UserId) -> Result<(Vec<Credential>, Timestamp), Problem> {
+pub(super) async fn read_credentials(
+    service: &Service,
+    user: &UserId,
+) -> Result<(Vec<Credential>, Timestamp), Problem> {
     match service.calls.call(user, &AccountCall::ReadCredentials).await? {
         AccountAnswer::Credentials { list, set_at } => Ok((list, set_at)),
         _ => Err(Problem::unavailable()),
@@ -171,7 +189,7 @@ async fn begin(
     sessions::granted(service, request, (user, &secret), answer)
 }
 
-fn in_ceremony<T>(
+pub(super) fn in_ceremony<T>(
     service: &Service,
     request: &Request,
     verify: impl FnOnce(&Ceremony<'_>) -> Option<T>,

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use iris_types::UserId;
-use iris_worker::account::DisplayName;
+use iris_worker::account::{DisplayName, Role};
 
 use super::ServerSelection;
 
@@ -16,12 +16,25 @@ pub(crate) enum Accounts {
         /// Display name, like "Anna Schmidt"
         #[arg(long)]
         name: Option<DisplayName>,
+        /// owner, administrator or standard. Unless given, a new account is a standard user's
+        #[arg(long)]
+        role: Option<Role>,
         #[command(flatten)]
         link: NewLink,
     },
     /// Print a link for a user who cannot sign in any more. It works once, within 24 hours. Using it replaces the
     /// password or passkey, and signs out all other devices
     Recover(NewLink),
+    /// Set a user's role. It applies at once. Administrators and owners use the console of the web client
+    Role {
+        #[arg(long)]
+        user: UserId,
+        /// owner, administrator or standard
+        #[arg(long)]
+        role: Role,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
     /// Sign a user out everywhere, refuse every sign-in and token until `iris admin resume`, and take the user out of all
     /// groups
     Suspend {
@@ -48,6 +61,27 @@ pub(crate) struct NewLink {
     /// or certificate, and its port
     #[arg(long)]
     pub(crate) url: Option<String>,
+    #[command(flatten)]
+    pub(crate) server: ServerSelection,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Audit {
+    /// Only changes that this user has made in the console
+    #[arg(long)]
+    pub(crate) actor: Option<String>,
+    /// Only changes of this user
+    #[arg(long)]
+    pub(crate) target: Option<String>,
+    /// Only changes of this kind, like `suspend`
+    #[arg(long)]
+    pub(crate) action: Option<String>,
+    /// Greatest number of entries to print
+    #[arg(long, default_value_t = 100)]
+    pub(crate) last: usize,
+    /// Print each entry as a line of JSON
+    #[arg(long)]
+    pub(crate) json: bool,
     #[command(flatten)]
     pub(crate) server: ServerSelection,
 }

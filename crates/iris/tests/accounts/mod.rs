@@ -1,5 +1,6 @@
 //! Accounts and sessions with the real binary: the commands of `docs/accounts.md`, and the HTTP API.
 
+mod console;
 mod months;
 
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -266,8 +267,12 @@ fn terminal_signs_in_once_with_a_code_and_renews_its_tokens() {
     let server = DevServer::start(&folder.path().join("dev"));
     let (api, ready) = (Api::of(&server), server.ready());
     let web = api.join(&admin(&server, "invite --user anna"), "web");
-    let code = api.post("device-code", &web, &json!({"user": "anna"})).unwrap();
-    std::fs::write(folder.path().join("code"), code["code"].as_str().unwrap().to_uppercase()).unwrap();
+    let offer = || {
+        let code = api.post("device-code", &web, &json!({"user": "anna"})).unwrap()["code"].clone();
+        std::fs::write(folder.path().join("code"), code.as_str().unwrap().to_uppercase()).unwrap();
+        code
+    };
+    offer();
     let [ca, https, address] =
         ["ca_file", "web_https_address", "address"].map(|key| ready[key].as_str().unwrap());
     let state = folder.path().join("terminal");
@@ -286,7 +291,14 @@ fn terminal_signs_in_once_with_a_code_and_renews_its_tokens() {
         chat.ask("send", json!({"to": "bob", "text": "hello"}), "sent");
         assert_eq!(chat.quit().1, Some(0));
     }
-    assert!(admin(&server, "devices --user anna").contains("terminal-"));
+    let devices = admin(&server, "devices --user anna");
+    let terminal = devices.split_whitespace().find(|word| word.starts_with("terminal-")).unwrap();
+    let code = offer();
+    for listed in ["web", terminal] {
+        let body = json!({"user": "anna", "device": listed, "device_key": "guess", "code": code});
+        assert_eq!(api.post("sign-in/code", &Value::Null, &body), refused("device_exists"));
+    }
+    assert_eq!(sign_in().0, Some(0), "the terminal itself has the key of its name");
 }
 
 #[test]

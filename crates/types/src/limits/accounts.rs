@@ -65,3 +65,19 @@ pub const DIRECTORY_COPY_MS: u64 = 2_000;
 pub const USERS_FOUND_MAX: usize = 20;
 /// Maximum number of users whose display names one request asks for.
 pub const PROFILES_MAX: usize = 50;
+
+/// Milliseconds after a link, password or passkey was given for which a session is fresh. Only a fresh session opens the
+/// console, adds a device or changes credentials.
+pub const FRESH_SESSION_MS: u64 = 30 * 60_000;
+/// Maximum number of passkeys of one account.
+pub const PASSKEYS_MAX: usize = 10;
+/// Maximum number of users in one page of the console, and in one of its invitations.
+pub const CONSOLE_USERS_MAX: usize = 50;
+/// Milliseconds for which an entry of the audit log is kept at least: a leap year.
+pub const AUDIT_KEPT_MS: u64 = 366 * 24 * 3_600_000;
+/// Maximum length in bytes of each text in an entry of the audit log.
+pub const AUDIT_TEXT_BYTES_MAX: usize = 200;
+/// Entries of the audit log in one page: at most 44 KiB.
+pub const AUDIT_PAGE_ENTRIES_MAX: usize = 50;
+/// Maximum number of pages of the audit log that one request with a filter searches.
+pub const AUDIT_PAGES_SEARCHED_MAX: usize = 40;

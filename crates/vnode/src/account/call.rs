@@ -3,10 +3,14 @@
 //! A call may be decided twice, because it is sent again when its vnode gets another owner. The second decision grants
 //! and withdraws nothing that the first has not.
 
-use iris_types::{DeviceId, Refusal, Timestamp, UserId};
+use bytes::Bytes;
+use iris_types::{ConversationId, DeviceId, MessageId, Refusal, Timestamp, UserId};
 
+use super::audit::{AuditEntry, AuditId};
 use super::directory::DirectoryEntry;
-use super::state::{Credential, DisplayName, SecretHash};
+use super::role::Role;
+use super::state::{Credential, DisplayName, Passkey, PasswordHash, SecretHash};
+use super::summary::Summary;
 
 /// A call about one user's account, from an operator or from the HTTP API of an edge.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,16 +40,61 @@ pub enum AccountCall {
     SignOut { secret: SecretHash },
     /// Checks that a session with this secret exists, for a request that only reads.
     CheckSession { secret: SecretHash },
-    /// Gives the session with this secret a code that lets another device sign in. It replaces an earlier code.
+    /// Gives the fresh session with this secret a code that lets another device sign in. It replaces an earlier code.
     OfferCode { secret: SecretHash, code: SecretHash },
-    /// Uses a code to begin a session.
-    UseCode { code: SecretHash, session: NewSession },
+    /// Uses a code to begin a session. The name of a registered device is refused, so that a new device cannot hide
+    /// behind it, unless the edge has seen proof that it is the same device (`is_own_name`).
+    UseCode { code: SecretHash, session: NewSession, is_own_name: bool },
     /// Reads what other users may know of this one.
     ReadProfile,
     /// Adds an entry to the user directory, or replaces it. The call is for [`super::DIRECTORY_HOME`].
     List { entry: DirectoryEntry },
     /// Reads a page of the user directory, ascending by user. The call is for [`super::DIRECTORY_HOME`].
     ReadDirectory { after: Option<UserId> },
+    /// An operator's `call` that an edge makes for a user whose `role` and fresh session it has just read.
+    /// [`super::permit`] has the rules.
+    ///
+    /// An owner stays an owner unless `confirmed_after` is the account's `changed_at`. The edge reads that date, then
+    /// makes [`Self::ConfirmOwner`] for the caller, and then this call. So of owners who remove each other, one remains.
+    OnBehalf { role: Role, confirmed_after: Option<Timestamp>, call: Box<AccountCall> },
+    /// Reads the role of the user, and for how long the session with this secret is fresh.
+    ReadRights { secret: SecretHash },
+    /// Checks that the session with this secret is an owner's, and advances the account's `changed_at`.
+    ConfirmOwner { secret: SecretHash },
+    /// Makes the session with this secret fresh. The other fields are those of [`Self::SignIn`].
+    Reauthenticate { secret: SecretHash, credentials_at: Timestamp, challenge: Option<Timestamp> },
+    /// Changes the credentials for the fresh session with this secret.
+    ChangeCredentials { secret: SecretHash, change: CredentialChange },
+    /// Creates an account with an invitation link, unless the name has ever had an account, a device or a message.
+    Create { name: DisplayName, role: Role, link: SecretHash },
+    /// Does the same as [`Self::Invite`], and sets the role.
+    InviteWithRole { name: Option<DisplayName>, role: Role, link: SecretHash },
+    /// Sets the role. A user who becomes an owner loses the link.
+    SetRole { role: Role },
+    /// Reads what administrators may know of the user.
+    ReadSummary,
+    /// Revokes a device for ever.
+    RevokeDevice { device: DeviceId },
+    /// Ends all sessions, and revokes all tokens.
+    RevokeTokens,
+    /// Lists the groups in one page of the user's conversations.
+    ListGroups { after: Option<ConversationId> },
+    /// Leaves a group or declines its invitation. `id` is that of the message which tells the members.
+    LeaveGroup { group: ConversationId, id: MessageId },
+    /// Writes an entry of the audit log, or its outcome. The call is for [`super::DIRECTORY_HOME`].
+    Record { entry: AuditEntry },
+    /// Reads a page of the audit log, the newest entry first. The call is for [`super::DIRECTORY_HOME`].
+    ReadAudit { before: Option<AuditId> },
+}
+
+/// A user's change of the own credentials.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CredentialChange {
+    /// Sets or replaces the password, and ends all other sessions.
+    SetPassword(PasswordHash),
+    AddPasskey(Passkey),
+    /// Removes the passkey with this id, unless it is the only credential.
+    RemovePasskey(Bytes),
 }
 
 /// A session that a sign-in asks for. The fields are those of [`super::Session`].
@@ -78,6 +127,7 @@ pub enum AccountAnswer {
         device: DeviceId,
         name: DisplayName,
         at: Timestamp,
+        role: Role,
     },
     /// The session that was checked exists.
     SignedIn,
@@ -89,6 +139,21 @@ pub enum AccountAnswer {
     /// A page of the user directory. It is full unless it is the last.
     Directory {
         entries: Vec<DirectoryEntry>,
+    },
+    /// The user's role, and the time for which the session needs no re-authentication.
+    Rights {
+        role: Role,
+        fresh_for_ms: u32,
+    },
+    Summary(Summary),
+    /// Groups of which the user is a member or to which the user is invited. `next` continues the list.
+    Groups {
+        groups: Vec<ConversationId>,
+        next: Option<ConversationId>,
+    },
+    /// A page of the audit log. It is full unless it is the last.
+    Audit {
+        entries: Vec<AuditEntry>,
     },
     Refused(AccountRefusal),
 }
@@ -111,18 +176,60 @@ pub enum AccountRefusal {
     NoAccount,
     #[error("the name of a new user has no capital letters")]
     CapitalLetters,
+    #[error("the session needs the password or a passkey again")]
+    NotFresh,
+    #[error("only an owner may change an owner or make one")]
+    OwnersOnly,
+    #[error("the owner's account has changed meanwhile")]
+    Conflict,
+    #[error("the user has a device of this name")]
+    DeviceExists,
+    #[error("the account has too many passkeys")]
+    TooManyPasskeys,
+    #[error("the account has no other password or passkey")]
+    LastCredential,
     /// A reason that is not special to accounts.
     #[error("{0}")]
     Other(#[from] Refusal),
 }
 
 impl AccountCall {
-    /// Returns `true` if only an operator may make this call. A core refuses it from an edge.
+    /// Returns `true` if only an operator may make this call. A core accepts it from an edge only inside
+    /// [`Self::OnBehalf`].
     #[must_use]
     pub const fn is_for_operators(&self) -> bool {
         matches!(
             self,
-            Self::Invite { .. } | Self::Recover { .. } | Self::Suspend | Self::Resume | Self::List { .. }
+            Self::Invite { .. }
+                | Self::Recover { .. }
+                | Self::Suspend
+                | Self::Resume
+                | Self::List { .. }
+                | Self::Create { .. }
+                | Self::InviteWithRole { .. }
+                | Self::SetRole { .. }
+                | Self::ReadSummary
+                | Self::RevokeDevice { .. }
+                | Self::RevokeTokens
+                | Self::ListGroups { .. }
+                | Self::LeaveGroup { .. }
+                | Self::Record { .. }
+                | Self::ReadAudit { .. }
+        )
+    }
+
+    /// Returns `false` if the call changes nothing of the user to whom it is addressed, so that an administrator may
+    /// make it also if that user is an owner.
+    #[must_use]
+    pub const fn acts_on_user(&self) -> bool {
+        !matches!(
+            self,
+            Self::ReadProfile
+                | Self::ReadSummary
+                | Self::List { .. }
+                | Self::ReadDirectory { .. }
+                | Self::Record { .. }
+                | Self::ReadAudit { .. }
         )
     }
 
@@ -137,6 +244,9 @@ impl AccountCall {
                 | Self::SignIn { .. }
                 | Self::OfferCode { .. }
                 | Self::UseCode { .. }
+                | Self::Create { .. }
+                | Self::InviteWithRole { .. }
+                | Self::ChangeCredentials { change: CredentialChange::AddPasskey(_), .. }
                 | Self::List { .. }
         )
     }

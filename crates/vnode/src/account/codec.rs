@@ -2,28 +2,35 @@
 //!
 //! ```text
 //! account     name · suspended 1 · changed-at · resumed-at · optional link · credentials · credentials-at ·
-//!             last challenge · sessions
+//!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key
 //! session     device · hash of the secret 32 · id of its tokens 16 · created-at · used-at ·
 //!             optional code: its hash 32 · expires-at
+//! audit entry id 16 · optional actor · from · action · target · detail · outcome 1
 //! ```
 //!
 //! A list follows its count, and an optional value follows a flag. A call or an answer is a byte for its kind, and
 //! then its fields in the order of their declaration.
 
 use bytes::{BufMut, Bytes};
-use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, DeviceLabel, ErrorCode, MessageId, Refusal, Timestamp, UserId};
 
-use super::call::{AccountAnswer, AccountCall, AccountRefusal, NewSession};
+use super::audit::{AuditEntry, AuditId, AuditText, Outcome};
+use super::call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
 use super::directory::DirectoryEntry;
+use super::role::Role;
 use super::state::{
     Account, Credential, DisplayName, Link, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash, Session,
 };
-use crate::codec::{Malformed, Reader, put_date, put_name, put_sized, put_varint};
+use super::summary::{DeviceDetails, SessionDates, Summary};
+use crate::codec::{Malformed, Reader, TaggedFields, put_date, put_name, put_sized, put_tagged, put_varint};
+
+/// First byte of [`AccountCall::OnBehalf`].
+const ON_BEHALF: u8 = 17; // layout
 
 /// A value that is a field of an account, a call or an answer.
-trait Field: Sized {
+pub(crate) trait Field: Sized {
     fn put(&self, into: &mut Vec<u8>);
     fn read(reader: &mut Reader) -> Result<Self, Malformed>;
 }
@@ -44,11 +51,12 @@ macro_rules! value {
     };
 }
 
-/// Implements [`Field`] for a struct, with its fields in the given order.
+/// Implements [`Field`] for a struct, with its fields in the given order. Those behind `tagged` are left out, and
+/// are read as their defaults.
 macro_rules! record {
-    ($name:ident: $($field:ident),+) => {
+    ($name:ident: $($field:ident),+ $(; tagged $($tagged:ident),+)?) => {
         value!($name, |value, into| { $(value.$field.put(into);)+ }, |reader| {
-            Ok(Self { $($field: Field::read(reader)?),+ })
+            Ok(Self { $($field: Field::read(reader)?,)+ $($($tagged: Default::default(),)+)? })
         });
     };
 }
@@ -107,34 +115,55 @@ value!(Bytes, |value, into| put_sized(into, value), |reader| reader.sized());
 value!(Timestamp, |value, into| put_date(into, *value), |reader| reader.date());
 value!(DeviceId, |value, into| put_name(into, value.as_bytes()), |reader| reader.device());
 value!(UserId, |value, into| put_name(into, value.as_bytes()), |reader| reader.user());
-value!(
-    (SecretHash, Timestamp),
-    |value, into| {
-        value.0.put(into);
-        value.1.put(into);
-    },
-    |reader| Ok((Field::read(reader)?, Field::read(reader)?))
-);
 value!(SecretHash, |value, into| into.put_slice(&value.0), |reader| reader.array().map(Self));
 value!(DisplayName, |value, into| put_sized(into, value.as_str().as_bytes()), |reader| {
     str::from_utf8(&reader.sized()?).ok().and_then(|text| text.parse().ok()).ok_or(reader.malformed())
+});
+value!(ConversationId, |value, into| into.put_slice(&value.0), |reader| reader.conversation());
+value!(MessageId, |value, into| into.put_slice(&value.to_bytes()), |reader| reader.message());
+value!(DeviceLabel, |value, into| put_name(into, value.as_str().as_bytes()), |reader| {
+    reader.optional_label()?.ok_or(reader.malformed())
+});
+value!(AuditId, |value, into| into.put_u128(value.0), |reader| reader
+    .array()
+    .map(u128::from_be_bytes)
+    .map(Self));
+value!(AuditText, |value, into| put_sized(into, value.as_str().as_bytes()), |reader| {
+    str::from_utf8(&reader.sized()?).map(Self::new).map_err(|_| reader.malformed())
+});
+// A call inside a call has no further one inside, which bounds the recursion.
+value!(Box<AccountCall>, |value, into| AccountCall::put(value, into), |reader| {
+    if reader.clone().u8()? == ON_BEHALF {
+        Err(reader.malformed())
+    } else {
+        AccountCall::read(reader).map(Box::new)
+    }
 });
 // The code of a later version becomes one that makes the caller try again.
 value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
     Ok(Self::from_number(reader.u16()?).unwrap_or(Self::Unavailable))
 });
 
-record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions);
+record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
+    tagged role, role_at);
 record!(Link: secret, created_at, expires_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
 record!(Passkey: id, algorithm, public_key);
-record!(Session: device, secret, token, created_at, used_at, code);
+record!(Session: device, secret, token, created_at, used_at, code; tagged authenticated_at);
 record!(DirectoryEntry: user, name);
 record!(NewSession: device, secret, token);
+record!(AuditEntry: id, actor, from, action, target, detail, outcome);
+record!(Summary:
+    name, has_account, role, is_suspended, changed_at, has_password, passkeys, link_expires_at, last_seen, devices);
+record!(DeviceDetails: device, label, is_online, last_login, session);
+record!(SessionDates: created_at, used_at);
 record!(Refusal: code, retry_after_ms);
 
 variants!(PasskeyAlgorithm: 1 Es256, 2 EdDsa, 3 Rs256);
 variants!(Credential: 1 Password(hash), 2 Passkey(passkey));
+variants!(CredentialChange: 1 SetPassword(hash), 2 AddPasskey(passkey), 3 RemovePasskey(id));
+variants!(Role: 1 Standard, 2 Administrator, 3 Owner);
+variants!(Outcome: 1 Unknown, 2 Done, 3 Refused);
 variants!(AccountCall:
     1 Invite { name, link },
     2 Recover { link },
@@ -148,20 +177,39 @@ variants!(AccountCall:
     10 SignOut { secret },
     11 CheckSession { secret },
     12 OfferCode { secret, code },
-    13 UseCode { code, session },
+    13 UseCode { code, session, is_own_name },
     14 ReadProfile,
     15 List { entry },
-    16 ReadDirectory { after }
+    16 ReadDirectory { after },
+    17 OnBehalf { role, confirmed_after, call },
+    18 ReadRights { secret },
+    19 ConfirmOwner { secret },
+    20 Reauthenticate { secret, credentials_at, challenge },
+    21 ChangeCredentials { secret, change },
+    22 Create { name, role, link },
+    23 InviteWithRole { name, role, link },
+    24 SetRole { role },
+    25 ReadSummary,
+    26 RevokeDevice { device },
+    27 RevokeTokens,
+    28 ListGroups { after },
+    29 LeaveGroup { group, id },
+    30 Record { entry },
+    31 ReadAudit { before }
 );
 variants!(AccountAnswer:
     1 Done { was_known },
     2 Link { name, is_recovery },
     3 Credentials { list, set_at },
-    4 Granted { device, name, at },
+    4 Granted { device, name, at, role },
     5 Refused(refusal),
     6 SignedIn,
     7 Profile { name, is_suspended },
-    8 Directory { entries }
+    8 Directory { entries },
+    9 Rights { role, fresh_for_ms },
+    10 Summary(summary),
+    11 Groups { groups, next },
+    12 Audit { entries }
 );
 variants!(AccountRefusal:
     1 InvalidLink,
@@ -171,13 +219,74 @@ variants!(AccountRefusal:
     5 Exists,
     6 NoAccount,
     7 CapitalLetters,
-    8 Other(refusal)
+    8 Other(refusal),
+    9 NotFresh,
+    10 OwnersOnly,
+    11 Conflict,
+    12 DeviceExists,
+    13 TooManyPasskeys,
+    14 LastCredential
 );
 
-whole!(Account, "account row");
+whole!(AuditEntry, "entry of the audit log");
 whole!(DisplayName, "row of the user directory");
 whole!(AccountCall, "account call");
 whole!(AccountAnswer, "answer to an account call");
+
+impl Account {
+    #[must_use]
+    pub fn encode(&self) -> Bytes {
+        let mut bytes = Vec::new();
+        self.put(&mut bytes);
+        put_unless_default(&mut bytes, 1, &(self.role, self.role_at));
+        let mut dates: Vec<Timestamp> =
+            self.sessions.iter().map(|session| session.authenticated_at).collect();
+        while dates.pop_if(|at| at.0 == 0).is_some() {}
+        put_unless_default(&mut bytes, 2, &dates);
+        bytes.into()
+    }
+
+    /// Reads the bytes that [`Self::encode`] has written.
+    ///
+    /// # Errors
+    /// [`Malformed`], also for a kind or a field that only a later version knows.
+    pub fn decode(bytes: &[u8]) -> Result<Self, Malformed> {
+        // The copy keeps a passkey from holding on to the whole block in which its row was read.
+        let mut reader = Reader::new(Bytes::copy_from_slice(bytes), "account row");
+        let mut account = Self::read(&mut reader)?;
+        let mut tagged = reader.tagged();
+        (account.role, account.role_at) = read_or_default(&mut tagged, 1)?;
+        let dates: Vec<Timestamp> = read_or_default(&mut tagged, 2)?;
+        account.sessions.iter_mut().zip(dates).for_each(|(session, at)| session.authenticated_at = at);
+        tagged.end()?;
+        Ok(account)
+    }
+}
+
+fn put_unless_default<T: Field + Default + PartialEq>(into: &mut Vec<u8>, tag: u64, value: &T) {
+    if *value != T::default() {
+        let mut field = Vec::new();
+        value.put(&mut field);
+        put_tagged(into, tag, &field);
+    }
+}
+
+fn read_or_default<T: Field + Default>(tagged: &mut TaggedFields, tag: u64) -> Result<T, Malformed> {
+    let Some(mut field) = tagged.take(tag)? else { return Ok(T::default()) };
+    let value = T::read(&mut field)?;
+    field.end().map(|()| value)
+}
+
+impl<A: Field, B: Field> Field for (A, B) {
+    fn put(&self, into: &mut Vec<u8>) {
+        self.0.put(into);
+        self.1.put(into);
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        Ok((A::read(reader)?, B::read(reader)?))
+    }
+}
 
 impl<T: Field> Field for Option<T> {
     fn put(&self, into: &mut Vec<u8>) {

@@ -3,6 +3,9 @@
 //! Every sign-in, by any method, passes [`Deciding::admit`], and every token is granted by [`Deciding::grant`]. A
 //! refused call changes nothing.
 
+mod credentials;
+mod roles;
+
 use iris_types::limits::{
     DEVICE_CODE_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS, SESSION_IDLE_MS_MAX,
     SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX, TOKEN_AHEAD_MS_MAX,
@@ -72,12 +75,24 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
             deciding.live_session(secret).map(|_| AccountAnswer::SignedIn)
         }
         AccountCall::OfferCode { secret, code } => deciding.offer_code(secret, code).map(done),
-        AccountCall::UseCode { code, session } => deciding.use_code(code, session),
+        AccountCall::UseCode { code, session, is_own_name } => deciding.use_code(code, session, is_own_name),
         AccountCall::ReadProfile => Ok(deciding.profile()),
-        // The worker answers these from rows, because they are not about one account.
-        AccountCall::List { .. } | AccountCall::ReadDirectory { .. } => {
-            Err(Refusal::new(ErrorCode::WrongState).into())
+        AccountCall::ReadRights { secret } => deciding.rights(secret),
+        AccountCall::ConfirmOwner { secret } => deciding.confirm_owner(secret).map(done),
+        AccountCall::Reauthenticate { secret, credentials_at, challenge } => {
+            deciding.reauthenticate(secret, credentials_at, challenge)
         }
+        AccountCall::ChangeCredentials { secret, change } => {
+            deciding.change_credentials(secret, change).map(done)
+        }
+        AccountCall::Create { name, role, link } => deciding.create(name, role, link, was_known).map(done),
+        AccountCall::InviteWithRole { name, role, link } => {
+            deciding.invite_with_role(name, role, link).map(done)
+        }
+        AccountCall::SetRole { role } => deciding.set_role(role).map(done),
+        AccountCall::ReadSummary => deciding.summary(),
+        // The worker carries out all other calls, because they are not about the account alone.
+        _ => Err(Refusal::new(ErrorCode::WrongState).into()),
     };
     let Deciding { changes, removed, .. } = deciding;
     Decision { answer: answer.unwrap_or_else(AccountAnswer::Refused), changes, removed }
@@ -162,7 +177,7 @@ impl Deciding<'_> {
         self.account_of_link(link)?;
         // Any device may make room. Otherwise an intruder could prevent the recovery by keeping all devices connected.
         self.situation.is_connected = &|_| false;
-        let (session, now) = (self.admit(new)?, self.now);
+        let (session, now) = (self.admit(new, self.now)?, self.now);
         self.end_sessions(|other| other.secret != session.secret);
         let account = self.active_account()?;
         let at = account.next_change(now);
@@ -189,29 +204,36 @@ impl Deciding<'_> {
         if let Some(session) = self.session(new.secret) {
             return self.grant(&session); // The call is repeated.
         }
-        let (times, now) = (self.situation.times, self.now);
-        let account = self.active_account()?;
-        times.correct(&mut account.last_challenge, LOGIN_SKEW_MS_MAX);
-        let is_stale = |at| at <= account.last_challenge || at > now.plus_millis(LOGIN_SKEW_MS_MAX);
-        let is_replaced = account.credentials.is_empty() || account.credentials_at != credentials_at;
-        if is_replaced || challenge.is_some_and(is_stale) {
-            return Err(AccountRefusal::StaleCredentials);
-        }
+        self.check_proof(credentials_at, challenge)?;
         self.check_ended_sessions()?;
-        let session = self.admit(new)?;
+        let session = self.admit(new, self.now)?;
         let account = self.active_account()?;
         account.last_challenge = challenge.unwrap_or(account.last_challenge);
         self.store_account();
         self.grant(&session)
     }
 
+    /// Checks that the edge has compared with the present credentials, and that a passkey's challenge is unused.
+    fn check_proof(&mut self, credentials_at: Timestamp, challenge: Option<Timestamp>) -> Decided<()> {
+        let (times, now) = (self.situation.times, self.now);
+        let account = self.active_account()?;
+        times.correct(&mut account.last_challenge, LOGIN_SKEW_MS_MAX);
+        let is_stale = |at| at <= account.last_challenge || at > now.plus_millis(LOGIN_SKEW_MS_MAX);
+        let is_replaced = account.credentials.is_empty() || account.credentials_at != credentials_at;
+        if is_replaced || challenge.is_some_and(is_stale) {
+            Err(AccountRefusal::StaleCredentials)
+        } else {
+            Ok(())
+        }
+    }
+
     fn offer_code(&mut self, secret: SecretHash, code: SecretHash) -> Decided<()> {
-        self.live_session(secret)?;
+        self.check_fresh(secret)?;
         let expires_at = self.now.plus_millis(DEVICE_CODE_MS);
         self.change_session(secret, |session| session.code = Some((code, expires_at)))
     }
 
-    fn use_code(&mut self, code: SecretHash, new: NewSession) -> Decided<AccountAnswer> {
+    fn use_code(&mut self, code: SecretHash, new: NewSession, is_own_name: bool) -> Decided<AccountAnswer> {
         if let Some(session) = self.session(new.secret) {
             return self.grant(&session); // The call is repeated.
         }
@@ -219,8 +241,12 @@ impl Deciding<'_> {
         let offers =
             |session: &&Session| session.code.is_some_and(|(own, until)| own == code && self.now < until);
         let offering = sessions.find(offers).ok_or(AccountRefusal::InvalidLink)?.secret;
+        if !is_own_name && self.state.devices.as_ref().is_some_and(|all| all.device(&new.device).is_some()) {
+            return Err(AccountRefusal::DeviceExists);
+        }
         self.check_ended_sessions()?;
-        let session = self.admit(new)?;
+        // A code proves only that somebody has another session, so this one is not fresh.
+        let session = self.admit(new, Timestamp(0))?;
         self.change_session(offering, |session| session.code = None)?;
         self.grant(&session)
     }
@@ -259,8 +285,10 @@ impl Deciding<'_> {
 
     /// Adds a session, and registers its device, so that the user sees it and can revoke it. It replaces an earlier
     /// session of the device. The caller has checked a link, code or credential, and has to store the account.
-    fn admit(&mut self, NewSession { device, secret, token }: NewSession) -> Decided<Session> {
-        let session = Session { device, secret, token, created_at: self.now, used_at: self.now, code: None };
+    fn admit(&mut self, new: NewSession, authenticated_at: Timestamp) -> Decided<Session> {
+        let (NewSession { device, secret, token }, now) = (new, self.now);
+        let session =
+            Session { device, secret, token, created_at: now, used_at: now, code: None, authenticated_at };
         self.grant(&session)?;
         let devices = self.state.devices.get_or_insert_default();
         let removed =
@@ -275,7 +303,8 @@ impl Deciding<'_> {
 
     /// Returns the answer that lets an edge issue a token to the session, unless that token would be refused.
     fn grant(&mut self, session: &Session) -> Decided<AccountAnswer> {
-        let (name, now) = (self.active_account()?.name.clone(), self.now);
+        let now = self.now;
+        let (name, role) = self.active_account().map(|account| (account.name.clone(), account.role))?;
         self.state.check_device(&session.device).map_err(Refusal::new)?;
         // Tokens are dated in whole seconds.
         let at = Timestamp(now.0 - now.0 % 1_000);
@@ -294,7 +323,7 @@ impl Deciding<'_> {
             // All tokens were revoked a moment ago, together with those that are dated slightly ahead.
             return Err(Refusal::after(ErrorCode::Busy, 2 * TOKEN_AHEAD_MS_MAX as u32).into());
         }
-        Ok(AccountAnswer::Granted { device: session.device.clone(), name, at })
+        Ok(AccountAnswer::Granted { device: session.device.clone(), name, at, role })
     }
 
     fn active_account(&mut self) -> Decided<&mut Account> {

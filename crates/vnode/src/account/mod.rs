@@ -6,21 +6,29 @@
 //! - [`Account`]: the state, and its row.
 //! - [`AccountCall`], [`AccountAnswer`]: what edges and operators ask for, and the answers.
 //! - [`decide`]: the rules. [`end_sessions`]: the only way in which a session ends.
-//! - [`DirectoryEntry`]: a row of the user directory.
+//! - [`Role`], [`permit`]: the rights of administrators and owners. [`Summary`]: what they see of a user.
+//! - [`DirectoryEntry`], [`AuditEntry`]: rows of the user directory and of the audit log.
 
+mod audit;
 mod call;
 mod codec;
 mod decide;
 mod directory;
+mod role;
 mod state;
+mod summary;
 mod withdraw;
 
-pub use call::{AccountAnswer, AccountCall, AccountRefusal, NewSession};
+pub use audit::{AuditEntry, AuditId, AuditText, Outcome};
+pub use call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
+pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
+pub use role::{InvalidRole, Role, permit};
 pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, Passkey, PasskeyAlgorithm, PasswordHash,
     SecretHash, Session,
 };
+pub use summary::{DeviceDetails, SessionDates, Summary};
 pub(crate) use withdraw::account_event;
 pub use withdraw::{Changes, end_sessions};

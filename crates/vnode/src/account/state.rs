@@ -3,8 +3,10 @@
 use std::fmt;
 
 use bytes::Bytes;
-use iris_types::limits::DISPLAY_NAME_BYTES_MAX;
+use iris_types::limits::{DISPLAY_NAME_BYTES_MAX, FRESH_SESSION_MS, LOGIN_SKEW_MS_MAX};
 use iris_types::{DeviceId, Timestamp, UserId};
+
+use super::role::Role;
 
 /// A user's account.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,8 +14,8 @@ pub struct Account {
     pub name: DisplayName,
     /// `true` while every sign-in and every token of the user is refused.
     pub is_suspended: bool,
-    /// Date of the last change of link, credentials or suspension. It grows with each such change, even if the clock is
-    /// set back, so that a revocation which is repeated after a restore can be compared with the dates below.
+    /// Date of the last change of link, credentials, role or suspension. It grows with each such change, even if the clock
+    /// is set back, so that a revocation which is repeated after a restore can be compared with the dates below.
     pub changed_at: Timestamp,
     /// Date at which the last suspension was lifted, 0 if there was none.
     pub resumed_at: Timestamp,
@@ -28,6 +30,9 @@ pub struct Account {
     pub last_challenge: Timestamp,
     /// At most one session for each registered device.
     pub sessions: Vec<Session>,
+    pub role: Role,
+    /// Date at which `role` was set, 0 if it never was.
+    pub role_at: Timestamp,
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
@@ -97,6 +102,20 @@ pub struct Session {
     pub used_at: Timestamp,
     /// Hash and expiry of the code with which this session lets another device sign in. It ends with the session.
     pub code: Option<(SecretHash, Timestamp)>,
+    /// Date at which the user has last given a link, password or passkey in this session, 0 if never.
+    pub authenticated_at: Timestamp,
+}
+
+impl Session {
+    /// Returns for how long the session is still fresh: it needs no re-authentication during that time.
+    #[must_use]
+    pub fn fresh_for_ms(&self, now: Timestamp) -> u32 {
+        // A date far ahead is from a clock that was wrong.
+        let is_valid =
+            self.authenticated_at.0 > 0 && self.authenticated_at <= now.plus_millis(LOGIN_SKEW_MS_MAX);
+        let left = FRESH_SESSION_MS.saturating_sub(now.millis_since(self.authenticated_at));
+        if is_valid { left as u32 } else { 0 }
+    }
 }
 
 impl Account {
@@ -113,12 +132,15 @@ impl Account {
             credentials_at: Timestamp(0),
             last_challenge: Timestamp(0),
             sessions: Vec::new(),
+            role: Role::Standard,
+            role_at: Timestamp(0),
         }
     }
 
-    /// Removes link, credentials and sessions, so that the user needs a new link.
+    /// Removes link, credentials, sessions and role, so that the user needs a new link.
     pub fn withdraw_access(&mut self) {
         (self.link, self.credentials, self.sessions) = (None, Vec::new(), Vec::new());
+        self.role = Role::Standard;
     }
 
     /// Advances [`Self::changed_at`], and returns it as the date of a change that is made at `now`.

@@ -29,6 +29,7 @@
 //! 19. cursors of the devices: user, [`crate::devices::Cursors`]
 //! 20. account: user, [`crate::account::Account`]
 //! 21. entry of the user directory: user, row of [`crate::account::DirectoryEntry`]
+//! 22. entry of the audit log: its id 16, [`crate::account::AuditEntry`]
 //!
 //! Most events of a chunk follow from a message. They name the last message of the chunk instead of repeating it:
 //!
@@ -53,7 +54,7 @@ use iris_types::{
     Timestamp, UserId, VnodeId,
 };
 
-use crate::account::DirectoryEntry;
+use crate::account::{AuditId, DirectoryEntry};
 use crate::codec::put_varint;
 use crate::conversation::{Author, Side};
 use crate::devices::Cursors;
@@ -112,6 +113,11 @@ pub enum Event {
     Listed {
         user: UserId,
         name: Bytes,
+    },
+    /// New entry of the audit log, or its outcome. `entry` is an encoded `AuditEntry`.
+    Audited {
+        id: AuditId,
+        entry: Bytes,
     },
     /// New title, description and settings of a group. `info` is an encoded `GroupInfo`.
     Group {
@@ -319,6 +325,7 @@ impl Event {
                 rows.put(Table::Users, none, &rows::account_key(user), account)
             }
             Self::Listed { user, name } => rows.put(Table::Users, none, &DirectoryEntry::key(user), name),
+            Self::Audited { id, entry } => rows.put(Table::Users, none, &id.key(), entry),
             Self::Group { group, info } => {
                 rows.put(Table::Conversations, none, &rows::group_key(*group), info);
             }

@@ -8,6 +8,7 @@ use super::{
     Authorship, EntryEvent, Event, GroupEntriesEvent, GroupEntry, MessageEvent, ParkedEvent, SkippedEvent,
     UnparkedEvent, kind,
 };
+use crate::account::Field;
 use crate::codec::{Malformed, Reader};
 use crate::conversation::Side;
 use crate::entry_body::{BodyReference, EntryBody, StoredMessage};
@@ -118,6 +119,7 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         kind::REVOKED_DEVICES => Event::RevokedDevices { user: fields.user()?, revoked: fields.rest() },
         kind::ACCOUNT => Event::Account { user: fields.user()?, account: fields.rest() },
         kind::LISTED => Event::Listed { user: fields.user()?, name: fields.rest() },
+        kind::AUDITED => Event::Audited { id: Field::read(&mut fields)?, entry: fields.rest() },
         kind::SETTINGS => Event::Settings { user: fields.user()?, settings: fields.rest() },
         kind::GROUP => Event::Group { group: fields.conversation()?, info: fields.rest() },
         kind::MEMBER => {

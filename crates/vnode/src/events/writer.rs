@@ -156,6 +156,11 @@ impl ChunkWriter {
             Event::RevokedDevices { user, revoked } => put_named(bytes, user, revoked, kind::REVOKED_DEVICES),
             Event::Account { user, account } => put_named(bytes, user, account, kind::ACCOUNT),
             Event::Listed { user, name } => put_named(bytes, user, name, kind::LISTED),
+            Event::Audited { id, entry } => {
+                bytes.put_u128(id.0);
+                bytes.put_slice(entry);
+                kind::AUDITED
+            }
             Event::Settings { user, settings } => put_named(bytes, user, settings, kind::SETTINGS),
             Event::Group { group, info } => {
                 bytes.put_slice(&group.0);

@@ -1,5 +1,7 @@
 //! Accounts: every way to get in against every state, also after a restore.
 
+mod roles;
+
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
@@ -52,6 +54,7 @@ pub(crate) fn sample_account() -> Account {
         algorithm: PasskeyAlgorithm::EdDsa,
         public_key,
     }));
+    (account.role, account.role_at) = (account::Role::Owner, Timestamp(7));
     Account { is_suspended: true, resumed_at: Timestamp(5), last_challenge: Timestamp(6), ..account }
 }
 
@@ -91,6 +94,7 @@ impl Anna {
             is_full: false,
             is_connected: &|_| self.are_devices_connected,
         };
+        let call = account::permit(&state, call)?;
         let decision = account::decide(&mut state, call, situation);
         assert_eq!(AccountAnswer::decode(&decision.answer.encode()).as_ref(), Ok(&decision.answer));
         self.store(&decision.changes.events);
@@ -142,7 +146,13 @@ impl Anna {
             ("session", self.clone().renew(1).is_ok()),
             (
                 "code",
-                self.clone().call(AccountCall::UseCode { code: CODE, session: session("new", 50) }).is_ok(),
+                self.clone()
+                    .call(AccountCall::UseCode {
+                        code: CODE,
+                        session: session("new", 50),
+                        is_own_name: false,
+                    })
+                    .is_ok(),
             ),
             ("link", self.clone().call(use_link(LINK, session("new", 50))).is_ok()),
             ("password", self.clone().sign_in(session("new", 50), None).is_ok()),
@@ -249,7 +259,7 @@ fn session_lasts_while_it_is_used_and_links_and_codes_expire() {
 fn link_code_and_challenge_work_once_but_their_call_can_be_repeated() {
     let calls: [fn(NewSession) -> AccountCall; 3] = [
         |session| use_link(LINK, session),
-        |session| AccountCall::UseCode { code: CODE, session },
+        |session| AccountCall::UseCode { code: CODE, session, is_own_name: false },
         |session| {
             let credentials_at = Anna::new().state().account.unwrap().credentials_at;
             AccountCall::SignIn { credentials_at, challenge: Some(Timestamp(NOW)), session }

@@ -219,6 +219,7 @@ pub(crate) fn direct_events() -> Vec<Event> {
         Event::RevokedDevices { user: user("a"), revoked: revoked().encode() },
         Event::Account { user: user("a"), account: sample_account().encode() },
         Event::Listed { user: user("a"), name: sample_account().name.encode() },
+        audited(),
         Event::DirectMembers {
             conversation: ConversationId([3; 16]),
             members: rows::direct_members_value(&direct()),
@@ -288,6 +289,15 @@ fn parked_events() -> Vec<Event> {
 
 fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+fn audited() -> Event {
+    use iris_vnode::account::{AuditEntry, AuditId, AuditText, Outcome};
+    let (id, [from, action, target, detail]) =
+        (AuditId::new(Timestamp(9), [1; 10]), ["f", "a", "t", "d"].map(AuditText::new));
+    let entry =
+        AuditEntry { id, actor: Some(user("a")), from, action, target, detail, outcome: Outcome::Done };
+    Event::Audited { id, entry: entry.encode() }
 }
 
 /// Data on disk has these layouts, so the bytes must not change after the first release. Until then `UPDATE_LAYOUTS=1`

@@ -327,6 +327,8 @@ pub(crate) struct Merge {
     /// Positions of the vnode's streams. They show which forwards are confirmed, so that their rows are not written
     /// again.
     pub(crate) stream_ends: StreamEnds,
+    /// Date by which old entries of the audit log are left out, 0 until the wall clock can be trusted.
+    pub(crate) today: iris_types::Timestamp,
 }
 
 /// Expired runs of one table, by time window.

@@ -4,6 +4,7 @@ use iris_store::{Engine, NewRun, StoreError};
 use iris_tables::{BuiltRun, RunMerger, Table, WrittenRun};
 use iris_types::limits::MERGE_BATCH_BYTES;
 use iris_types::{RunName, VnodeId};
+use iris_vnode::account::AuditId;
 
 use crate::engine::blocks::{EngineBlocks, SharedCache};
 use crate::engine::call::{Merge, Merged};
@@ -29,11 +30,15 @@ pub(crate) fn merge_all(
 }
 
 fn merge_runs(work: Merge, cache: &SharedCache, output: &mut Output<'_>) -> Result<Merged, StoreError> {
-    let Merge { vnode, runs, plan, mut names, cached_run_bytes_max, stream_ends } = work;
+    let Merge { vnode, runs, plan, mut names, cached_run_bytes_max, stream_ends, today } = work;
     // A large merge would evict blocks from the cache that are read often.
     let is_small = plan.bytes <= cached_run_bytes_max;
     let blocks = EngineBlocks { runs: output.engine.runs.as_ref(), cache: is_small.then_some(cache) };
-    let mut keep = |key: &[u8], _: &[u8]| plan.table != Table::Pending || !is_confirmed(key, &stream_ends);
+    let mut keep = |key: &[u8], _: &[u8]| match plan.table {
+        Table::Pending => !is_confirmed(key, &stream_ends),
+        Table::Users => !AuditId::is_expired(key, today),
+        _ => true,
+    };
     let mut parts = Vec::new();
     let mut merger = match RunMerger::open(&runs, &plan, &blocks) {
         Ok(merger) => merger,

@@ -76,10 +76,11 @@ pub(crate) enum LoadPurpose {
         message: MessageKey,
     },
     Page(Box<Page>),
-    /// The read gets a page of the user directory, for the call `id`.
+    /// The read gets a page of the user directory or of the audit log, for the call `id`.
     Directory {
         id: AdminId,
         vnode: VnodeId,
+        listing: Box<crate::requests::directory::Listing>,
         memory: Vec<Row>,
     },
 }

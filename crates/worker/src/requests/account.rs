@@ -1,16 +1,17 @@
 //! Calls about accounts, and the end of sessions.
 
-use iris_vnode::ChunkNumber;
 use iris_vnode::account::{
     self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, Session, Situation,
 };
+use iris_vnode::{ChunkNumber, Event};
 
-use crate::admin::{AdminAnswer, AdminId};
+use crate::admin::{AdminAnswer, AdminCommand, AdminId};
 use crate::context::Context;
 use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
-use crate::requests::directory::{list_user, read_directory};
+use crate::requests::directory::{Listing, read_listing, write_row};
+use crate::requests::revoke::run_admin;
 use crate::tasks::Effect;
 
 pub(crate) fn run_account_call(
@@ -20,9 +21,6 @@ pub(crate) fn run_account_call(
     id: AdminId,
     call: AccountCall,
 ) {
-    if let Some(refusal) = cx.change_refusal().filter(|_| call.adds_right()) {
-        return cx.answer_admin(id, AdminAnswer::Refused(refusal));
-    }
     let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
     let user = vnodes.users.get_mut(slot);
     let loaded =
@@ -30,16 +28,48 @@ pub(crate) fn run_account_call(
     let Some((vnode, user, connections, state)) = loaded else {
         return cx.defect("an account call for a user who is not loaded");
     };
+    let permitted = account::permit(state, call).and_then(|call| match cx.change_refusal() {
+        Some(refusal) if call.adds_right() => Err(refusal.into()),
+        _ => Ok(call),
+    });
+    let call = match permitted {
+        Ok(call) => call,
+        Err(refusal) => {
+            return cx.answer_admin(id, AdminAnswer::Account(Box::new(AccountAnswer::Refused(refusal))));
+        }
+    };
     let call = match call {
-        AccountCall::List { entry } => return list_user(vnodes, cx, vnode, id, entry),
-        AccountCall::ReadDirectory { after } => return read_directory(vnodes, cx, vnode, id, after.as_ref()),
+        AccountCall::List { entry } => {
+            return write_row(
+                vnodes,
+                cx,
+                vnode,
+                id,
+                Event::Listed { user: entry.user, name: entry.name.encode() },
+            );
+        }
+        AccountCall::Record { entry } => {
+            return write_row(vnodes, cx, vnode, id, Event::Audited { id: entry.id, entry: entry.encode() });
+        }
+        AccountCall::ReadDirectory { after } => {
+            return read_listing(vnodes, cx, vnode, id, Listing::Users { after });
+        }
+        AccountCall::ReadAudit { before } => {
+            return read_listing(vnodes, cx, vnode, id, Listing::Audit { before });
+        }
+        AccountCall::RevokeTokens => {
+            return run_admin(vnodes, cx, slot, id, AdminCommand::RevokeUser { user });
+        }
+        AccountCall::RevokeDevice { device } => {
+            return run_admin(vnodes, cx, slot, id, AdminCommand::RevokeDevice { user, device });
+        }
         call => call,
     };
     let is_connected = |device: &_| connections.iter().any(|connection| connection.device == *device);
     let situation = Situation { user: &user, times, chunk, is_full: cx.is_full, is_connected: &is_connected };
     let Decision { answer, changes, removed } = account::decide(state, call, situation);
-    // A member that has lost the vnode without noticing must not grant a token, confirm a sign-out, or end a session that it
-    // does not know. A full disk would commit no proof, and must not keep users from reading.
+    // A member that has lost the vnode without noticing must not grant a token, confirm a role or a sign-out, or end a session
+    // that it does not know. A full disk would commit no proof, and must not keep users from reading.
     let is_final = matches!(
         answer,
         AccountAnswer::Refused(AccountRefusal::NoSession | AccountRefusal::InvalidLink) if state.account.is_some()
@@ -48,7 +78,7 @@ pub(crate) fn run_account_call(
         _ if !changes.events.is_empty() => chunk,
         AccountAnswer::Done { .. } if cx.is_member => cx.prove_ownership(),
         _ if !cx.is_member || cx.is_full => state.devices_last_change,
-        AccountAnswer::Granted { .. } => cx.prove_ownership(),
+        AccountAnswer::Granted { .. } | AccountAnswer::Rights { .. } => cx.prove_ownership(),
         _ if is_final => cx.prove_ownership(),
         _ => state.devices_last_change,
     };

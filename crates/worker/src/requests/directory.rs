@@ -1,11 +1,11 @@
-//! Writes and reads the user directory. Its rows are not kept in memory, because edges keep a copy.
+//! Writes and reads the user directory and the audit log. Their rows are not kept in memory, because they are seldom read.
 
 use iris_tables::{Direction, Limit, Table, TableError};
-use iris_types::limits::DIRECTORY_PAGE_ENTRIES_MAX;
+use iris_types::limits::{AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX};
 use iris_types::{ErrorCode, UserId, VnodeId};
-use iris_vnode::Event;
-use iris_vnode::account::{AccountAnswer, DirectoryEntry};
+use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry};
 use iris_vnode::page::Row;
+use iris_vnode::{Event, Malformed};
 
 use crate::admin::{AdminAnswer, AdminId};
 use crate::context::Context;
@@ -16,57 +16,88 @@ use crate::log::commit::commit;
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Effect;
 
-/// Adds a user to the directory, or replaces the user's display name there.
-pub(crate) fn list_user(
-    vnodes: &mut Vnodes,
-    cx: &mut Context,
-    vnode: VnodeId,
-    id: AdminId,
-    entry: DirectoryEntry,
-) {
+/// A page of rows that a call asks for.
+#[derive(Debug)]
+pub(crate) enum Listing {
+    Users { after: Option<UserId> },
+    Audit { before: Option<AuditId> },
+}
+
+impl Listing {
+    const fn rows_max(&self) -> usize {
+        match self {
+            Self::Users { .. } => DIRECTORY_PAGE_ENTRIES_MAX,
+            Self::Audit { .. } => AUDIT_PAGE_ENTRIES_MAX,
+        }
+    }
+
+    fn answer(&self, rows: &[Row]) -> Result<AccountAnswer, Malformed> {
+        let rows = rows.iter().take(self.rows_max());
+        Ok(match self {
+            Self::Users { .. } => AccountAnswer::Directory {
+                entries: rows.map(DirectoryEntry::read).collect::<Result<_, _>>()?,
+            },
+            Self::Audit { .. } => AccountAnswer::Audit {
+                entries: rows.map(|(_, value)| AuditEntry::decode(value)).collect::<Result<_, _>>()?,
+            },
+        })
+    }
+}
+
+/// Commits an event that adds or replaces a row, and answers the call.
+pub(crate) fn write_row(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, id: AdminId, event: Event) {
     let chunk = cx.log.open_chunk(&cx.config.limits);
-    commit(vnodes, cx, vnode, Event::Listed { user: entry.user, name: entry.name.encode() }, None);
+    commit(vnodes, cx, vnode, event, None);
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Done { was_known: true }));
     cx.after_commit(chunk, Effect::Admin { id, answer });
 }
 
 /// Starts to read a page of committed rows. Memory tables and runs are captured together, so that a flush hides no row.
-pub(crate) fn read_directory(
+pub(crate) fn read_listing(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     vnode: VnodeId,
     id: AdminId,
-    after: Option<&UserId>,
+    listing: Listing,
 ) {
     if !cx.has_room_to_wait() {
         return cx.answer_admin(id, AdminAnswer::Refused(ErrorCode::Busy.into()));
     }
     let Some(hosted) = vnodes.get(vnode) else { return cx.defect("a directory that is not on this worker") };
-    let (table, keys, rows) = (Table::Users, DirectoryEntry::keys_after(after), DIRECTORY_PAGE_ENTRIES_MAX);
+    let keys = match &listing {
+        Listing::Users { after } => DirectoryEntry::keys_after(after.as_ref()),
+        Listing::Audit { before } => AuditId::keys_before(*before),
+    };
+    let (table, rows) = (Table::Users, listing.rows_max());
     let memory = hosted.rows(table, &keys.start[..]..&keys.end[..], Direction::Forward, rows);
     let what = ReadWhat::state(table, keys, Limit { rows, bytes: usize::MAX });
     cx.loading.waiting += 1;
-    push_read(vnodes, cx, vnode, what, LoadPurpose::Directory { id, vnode, memory });
+    push_read(
+        vnodes,
+        cx,
+        vnode,
+        what,
+        LoadPurpose::Directory { id, vnode, listing: Box::new(listing), memory },
+    );
 }
 
 pub(crate) fn directory_read(
     cx: &mut Context,
     id: AdminId,
+    listing: &Listing,
     memory: Vec<Row>,
     result: Result<ReadResult, TableError>,
 ) {
     cx.loading.waiting = cx.loading.waiting.saturating_sub(1);
-    let entries = match result {
+    let page = match result {
         Ok(ReadResult::Rows(stored)) => {
-            let rows = newest(memory, stored);
-            let entries = rows.iter().take(DIRECTORY_PAGE_ENTRIES_MAX).map(DirectoryEntry::read);
-            entries.collect::<Result<_, _>>().map_err(|_| ErrorCode::DataCorrupt)
+            listing.answer(&newest(memory, stored)).map_err(|_| ErrorCode::DataCorrupt)
         }
         Ok(ReadResult::Keys(_)) => Err(ErrorCode::DataCorrupt),
         Err(error) => Err(refusal_of(&error)),
     };
-    let answer = match entries {
-        Ok(entries) => AdminAnswer::Account(Box::new(AccountAnswer::Directory { entries })),
+    let answer = match page {
+        Ok(page) => AdminAnswer::Account(Box::new(page)),
         Err(code) => AdminAnswer::Refused(code.into()),
     };
     cx.answer_admin(id, answer);

@@ -68,6 +68,11 @@ impl Expiry {
         Self { clock, day: None, due: BTreeSet::new(), held: BTreeSet::new() }
     }
 
+    /// Returns the day of the latest expiry. The wall clock was steady when it began.
+    pub(crate) const fn day(&self) -> Option<Window> {
+        self.day
+    }
+
     /// Returns `true` if an expiry of the vnode is under way. The vnode must not be flushed meanwhile.
     pub(crate) fn holds(&self, vnode: VnodeId) -> bool {
         self.held.contains(&vnode)

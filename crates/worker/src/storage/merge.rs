@@ -157,7 +157,8 @@ impl Storage {
             // The directory may not know later confirms yet, and a start would then miss the forwards.
             let stream_ends = hosted.checkpoint.stream_ends.clone();
             let cached_run_bytes_max = cx.config.limits.pacing.cached_run_bytes_max;
-            merges.push(Merge { vnode, runs, plan, names, cached_run_bytes_max, stream_ends });
+            let today = self.expiring.day().unwrap_or_default().start();
+            merges.push(Merge { vnode, runs, plan, names, cached_run_bytes_max, stream_ends, today });
         }
         if !merges.is_empty() {
             self.merging.began = cx.mono;

@@ -2,8 +2,11 @@
 
 use iris_store::Doubt;
 use iris_store::memory::DoubtOutcome;
-use iris_types::DeviceId;
-use iris_vnode::account::{AccountAnswer, AccountCall, Credential, NewSession, PasswordHash, SecretHash};
+use iris_types::{DeviceId, Timestamp};
+use iris_vnode::account::{
+    AccountAnswer, AccountCall, AuditEntry, AuditId, AuditText, Credential, NewSession, Outcome,
+    PasswordHash, SecretHash,
+};
 use iris_worker::{AdminCommand, WorkerLimits};
 
 use crate::world::*;
@@ -31,4 +34,32 @@ fn token_is_renewed_although_the_disk_is_full() {
     assert!(world.answer(request).is_none());
     let answer = call(&mut world, AccountCall::Renew { secret, device: None });
     assert!(matches!(answer, Some(AccountAnswer::Granted { .. })), "{answer:?}");
+}
+
+/// Writes entries of the audit log, each into a run of its own, until runs are merged. Returns the date of the oldest entry.
+fn oldest_entry_after_merges(world: &mut World) -> u64 {
+    for _ in 0..20 {
+        let (id, [from, action, target, detail]) =
+            (AuditId::new(Timestamp(world.now), [0; 10]), [""; 4].map(AuditText::new));
+        let entry = AuditEntry { id, actor: None, from, action, target, detail, outcome: Outcome::Done };
+        call(world, AccountCall::Record { entry });
+        world.settle();
+    }
+    let (mut before, mut oldest) = (None, None);
+    while let Some(AccountAnswer::Audit { entries }) = call(world, AccountCall::ReadAudit { before })
+        && let Some(last) = entries.last()
+    {
+        (before, oldest) = (Some(last.id), Some(last.id.at().0));
+    }
+    oldest.unwrap()
+}
+
+#[test]
+fn audit_log_keeps_entries_for_a_year() {
+    let mut world = World::new(1, small());
+    let first = oldest_entry_after_merges(&mut world);
+    world.pass(365 * DAY);
+    assert_eq!(oldest_entry_after_merges(&mut world), first);
+    world.pass(3 * DAY);
+    assert!(oldest_entry_after_merges(&mut world) > first + 364 * DAY);
 }

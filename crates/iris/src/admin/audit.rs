@@ -1,0 +1,35 @@
+//! `iris admin audit`.
+
+use anyhow::Result;
+use iris_types::Timestamp;
+
+use super::{AdminRequest, ask};
+use crate::audit::{Filter, Line, Page};
+use crate::cli::Audit;
+use crate::clock::date;
+
+pub(super) fn run(arguments: &Audit) -> Result<()> {
+    let Audit { actor, target, action, last, json, server } = arguments;
+    let mut filter =
+        Filter { actor: actor.clone(), target: target.clone(), action: action.clone(), before: None };
+    let (socket, mut left) = (server.socket()?, *last);
+    loop {
+        let page: Page = serde_json::from_str(&ask(&socket, &AdminRequest::Audit(filter.clone()))?)?;
+        for line in page.entries.iter().take(left) {
+            let text = if *json { serde_json::to_string(line)? } else { text_of(line) };
+            iris_console::print(format_args!("{text}\n"))?;
+        }
+        (left, filter.before) = (left.saturating_sub(page.entries.len()), page.next);
+        if left == 0 || filter.before.is_none() {
+            return Ok(());
+        }
+    }
+}
+
+/// Returns a text like `Sat, 28 Nov 2026 20:00:00 GMT  done     role ben owner, by anna from 192.0.2.7`.
+fn text_of(Line { at, actor, from, action, target, detail, outcome, .. }: &Line) -> String {
+    let words = [action, target.as_deref().unwrap_or_default(), detail];
+    let change = words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+    let actor = actor.as_deref().unwrap_or("a command");
+    format!("{}  {outcome:7}  {change}, by {actor} from {from}", date(Timestamp(*at)))
+}

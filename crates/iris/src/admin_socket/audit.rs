@@ -1,0 +1,115 @@
+//! Entries of the audit log for the commands of `iris admin`.
+
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+use iris_core::Core;
+use iris_worker::account::{AccountRefusal, Outcome};
+
+use crate::admin::cluster::PlanChange;
+use crate::admin::{AccountChange, AdminRequest};
+use crate::audit::{self, Action};
+
+/// Time for which a repair waits for its entry.
+const REPAIR_ENTRY_TIME_LIMIT: Duration = Duration::from_secs(2);
+
+/// Error of a command that has certainly changed nothing. After any other error the outcome is unknown.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+pub(super) struct Unchanged(pub(super) String);
+
+/// Returns the error with this `text` for a command whose only change was refused.
+pub(super) fn refused(refusal: AccountRefusal, text: String) -> anyhow::Error {
+    match refusal {
+        AccountRefusal::Other(refusal) if audit::outcome_of(refusal.code) == Outcome::Unknown => {
+            anyhow::Error::msg(text)
+        }
+        _ => Unchanged(text).into(),
+    }
+}
+
+/// Runs `command`, which carries out `request`, after its entry is committed. Only repairs run without an entry if none
+/// can be written, because the vnode of the audit log may need them.
+pub(super) async fn run(
+    core: &Core,
+    request: &AdminRequest,
+    from: &str,
+    command: impl Future<Output = Result<String>>,
+) -> Result<String> {
+    let Some(action) = action(request) else { return command.await };
+    let is_repair = matches!(
+        request,
+        AdminRequest::Plan(_)
+            | AdminRequest::LiftUser { .. }
+            | AdminRequest::LiftConversation { .. }
+            | AdminRequest::LiftAll
+    );
+    let begun = action.begin(core, None, from);
+    let entry = if is_repair {
+        tokio::time::timeout(REPAIR_ENTRY_TIME_LIMIT, begun).await.ok().and_then(Result::ok)
+    } else {
+        Some(begun.await.context("nothing is changed, because the audit log cannot be written")?)
+    };
+    let result = command.await;
+    let Some(entry) = entry else {
+        return result.map(|text| format!("{text}\nwarning: this may be missing from the audit log"));
+    };
+    let outcome = match &result {
+        Ok(_) => Outcome::Done,
+        Err(error) if error.is::<Unchanged>() => Outcome::Refused,
+        Err(_) => Outcome::Unknown,
+    };
+    // The operator gets the result even if the vnode of the audit log has just lost its owner.
+    let _ = tokio::time::timeout(REPAIR_ENTRY_TIME_LIMIT, audit::finish(core, entry, outcome)).await;
+    result
+}
+
+/// Returns the description of a request, or `None` if it only reads.
+pub(super) fn action(request: &AdminRequest) -> Option<Action> {
+    Some(match request {
+        AdminRequest::ListDevices { .. }
+        | AdminRequest::Status
+        | AdminRequest::ListIsolations
+        | AdminRequest::Audit(_) => return None,
+        AdminRequest::RevokeUser { user } => Action::new("sign-out").about(user),
+        AdminRequest::RevokeToken { token } => {
+            Action::new("revoke-token").about(subject(token).unwrap_or_default())
+        }
+        AdminRequest::RevokeDevice { user, device } => {
+            Action::new("revoke-device").about(user).detail(device)
+        }
+        AdminRequest::Plan(PlanChange::Pin { vnode, core }) => {
+            let place = core.as_deref().unwrap_or("any core");
+            Action::new("plan").detail(format_args!("move vnode {vnode} to {place}"))
+        }
+        AdminRequest::Plan(PlanChange::Drain { core, on }) => {
+            Action::new("plan").detail(format_args!("{} {core}", if *on { "drain" } else { "stop draining" }))
+        }
+        AdminRequest::LiftUser { user: target } | AdminRequest::LiftConversation { conversation: target } => {
+            Action::new("lift").about(target)
+        }
+        AdminRequest::LiftAll => Action::new("lift").detail("all"),
+        AdminRequest::Account { user, change } => account_action(change).about(user),
+    })
+}
+
+fn account_action(change: &AccountChange) -> Action {
+    match change {
+        AccountChange::Create { .. } => Action::new("invite"),
+        AccountChange::Invite { role, .. } => {
+            Action::new("invite").detail(role.as_deref().unwrap_or_default())
+        }
+        AccountChange::InviteFirstOwner { .. } => Action::new("invite").detail("owner"),
+        AccountChange::Recover { .. } => Action::new("recover"),
+        AccountChange::SetRole { role } => Action::new("role").detail(role),
+        AccountChange::Suspend => Action::new("suspend"),
+        AccountChange::Resume => Action::new("resume"),
+    }
+}
+
+/// Returns the user whom a token claims to be for. The command checks the signature later.
+fn subject(token: &str) -> Option<String> {
+    use base64::Engine as _;
+    let claims = base64::prelude::BASE64_URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?;
+    Some(serde_json::from_slice::<serde_json::Value>(&claims).ok()?["sub"].as_str()?.to_owned())
+}

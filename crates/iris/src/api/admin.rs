@@ -1,0 +1,44 @@
+//! The requests of the console. `docs/console.md` describes them.
+//!
+//! Every path passes the guard before it is looked at, so no request can lack the check.
+
+mod change_user;
+mod guard;
+mod invite;
+mod users;
+
+use iris_protocol::http::ApiResponse;
+
+use self::guard::Admin;
+use super::problem::Problem;
+use super::request::{Request, ok};
+use super::service::Service;
+use crate::audit::Filter;
+
+/// Answers a request whose path is `path` behind `admin/`.
+pub(super) async fn respond(
+    service: &Service,
+    request: &Request,
+    path: &str,
+) -> Result<ApiResponse, Problem> {
+    let admin = Admin::check(service, request).await?;
+    match path {
+        "users" => users::list(&admin).await,
+        "user" => users::read(&admin).await,
+        "invite" => invite::invite(&admin).await,
+        "recover" => change_user::recover(&admin).await,
+        "role" => change_user::set_role(&admin).await,
+        "suspend" => change_user::suspend(&admin).await,
+        "resume" => change_user::resume(&admin).await,
+        "revoke-device" => change_user::revoke_device(&admin).await,
+        "sign-out" => change_user::sign_out(&admin).await,
+        "audit" => read_audit(&admin).await,
+        _ => Err(Problem::NotFound),
+    }
+}
+
+async fn read_audit(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let filter: Filter = admin.request.body()?;
+    let before = filter.position().map_err(|_| Problem::BadRequest("`before` is the `next` of a page."))?;
+    Ok(ok(&serde_json::to_value(filter.search(admin, before).await?).map_err(Problem::internal)?))
+}

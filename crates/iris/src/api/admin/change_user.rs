@@ -1,0 +1,81 @@
+//! Changes of one user: recovery link, role, suspension, devices and sessions.
+
+use iris_protocol::http::ApiResponse;
+use iris_types::limits::RECOVERY_LINK_MS;
+use iris_worker::account::AccountCall;
+use serde::Deserialize;
+use serde_json::json;
+
+use super::guard::{self, Admin};
+use crate::api::problem::Problem;
+use crate::api::request::{self, ok};
+use crate::api::secret::Secret;
+use crate::audit::Action;
+use crate::management;
+
+#[derive(Deserialize)]
+struct RoleBody {
+    role: String,
+}
+
+#[derive(Deserialize)]
+struct DeviceBody {
+    device: String,
+}
+
+pub(super) async fn recover(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let (target, secret) = (admin.target()?, Secret::for_link().map_err(Problem::internal)?);
+    if target == admin.user {
+        return Err(Problem::OwnAccount);
+    }
+    let call = AccountCall::Recover { link: secret.hash() };
+    admin.audited(Action::new("recover").about(&target), admin.call(&target, call)).await?;
+    management::list(admin, &target).await?;
+    Ok(ok(&json!({"link": secret.link_of(&target), "expires_in_s": RECOVERY_LINK_MS / 1_000})))
+}
+
+pub(super) async fn set_role(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let (target, role) = (admin.target()?, guard::role(&admin.request.body::<RoleBody>()?.role)?);
+    let action = Action::new("role").about(&target).detail(role.name());
+    admin.audited(action, admin.call_about_rights(&target, AccountCall::SetRole { role })).await?;
+    Ok(ok(&json!({})))
+}
+
+/// Suspends a user. If the user cannot leave all groups, the request fails, and can be repeated.
+pub(super) async fn suspend(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let target = admin.target()?;
+    admin
+        .audited(
+            Action::new("suspend").about(&target),
+            admin.call_about_rights(&target, AccountCall::Suspend),
+        )
+        .await?;
+    // Otherwise a user who had no account so far could be found only by the exact name.
+    let listed = management::list(admin, &target).await;
+    let groups_left = management::leave_groups(admin, &target).await.map_err(|_| Problem::GroupsNotLeft)?;
+    if let Err(refusal) = listed {
+        tracing::warn!(user = %target, "a suspended user may be missing from the directory: {refusal}");
+    }
+    Ok(ok(&json!({"groups_left": groups_left})))
+}
+
+pub(super) async fn resume(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    change(admin, Action::new("resume"), AccountCall::Resume).await
+}
+
+pub(super) async fn revoke_device(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let device = request::device(&admin.request.body::<DeviceBody>()?.device)?;
+    change(admin, Action::new("revoke-device").detail(&device), AccountCall::RevokeDevice { device }).await
+}
+
+pub(super) async fn sign_out(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    change(admin, Action::new("sign-out"), AccountCall::RevokeTokens).await
+}
+
+/// Makes a call about the target, who has to exist.
+async fn change(admin: &Admin<'_>, action: Action, call: AccountCall) -> Result<ApiResponse, Problem> {
+    let target = admin.target()?;
+    admin.summary(&target).await?;
+    admin.audited(action.about(&target), admin.call(&target, call)).await?;
+    Ok(ok(&json!({})))
+}

@@ -1,0 +1,110 @@
+//! The check that a request comes from a fresh session of an administrator or owner, and the calls that it may make.
+
+use iris_types::UserId;
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, Outcome, Role, SecretHash, Summary};
+use serde::Deserialize;
+
+use crate::api::problem::Problem;
+use crate::api::request::{self, Request};
+use crate::api::service::Service;
+use crate::api::sessions::{self, Caller};
+use crate::audit::{self, Action};
+use crate::management::Operator;
+
+/// A request whose caller was an administrator or owner with a fresh session when it arrived.
+pub(super) struct Admin<'a> {
+    pub(super) service: &'a Service,
+    pub(super) request: &'a Request,
+    pub(super) user: UserId,
+    pub(super) role: Role,
+    secret: SecretHash,
+}
+
+#[derive(Deserialize)]
+struct TargetBody {
+    target: String,
+}
+
+impl<'a> Admin<'a> {
+    /// Reads the caller's role from the account.
+    pub(super) async fn check(service: &'a Service, request: &'a Request) -> Result<Self, Problem> {
+        let Caller { user, secret, role, fresh_for_ms } = sessions::caller(service, request).await?;
+        match (role, fresh_for_ms) {
+            (Role::Standard, _) => Err(Problem::NotAllowed),
+            (_, 0) => Err(Problem::NotFresh),
+            _ => Ok(Self { service, request, user, role, secret }),
+        }
+    }
+
+    pub(super) fn require_owner(&self) -> Result<(), Problem> {
+        if self.role == Role::Owner { Ok(()) } else { Err(Problem::OwnersOnly) }
+    }
+
+    /// Returns the user in the field `target` of the body.
+    pub(super) fn target(&self) -> Result<UserId, Problem> {
+        request::user(&self.request.body::<TargetBody>()?.target)
+    }
+
+    /// Makes any call about `target`. Its vnode refuses a change of an owner unless the caller is one.
+    pub(super) async fn call(&self, target: &UserId, call: AccountCall) -> Result<AccountAnswer, Problem> {
+        self.ask(target, call).await.map_err(Problem::about_target)
+    }
+
+    /// Makes a call that may end the ownership of `target`, in such a way that an owner remains: see
+    /// [`AccountCall::OnBehalf`].
+    pub(super) async fn call_about_rights(&self, target: &UserId, call: AccountCall) -> Result<(), Problem> {
+        if *target == self.user {
+            return Err(Problem::OwnAccount);
+        }
+        let summary = self.summary(target).await?;
+        let confirmed_after = if summary.role == Role::Owner {
+            self.require_owner()?;
+            self.service.calls.call(&self.user, &AccountCall::ConfirmOwner { secret: self.secret }).await?;
+            Some(summary.changed_at)
+        } else {
+            None
+        };
+        let call = AccountCall::OnBehalf { role: self.role, confirmed_after, call: Box::new(call) };
+        self.service.calls.ask(target, &call).await.map(drop).map_err(Problem::about_target)
+    }
+
+    /// Reads a user who has an account or has logged in with a token.
+    pub(super) async fn summary(&self, target: &UserId) -> Result<Summary, Problem> {
+        match self.call(target, AccountCall::ReadSummary).await? {
+            AccountAnswer::Summary(summary) => Ok(summary),
+            _ => Err(Problem::unavailable()),
+        }
+    }
+
+    /// Commits the entry of the audit log, then runs `change`, and records its outcome. `change` may be refused only
+    /// before it has changed anything.
+    pub(super) async fn audited<T>(
+        &self,
+        action: Action,
+        change: impl Future<Output = Result<T, Problem>>,
+    ) -> Result<T, Problem> {
+        let entry = action.begin(self, Some(&self.user), &self.request.from.to_string()).await?;
+        let result = change.await;
+        let outcome = match &result {
+            Ok(_) => Outcome::Done,
+            Err(Problem::Refused(refusal)) => audit::outcome_of(refusal.code),
+            Err(_) => Outcome::Refused,
+        };
+        let (action, target) = (entry.action.as_str(), entry.target.as_str());
+        tracing::info!(user = %self.user, action, about = target, outcome = outcome.name(), "a change in the console");
+        audit::finish(self, entry, outcome).await;
+        result
+    }
+}
+
+impl Operator for Admin<'_> {
+    async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+        let call = AccountCall::OnBehalf { role: self.role, confirmed_after: None, call: Box::new(call) };
+        self.service.calls.ask(user, &call).await
+    }
+}
+
+/// Returns the role with this name.
+pub(super) fn role(name: &str) -> Result<Role, Problem> {
+    name.parse().map_err(|_| Problem::BadRequest("A role is owner, administrator or standard."))
+}

@@ -1,0 +1,167 @@
+//! Writes and searches the audit log, for `iris admin` and for the console.
+//!
+//! An entry is committed before its change is begun, and gets its outcome afterwards. So a crash can leave an entry
+//! without a change, but no change without an entry.
+
+use std::fmt::Display;
+
+use iris_server_files::random;
+use iris_types::limits::{AUDIT_PAGE_ENTRIES_MAX, AUDIT_PAGES_SEARCHED_MAX};
+use iris_types::{ErrorCode, UserId};
+use iris_worker::account::{
+    AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, Outcome,
+};
+use serde::{Deserialize, Serialize};
+
+use crate::clock::wall;
+use crate::management::{Operator, UNAVAILABLE};
+
+/// Description of a change. It must contain no secret and no link.
+pub(crate) struct Action {
+    name: &'static str,
+    target: AuditText,
+    detail: AuditText,
+}
+
+/// The entries that somebody asks for. Each value that is given has to be equal to that of the entry.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Filter {
+    pub(crate) actor: Option<String>,
+    pub(crate) target: Option<String>,
+    pub(crate) action: Option<String>,
+    /// The `next` of the page before.
+    pub(crate) before: Option<String>,
+}
+
+/// Entries that match a [`Filter`], the newest first. There may be more if `next` is set, even if this page is empty.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Page {
+    pub(crate) entries: Vec<Line>,
+    pub(crate) next: Option<String>,
+}
+
+/// An [`AuditEntry`] as JSON.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Line {
+    id: String,
+    pub(crate) at: u64,
+    pub(crate) actor: Option<String>,
+    pub(crate) from: String,
+    pub(crate) action: String,
+    pub(crate) target: Option<String>,
+    pub(crate) detail: String,
+    pub(crate) outcome: String,
+}
+
+impl Action {
+    pub(crate) fn new(name: &'static str) -> Self {
+        Self { name, target: AuditText::default(), detail: AuditText::default() }
+    }
+
+    pub(crate) fn about(self, target: impl Display) -> Self {
+        Self { target: AuditText::new(&target.to_string()), ..self }
+    }
+
+    pub(crate) fn detail(self, detail: impl Display) -> Self {
+        Self { detail: AuditText::new(&detail.to_string()), ..self }
+    }
+
+    /// Commits the entry, and returns it for [`finish`]. `actor` is `None` for a command on the server.
+    pub(crate) async fn begin(
+        self,
+        operator: &impl Operator,
+        actor: Option<&UserId>,
+        from: &str,
+    ) -> Result<AuditEntry, AccountRefusal> {
+        let entry = AuditEntry {
+            id: AuditId::new(wall(), *random().map_err(|_| UNAVAILABLE)?),
+            actor: actor.cloned(),
+            from: AuditText::new(from),
+            action: AuditText::new(self.name),
+            target: self.target,
+            detail: self.detail,
+            outcome: Outcome::Unknown,
+        };
+        operator.ask_directory(AccountCall::Record { entry: entry.clone() }).await?;
+        Ok(entry)
+    }
+}
+
+/// Adds the outcome to an entry. If that fails, the outcome stays unknown, which is true as well.
+pub(crate) async fn finish(operator: &impl Operator, entry: AuditEntry, outcome: Outcome) {
+    if outcome != Outcome::Unknown
+        && let Err(refusal) =
+            operator.ask_directory(AccountCall::Record { entry: AuditEntry { outcome, ..entry } }).await
+    {
+        tracing::warn!("an entry of the audit log lacks its outcome: {refusal}");
+    }
+}
+
+/// Returns the outcome of a change that has failed with `code`.
+pub(crate) const fn outcome_of(code: ErrorCode) -> Outcome {
+    if matches!(code, ErrorCode::Unavailable | ErrorCode::Draining) {
+        Outcome::Unknown
+    } else {
+        Outcome::Refused
+    }
+}
+
+impl Filter {
+    /// Returns the id in `before`.
+    pub(crate) fn position(&self) -> Result<Option<AuditId>, std::num::ParseIntError> {
+        self.before.as_deref().map(|id| u128::from_str_radix(id, 16).map(AuditId)).transpose()
+    }
+
+    /// Returns the matching entries before `before`. It stops at a full page, or after a bounded number of entries.
+    pub(crate) async fn search(
+        &self,
+        operator: &impl Operator,
+        mut before: Option<AuditId>,
+    ) -> Result<Page, AccountRefusal> {
+        let mut found = Vec::new();
+        for _ in 0..AUDIT_PAGES_SEARCHED_MAX {
+            let AccountAnswer::Audit { entries } =
+                operator.ask_directory(AccountCall::ReadAudit { before }).await?
+            else {
+                return Err(UNAVAILABLE);
+            };
+            for entry in &entries {
+                before = Some(entry.id);
+                found.extend(self.matches(entry).then(|| Line::of(entry)));
+                if found.len() == AUDIT_PAGE_ENTRIES_MAX {
+                    return Ok(Page { entries: found, next: before.map(text_of) });
+                }
+            }
+            if entries.len() < AUDIT_PAGE_ENTRIES_MAX {
+                return Ok(Page { entries: found, next: None });
+            }
+        }
+        Ok(Page { entries: found, next: before.map(text_of) })
+    }
+
+    fn matches(&self, entry: &AuditEntry) -> bool {
+        let actor = entry.actor.as_ref().map_or("", UserId::as_str);
+        [(&self.actor, actor), (&self.target, entry.target.as_str()), (&self.action, entry.action.as_str())]
+            .iter()
+            .all(|(wanted, own)| wanted.as_deref().is_none_or(|wanted| wanted == *own))
+    }
+}
+
+impl Line {
+    fn of(entry: &AuditEntry) -> Self {
+        Self {
+            id: text_of(entry.id),
+            at: entry.id.at().0,
+            actor: entry.actor.as_ref().map(UserId::to_string),
+            from: entry.from.as_str().to_owned(),
+            action: entry.action.as_str().to_owned(),
+            target: Some(entry.target.as_str().to_owned()).filter(|target| !target.is_empty()),
+            detail: entry.detail.as_str().to_owned(),
+            outcome: entry.outcome.name().to_owned(),
+        }
+    }
+}
+
+fn text_of(id: AuditId) -> String {
+    format!("{:032x}", id.0)
+}

@@ -1,0 +1,97 @@
+//! Changes of users that take several calls. `iris admin` and the console share them.
+
+use futures_util::future::join_all;
+use iris_core::Core;
+use iris_server_files::random;
+use iris_types::{ErrorCode, MessageId, Refusal, UserId};
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DIRECTORY_HOME, DirectoryEntry};
+use tokio::sync::oneshot;
+
+use crate::clock::wall;
+
+/// The refusal for a call whose result is unknown, or whose answer only another version understands.
+pub(crate) const UNAVAILABLE: AccountRefusal = AccountRefusal::Other(Refusal::new(ErrorCode::Unavailable));
+
+/// A caller that may make the calls of operators: a core for `iris admin`, or an edge for a signed-in administrator.
+pub(crate) trait Operator: Sync {
+    /// Makes a call about `user`, and waits for its answer. A refusal is an error.
+    fn ask(
+        &self,
+        user: &UserId,
+        call: AccountCall,
+    ) -> impl Future<Output = Result<AccountAnswer, AccountRefusal>> + Send;
+
+    /// Makes a call at the vnode of the user directory and the audit log.
+    fn ask_directory(
+        &self,
+        call: AccountCall,
+    ) -> impl Future<Output = Result<AccountAnswer, AccountRefusal>> + Send {
+        async { self.ask(&UserId::new(DIRECTORY_HOME).map_err(|_| UNAVAILABLE)?, call).await }
+    }
+}
+
+impl Operator for Core {
+    async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+        let (sender, receiver) = oneshot::channel();
+        // If the administrator's connection has ended, nobody receives the answer. The change is made in any case.
+        self.call_account(user.clone(), call, Box::new(move |answer| drop(sender.send(answer))));
+        match receiver.await.map_err(|_| Refusal::new(ErrorCode::Draining))?.of_account_call() {
+            AccountAnswer::Refused(refusal) => Err(refusal),
+            answer => Ok(answer),
+        }
+    }
+}
+
+/// Writes the user's display name into the user directory. A link is handed out only after this, so that everybody who
+/// can sign in can be found.
+pub(crate) async fn list(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
+    let AccountAnswer::Profile { name: Some(name), .. } =
+        operator.ask(user, AccountCall::ReadProfile).await?
+    else {
+        return Err(AccountRefusal::NoAccount);
+    };
+    operator
+        .ask_directory(AccountCall::List { entry: DirectoryEntry { user: user.clone(), name } })
+        .await
+        .map(drop)
+}
+
+/// Returns a page of the user directory.
+pub(crate) async fn read_directory(
+    operator: &impl Operator,
+    after: Option<UserId>,
+) -> Result<Vec<DirectoryEntry>, AccountRefusal> {
+    match operator.ask_directory(AccountCall::ReadDirectory { after }).await? {
+        AccountAnswer::Directory { entries } => Ok(entries),
+        _ => Err(UNAVAILABLE),
+    }
+}
+
+/// Takes the user out of all groups, and declines all invitations. Returns their number.
+pub(crate) async fn leave_groups(operator: &impl Operator, user: &UserId) -> Result<usize, AccountRefusal> {
+    let (mut after, mut count, mut failure) = (None, 0, None);
+    loop {
+        let AccountAnswer::Groups { groups, next } =
+            operator.ask(user, AccountCall::ListGroups { after }).await?
+        else {
+            return Err(UNAVAILABLE);
+        };
+        let leave = |group| async move {
+            let id = MessageId::from_parts(wall(), *random().map_err(|_| UNAVAILABLE)?);
+            operator.ask(user, AccountCall::LeaveGroup { group, id }).await
+        };
+        for answer in join_all(groups.into_iter().map(leave)).await {
+            match answer {
+                Ok(_) => count += 1,
+                // The list was behind the group.
+                Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::NotMember => {}
+                // One damaged group must not keep the user in the others.
+                Err(refusal) => failure = Some(refusal),
+            }
+        }
+        after = next;
+        if after.is_none() {
+            return failure.map_or(Ok(count), Err);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! Decides re-authentication, and a user's changes of the own password and passkeys.
+
+use iris_types::Timestamp;
+use iris_types::limits::PASSKEYS_MAX;
+
+use super::{Decided, Deciding};
+use crate::account::{AccountAnswer, AccountRefusal, Credential, CredentialChange, SecretHash};
+use crate::revocation::Revoked;
+
+impl Deciding<'_> {
+    pub(super) fn reauthenticate(
+        &mut self,
+        secret: SecretHash,
+        credentials_at: Timestamp,
+        challenge: Option<Timestamp>,
+    ) -> Decided<AccountAnswer> {
+        let (session, now) = (self.live_session(secret)?, self.now);
+        if challenge == Some(self.active_account()?.last_challenge) && session.fresh_for_ms(now) > 0 {
+            return self.rights(secret); // The call is repeated.
+        }
+        self.check_proof(credentials_at, challenge)?;
+        let account = self.active_account()?;
+        account.last_challenge = challenge.unwrap_or(account.last_challenge);
+        self.change_session(secret, |session| session.authenticated_at = now)?;
+        self.rights(secret)
+    }
+
+    /// Changes the credentials. The account's link stays, so that an intruder cannot prevent a recovery.
+    pub(super) fn change_credentials(&mut self, secret: SecretHash, change: CredentialChange) -> Decided<()> {
+        self.check_fresh(secret)?;
+        let mut list = self.active_account()?.credentials.clone();
+        let has_id = |one: &Credential, id: &[u8]| matches!(one, Credential::Passkey(own) if own.id == id);
+        let is_passkey = |one: &Credential| matches!(one, Credential::Passkey(_));
+        match change {
+            CredentialChange::SetPassword(hash) if !list.contains(&Credential::Password(hash)) => {
+                list.retain(is_passkey);
+                list.push(Credential::Password(hash));
+                self.end_sessions(|other| other.secret != secret);
+                self.replace_credentials(list)
+            }
+            CredentialChange::AddPasskey(passkey) if !list.iter().any(|one| has_id(one, &passkey.id)) => {
+                if list.iter().filter(|one| is_passkey(one)).count() >= PASSKEYS_MAX {
+                    return Err(AccountRefusal::TooManyPasskeys);
+                }
+                self.active_account()?.credentials.push(Credential::Passkey(passkey));
+                self.store_account();
+                Ok(())
+            }
+            CredentialChange::RemovePasskey(id) if list.iter().any(|one| has_id(one, &id)) => {
+                list.retain(|one| !has_id(one, &id));
+                if list.is_empty() {
+                    Err(AccountRefusal::LastCredential)
+                } else {
+                    self.replace_credentials(list)
+                }
+            }
+            _ => Ok(()), // The call is repeated.
+        }
+    }
+
+    /// Checks that the session's user has proved to be present lately. Every call with which a session makes another
+    /// way into the account needs this, because that way outlives the session.
+    pub(super) fn check_fresh(&mut self, secret: SecretHash) -> Decided<()> {
+        if self.live_session(secret)?.fresh_for_ms(self.now) > 0 {
+            Ok(())
+        } else {
+            Err(AccountRefusal::NotFresh)
+        }
+    }
+
+    /// Stores credentials that lack one of the present ones.
+    fn replace_credentials(&mut self, list: Vec<Credential>) -> Decided<()> {
+        let now = self.now;
+        let account = self.active_account()?;
+        let at = account.next_change(now);
+        (account.credentials, account.credentials_at) = (list, at);
+        self.report(at, Revoked::Credentials);
+        self.store_account();
+        Ok(())
+    }
+}

@@ -1,0 +1,83 @@
+//! Decides calls that give, withdraw or read a role.
+
+use iris_types::ErrorCode;
+use iris_types::Refusal;
+
+use super::{Decided, Deciding};
+use crate::account::{AccountAnswer, AccountRefusal, DisplayName, Role, SecretHash, Summary};
+use crate::revocation::Revoked;
+
+impl Deciding<'_> {
+    pub(super) fn create(
+        &mut self,
+        name: DisplayName,
+        role: Role,
+        link: SecretHash,
+        was_known: bool,
+    ) -> Decided<()> {
+        if self.account_of_link(link).is_ok() {
+            return Ok(()); // The call is repeated.
+        }
+        if was_known {
+            return Err(AccountRefusal::Exists);
+        }
+        self.invite_with_role(Some(name), role, link)
+    }
+
+    pub(super) fn invite_with_role(
+        &mut self,
+        name: Option<DisplayName>,
+        role: Role,
+        link: SecretHash,
+    ) -> Decided<()> {
+        self.invite(name, link)?;
+        if self.active_account()?.role == role { Ok(()) } else { self.store_role(role) }
+    }
+
+    pub(super) fn set_role(&mut self, role: Role) -> Decided<()> {
+        let now = self.now;
+        let account = self.state.account.as_deref_mut().ok_or(AccountRefusal::NoAccount)?;
+        // An administrator may have made the link, and could become an owner with it.
+        if role == Role::Owner && account.role < role && account.link.take().is_some() {
+            let at = account.next_change(now);
+            self.report(at, Revoked::Link);
+        }
+        self.store_role(role)
+    }
+
+    /// Checks that the session is an owner's, and changes the account's date. Every removal of this owner that has read
+    /// the date before is then refused: see [`crate::account::AccountCall::OnBehalf`].
+    pub(super) fn confirm_owner(&mut self, secret: SecretHash) -> Decided<()> {
+        self.live_session(secret)?;
+        let now = self.now;
+        let account = self.active_account()?;
+        if account.role != Role::Owner {
+            return Err(Refusal::new(ErrorCode::NotAllowed).into());
+        }
+        account.next_change(now);
+        self.store_account();
+        Ok(())
+    }
+
+    pub(super) fn rights(&mut self, secret: SecretHash) -> Decided<AccountAnswer> {
+        let fresh_for_ms = self.live_session(secret)?.fresh_for_ms(self.now);
+        Ok(AccountAnswer::Rights { role: self.active_account()?.role, fresh_for_ms })
+    }
+
+    pub(super) fn summary(&self) -> Decided<AccountAnswer> {
+        let summary = Summary::of(self.state, &self.situation).ok_or(AccountRefusal::NoAccount)?;
+        Ok(AccountAnswer::Summary(summary))
+    }
+
+    fn store_role(&mut self, role: Role) -> Decided<()> {
+        let account = self.state.account.as_deref_mut().ok_or(AccountRefusal::NoAccount)?;
+        let at = account.next_change(self.now);
+        (account.role, account.role_at) = (role, at);
+        // This is reported also if the role was no greater before, so that repeating a command makes up for a lost report.
+        if role < Role::Owner {
+            self.report(at, Revoked::RolesAbove(role));
+        }
+        self.store_account();
+        Ok(())
+    }
+}

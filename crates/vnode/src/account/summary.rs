@@ -1,0 +1,74 @@
+//! The facts about a user that administrators see. They contain no hash and no key.
+
+use iris_types::{DeviceId, DeviceLabel, Timestamp};
+
+use super::Situation;
+use super::role::Role;
+use super::state::{Account, Credential, DisplayName};
+use crate::UserState;
+
+/// A user as administrators see it. The fields that [`Account`] has, too, mean the same.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Summary {
+    pub name: DisplayName,
+    /// `false` for a user who has only tokens from a back-end.
+    pub has_account: bool,
+    pub role: Role,
+    pub is_suspended: bool,
+    pub changed_at: Timestamp,
+    pub has_password: bool,
+    pub passkeys: u32,
+    /// Expiry of the link, if one can still be used.
+    pub link_expires_at: Option<Timestamp>,
+    pub last_seen: Option<Timestamp>,
+    pub devices: Vec<DeviceDetails>,
+}
+
+/// A registered device in a [`Summary`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DeviceDetails {
+    pub device: DeviceId,
+    pub label: Option<DeviceLabel>,
+    pub is_online: bool,
+    pub last_login: Timestamp,
+    pub session: Option<SessionDates>,
+}
+
+/// The dates of a [`super::Session`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SessionDates {
+    pub created_at: Timestamp,
+    pub used_at: Timestamp,
+}
+
+impl Summary {
+    /// Returns the summary of a user, or `None` if the user has neither an account nor has ever logged in.
+    pub(super) fn of(state: &UserState, situation: &Situation<'_>) -> Option<Self> {
+        let last_seen = state.devices.as_ref().map(|devices| devices.last_seen).filter(|at| at.0 > 0);
+        let empty = Account::new(situation.user);
+        let account = state.account.as_deref().or(last_seen.map(|_| &empty))?;
+        let passkeys = account.credentials.iter().filter(|one| matches!(one, Credential::Passkey(_))).count();
+        let devices = state.devices.iter().flat_map(|devices| &devices.list).map(|device| {
+            let session = account.sessions.iter().find(|session| session.device == device.name);
+            DeviceDetails {
+                device: device.name.clone(),
+                label: device.label.clone(),
+                is_online: (situation.is_connected)(&device.name),
+                last_login: device.last_login,
+                session: session.map(|one| SessionDates { created_at: one.created_at, used_at: one.used_at }),
+            }
+        });
+        Some(Self {
+            name: account.name.clone(),
+            has_account: state.account.is_some(),
+            role: account.role,
+            is_suspended: account.is_suspended,
+            changed_at: account.changed_at,
+            has_password: account.credentials.len() > passkeys,
+            passkeys: passkeys as u32,
+            link_expires_at: account.link.map(|link| link.expires_at).filter(|at| situation.times.now < *at),
+            last_seen,
+            devices: devices.collect(),
+        })
+    }
+}
