@@ -48,6 +48,19 @@ cpSync(join(wasm, 'iris_client_web_bg.wasm'), join(app, 'assets/iris_client_web_
 cpSync(join(here, 'app/public/index.html'), join(app, 'index.html'));
 for (const file of ['icon.svg', 'iris.webmanifest']) cpSync(join(here, 'app/public', file), join(app, 'assets', file));
 
+for (const size of ['192', '512', 'maskable']) cpSync(join(here, `app/public/icon-${size}.png`), join(app, `assets/icon-${size}.png`));
+// A service worker can serve only pages at or below its own path, and not every browser loads it as a module.
+await build({
+  absWorkingDir: here,
+  entryPoints: ['app/worker/service-worker.ts'],
+  outdir: app,
+  bundle: true,
+  minify: true,
+  format: 'iife',
+  target: ['es2022', 'chrome111', 'firefox113', 'safari16.4'],
+  charset: 'utf8',
+});
+
 // What is worth it goes over the wire compressed; the server takes `x.gz` as the variant of `x`.
 const assets = join(app, 'assets');
 for (const file of readdirSync(assets).filter((name) => /\.(css|js|wasm)$/.test(name))) {

@@ -4,17 +4,19 @@ import { chromium } from 'playwright-core';
 
 const PLACES = [process.env.CHROMIUM, '/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
 
-export function launch() {
+/** Starts Chromium. With `directory` it has one lasting profile there, and is no private window. */
+export function launch(directory) {
   const executablePath = PLACES.find((place) => place && existsSync(place));
   if (!executablePath) throw new Error('Chromium is missing: sudo apt-get install --yes chromium');
-  return chromium.launch({
+  const options = {
     executablePath,
     headless: true,
     args: [
       '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
       '--disable-component-update', '--disable-sync',
     ],
-  });
+  };
+  return directory === undefined ? chromium.launch(options) : chromium.launchPersistentContext(directory, options);
 }
 
 /** A link that signs in. */

@@ -15,6 +15,9 @@ export class Server {
   directory = mkdtempSync(join(tmpdir(), 'iris-web-'));
   ready;
 
+  /** Further arguments of `iris dev`. */
+  more = [];
+
   static async start() {
     const server = new Server();
     await server.start();
@@ -25,7 +28,7 @@ export class Server {
   async start() {
     const { address = '127.0.0.1:0', web_address, web_https_address = '127.0.0.1:0' } = this.ready ?? {};
     const ports = ['--listen', address, '--web-listen', web_https_address, '--http-port', web_address?.split(':').at(-1) ?? '0'];
-    this.#child = spawn(BINARY, ['dev', '--dir', this.directory, ...ports], { stdio: ['ignore', 'ignore', 'inherit'] });
+    this.#child = spawn(BINARY, ['dev', '--dir', this.directory, ...ports, ...this.more], { stdio: ['ignore', 'ignore', 'inherit'] });
     this.#endsWithUs ??= process.on('exit', () => this.#child.kill('SIGKILL'));
     this.ready = await this.#announced();
     return this.ready;

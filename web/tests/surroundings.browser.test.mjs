@@ -11,14 +11,10 @@ const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch:
 
 test('messages are shown although notifications fail', LIMIT, async () => {
   const [own, other] = [await browser.profile(), await browser.profile()];
-  // As Chrome on Android has it: the permission, and a constructor that throws.
+  // The browser gives the permission, and then refuses to show anything.
   await own.addInitScript(() => {
-    window.Notification = class {
-      static permission = 'granted';
-      constructor() {
-        throw new TypeError('Illegal constructor');
-      }
-    };
+    window.Notification = { permission: 'granted' };
+    ServiceWorkerRegistration.prototype.showNotification = () => Promise.reject(new TypeError('No permission'));
   });
   const alice = await browser.open(own, server, 'alice1');
   await alice.click('[aria-label="Settings"]');

@@ -32,6 +32,7 @@ const BROWSER_TESTS: &[&str] = &[
     "surroundings.browser",
     "accessibility.browser",
     "history.browser",
+    "notifications.browser",
     "accounts.browser",
 ];
 
@@ -46,6 +47,7 @@ pub(crate) fn build(root: &Path, check: bool) -> Result<Outcome> {
         .and(module(root, &[], &root.join("web/sdk/src/wasm"))?)
         .and(node(root, &["web/build.mjs", &out.to_string_lossy()], BUILD_LIMIT)?)
         .and(node(root, &[TSC, "--project", "web/app"], BUILD_LIMIT)?)
+        .and(node(root, &[TSC, "--project", "web/app/worker"], BUILD_LIMIT)?)
         .and(node(root, &[TSC, "--project", "web/tests"], BUILD_LIMIT)?);
     if !check || made.is_failed() {
         return Ok(made);
@@ -67,7 +69,8 @@ pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
     }
     let vectors = root.join("target/web/vectors");
     let prepared = packages(root)?.and(module(root, &["--features", "vectors"], &vectors)?);
-    Ok(prepared.and(tests(root, &["model", "gaps", "sdk", "queued", "vectors", "scenarios"])?))
+    Ok(prepared
+        .and(tests(root, &["model", "gaps", "sdk", "queued", "vectors", "scenarios", "notifications"])?))
 }
 
 /// Tests the SDK and the web client in Chromium without a window.

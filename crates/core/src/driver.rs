@@ -10,7 +10,7 @@ use iris_cluster::{AccountBytes, RestartedVnodes, Routed, ToCore, ToEdge};
 use iris_types::limits::INTAKE_PAUSE_MS_MAX;
 use iris_types::request::ConnectionId;
 use iris_types::{ErrorCode, Monotonic, Timestamp, UserId};
-use iris_worker::account::AccountCall;
+use iris_worker::account::{AccountAnswer, AccountCall};
 use iris_worker::{
     AdminAnswer, AdminCommand, AdminId, Input, Output, StopReason, Worker, WorkerConfig, WorkerIndex,
 };
@@ -21,6 +21,7 @@ use crate::event::Event;
 use crate::isolations::Order;
 use crate::mailbox::Mailbox;
 use crate::members::{Member, Peers};
+use crate::notifications::{NotificationWork, TestReply};
 use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
 
 /// Greatest number of requests that a worker processes in one turn. At the end of each turn its outputs are carried
@@ -277,9 +278,10 @@ impl Driver {
                     None => self.shared.send_to_worker(to, Event::FromWorker(message)),
                 },
                 Output::Admin { id, answer } => match self.admin.remove(&id).flatten() {
-                    Some(session) => outbox.push(session, account_answer(session, answer)),
+                    Some(session) => answer_edge(&self.shared, outbox, session, answer),
                     None => self.shared.answer_admin(id, answer),
                 },
+                Output::Arrival(arrival) => notify(&self.shared, NotificationWork::Arrival(arrival)),
                 Output::Revoked(revocation) => {
                     self.shared.on_revocation.get().into_iter().for_each(|report| report(revocation.clone()));
                 }
@@ -365,6 +367,25 @@ impl IntakePause {
         self.since = must_wait.then(|| self.since.unwrap_or(now));
         let until = self.since?.plus_millis(INTAKE_PAUSE_MS_MAX);
         (now < until).then_some(until)
+    }
+}
+
+/// Passes the answer to an account call to its edge. Subscriptions go to the sender of notifications instead, which tests
+/// them and then answers.
+fn answer_edge(shared: &CoreState, outbox: &mut Outbox, session: ConnectionId, answer: AdminAnswer) {
+    match answer.of_account_call() {
+        AccountAnswer::Audience(audience) => {
+            let reply = TestReply { edges: Arc::clone(&shared.edges), session };
+            notify(shared, NotificationWork::Test(Box::new(audience), reply));
+        }
+        answer => outbox.push(session, ToEdge::Account { session, answer: AccountBytes(answer.encode()) }),
+    }
+}
+
+/// Passes work to the sender of notifications. A core that serves no clients has none.
+fn notify(shared: &CoreState, work: NotificationWork) {
+    if let Some(handler) = shared.on_notification.get() {
+        handler(work);
     }
 }
 

@@ -12,6 +12,7 @@ mod event;
 mod isolations;
 mod mailbox;
 mod members;
+mod notifications;
 mod router;
 
 use std::collections::BTreeMap;
@@ -40,6 +41,7 @@ use crate::isolations::{Isolations, Order};
 use crate::mailbox::{Bound, Mailbox};
 use crate::members::ClusterState;
 pub use crate::members::{Member, PacketSender};
+pub use crate::notifications::{NotificationHandler, NotificationWork, TestReply};
 use crate::router::Router;
 use iris_types::limits::{BACKLOG_BYTES, BACKLOG_REQUESTS, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 
@@ -103,6 +105,7 @@ pub(crate) struct CoreState {
     pub(crate) statistics: Vec<Mutex<Statistics>>,
     pub(crate) isolations: Mailbox<Order>,
     pub(crate) on_revocation: OnceLock<RevocationHandler>,
+    pub(crate) on_notification: OnceLock<NotificationHandler>,
     answers: Mutex<BTreeMap<AdminId, AdminReply>>,
     next_admin: AtomicU64,
 }
@@ -133,6 +136,7 @@ impl Core {
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
             isolations: Mailbox::new(bound),
             on_revocation: OnceLock::new(),
+            on_notification: OnceLock::new(),
             answers: Mutex::default(),
             next_admin: AtomicU64::new(1),
         });
@@ -202,6 +206,11 @@ impl Core {
     /// is answered. Does nothing if a handler is set already.
     pub fn report_revocations(&self, handler: RevocationHandler) {
         self.shared.on_revocation.get_or_init(|| handler);
+    }
+
+    /// Sets the function that sends notifications from now on. Does nothing if a handler is set already.
+    pub fn notify_with(&self, handler: NotificationHandler) {
+        self.shared.on_notification.get_or_init(|| handler);
     }
 
     /// Reads the stored isolations now, and calls `reply` with them. The workers apply them to all later requests.
@@ -376,7 +385,8 @@ mod tests {
 
     use iris_cluster::{AccountBytes, ToEdge};
     use iris_types::request::ConnectionId;
-    use iris_worker::account::{AccountAnswer, AccountRefusal, SecretHash};
+    use iris_types::{ConversationId, Offset, Seq};
+    use iris_worker::account::{AccountAnswer, AccountRefusal, NotificationCall, SecretHash};
 
     use super::*;
 
@@ -419,10 +429,13 @@ mod tests {
         let (link, user) = (SecretHash([1; 32]), UserId::new("anna").unwrap());
         let session = ConnectionId { edge: 0, event_loop: 0, slot: 0, generation: 0 };
         let not_allowed = AccountRefusal::Other(iris_types::ErrorCode::NotAllowed.into());
+        let conversation = ConversationId([1; 16]);
+        let select = NotificationCall::Select { conversation, seq: Seq(1), offset: Offset(1) };
         for (call, refusal) in [
             (AccountCall::Invite { name: None, link }, not_allowed),
             (AccountCall::Recover { link }, not_allowed),
             (AccountCall::Resume, not_allowed),
+            (AccountCall::Notifications(select), not_allowed),
             (AccountCall::ReadLink { link }, AccountRefusal::InvalidLink),
         ] {
             core.submit(&mut vec![ToCore::Account {

@@ -26,6 +26,7 @@ pub struct TokenSecret {
     verifying: DecodingKey,
     signing: EncodingKey,
     challenges: hmac::Key,
+    web_push: [u8; 32],
 }
 
 /// Reason why a secret is refused.
@@ -88,7 +89,12 @@ impl TokenSecret {
         }
         // No token is signed over a text with spaces, so no token reveals this key.
         let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, bytes), b"iris passkey challenges");
+        let mut web_push = [0; 32];
+        web_push.copy_from_slice(
+            hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, bytes), b"iris web push").as_ref(),
+        );
         Ok(Self {
+            web_push,
             verifying: DecodingKey::from_secret(bytes),
             signing: EncodingKey::from_secret(bytes),
             challenges: hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()),
@@ -99,6 +105,13 @@ impl TokenSecret {
     #[must_use]
     pub fn challenge_key(&self) -> &hmac::Key {
         &self.challenges
+    }
+
+    /// Returns the private key to which new subscriptions to Web Push are bound. It is derived from the secret, so all
+    /// edges have the same.
+    #[must_use]
+    pub const fn web_push_key(&self) -> &[u8; 32] {
+        &self.web_push
     }
 }
 

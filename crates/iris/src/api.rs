@@ -8,6 +8,7 @@ mod account;
 mod admin;
 mod calls;
 mod directory;
+mod notifications;
 mod passkeys;
 mod password_rules;
 mod passwords;
@@ -52,12 +53,14 @@ pub(crate) fn start(
     (core, answers): (Arc<dyn CoreLink>, Arc<Answers>),
     credentials: Arc<Credentials>,
     limits: AdmissionLimits,
+    has_notifications: bool,
     on_failure: FailureHandler,
 ) -> Result<ApiHandler> {
     let service = Arc::new(Service {
         calls: Calls { core, answers },
         hasher: Hasher::start()?,
         credentials,
+        has_notifications,
         limits: ApiLimits::new(limits),
         clock: SystemClock::new(),
         directory: Default::default(),
@@ -123,6 +126,10 @@ async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Re
         "account/add-passkey" => return account::add_passkey(service, &request).await,
         "account/remove-passkey" => return account::remove_passkey(service, &request).await,
         "reauthenticate" => return account::reauthenticate(service, &request).await,
+        "notifications/key" => return notifications::key(service),
+        "notifications/subscribe" => return notifications::subscribe(service, &request).await,
+        "notifications/unsubscribe" => return notifications::unsubscribe(service, &request).await,
+        "notifications/test" => return notifications::test(service, &request).await,
         "users/search" => return users::search(service, &request).await,
         "users/profiles" => return users::profiles(service, &request).await,
         "sign-in/code" => sign_in::with_code(service, &request).await,

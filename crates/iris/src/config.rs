@@ -3,6 +3,7 @@
 mod backup;
 mod cluster;
 mod named;
+mod notifications;
 mod storage;
 
 use std::net::SocketAddr;
@@ -16,6 +17,7 @@ use serde::{Deserialize, Deserializer};
 pub(crate) use backup::{Backup, interval};
 pub(crate) use cluster::{Cluster, NODE_NAME_RULE, Role};
 pub(crate) use named::{Acme, NAME_RULE, OwnAuthority, is_server_name};
+pub(crate) use notifications::Notifications;
 pub(crate) use storage::{IN_A_DATABASE, OF_AN_EDGE, Postgres, Storage};
 
 /// The configuration that `iris serve --print-config` prints. It contains every key with its default and an
@@ -51,6 +53,8 @@ pub(crate) struct Config {
     pub(crate) storage: Storage,
     /// Schedule of backups. `None` if the server makes none by itself.
     pub(crate) backup: Option<Backup>,
+    #[serde(default)]
+    pub(crate) notifications: Notifications,
     pub(crate) admin: Admin,
     #[serde(default)]
     pub(crate) limits: Limits,
@@ -343,6 +347,7 @@ impl Config {
         if !self.storage.is_absent() {
             self.storage.check()?;
         }
+        self.notifications.check()?;
         self.backup.iter().try_for_each(|backup| backup.check(&self.storage))?;
         if iris_types::placement::VnodeCount::new(self.worker.vnodes).is_none() {
             return Err(("vnodes", "1 to 65536".to_owned()));
@@ -364,7 +369,7 @@ impl Config {
         let acme = self.acme.iter_mut().flat_map(|acme| &mut acme.ca_file);
         let authority =
             self.own_authority.iter_mut().flat_map(|own| [&mut own.certificate_file, &mut own.key_file]);
-        let tls = tls.chain(acme).chain(authority);
+        let tls = tls.chain(acme).chain(authority).chain(&mut self.notifications.ca_file);
         for path in own.into_iter().chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
             *path = folder.join(&*path);
         }

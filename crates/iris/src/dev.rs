@@ -21,7 +21,7 @@ use serde::Deserialize;
 use crate::admin::create_account;
 use crate::cli::{Dev, ServerSelection};
 use crate::config::{
-    Admin, Config, Limits, Postgres, Proxies, Role, Server, Storage, Tls, Tokens, Web, Worker,
+    Admin, Config, Limits, Notifications, Postgres, Proxies, Role, Server, Storage, Tls, Tokens, Web, Worker,
 };
 use crate::server::{self, Serving};
 
@@ -35,6 +35,7 @@ struct Overrides {
     reserve_bytes: Option<u64>,
     limits: Option<Limits>,
     worker: Worker,
+    notifications: Notifications,
     /// PostgreSQL database in which to store the data. `None` keeps them in the data directory.
     postgres: Option<Postgres>,
 }
@@ -106,6 +107,7 @@ fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
     config.server.event_loops = overrides.event_loops;
     config.storage.reserve_bytes = overrides.reserve_bytes;
     config.worker = overrides.worker;
+    config.notifications = overrides.notifications;
     if let Some(versions) = overrides.protocol_versions {
         config.server.protocol_versions = versions;
     }
@@ -144,6 +146,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
             segment_bytes: iris_types::limits::SEGMENT_BYTES,
         },
         backup: None,
+        notifications: Notifications::default(),
         admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },
         limits: Limits::HIGH,
         worker: Worker::default(),

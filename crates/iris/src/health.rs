@@ -14,6 +14,7 @@ use iris_store_local::LocalEngine;
 
 use crate::clock::wall;
 use crate::credentials::{Credentials, NO_NEW_CERTIFICATE, RenewalState};
+use crate::notifications::Outcomes;
 use crate::status::{Phase, Status};
 
 /// Sources of the values on the HTTP pages for operators.
@@ -27,6 +28,8 @@ pub(crate) struct Health {
     pub(crate) cores: Vec<Arc<Core>>,
     /// The edge of this process, once it has started.
     pub(crate) edge: Arc<OnceLock<Edge>>,
+    /// Outcomes of the notifications that this process has sent. `None` if it has no core.
+    pub(crate) notifications: Option<Arc<Outcomes>>,
     /// The store on files. `None` if a database has the data, or the process has no core.
     pub(crate) files: Option<LocalEngine>,
 }

@@ -44,6 +44,11 @@ impl Collector for Metrics {
         backups(page, health)?;
         disk(page, health)?;
         cluster(page, health)?;
+        page.counter(
+            "iris_notifications",
+            "Notifications by Web Push, by the result of the attempt to send them.",
+            labelled("result", health.notifications.iter().flat_map(|outcomes| outcomes.counts())),
+        )?;
         parts::edge(page, health.edge.get())?;
         parts::workers(page, &health.cores.iter().flat_map(|core| core.statistics()).collect::<Vec<_>>())
     }

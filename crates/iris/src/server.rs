@@ -98,21 +98,21 @@ async fn serve(
     let on_failure = failure_handler(reports.clone());
     let node = ClusterNode::open(config, &credentials, (clock_of_the_core(), Arc::clone(&on_failure)))?;
     let inboxes = edge::inboxes(config)?;
-    let queues = || inboxes.queues();
     let storage = config.role.has_core().then(|| Storage::open_to_serve(config)).transpose()?;
     let renewal = Renewal::prepare(config, &credentials)?;
     // A restore writes files only, and an import has repeated its revocations before it copies them.
     finish_restore(config, storage.as_ref().filter(|storage| storage.local().is_some())).await?;
     // In a cluster, the edge reaches the core of its own process like any other.
-    let direct: Vec<_> = if node.is_none() { queues() } else { Vec::new() };
+    let direct: Vec<_> = if node.is_none() { inboxes.queues() } else { Vec::new() };
     let running = storage
         .as_ref()
         .map(|storage| start_core(config, storage, (&direct, node.as_ref()), reports))
         .transpose()?;
     let core = running.as_ref().map(|running| &running.first);
     let parts = running.as_ref().map_or(&[][..], |running| &running.all);
+    let notifications = crate::notifications::start(&config.notifications, parts, &on_failure)?;
     let recorder = Recorder::start(core.zip(storage.as_ref()))?;
-    let mut links = node.map(|node| node.link(parts, queues())).transpose()?.unwrap_or_default();
+    let mut links = node.map(|node| node.link(parts, inboxes.queues())).transpose()?.unwrap_or_default();
 
     let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
     let health = Health {
@@ -121,6 +121,7 @@ async fn serve(
         links: links.edge.clone(),
         cores: parts.to_vec(),
         edge: Arc::clone(&edge),
+        notifications,
         files: storage.as_ref().and_then(Storage::local).cloned(),
     };
     let admin_address = operators::serve(config, health, data, &recorder).await?;
@@ -147,8 +148,7 @@ async fn serve(
     status.enter(Phase::Draining);
     drain((edge, parts, &mut links), &mut reported).await;
     recorder.wait().await.inspect(|warning| tracing::error!("{warning}"));
-    drop(maintenance);
-    drop(running);
+    drop((maintenance, running));
     storage.iter().for_each(Storage::close);
     edge.into_iter().for_each(edge::log_refusals);
     tracing::info!("stopped");

@@ -29,6 +29,7 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
             register(vnodes, cx, &user, session, cursor);
         }
         Effect::Push { slot, entry, except } => push_to_connections(vnodes, cx, slot, &entry, except),
+        Effect::Arrival(arrival) => cx.push_output(Output::Arrival(arrival)),
         Effect::ReevaluatePresence { slot, about } => reevaluate_presence(vnodes, cx, slot, about.as_ref()),
         Effect::Revoke { user, except } => close_revoked(vnodes, cx, &user, except),
         Effect::Revoked(revocation) => cx.push_output(Output::Revoked(*revocation)),

@@ -66,7 +66,7 @@ pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::token_bucket::Rate;
 pub use members::status::{ClusterStatus, MemberStatus};
 pub use messages::{Confirm, MessageAnswer, MessagePart, MessageQuery, StreamFrame, WorkerMessage};
-pub use output::{Output, StopReason};
+pub use output::{Arrival, Output, StopReason};
 pub use pacing::Pacing;
 pub use restart::Restarted;
 pub use statistics::{Histogram, Statistics};

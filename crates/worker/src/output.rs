@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use iris_types::request::{Answer, ConnectionId, RequestId};
-use iris_types::{DeviceId, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId};
+use iris_types::{
+    ConversationId, ConversationTitle, DeviceId, ErrorCode, InboxEntry, Offset, Presence, Seq, Typing, UserId,
+};
 use iris_vnode::revocation::Revocation;
 
 use crate::admin::{AdminAnswer, AdminId};
@@ -45,6 +47,8 @@ pub enum Output {
         session: ConnectionId,
         offset: Offset,
     },
+    /// A committed message for a user who has subscribed to notifications.
+    Arrival(Box<Arrival>),
     /// The presence of a user whom the session watches has changed.
     Presence {
         session: ConnectionId,
@@ -90,6 +94,20 @@ pub enum Output {
     Stop {
         reason: StopReason,
     },
+}
+
+/// A message in the inbox of a user whose devices may have to be notified. It has nothing of the message's body.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Arrival {
+    pub user: UserId,
+    pub conversation: ConversationId,
+    pub seq: Seq,
+    /// Offset of the message in the user's inbox.
+    pub offset: Offset,
+    pub from: UserId,
+    pub with: ConversationTitle,
+    /// `true` if a device of the user was connected when the message arrived.
+    pub is_user_connected: bool,
 }
 
 /// Reason for which a worker stopped.

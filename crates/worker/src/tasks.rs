@@ -16,6 +16,7 @@ use crate::ephemeral::Ephemeral;
 use crate::log::guarantees::GuaranteedSend;
 use crate::memory::refs::{ConversationRef, NeededRows, UserRef};
 use crate::messages::{Confirm, MessageAnswer, MessageQuery};
+use crate::output::Arrival;
 
 #[derive(Debug)]
 pub(crate) enum Effect {
@@ -41,6 +42,8 @@ pub(crate) enum Effect {
         entry: NewEntry,
         except: Option<ConnectionId>,
     },
+    /// Reports a committed message to the driver, which may notify devices of it.
+    Arrival(Box<Arrival>),
     /// Checks again who may see the presence of the user in `slot`, and whose presence that user may see. If `about` is
     /// set, only that other user is checked.
     ReevaluatePresence {

@@ -78,7 +78,7 @@ impl World {
             Output::Serving(served) => self.member_serves(worker, served),
             Output::Cluster(status) => self.member_sees(worker, &status),
             Output::Warning(text) => self.recorder.note(|| format!("worker {worker} warns: {text}")),
-            Output::DeviceRemoved { .. } | Output::Revoked(_) | Output::Stop { .. } => {}
+            Output::DeviceRemoved { .. } | Output::Revoked(_) | Output::Arrival(_) | Output::Stop { .. } => {}
         }
     }
 

@@ -6,6 +6,7 @@ import { recallSessions } from './model/account.js';
 import { App } from './model/app.js';
 import { Profile, StorageMissing, type Session } from './model/profile.js';
 import { chooseUser, hasLink, signIn, takeAccountLink } from './model/signin.js';
+import { followNotifications, takeOpened } from './model/subscription.js';
 import { Welcome } from './ui/account.js';
 import { Conversation, NoConversation } from './ui/conversation.js';
 import { Dialogs } from './ui/dialogs.js';
@@ -62,6 +63,7 @@ function Page({ app }: { app: App }) {
 async function start(session: Session, profile: Profile): Promise<void> {
   const app = await App.start(session, profile);
   root.value = <Page app={app} />;
+  followNotifications(app);
   effect(() => {
     const { unread } = app;
     const name = app.open.value?.name.value;
@@ -79,6 +81,7 @@ async function start(session: Session, profile: Profile): Promise<void> {
 async function main(): Promise<void> {
   followTheme();
   leaveKeysToInputMethods();
+  takeOpened();
   const container = document.getElementById('app');
   if (container) render(<Root />, container);
   // Another link opened in this tab signs in anew.

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use bytes::Bytes;
 use iris_worker::account::{
     AccountAnswer, AccountCall, AccountRefusal, Credential, DIRECTORY_HOME, DirectoryEntry, NewSession,
-    Passkey, PasskeyAlgorithm, PasswordHash, SecretHash,
+    NotificationCall, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash, Subscription,
 };
 
 use crate::server::{Server, device, user};
@@ -23,6 +23,17 @@ fn passkey() -> Credential {
         algorithm: PasskeyAlgorithm::EdDsa,
         public_key: Bytes::from_static(b"its public key"),
     })
+}
+
+fn subscription() -> Subscription {
+    Subscription {
+        endpoint: "https://push.example.org/erin".to_owned(),
+        device_key: Bytes::from_static(&[0x17; 65]),
+        auth: [0x18; 16],
+        signing_key: [0x19; 32],
+        contact: "https://chat.example.org".to_owned(),
+        hides_names: true,
+    }
 }
 
 /// Returns a session for another device than the user's first.
@@ -55,6 +66,8 @@ fn invite(server: &mut Server, name: &str, display_name: &str, credential: Optio
 pub(crate) fn write_before_flush(server: &mut Server) {
     invite(server, "erin", "Erin Müller", Some(PASSWORD));
     change(server, "erin", AccountCall::OfferCode { secret: SESSION, code: CODE });
+    let subscribe = NotificationCall::Subscribe { secret: SESSION, subscription: subscription() };
+    change(server, "erin", AccountCall::Notifications(subscribe));
     invite(server, "frank", "Frank Key", Some(passkey()));
     invite(server, "grace", "Grace Invited", None);
     invite(server, "heidi", "Heidi Suspended", Some(PASSWORD));
@@ -82,10 +95,15 @@ pub(crate) fn describe(server: &mut Server, seen: &mut String) {
             panic!("no account of {}", entry.user)
         };
         assert_eq!(name, entry.name);
+        let is_subscribed = matches!(
+            call(AccountCall::Notifications(NotificationCall::Test { secret: SESSION })),
+            AccountAnswer::Audience(audience) if audience.subscribed.iter().any(|one| one.subscription == subscription())
+        );
         let facts = [
             ("password", list.contains(&PASSWORD)),
             ("passkey", list.contains(&passkey())),
             ("session", call(AccountCall::CheckSession { secret: SESSION }) == AccountAnswer::SignedIn),
+            ("subscription", is_subscribed),
             ("unused link", matches!(call(AccountCall::ReadLink { link: LINK }), AccountAnswer::Link { .. })),
             ("suspended", is_suspended),
         ];

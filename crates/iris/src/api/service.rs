@@ -14,6 +14,8 @@ pub(super) struct Service {
     pub(super) calls: Calls,
     pub(super) hasher: Hasher,
     pub(super) credentials: Arc<Credentials>,
+    /// `false` if the operator has switched notifications off.
+    pub(super) has_notifications: bool,
     pub(super) limits: ApiLimits,
     pub(super) clock: SystemClock,
     /// Searches wait at this lock while one of them reads the directory.

@@ -128,7 +128,7 @@ pub(super) fn granted(
 }
 
 /// Returns the secret that the client claims for `user`.
-fn secret_of(request: &Request, user: &UserId) -> Option<Secret> {
+pub(super) fn secret_of(request: &Request, user: &UserId) -> Option<Secret> {
     match request.origin() {
         Some(_) => cookies(request).find_map(|(owner, secret)| (owner == *user).then_some(secret)),
         None => request.headers("authorization").next()?.strip_prefix("Bearer ").map(Secret::claimed),

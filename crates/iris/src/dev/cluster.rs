@@ -68,7 +68,7 @@ pub(crate) fn socket_of_a_core(files: &DevFiles) -> Option<PathBuf> {
 
 impl DevCluster {
     /// Starts the databases and `cores` cores, and modifies `config` so that this process runs as their edge. If
-    /// `overrides` names a TOML file, its table `[worker]` is copied into the configuration of each core.
+    /// `overrides` names a TOML file, its tables `[worker]` and `[notifications]` are copied into the configuration of each core.
     pub(super) fn start(
         files: &DevFiles,
         cores: u8,
@@ -84,11 +84,11 @@ impl DevCluster {
             sockets.iter().map(|one| Ok(one[0].local_addr()?.to_string())).collect::<Result<_>>()?;
         let mut overrides: Table =
             overrides.map(fs::read_to_string).transpose()?.unwrap_or_default().parse()?;
-        let worker = overrides.remove("worker").unwrap_or_else(|| Table::new().into());
+        overrides.retain(|section, _| matches!(section, "worker" | "notifications"));
         for (name, address) in names.iter().zip(&addresses) {
             let (home, mut table) =
                 (directory(files).join(name), core_configuration(files, name, address, config));
-            table.insert("worker".to_owned(), worker.clone());
+            table.extend(overrides.clone());
             fs::create_dir_all(&home).with_context(|| format!("cannot create {}", home.display()))?;
             fs::write(home.join("iris.toml"), table.to_string())?;
         }

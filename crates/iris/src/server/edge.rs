@@ -76,6 +76,7 @@ pub(super) fn start(
         (Arc::clone(&core), inboxes.api),
         Arc::clone(&credentials),
         admission,
+        config.notifications.enabled,
         Arc::clone(&on_failure),
     )?;
     let edge = EdgeConfig {

@@ -8,6 +8,7 @@ use iris_types::{ConversationId, DeviceId, MessageId, Refusal, Timestamp, UserId
 
 use super::audit::{AuditEntry, AuditId};
 use super::directory::DirectoryEntry;
+use super::notifications::{Audience, NotificationCall, TestResult};
 use super::role::Role;
 use super::state::{Credential, DisplayName, Passkey, PasswordHash, SecretHash};
 use super::summary::Summary;
@@ -47,6 +48,8 @@ pub enum AccountCall {
     UseCode { code: SecretHash, session: NewSession, is_own_name: bool },
     /// Reads what other users may know of this one.
     ReadProfile,
+    /// Changes or reads subscriptions to notifications.
+    Notifications(NotificationCall),
     /// Adds an entry to the user directory, or replaces it. The call is for [`super::DIRECTORY_HOME`].
     List { entry: DirectoryEntry },
     /// Reads a page of the user directory, ascending by user. The call is for [`super::DIRECTORY_HOME`].
@@ -129,6 +132,12 @@ pub enum AccountAnswer {
         at: Timestamp,
         role: Role,
     },
+    /// Devices that get a notification. This answer never leaves the cores, because it has the devices' secrets.
+    Audience(Audience),
+    /// Results of a test of notifications.
+    Tested {
+        results: Vec<TestResult>,
+    },
     /// The session that was checked exists.
     SignedIn,
     /// `name` is the display name, and `None` if the user has no account and has never logged in with a token.
@@ -198,6 +207,9 @@ impl AccountCall {
     /// [`Self::OnBehalf`].
     #[must_use]
     pub const fn is_for_operators(&self) -> bool {
+        if let Self::Notifications(call) = self {
+            return call.is_for_cores();
+        }
         matches!(
             self,
             Self::Invite { .. }
@@ -240,6 +252,7 @@ impl AccountCall {
             self,
             Self::Invite { .. }
                 | Self::Recover { .. }
+                | Self::Notifications(NotificationCall::Subscribe { .. })
                 | Self::UseLink { .. }
                 | Self::SignIn { .. }
                 | Self::OfferCode { .. }

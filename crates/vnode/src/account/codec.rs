@@ -2,7 +2,8 @@
 //!
 //! ```text
 //! account     name · suspended 1 · changed-at · resumed-at · optional link · credentials · credentials-at ·
-//!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session
+//!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
+//!             4: optional subscription of each session
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key
 //! session     device · hash of the secret 32 · id of its tokens 16 · created-at · used-at ·
@@ -107,6 +108,9 @@ macro_rules! whole {
     };
 }
 
+// This module uses the macros above.
+mod notifications;
+
 value!(bool, |value, into| into.put_u8(u8::from(*value)), |reader| reader.flag());
 value!(u32, |value, into| put_varint(into, u64::from(*value)), |reader| reader.count());
 value!([u8; 16], |value, into| into.put_slice(value), |reader| reader.array());
@@ -149,7 +153,7 @@ record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, 
 record!(Link: secret, created_at, expires_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
 record!(Passkey: id, algorithm, public_key);
-record!(Session: device, secret, token, created_at, used_at, code; tagged authenticated_at);
+record!(Session: device, secret, token, created_at, used_at, code; tagged authenticated_at, subscription);
 record!(DirectoryEntry: user, name);
 record!(NewSession: device, secret, token);
 record!(AuditEntry: id, actor, from, action, target, detail, outcome);
@@ -179,6 +183,7 @@ variants!(AccountCall:
     12 OfferCode { secret, code },
     13 UseCode { code, session, is_own_name },
     14 ReadProfile,
+    64 Notifications(call),
     15 List { entry },
     16 ReadDirectory { after },
     17 OnBehalf { role, confirmed_after, call },
@@ -204,6 +209,8 @@ variants!(AccountAnswer:
     4 Granted { device, name, at, role },
     5 Refused(refusal),
     6 SignedIn,
+    64 Audience(audience),
+    65 Tested { results },
     7 Profile { name, is_suspended },
     8 Directory { entries },
     9 Rights { role, fresh_for_ms },
@@ -243,6 +250,9 @@ impl Account {
             self.sessions.iter().map(|session| session.authenticated_at).collect();
         while dates.pop_if(|at| at.0 == 0).is_some() {}
         put_unless_default(&mut bytes, 2, &dates);
+        let mut subscriptions: Vec<_> = self.sessions.iter().map(|one| one.subscription.clone()).collect();
+        while subscriptions.pop_if(|one| one.is_none()).is_some() {}
+        put_unless_default(&mut bytes, 4, &subscriptions);
         bytes.into()
     }
 
@@ -258,6 +268,8 @@ impl Account {
         (account.role, account.role_at) = read_or_default(&mut tagged, 1)?;
         let dates: Vec<Timestamp> = read_or_default(&mut tagged, 2)?;
         account.sessions.iter_mut().zip(dates).for_each(|(session, at)| session.authenticated_at = at);
+        let subscriptions: Vec<_> = read_or_default(&mut tagged, 4)?;
+        account.sessions.iter_mut().zip(subscriptions).for_each(|(session, one)| session.subscription = one);
         tagged.end()?;
         Ok(account)
     }

@@ -4,6 +4,7 @@
 //! refused call changes nothing.
 
 mod credentials;
+mod notifications;
 mod roles;
 
 use iris_types::limits::{
@@ -76,6 +77,7 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         }
         AccountCall::OfferCode { secret, code } => deciding.offer_code(secret, code).map(done),
         AccountCall::UseCode { code, session, is_own_name } => deciding.use_code(code, session, is_own_name),
+        AccountCall::Notifications(call) => deciding.notifications(call),
         AccountCall::ReadProfile => Ok(deciding.profile()),
         AccountCall::ReadRights { secret } => deciding.rights(secret),
         AccountCall::ConfirmOwner { secret } => deciding.confirm_owner(secret).map(done),
@@ -287,8 +289,16 @@ impl Deciding<'_> {
     /// session of the device. The caller has checked a link, code or credential, and has to store the account.
     fn admit(&mut self, new: NewSession, authenticated_at: Timestamp) -> Decided<Session> {
         let (NewSession { device, secret, token }, now) = (new, self.now);
-        let session =
-            Session { device, secret, token, created_at: now, used_at: now, code: None, authenticated_at };
+        let session = Session {
+            device,
+            secret,
+            token,
+            created_at: now,
+            used_at: now,
+            code: None,
+            subscription: None,
+            authenticated_at,
+        };
         self.grant(&session)?;
         let devices = self.state.devices.get_or_insert_default();
         let removed =

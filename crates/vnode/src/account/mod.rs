@@ -8,12 +8,14 @@
 //! - [`decide`]: the rules. [`end_sessions`]: the only way in which a session ends.
 //! - [`Role`], [`permit`]: the rights of administrators and owners. [`Summary`]: what they see of a user.
 //! - [`DirectoryEntry`], [`AuditEntry`]: rows of the user directory and of the audit log.
+//! - [`Subscription`], [`NotificationCall`], [`Audience`]: notifications, and the devices that get them.
 
 mod audit;
 mod call;
 mod codec;
 mod decide;
 mod directory;
+mod notifications;
 mod role;
 mod state;
 mod summary;
@@ -24,10 +26,13 @@ pub use call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, New
 pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
+pub use notifications::{
+    Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
+};
 pub use role::{InvalidRole, Role, permit};
 pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, Passkey, PasskeyAlgorithm, PasswordHash,
-    SecretHash, Session,
+    SecretHash, Session, Subscription,
 };
 pub use summary::{DeviceDetails, SessionDates, Summary};
 pub(crate) use withdraw::account_event;

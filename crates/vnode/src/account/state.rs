@@ -104,6 +104,25 @@ pub struct Session {
     pub code: Option<(SecretHash, Timestamp)>,
     /// Date at which the user has last given a link, password or passkey in this session, 0 if never.
     pub authenticated_at: Timestamp,
+    /// The way to notify the device while it is not connected.
+    pub subscription: Option<Box<Subscription>>,
+}
+
+/// Everything that is needed to send a device a notification by Web Push.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Subscription {
+    /// URL at the push service of the device.
+    pub endpoint: String,
+    /// Public key of the device on P-256, uncompressed (RFC 8291).
+    pub device_key: Bytes,
+    /// Authentication secret of the device (RFC 8291).
+    pub auth: [u8; 16],
+    /// Private key on P-256 to which the push service has bound the subscription (RFC 8292).
+    pub signing_key: [u8; 32],
+    /// URL of this server, at which the push service finds its operator.
+    pub contact: String,
+    /// `true` if notifications name neither sender nor group.
+    pub hides_names: bool,
 }
 
 impl Session {
@@ -152,7 +171,13 @@ impl Account {
     /// Returns the approximate memory that the account takes, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        size_of::<Self>() + self.name.0.len() + self.credentials.len() * 256 + self.sessions.len() * 128
+        let subscriptions = self.sessions.iter().filter_map(|session| session.subscription.as_ref());
+        let subscribed: usize = subscriptions.map(|one| 256 + one.endpoint.len() + one.contact.len()).sum();
+        size_of::<Self>()
+            + self.name.0.len()
+            + self.credentials.len() * 256
+            + self.sessions.len() * 128
+            + subscribed
     }
 }
 
@@ -183,6 +208,12 @@ impl std::str::FromStr for DisplayName {
 impl fmt::Debug for SecretHash {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("SecretHash(..)")
+    }
+}
+
+impl fmt::Debug for Subscription {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Subscription(..)")
     }
 }
 

@@ -12,6 +12,7 @@ use iris_vnode::events::{GroupEntriesEvent, GroupEntry};
 use iris_vnode::{ChunkNumber, Event, Forward, Recipient, StoredItem, StoredMessage, deliver};
 
 use crate::context::Context;
+use crate::delivery::notifications::note_arrival;
 use crate::delivery::streams::{is_direct, queue_forward};
 use crate::loading::user_conversations::{ListUpdate, update_conversation_list};
 use crate::log::commit::commit;
@@ -105,6 +106,9 @@ pub(crate) fn append_entry(
         return None;
     };
     user.note_entry(event.offset, &event.item);
+    if let InboxItem::Message(message) = &event.item {
+        note_arrival(cx, user, (message, false), (event.offset, chunk));
+    }
     cx.statistics.inbox_entries += 1;
     let (entry, position) = (NewEntry::new(event.offset, event.item.clone()), event.offset);
     let other = match &event.item {
@@ -146,6 +150,8 @@ pub(crate) fn append_group_entries(
         };
         let item = InboxItem::Message(deliver::for_recipient(&message, &recipient));
         user.note_entry(offset, &item);
+        let is_joining = recipient.is_joining && recipient.standing != MembershipStatus::Gone;
+        note_arrival(cx, user, (&message, is_joining), (offset, chunk));
         delivered.push(DeliveredEntry { slot, entry: NewEntry::new(offset, item) });
         entries.push(GroupEntry { offset, recipient });
     }

@@ -5,6 +5,7 @@ pub(crate) mod forwards;
 pub(crate) mod group;
 pub(crate) mod inbox;
 pub(crate) mod members;
+pub(crate) mod notifications;
 pub(crate) mod parked;
 pub(crate) mod parked_forwards;
 pub(crate) mod pending;

@@ -1,7 +1,7 @@
 //! Calls about accounts, and the end of sessions.
 
 use iris_vnode::account::{
-    self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, Session, Situation,
+    self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, NotificationCall, Session, Situation,
 };
 use iris_vnode::{ChunkNumber, Event};
 
@@ -11,6 +11,7 @@ use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::directory::{Listing, read_listing, write_row};
+use crate::requests::notifications::select_audience;
 use crate::requests::revoke::run_admin;
 use crate::tasks::Effect;
 
@@ -62,6 +63,9 @@ pub(crate) fn run_account_call(
         }
         AccountCall::RevokeDevice { device } => {
             return run_admin(vnodes, cx, slot, id, AdminCommand::RevokeDevice { user, device });
+        }
+        AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset }) => {
+            return select_audience(vnodes, cx, (slot, id), (conversation, seq, offset));
         }
         call => call,
     };

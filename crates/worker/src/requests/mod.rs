@@ -10,6 +10,7 @@ pub(crate) mod leave_groups;
 pub(crate) mod list_conversations;
 pub(crate) mod list_devices;
 pub(crate) mod mark_read;
+pub(crate) mod notifications;
 pub(crate) mod page;
 pub(crate) mod read_group;
 pub(crate) mod read_history;

@@ -128,7 +128,7 @@ export class App {
       if (!chat) return;
       chat.readOnServer(read, unread);
       chat.flag(flags);
-      if (chat.unread === 0) withdraw(chat.key);
+      if (chat.unread === 0) void withdraw(this.user, chat);
       this.remember(chat);
     });
     iris.on('gap', () => this.#startOver());
@@ -400,7 +400,7 @@ export class App {
   readUpTo(chat: Chat, seq: number): void {
     if (!chat.readUpTo(seq)) return;
     this.remember(chat);
-    if (chat.unread === 0) withdraw(chat.key);
+    if (chat.unread === 0) void withdraw(this.user, chat);
     // It is kept until the server has heard of it, also of groups that one has left; a refusal concerns nobody.
     if (chat.conversation !== undefined) this.iris.read(chat.target, seq).catch(() => undefined);
   }
@@ -457,7 +457,6 @@ export class App {
   /** Leaves this tab to the next person. */
   #leave(): void {
     this.#memory.close();
-    withdraw();
     forgetUser();
     location.reload();
   }

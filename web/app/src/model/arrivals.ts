@@ -8,7 +8,8 @@ import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
 import { authorOf } from './entry.js';
-import { notify } from './notify.js';
+import { NAMELESS } from './notices.js';
+import { hasReceived, notify } from './notify.js';
 import { announce } from './voice.js';
 
 /** Milliseconds between two drawings of what comes in. */
@@ -86,12 +87,16 @@ export class Arrivals {
     const app = this.#app;
     if (news.length <= HEARD_MAX) news.forEach(({ title, text }) => announce(`${title}: ${text}`));
     else announce(`${news.length} new messages`);
+    if (news.length > 0) hasReceived.value = true;
     // One tab of the profile tells for all.
     if (!app.preferences.value.notifications || !app.state.value.leads) return;
     const latest = new Map(news.map((one) => [one.chat, one]));
     for (const { chat, title, text } of latest.values()) {
       const isShown = app.open.value === chat && isLookedAt.value;
-      if (!isShown) notify(title, text, chat.key, () => app.openChat(chat));
+      if (isShown || chat.conversation === undefined) continue;
+      const about = { user: app.user, conversation: chat.conversation };
+      if (app.preferences.value.hideNames) notify(NAMELESS, 'New message', about);
+      else notify(title, text, about);
     }
   }
 }

@@ -4,6 +4,7 @@
  */
 
 import { Iris } from '@iris/sdk';
+import { withdraw } from './notify.js';
 
 const NAME = 'iris-app';
 const LAYOUT = 2;
@@ -21,6 +22,10 @@ export interface Session {
 
 export interface Preferences {
   notifications: boolean;
+  /** Notifications show neither sender, group nor text. */
+  hideNames?: boolean;
+  /** The person has said yes or no to notifications, and is not asked again. */
+  wasAsked?: boolean;
   sendWithEnter: boolean;
 }
 
@@ -94,8 +99,9 @@ export class Profile {
     await this.#write('sessions', (store) => store.put(session));
   }
 
-  /** Deletes everything of a user in this browser: messages, drafts, what waits to be sent. */
+  /** Deletes everything of a user in this browser: messages, drafts, what waits to be sent, notifications. */
   async signOut({ user, device }: Session): Promise<void> {
+    void withdraw(user);
     await this.#write('sessions', (store) => store.delete(user));
     // Other tabs let go of the user's messages; then they can be deleted.
     this.#tell({ kind: 'signedOut', user });

@@ -5,11 +5,11 @@ import type { Device, Settings as UserSettings } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { displayName } from '../model/directory.js';
 import { fullTime, shortTime } from '../model/format.js';
-import { askPermission, permission } from '../model/notify.js';
 import { AddDevice } from './account.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
 import { PersonName } from './names.js';
+import { NotificationSettings } from './notifications.js';
 import { Avatar, IconButton, SidePanel, Switch } from './parts.js';
 import { setTheme, theme, type Theme } from './theme.js';
 
@@ -31,7 +31,6 @@ function Settings({ app, close }: { app: App; close: () => void }) {
   const [shown, setShown] = useState<Theme>(theme());
   const [privacy, setPrivacy] = useState<UserSettings>();
   const preferences = app.preferences.value;
-  const allowed = permission();
   useEffect(() => {
     void app.run(async () => setPrivacy(await app.iris.settings()));
   }, []);
@@ -40,11 +39,6 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       await app.iris.changeSettings(wanted);
       setPrivacy(await app.iris.settings());
     });
-  const notifications = async (on: boolean) => {
-    const answer = on ? await askPermission() : permission();
-    await app.prefer({ notifications: on && answer === 'granted' });
-  };
-  const blocked = allowed === 'denied' ? 'Your browser blocks them for this page.' : '';
   return (
     <SidePanel title="Settings" close={close}>
       <div class="person-card">
@@ -77,13 +71,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       </section>
       <section aria-label="Messages">
         <h3>Messages</h3>
-        <Switch
-          label="Notifications"
-          hint={allowed === 'unsupported' ? 'Not supported by this browser.' : blocked || 'When this page is not in front.'}
-          on={preferences.notifications && allowed === 'granted'}
-          disabled={allowed === 'unsupported' || allowed === 'denied'}
-          set={(on) => void notifications(on)}
-        />
+        <NotificationSettings app={app} />
         <Switch
           label="Enter sends"
           hint={preferences.sendWithEnter ? 'Shift and Enter make a new line.' : 'Ctrl and Enter send.'}

@@ -9,6 +9,7 @@ import { isLost } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
 import { Icon, Logo, Ticks } from './icons.js';
+import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
 
 export function Sidebar({ app }: { app: App }) {
@@ -44,6 +45,7 @@ export function Sidebar({ app }: { app: App }) {
         />
       </label>
       <Banner app={app} />
+      <NotificationOffer app={app} />
       <div class="chat-list" role={chats.length > 0 ? 'list' : undefined} ref={list}>
         {chats.map((chat) => (
           <Row key={chat.key} app={app} chat={chat} />

@@ -1,0 +1,114 @@
+//! Subscriptions to notifications at the HTTP API, and their test.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
+use iris_edge::Clock as _;
+use iris_protocol::http::ApiResponse;
+use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
+use iris_worker::account::{
+    AccountAnswer, AccountCall, NotificationCall, NotificationOutcome as Outcome, SecretHash, Subscription,
+};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::problem::Problem;
+use super::request::{self, Request, ok};
+use super::service::Service;
+use super::sessions::secret_of;
+use crate::notifications::{Endpoint, encryption, vapid};
+
+#[derive(Deserialize)]
+struct Caller {
+    user: String,
+}
+
+/// A subscription as browsers write it. Bytes are in base64url.
+#[derive(Deserialize)]
+struct Subscribe {
+    endpoint: String,
+    keys: DeviceKeys,
+    /// The server's key with which the device has subscribed.
+    key: String,
+    #[serde(default)]
+    hide_names: bool,
+}
+
+#[derive(Deserialize)]
+struct DeviceKeys {
+    p256dh: String,
+    auth: String,
+}
+
+/// Returns the public key for new subscriptions, or `null` if notifications are switched off.
+pub(super) fn key(service: &Service) -> Result<ApiResponse, Problem> {
+    Ok(ok(&json!({"key": keys(service)?.map(|(_, public)| public)})))
+}
+
+pub(super) async fn subscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let Subscribe { endpoint, keys: device, key, hide_names } = request.body()?;
+    let (signing_key, _) = keys(service)?
+        .filter(|(_, public)| *public == key)
+        .ok_or(Problem::BadRequest("This is not the server's key for notifications. Ask for it again."))?;
+    Endpoint::parse(&endpoint)
+        .ok_or(Problem::BadRequest("The endpoint has to be a URL with https, of at most 1,024 bytes."))?;
+    let decode = |text: &str| BASE64.decode(text.trim_end_matches('=')).ok();
+    let device_key = decode(&device.p256dh).filter(|key| encryption::is_device_key(key));
+    let (device_key, auth) =
+        device_key.zip(decode(&device.auth).and_then(|auth| auth.try_into().ok())).ok_or(
+            Problem::BadRequest("`p256dh` has to be a point on P-256, and `auth` 16 bytes, in base64url."),
+        )?;
+    let subscription = Subscription {
+        endpoint,
+        device_key: device_key.into(),
+        auth,
+        signing_key,
+        contact: contact(request).ok_or(Problem::BadRequest("The request has to name the server's host."))?,
+        hides_names: hide_names,
+    };
+    call(service, request, |secret| NotificationCall::Subscribe { secret, subscription }).await?;
+    Ok(ok(&json!({})))
+}
+
+pub(super) async fn unsubscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    call(service, request, |secret| NotificationCall::Unsubscribe { secret }).await?;
+    Ok(ok(&json!({})))
+}
+
+/// Lets the core of the user send a test to all the user's devices, and returns what happened to each.
+pub(super) async fn test(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let answer = call(service, request, |secret| NotificationCall::Test { secret }).await?;
+    let AccountAnswer::Tested { results } = answer else { return Err(Problem::unavailable()) };
+    let devices = results.iter().map(|one| {
+        json!({"device": one.device.as_str(), "result": one.outcome.map_or("not_subscribed", Outcome::name)})
+    });
+    Ok(ok(&json!({"devices": devices.collect::<Vec<_>>()})))
+}
+
+/// Makes the call that `with` builds from the secret of the request's session.
+async fn call(
+    service: &Service,
+    request: &Request,
+    with: impl FnOnce(SecretHash) -> NotificationCall,
+) -> Result<AccountAnswer, Problem> {
+    let user = request::user(&request.body::<Caller>()?.user)?;
+    let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
+    let answer = service.calls.call(&user, &AccountCall::Notifications(with(secret))).await?;
+    // The call has taken effect. If the user has no requests left, this one stays counted for the address.
+    let _ = service.limits.move_request(request.from, &user, service.clock.now().monotonic);
+    Ok(answer)
+}
+
+/// Returns the private key for new subscriptions, and its public key in base64url. `None` if notifications are switched off.
+fn keys(service: &Service) -> Result<Option<([u8; 32], String)>, Problem> {
+    let private = *service.credentials.secret().web_push_key();
+    let public = vapid::public_key(&private)
+        .ok_or_else(|| Problem::internal("the token secret gives no key for Web Push: make a new secret"))?;
+    Ok(service.has_notifications.then(|| (private, BASE64.encode(public.as_ref()))))
+}
+
+/// Returns the URL under which the client knows this server. Some push services refuse requests that name none.
+fn contact(request: &Request) -> Option<String> {
+    let origin = request.origin().and_then(|origin| origin.strip_prefix("https://"));
+    let host = origin.or_else(|| request.headers("host").next())?;
+    Some(format!("https://{host}")).filter(|url| url.len() <= SUBSCRIPTION_URL_BYTES_MAX)
+}

@@ -1,0 +1,113 @@
+//! Endpoints of push services, and the addresses to which the server may connect for them.
+//!
+//! Users choose endpoints. Without these rules they could make the server send requests into its own network.
+
+use std::net::{IpAddr, Ipv4Addr};
+
+use hyper::Uri;
+use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
+
+const HTTPS_PORT: u16 = 443;
+
+/// Networks of IPv4 that are not reachable on the Internet (RFC 6890), each as first address and length of the prefix.
+const SPECIAL_V4: [([u8; 4], u32); 14] = [
+    ([0, 0, 0, 0], 8),
+    ([10, 0, 0, 0], 8),
+    ([100, 64, 0, 0], 10),
+    ([127, 0, 0, 0], 8),
+    ([169, 254, 0, 0], 16),
+    ([172, 16, 0, 0], 12),
+    ([192, 0, 0, 0], 24),
+    ([192, 0, 2, 0], 24),
+    ([192, 88, 99, 0], 24),
+    ([192, 168, 0, 0], 16),
+    ([198, 18, 0, 0], 15),
+    ([198, 51, 100, 0], 24),
+    ([203, 0, 113, 0], 24),
+    ([224, 0, 0, 0], 3),
+];
+
+/// The URL of a subscription: HTTPS, with a host and without a user.
+pub(crate) struct Endpoint {
+    pub(super) url: Uri,
+    /// Name or address in small letters, without the brackets of IPv6.
+    pub(super) host: String,
+    pub(super) port: u16,
+    /// Host and port as in an origin: `push.example.org`, or `push.example.org:8443`.
+    pub(super) service: String,
+}
+
+impl Endpoint {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let url: Uri = text.parse().ok().filter(|_| text.len() <= SUBSCRIPTION_URL_BYTES_MAX)?;
+        let authority = url.authority().filter(|_| url.scheme_str() == Some("https"))?;
+        let (name, port) =
+            (authority.host().to_ascii_lowercase(), authority.port_u16().unwrap_or(HTTPS_PORT));
+        let service = if port == HTTPS_PORT { name.clone() } else { format!("{name}:{port}") };
+        let host = name.trim_matches(['[', ']']).to_owned();
+        let endpoint = Self { host, port, service, url: url.clone() };
+        // This refuses a user before the host, and a port that is no number.
+        (!name.is_empty() && endpoint.is_at(authority.as_str())).then_some(endpoint)
+    }
+
+    /// Returns `true` if `service` is the endpoint's host and port. The port 443 may be left out.
+    pub(super) fn is_at(&self, service: &str) -> bool {
+        service.strip_suffix(":443").unwrap_or(service).eq_ignore_ascii_case(&self.service)
+    }
+
+    pub(super) const fn has_usual_port(&self) -> bool {
+        self.port == HTTPS_PORT
+    }
+}
+
+/// Returns `true` if `address` belongs to the Internet, and not to a machine or a local network.
+pub(super) fn is_public(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(address) => SPECIAL_V4.iter().all(|(first, prefix)| {
+            (address.to_bits() ^ u32::from_be_bytes(*first)).leading_zeros() < *prefix
+        }),
+        IpAddr::V6(address) => match address.segments() {
+            // NAT64 passes these on to the IPv4 address in the last 32 bits.
+            [0x64, 0xff9b, 0, 0, 0, 0, ..] => is_public(Ipv4Addr::from_bits(address.to_bits() as u32).into()),
+            // Teredo and 6to4 contain IPv4 addresses, too. The others are for examples.
+            [0x2001, 0..0x200 | 0xdb8, ..] | [0x2002 | 0x3fff, ..] => false,
+            [first, ..] => (0x2000..0x4000).contains(&first),
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+
+    #[test]
+    fn addresses_of_machines_and_local_networks_are_not_public() {
+        let private = "0.0.0.0 10.255.0.1 100.127.0.1 127.0.0.2 169.254.169.254 172.31.255.255 192.168.0.1 224.0.0.1 \
+                       255.255.255.255 :: ::1 ::127.0.0.1 ::ffff:10.0.0.1 64:ff9b::10.0.0.1 64:ff9b:1::8.8.8.8 \
+                       2001::a00:1 2002:a00:1:: fd00::1 fe80::1 fec0::1 ff02::1";
+        let public = "8.8.8.8 11.0.0.0 100.128.0.1 172.32.0.1 223.1.1.1 ::ffff:8.8.8.8 64:ff9b::8.8.8.8 \
+                      2001:4860::1 2a00:1450::1";
+        for (addresses, expected) in [(private, false), (public, true)] {
+            for address in addresses.split(' ') {
+                assert_eq!(is_public(address.parse().unwrap()), expected, "{address}");
+            }
+        }
+    }
+
+    #[test]
+    fn endpoint_is_https_with_a_plain_host() {
+        let service = |text: &str| Endpoint::parse(text).map(|endpoint| endpoint.service);
+        assert_eq!(service("https://Push.example.org:443/a?b").unwrap(), "push.example.org");
+        assert_eq!(service("https://[::1]:8443/a").unwrap(), "[::1]:8443");
+        let long = format!("https://a.org/{}", "a".repeat(SUBSCRIPTION_URL_BYTES_MAX));
+        for wrong in
+            ["http://a.org/", "https://b.org@a.org/", "https://a.org:99999/", "https://:1/", "/a", &long]
+        {
+            assert_eq!(service(wrong), None, "{wrong}");
+        }
+        let endpoint = Endpoint::parse("https://a.org:8443/").unwrap();
+        assert_eq!(["A.org:8443", "a.org", "a.org:443"].map(|one| endpoint.is_at(one)), [true, false, false]);
+    }
+}

@@ -1,0 +1,36 @@
+//! Subscriptions, and the calls about notifications, as bytes.
+//!
+//! ```text
+//! subscription  endpoint · key of the device · authentication secret 16 · signing key 32 · contact · hides names 1
+//! ```
+
+use bytes::BufMut;
+use iris_types::{Offset, Seq};
+
+use super::Field;
+use crate::account::notifications::{
+    Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult,
+};
+use crate::account::state::Subscription;
+use crate::codec::{Malformed, Reader, put_sized, put_varint};
+
+value!(String, |value, into| put_sized(into, value.as_bytes()), |reader| {
+    String::from_utf8(reader.sized()?.to_vec()).map_err(|_| reader.malformed())
+});
+value!(Seq, |value, into| put_varint(into, value.0), |reader| reader.seq());
+value!(Offset, |value, into| put_varint(into, value.0), |reader| reader.varint().map(Self));
+value!(Box<Subscription>, |value, into| (**value).put(into), |reader| Field::read(reader).map(Self::new));
+
+record!(Subscription: endpoint, device_key, auth, signing_key, contact, hides_names);
+record!(Audience: user, unread, subscribed, others);
+record!(Subscriber: device, subscription);
+record!(TestResult: device, outcome);
+
+variants!(NotificationCall:
+    1 Subscribe { secret, subscription },
+    2 Unsubscribe { secret },
+    3 Test { secret },
+    4 Select { conversation, seq, offset },
+    5 Forget { subscription }
+);
+variants!(NotificationOutcome: 1 Sent, 2 Gone, 3 Refused, 4 Unreachable, 5 NotAllowed, 6 Dropped);

@@ -1,0 +1,48 @@
+//! Reports new messages of users who have subscribed to notifications.
+//!
+//! The worker keeps no timer for this and sends nothing itself. The driver decides when to notify, and then asks for the
+//! devices ([`crate::requests::notifications`]).
+
+use iris_types::{BodyKind, Offset};
+use iris_vnode::account::is_silenced;
+use iris_vnode::{ChunkNumber, EntryBody, StoredMessage};
+
+use crate::context::Context;
+use crate::memory::users::CachedUser;
+use crate::output::Arrival;
+use crate::tasks::Effect;
+
+/// Reports a message that `chunk` appends to the user's inbox at `offset`, if a device may have to be told of it.
+/// `is_joining` is `true` if the message adds or invites the user to a group. Other changes of groups are not reported.
+#[inline]
+pub(crate) fn note_arrival(
+    cx: &mut Context,
+    user: &CachedUser,
+    (message, is_joining): (&StoredMessage, bool),
+    (offset, chunk): (Offset, ChunkNumber),
+) {
+    let account = user.state.as_ref().and_then(|state| state.account.as_ref());
+    if account.is_some_and(|account| account.has_subscriptions()) && is_news(user, message, is_joining) {
+        let arrival = Arrival {
+            user: user.user.clone(),
+            conversation: message.conversation,
+            seq: message.seq,
+            offset,
+            from: message.from.clone(),
+            with: message.with.clone(),
+            is_user_connected: !user.sessions.is_empty(),
+        };
+        cx.after_commit(chunk, Effect::Arrival(Box::new(arrival)));
+    }
+}
+
+fn is_news(user: &CachedUser, message: &StoredMessage, is_joining: bool) -> bool {
+    let kind = match &message.body {
+        EntryBody::Copy(body) => body.kind(),
+        EntryBody::Reference(reference) => reference.kind,
+    };
+    // This only saves work: the flags are checked again, and loaded if necessary, when the notification is due.
+    let known = user.conversations.get(&message.conversation);
+    let is_silent = known.is_some_and(|known| is_silenced(&known.state));
+    message.from != user.user && (is_joining || kind != BodyKind::CHANGE && !is_silent)
+}

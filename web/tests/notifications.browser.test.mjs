@@ -1,0 +1,167 @@
+// Notifications in a real browser, from the offer to the click. Chromium can subscribe only at Google's push service, so its
+// `PushManager` is replaced by one for the service of the tests, and what that service decrypts is handed to the service worker.
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { AXE, faults } from './axe.mjs';
+import { launch } from './browser.mjs';
+import { Browser, openChat, say, waitForText, waitForTicks } from './pages.mjs';
+import { PushService } from './pushservice.mjs';
+
+const LIMIT = { timeout: 120_000 };
+const service = await PushService.start();
+const [server, others] = await Promise.all([service.startServer(), Browser.start()]);
+const directory = mkdtempSync(join(tmpdir(), 'iris-profile-'));
+const profile = await launch(directory);
+
+after(async () => {
+  await Promise.all([profile.close(), others.close(), server.stop()]);
+  service.close();
+  rmSync(directory, { recursive: true, force: true });
+});
+
+/** Runs in a page or in the service worker, and makes the browser subscribe with `given`. */
+function replacePushManager(given) {
+  PushManager.prototype.getSubscription = async () => null;
+  PushManager.prototype.subscribe = async ({ applicationServerKey }) => {
+    const key = btoa(String.fromCharCode(...applicationServerKey)).replaceAll('+', '-').replaceAll('/', '_').replace('=', '');
+    if (key !== given.key) throw new Error('not the key of the server');
+    return { toJSON: () => given };
+  };
+}
+
+async function newSubscription() {
+  const options = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: '{}' };
+  const device = service.subscribe((await (await fetch(`${server.origin}/api/v1/notifications/key`, options)).json()).key);
+  return [device, { endpoint: device.endpoint, keys: device.keys, key: device.key }];
+}
+
+async function joinAs(context, user) {
+  const page = await context.newPage();
+  await page.goto(await server.admin('invite', '--user', user));
+  await page.fill('[name=password]', 'green tea at five');
+  await page.keyboard.press('Enter');
+  await page.waitForSelector('.sidebar');
+  return page;
+}
+
+/** Presses Tab until the element has the focus, and then `key`. */
+async function press(page, selector, key = 'Enter') {
+  const element = page.locator(selector);
+  for (let presses = 0; !(await element.evaluate((one) => one === document.activeElement)); presses += 1) {
+    assert.ok(presses < 40, `the keyboard does not reach ${selector}`);
+    await page.keyboard.press('Tab');
+  }
+  await page.keyboard.press(key);
+}
+
+/**
+ * Runs `cause`, and waits until `scope`, a page or the service worker, has shown a notification. Looking earlier would lose it,
+ * because Chromium deletes the notifications that it does not find on the screen whenever they are listed.
+ */
+async function showing(scope, cause) {
+  await scope.evaluate(() => {
+    const { prototype } = ServiceWorkerRegistration;
+    const { showNotification } = prototype;
+    self.shown = new Promise((resolve) => {
+      prototype.showNotification = function (...given) {
+        prototype.showNotification = showNotification;
+        return showNotification.apply(this, given).then(resolve);
+      };
+    });
+  });
+  await cause();
+  await scope.evaluate(() => self.shown);
+}
+
+/** Waits until the notifications that are shown are these, each as title and body. */
+async function waitForShown(worker, expected) {
+  const read = () => self.registration.getNotifications().then((all) => all.map(({ title, body }) => `${title}: ${body}`).sort());
+  let shown;
+  for (const end = Date.now() + 20_000; Date.now() < end && String(shown) !== String(expected); ) shown = await worker.evaluate(read);
+  assert.deepEqual(shown, expected);
+}
+
+test('a closed page is notified, from the offer to the click', LIMIT, async () => {
+  const [device, given] = await newSubscription();
+  await profile.addInitScript(AXE);
+  await profile.addInitScript(replacePushManager, given);
+  const anna = await joinAs(profile, 'anna');
+  const { origin } = new URL(anna.url());
+  const control = await profile.newCDPSession(profile.pages()[0]);
+  const registered = new Promise((resolve) => control.on('ServiceWorker.workerRegistrationUpdated', ({ registrations: [one] }) => one && resolve(one)));
+  await control.send('ServiceWorker.enable');
+  const deliver = async ({ text }) =>
+    control.send('ServiceWorker.deliverPushMessage', { origin, registrationId: (await registered).registrationId, data: text });
+  assert.deepEqual(await (await profile.newCDPSession(anna)).send('Page.getInstallabilityErrors'), { installabilityErrors: [] });
+
+  const ben = await others.open(await others.profile(), server, 'ben');
+  await openChat(ben, 'anna');
+  assert.equal(await anna.locator('.offer').count(), 0, 'nobody is asked before a message has come');
+  await say(ben, 'one');
+  await anna.waitForSelector('.offer');
+  assert.deepEqual(await faults(anna, 'offer'), []);
+  await profile.grantPermissions(['notifications']);
+  const [worker] = await Promise.all([profile.waitForEvent('serviceworker'), press(anna, 'button:has-text("Notify me")')]);
+  await press(anna, '[aria-label="Settings"]');
+  await anna.waitForSelector('text=Also when this page is closed');
+  await press(anna, 'button:has-text("Send a test")');
+  await anna.waitForSelector('[role=status] p:has-text("This browser"):has-text("Sent.")');
+  assert.deepEqual(await faults(anna, 'test'), []);
+  await showing(worker, () => device.next().then(deliver));
+  const tested = 'Iris: This is a test. Notifications work on this device.';
+  await waitForShown(worker, [tested]);
+  await anna.keyboard.press('Escape');
+
+  // The open page shows the text by itself. A click opens the chat, and reading it takes the notification back.
+  await showing(anna, () => say(ben, 'two'));
+  await waitForShown(worker, [tested, 'ben: two']);
+  const click = async () => {
+    const notification = (await self.registration.getNotifications()).find(({ title }) => title === 'ben');
+    // Only a real click may bring a page to the front or open one.
+    WindowClient.prototype.focus = async () => undefined;
+    const opened = [];
+    Clients.prototype.openWindow = async (address) => opened.push(address);
+    await new Promise((waitUntil) => self.dispatchEvent(Object.assign(new NotificationEvent('notificationclick', { notification }), { waitUntil })));
+    return opened;
+  };
+  assert.deepEqual(await worker.evaluate(click), []);
+  await waitForText(anna, 'two');
+  await anna.keyboard.press('Escape');
+  await showing(anna, () => say(ben, 'three'));
+  await waitForShown(worker, [tested, 'ben: three']);
+  await anna.click('.chat-row');
+  await waitForTicks(ben, 'read', 3);
+  await waitForShown(worker, [tested]);
+
+  // The browser changes its subscription while no page is open.
+  await anna.close();
+  const [renewed, next] = await newSubscription();
+  await worker.evaluate(replacePushManager, next);
+  await worker.evaluate(() => new Promise((waitUntil) => self.dispatchEvent(Object.assign(new Event('pushsubscriptionchange'), { waitUntil }))));
+  await say(ben, 'four');
+  await showing(worker, () => renewed.next().then(deliver));
+  await waitForShown(worker, [tested, 'ben: New message']);
+  const [address] = await worker.evaluate(click);
+  const opened = await profile.newPage();
+  await opened.goto(origin + address);
+  await waitForText(opened, 'four');
+  assert.equal(device.received.length, 1);
+});
+
+test('an iPhone is told to add the page to its Home Screen', LIMIT, async () => {
+  const iphone = await others.profile({ viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true });
+  await iphone.addInitScript(() => {
+    delete window.Notification;
+    navigator.standalone = false;
+  });
+  const [page, sender] = [await joinAs(iphone, 'carl'), await others.open(await others.profile(), server, 'dora')];
+  await openChat(sender, 'carl');
+  await say(sender, 'hello');
+  await page.click('.offer:has-text("Add to Home Screen") button:text-is("Close")');
+  await page.waitForSelector('.offer', { state: 'detached' });
+  await page.click('[aria-label="Settings"]');
+  await page.waitForSelector('.setting:has-text("Add to Home Screen") input:disabled');
+});

@@ -1,0 +1,203 @@
+// Notifications of the real server, as a push service gets them. The tests wait for the server's pauses at the same time.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { after, describe, test } from 'node:test';
+import 'fake-indexeddb/auto';
+import { IDBFactory } from 'fake-indexeddb';
+import { WebSocket } from 'ws';
+import { Iris } from '../sdk/dist/index.js';
+import { PushService } from './pushservice.mjs';
+
+const LIMIT = { timeout: 90_000 };
+const PASSWORD = 'green tea at five';
+const CANARY = 'the salaries are in the drawer';
+
+/** A server with its push service. `IRIS_TEST_CORES=2` makes the first one a cluster on PostgreSQL. */
+class World {
+  #clients = [];
+
+  static async start(options) {
+    const world = new World();
+    world.service = await PushService.start();
+    world.server = await world.service.startServer(options);
+    return world;
+  }
+
+  async stop() {
+    await Promise.all(this.#clients.map((client) => client.close(0)));
+    this.service.close();
+    await this.server.stop();
+  }
+
+  async post(path, session, body = {}) {
+    const response = await fetch(`${this.server.origin}/api/v1/${path}`, {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${session?.secret}` },
+      body: JSON.stringify({ user: session?.user, ...body }),
+    });
+    return response.json();
+  }
+
+  /** Makes an account, and returns a session for each device. */
+  async join(user, ...devices) {
+    const link = (await this.server.admin('invite', '--user', user, '--name', `Dr ${user}`)).split('#link=')[1];
+    const sessions = [];
+    for (const device of devices) {
+      sessions.push(await this.post(`sign-in/${sessions.length === 0 ? 'link' : 'password'}`, undefined, { user, link, device, password: PASSWORD }));
+    }
+    return sessions;
+  }
+
+  async subscribe(session, more = {}) {
+    const device = this.service.subscribe((await this.post('notifications/key')).key);
+    const { endpoint, keys, key } = device;
+    assert.deepEqual(await this.post('notifications/subscribe', session, { endpoint, keys, key, ...more }), {});
+    return device;
+  }
+
+  /** Runs a test, and returns the result of each device by its name. */
+  async results(session) {
+    const { devices } = await this.post('notifications/test', session);
+    return Object.fromEntries(devices.map(({ device, result }) => [device, result]));
+  }
+
+  /** Connects the device of a session, or a user without an account. */
+  async connect(who) {
+    const { user, device, token } = who.token ? who : { user: who, device: 'd', token: this.server.deviceToken(who, 'd') };
+    const openSocket = (url) => new WebSocket(url);
+    const client = await Iris.connect({ url: this.server.socket, user, device, token: () => token, indexedDB: new IDBFactory(), locks: null, openSocket });
+    this.#clients.push(client);
+    if (client.state.status !== 'live') await new Promise((resolve) => client.on('state', ({ status }) => status === 'live' && resolve()));
+    return client;
+  }
+}
+
+async function send(client, target) {
+  const { sent } = await (await client.send({ ...target, text: CANARY })).done;
+  return sent;
+}
+
+const nextMessage = (client) => new Promise((resolve) => client.on('message', resolve));
+
+const cores = process.env.IRIS_TEST_CORES;
+const world = await World.start(cores ? { more: ['--cluster', cores] } : {});
+after(() => world.stop());
+
+describe('notifications', { concurrency: true }, () => {
+  test('tell sender, chat and count but no text, five seconds apart, and hide names on request', LIMIT, async () => {
+    const [[phone, tablet], [ben]] = await Promise.all([world.join('anna', 'phone', 'tablet'), world.join('ben', 'laptop')]);
+    const [named, hidden] = [await world.subscribe(phone), await world.subscribe(tablet, { hide_names: true })];
+    const sender = await world.connect(ben);
+    const begun = Date.now();
+    const { conversation } = await send(sender, { to: 'anna' });
+    const first = await named.next();
+    assert.deepEqual(first.content, { user: 'anna', conversation, unread: 1, from: 'ben', name: 'Dr ben' });
+    assert.equal(first.headers.ttl, '259200');
+    const nameless = await hidden.next();
+    assert.deepEqual([nameless.content, nameless.bytes], [{ user: 'anna', conversation, unread: 1 }, first.bytes]);
+    assert.notEqual(nameless.headers.topic, first.headers.topic);
+
+    await Promise.all([1, 2, 3].map(() => send(sender, { to: 'anna' })));
+    const group = await sender.groups.create({ name: 'Budget', members: ['anna'], policy: ['admins_add'] });
+    await send(sender, { group });
+    const [second, third] = [await named.next(), await named.next()];
+    assert.deepEqual([second.content.unread, second.headers.topic], [4, first.headers.topic]);
+    assert.deepEqual(third.content, { user: 'anna', conversation: group, unread: 2, from: 'ben', name: 'Dr ben', group: 'Budget' });
+    assert.notEqual(third.headers.topic, first.headers.topic);
+    assert.ok(second.at - begun >= 5_000 && third.at - begun >= 10_000);
+    assert.ok(!JSON.stringify([named.received, hidden.received]).includes(CANARY));
+  });
+
+  // Chats are told in the order of their messages. So the last one shows that those before it have caused nothing.
+  test('wait for a device in use, and leave out that device and chats that are muted or read there', LIMIT, async () => {
+    const [phone, laptop] = await world.join('carl', 'phone', 'laptop');
+    const [away, inUse] = [await world.subscribe(phone), await world.subscribe(laptop)];
+    const [carl, muted, read, last] = await Promise.all([laptop, 'muted', 'read', 'last'].map((who) => world.connect(who)));
+    await send(carl, { to: 'muted' });
+    await carl.flag({ to: 'muted' }, { mute: true });
+    await Promise.all([nextMessage(carl), send(muted, { to: 'carl' })]);
+    await Promise.all([nextMessage(carl), send(read, { to: 'carl' })]);
+    await carl.read({ to: 'read' }, 1);
+    const begun = Date.now();
+    await send(last, { to: 'carl' });
+    const { content, at } = await away.next();
+    assert.deepEqual([content.from, at - begun >= 10_000], ['last', true]);
+    await world.results(laptop);
+    assert.deepEqual(inUse.received.map((one) => one.content), [{ user: 'carl', test: true }]);
+  });
+
+  test('end with a sign-out, a revocation, and a subscription that its service has ended', LIMIT, async () => {
+    const sessions = await world.join('dora', 'kept', 'out', 'revoked', 'gone');
+    const [kept, out, revoked, gone] = await Promise.all(sessions.map((session) => world.subscribe(session)));
+    await world.post('sign-out', sessions[1]);
+    await world.server.admin('revoke', '--user', 'dora', '--device', 'revoked');
+    gone.status = 410;
+    const sender = await world.connect('to-dora');
+    await send(sender, { to: 'dora' });
+    await Promise.all([kept.next(), gone.next()]);
+    await send(sender, { to: 'dora' });
+    await kept.next();
+    assert.deepEqual(await world.results(sessions[0]), { kept: 'sent', gone: 'not_subscribed' });
+    assert.deepEqual([out, revoked, gone].map(({ received }) => received.length), [0, 0, 1]);
+    assert.equal((await world.post('notifications/test', sessions[1])).code, 'no_session');
+  });
+
+  test('go to no private address and follow no redirect', LIMIT, async () => {
+    const inside = await PushService.start();
+    const [address, name, port, redirected, unknown] = await world.join('emil', 'address', 'name', 'port', 'redirected', 'unknown');
+    await world.subscribe(address, { endpoint: 'https://[::ffff:127.0.0.1]/a' });
+    await world.subscribe(name, { endpoint: 'https://localhost/a' });
+    await world.subscribe(port, { endpoint: `https://127.0.0.1:${inside.port}/a` });
+    const target = world.service.subscribe('');
+    Object.assign(await world.subscribe(redirected), { status: 307, headers: { Location: target.endpoint } });
+    (await world.subscribe(unknown)).status = 404;
+    const results = await world.results(name);
+    inside.close();
+    assert.deepEqual(results, { address: 'not_allowed', name: 'not_allowed', port: 'not_allowed', redirected: 'refused', unknown: 'gone' });
+    assert.deepEqual([inside.connections, target.received], [0, []]);
+    const { endpoint, keys, key } = await world.subscribe(name);
+    for (const wrong of [{ endpoint: 'http://example.org/a' }, { keys: { ...keys, auth: 'AA' } }, { keys: { ...keys, p256dh: keys.auth } }, { key: keys.p256dh }]) {
+      assert.equal((await world.post('notifications/subscribe', name, { endpoint, keys, key, ...wrong })).code, 'bad_request');
+    }
+  });
+
+  test('of others do not wait for a service that never answers', LIMIT, async () => {
+    const [[fred], [gina]] = await Promise.all([world.join('fred', 'phone'), world.join('gina', 'phone')]);
+    const [silent, other, sender] = [await world.subscribe(fred), await world.subscribe(gina), await world.connect('to-gina')];
+    silent.status = undefined;
+    const tests = Array.from({ length: 40 }, () => world.results(fred));
+    const { at } = await silent.next();
+    await send(sender, { to: 'gina' });
+    assert.ok((await other.next()).at - at < 9_000);
+    const results = (await Promise.all(tests)).map(({ phone }) => phone);
+    assert.deepEqual([results.filter((one) => one === 'unreachable').length, results.filter((one) => one === 'dropped').length], [4, 36]);
+  });
+
+  test('outlive a kill and a new token secret, are counted, and can be switched off', LIMIT, async (t) => {
+    const own = await World.start();
+    t.after(() => own.stop());
+    const [phone] = await own.join('hans', 'phone');
+    const device = await own.subscribe(phone);
+    const restart = async (file, text, flag) => {
+      await own.server.kill();
+      writeFileSync(file, text, { flag });
+      await own.server.start();
+    };
+    await restart(own.server.ready.secret_file, randomBytes(32).toString('hex'), 'w');
+    assert.notEqual((await own.post('notifications/key')).key, device.key);
+    const sender = await own.connect('ida');
+    await send(sender, { to: 'hans' });
+    assert.equal((await device.next()).content.from, 'ida');
+    device.status = 500;
+    assert.deepEqual(await own.results(phone), { phone: 'refused' });
+    const metrics = await (await fetch(`http://${own.server.ready.admin_address}/metrics`)).text();
+    assert.match(metrics, /^iris_notifications_total\{result="sent"\} 1$/m);
+    assert.match(metrics, /^iris_notifications_total\{result="refused"\} 1$/m);
+
+    await restart(`${own.server.directory}/overrides.toml`, 'enabled = false\n', 'a');
+    await send(sender, { to: 'hans' });
+    assert.deepEqual([await own.post('notifications/key'), await own.results(phone)], [{ key: null }, { phone: 'not_allowed' }]);
+    assert.equal(device.received.length, 2);
+  });
+});
