@@ -2,6 +2,7 @@
 
 mod console;
 mod months;
+mod passkeys;
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::os::unix::fs::PermissionsExt as _;

@@ -1,0 +1,89 @@
+//! A user adds a passkey, re-authenticates with it and removes it, as a browser does.
+
+use aws_lc_rs::digest::{SHA256, digest};
+use aws_lc_rs::encoding::AsDer as _;
+use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair as _};
+use base64::Engine as _;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use serde_json::{Value, json};
+
+use super::admin;
+use crate::support::DevServer;
+use crate::support::api::Api;
+
+const ID: [u8; 2] = [7, 7];
+
+/// Anna's browser, with its cookie and one passkey.
+struct Browser<'a> {
+    api: &'a Api,
+    key: &'a Ed25519KeyPair,
+    cookie: String,
+}
+
+impl Browser<'_> {
+    fn origin(&self) -> String {
+        format!("http://{}", self.api.address)
+    }
+
+    fn post(&mut self, path: &str, mut body: Value) -> Value {
+        body["user"] = "anna".into();
+        let headers = format!(
+            "Origin: {}\r\nContent-Type: application/json\r\nCookie: {}\r\n",
+            self.origin(),
+            self.cookie
+        );
+        let (head, body) = self.api.exchange(path, &headers, &body);
+        if let Some(cookie) =
+            head.lines().find_map(|line| line.strip_prefix("Set-Cookie: ")?.split(';').next())
+        {
+            cookie.clone_into(&mut self.cookie);
+        }
+        body
+    }
+
+    /// Returns the passkey's answer to a new challenge. It has the fields of both a registration and an assertion.
+    fn passkey(&mut self, kind: &str) -> Value {
+        let challenge = self.post("passkey-challenge", json!({}))["challenge"].clone();
+        let client = json!({"type": kind, "challenge": challenge, "origin": self.origin()}).to_string();
+        let host = digest(&SHA256, self.api.address.split(':').next().unwrap().as_bytes());
+        let data = [host.as_ref(), &[0x45], &[0; 20], &[0, 2], &ID].concat();
+        let signature = self.key.sign(&[&data, digest(&SHA256, client.as_bytes()).as_ref()].concat());
+        json!({
+            "id": BASE64.encode(ID),
+            "algorithm": -8,
+            "public_key": BASE64.encode(self.key.public_key().as_der().unwrap().as_ref()),
+            "client_data": BASE64.encode(client),
+            "authenticator_data": BASE64.encode(data),
+            "signature": BASE64.encode(signature),
+        })
+    }
+}
+
+#[test]
+fn added_passkey_makes_a_session_fresh_until_it_is_removed() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let (api, key) = (Api::of(&server), Ed25519KeyPair::generate().unwrap());
+    let phone = api.join(&admin(&server, "invite --user anna"), "phone");
+    // A code gives a session that is not fresh.
+    let [mut first, mut second] = ["first", "second"].map(|device| {
+        let code = api.post("device-code", &phone, &json!({"user": "anna"})).unwrap()["code"].clone();
+        let mut browser = Browser { api: &api, key: &key, cookie: String::new() };
+        browser.post("sign-in/code", json!({"device": device, "code": code}));
+        browser
+    });
+    let new = json!({"passkey": first.passkey("webauthn.create")});
+    assert_eq!(first.post("account/add-passkey", new.clone())["code"], "reauthentication_required");
+    first.post("reauthenticate", json!({"password": crate::support::api::PASSWORD}));
+    assert_eq!(first.post("account/add-passkey", new), json!({}));
+    let expected =
+        json!({"role": "standard", "password": true, "passkeys": [BASE64.encode(ID)], "fresh_for_s": 0});
+    assert_eq!(second.post("account", json!({})), expected);
+
+    let used = json!({"passkey": first.passkey("webauthn.get")});
+    assert_eq!(first.post("reauthenticate", used.clone()), json!({"fresh_for_s": 1_800}));
+    assert_eq!(second.post("reauthenticate", used)["code"], "wrong_passkey");
+    assert_eq!(first.post("account/remove-passkey", json!({"id": BASE64.encode(ID)})), json!({}));
+    let removed = json!({"passkey": second.passkey("webauthn.get")});
+    assert_eq!(second.post("reauthenticate", removed)["code"], "wrong_passkey");
+}
