@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use iris_protocol::http::{ApiRequest, ApiResponse};
-use iris_types::limits::{RATE_VISITS_FACTOR, WRONG_PASSWORDS_FACTOR};
+use iris_types::limits::{KNOWN_ADDRESS_MS, RATE_VISITS_FACTOR, WRONG_PASSWORDS_FACTOR};
 use iris_types::request::ConnectionId;
 use iris_types::{Monotonic, Refusal, UserId};
 
@@ -31,7 +31,7 @@ impl ApiReply {
 /// Rate limits of the HTTP API of one edge.
 ///
 /// Unlike a token, a password has to be refused before it is checked. One address cannot use up an account's attempts,
-/// and no limit on passwords affects sessions, passkeys or links.
+/// strangers cannot use up those at the addresses of its sessions, and no limit on passwords affects sessions, passkeys or links.
 #[derive(Debug)]
 pub struct ApiLimits(Mutex<Counts>);
 
@@ -40,8 +40,17 @@ struct Counts {
     requests: TokenBuckets<AddressKey>,
     requests_of_user: TokenBuckets<UserId>,
     passwords_of_pair: TokenBuckets<(UserId, AddressKey)>,
-    passwords_of_account: TokenBuckets<UserId>,
+    /// Each account has one bucket for known addresses, and one for all others.
+    passwords_of_account: TokenBuckets<(UserId, CountedPassword)>,
     passwords_of_address: TokenBuckets<AddressKey>,
+    /// Addresses from which a session of the user has sent a request lately. Their buckets are empty.
+    known_addresses: TokenBuckets<(UserId, AddressKey)>,
+}
+
+/// Record of how a password was counted, by which [`ApiLimits::forgive_password`] undoes the count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct CountedPassword {
+    is_from_known_address: bool,
 }
 
 impl ApiLimits {
@@ -50,6 +59,7 @@ impl ApiLimits {
         let requests = limits.connections_per_minute.saturating_mul(RATE_VISITS_FACTOR);
         let wider = Rate::new(limits.failed_logins_per_hour.saturating_mul(WRONG_PASSWORDS_FACTOR), HOUR_MS);
         Self(Mutex::new(Counts {
+            known_addresses: TokenBuckets::new(Rate::new(1, KNOWN_ADDRESS_MS)),
             requests: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
             requests_of_user: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
             passwords_of_pair: TokenBuckets::new(Rate::new(limits.failed_logins_per_hour, HOUR_MS)),
@@ -74,6 +84,7 @@ impl ApiLimits {
         let mut counts = self.lock();
         counts.requests_of_user.take(user, now).map_err(rate_limited)?;
         counts.requests.give_back(&from, 1);
+        counts.known_addresses.count(&(user.clone(), from), now);
         Ok(())
     }
 
@@ -81,26 +92,34 @@ impl ApiLimits {
     ///
     /// # Errors
     /// `rate_limited`, with the time to wait. Then nothing is counted.
-    pub fn count_password(&self, user: &UserId, from: AddressKey, now: Monotonic) -> Result<(), Refusal> {
+    pub fn count_password(
+        &self,
+        user: &UserId,
+        from: AddressKey,
+        now: Monotonic,
+    ) -> Result<CountedPassword, Refusal> {
         let (mut counts, pair) = (self.lock(), (user.clone(), from));
-        let of_account = counts.passwords_of_account.wait_ms(user, now);
+        let counted =
+            CountedPassword { is_from_known_address: counts.known_addresses.wait_ms(&pair, now) > 0 };
+        let account = (user.clone(), counted);
+        let of_account = counts.passwords_of_account.wait_ms(&account, now);
         let of_address = counts.passwords_of_address.wait_ms(&from, now);
         match counts.passwords_of_pair.wait_ms(&pair, now).max(of_account).max(of_address) {
             0 => {
                 counts.passwords_of_pair.count(&pair, now);
-                counts.passwords_of_account.count(user, now);
+                counts.passwords_of_account.count(&account, now);
                 counts.passwords_of_address.count(&from, now);
-                Ok(())
+                Ok(counted)
             }
             wait_ms => Err(rate_limited(wait_ms)),
         }
     }
 
     /// Undoes [`Self::count_password`], because the password was right or could not be checked.
-    pub fn forgive_password(&self, user: &UserId, from: AddressKey) {
+    pub fn forgive_password(&self, user: &UserId, from: AddressKey, counted: CountedPassword) {
         let mut counts = self.lock();
         counts.passwords_of_pair.give_back(&(user.clone(), from), 1);
-        counts.passwords_of_account.give_back(user, 1);
+        counts.passwords_of_account.give_back(&(user.clone(), counted), 1);
         counts.passwords_of_address.give_back(&from, 1);
     }
 
@@ -133,5 +152,20 @@ mod tests {
         let limits = limits();
         assert_eq!(checked(&limits, |_| (0, 0)), 10);
         assert_eq!(checked(&limits, |_| (0, 1)), 10, "one address does not lock the user out");
+    }
+
+    #[test]
+    fn strangers_do_not_use_up_the_attempts_at_addresses_of_sessions() {
+        let limits = ApiLimits::new(AdmissionLimits::default());
+        for low in 0..=u8::MAX {
+            let from = AddressKey::of(([10, 0, 8, low], 1).into());
+            limits.move_request(from, &UserId::new("u0").unwrap(), Monotonic(0)).unwrap();
+        }
+        assert_eq!(checked(&limits, |number| (0, number)), 100);
+        assert_eq!(
+            checked(&limits, |number| (0, 8 * 256 + number % 256)),
+            100,
+            "a stolen session is limited, too"
+        );
     }
 }

@@ -46,7 +46,7 @@ mod waiting_output;
 pub mod web;
 
 pub use admission::{AddressKey, AdmissionLimits};
-pub use api::{ApiHandler, ApiLimits, ApiReply};
+pub use api::{ApiHandler, ApiLimits, ApiReply, CountedPassword};
 pub use clock::{Clock, Now, SystemClock};
 pub use config::{EdgeConfig, FailureHandler};
 pub use edge::{Edge, StartError, Statistics};

@@ -133,11 +133,11 @@ pub(super) async fn check_password(
 ) -> Result<(UserId, Timestamp), Problem> {
     // All spellings of a name share their attempts.
     let counted = request::user(&name.as_str().to_ascii_lowercase())?;
-    service.limits.count_password(&counted, request.from, service.clock.now().monotonic)?;
+    let how = service.limits.count_password(&counted, request.from, service.clock.now().monotonic)?;
     let names = [name, if was_typed { &counted } else { name }].map(UserId::clone);
     let checked = compare_password(service, names, password).await;
     if checked.as_ref().err() != Some(&Problem::WrongPassword) {
-        service.limits.forgive_password(&counted, request.from);
+        service.limits.forgive_password(&counted, request.from, how);
     }
     checked
 }

@@ -35,6 +35,9 @@ pub const PASSWORDS_WAITING_MAX: usize = 64;
 /// of [`super::FAILED_LOGINS_PER_HOUR`]. That limit itself applies to one account from one address, so that a single
 /// address cannot lock a user out.
 pub const WRONG_PASSWORDS_FACTOR: u32 = 10;
+/// Milliseconds for which an edge remembers that a session of a user has sent a request from an address: 30 days. Wrong
+/// passwords from such addresses are counted apart from those of strangers.
+pub const KNOWN_ADDRESS_MS: u64 = 30 * 24 * 3_600_000;
 
 /// Milliseconds within which a passkey has to answer a challenge.
 pub const PASSKEY_CHALLENGE_MS: u64 = 5 * 60_000;
