@@ -50,7 +50,7 @@ fn functions(path: &str, text: &str) -> Vec<Finding> {
     for line in rust_lines(path, text).filter(|line| !line.is_test) {
         let indent = line.text.len() - line.text.trim_start().len();
         let trimmed = line.text.trim_start();
-        if is_function(trimmed) {
+        if is_function(trimmed) && !trimmed.ends_with(';') {
             open.retain(|(column, _)| *column < indent);
             open.push((indent, line.number));
         }
