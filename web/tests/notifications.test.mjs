@@ -145,16 +145,18 @@ describe('notifications', { concurrency: true }, () => {
 
   test('go to no private address and follow no redirect', LIMIT, async () => {
     const inside = await PushService.start();
-    const [address, name, port, redirected, unknown] = await world.join('emil', 'address', 'name', 'port', 'redirected', 'unknown');
+    const [address, name, local, port, redirected, unknown] = await world.join('emil', 'address', 'name', 'local', 'port', 'redirected', 'unknown');
     await world.subscribe(address, { endpoint: 'https://[::ffff:127.0.0.1]/a' });
     await world.subscribe(name, { endpoint: 'https://localhost/a' });
-    await world.subscribe(port, { endpoint: `https://127.0.0.1:${inside.port}/a` });
+    await world.subscribe(local, { endpoint: `https://127.0.0.1:${inside.port}/a` });
+    await world.subscribe(port, { endpoint: 'https://push.invalid:8443/a' });
     const target = world.service.subscribe('');
     Object.assign(await world.subscribe(redirected), { status: 307, headers: { Location: target.endpoint } });
     (await world.subscribe(unknown)).status = 404;
     const results = await world.results(name);
     inside.close();
-    assert.deepEqual(results, { address: 'not_allowed', name: 'not_allowed', port: 'not_allowed', redirected: 'refused', unknown: 'gone' });
+    const no = 'not_allowed';
+    assert.deepEqual(results, { address: no, name: no, local: no, port: no, redirected: 'refused', unknown: 'gone' });
     assert.deepEqual([inside.connections, target.received], [0, []]);
     const { endpoint, keys, key } = await world.subscribe(name);
     for (const wrong of [{ endpoint: 'http://example.org/a' }, { keys: { ...keys, auth: 'AA' } }, { keys: { ...keys, p256dh: keys.auth } }, { key: keys.p256dh }]) {
