@@ -51,6 +51,8 @@ serves_browsers
 [[ -z $(inside 'systemd-analyze verify iris.service 2>&1') ]]
 inside 'systemd-analyze security iris.service | tail -n 1'
 [[ $(inside 'stat -c "%U:%G %a" /etc/iris/master.key /var/lib/iris/certificates/*.pem') == $'root:iris 640\niris:iris 600' ]]
+# Nobody can write to carol before her first login.
+history >/dev/null
 send 'before the backup'
 
 documented 'Let people in 1'

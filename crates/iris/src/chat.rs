@@ -18,7 +18,7 @@ use anyhow::{Context, Result, bail};
 use iris_client::{Client, ClientEvent, Event, Events, Options, Refusal, TokenSource, Trust, Versions};
 use iris_console::print_error;
 use iris_server_files::{DevFiles, Ready};
-use iris_types::DeviceId;
+use iris_types::{DeviceId, ErrorCode};
 
 use crate::cli::Chat;
 use crate::sign_in::Session;
@@ -91,6 +91,14 @@ fn converse(arguments: &Chat) -> Result<Ended> {
 /// Returns the refusal if `event` reports that the client does not try to connect again.
 const fn final_refusal(event: &Event) -> Option<Refusal> {
     if let Event::Machine(ClientEvent::Stopped(refusal)) = event { Some(*refusal) } else { None }
+}
+
+/// Returns the reason for a refusal as it is shown to people.
+const fn reason(refusal: Refusal) -> &'static str {
+    match refusal.code {
+        ErrorCode::UnknownUser => "nobody has this user name, or its account is suspended",
+        code => code.name(),
+    }
 }
 
 /// Closes the client and passes the events that still arrive to `show`. Returns the number of unsent messages.

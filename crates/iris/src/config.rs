@@ -57,6 +57,8 @@ pub(crate) struct Config {
     pub(crate) notifications: Notifications,
     pub(crate) admin: Admin,
     #[serde(default)]
+    pub(crate) users: Users,
+    #[serde(default)]
     pub(crate) limits: Limits,
     #[serde(default)]
     pub(crate) worker: Worker,
@@ -130,6 +132,13 @@ pub(crate) struct Admin {
     /// Path of the Unix socket through which `iris admin` reaches the server. An edge without a core does not open it.
     #[serde(default = "admin_socket")]
     pub(crate) socket: PathBuf,
+}
+
+#[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct Users {
+    /// `true` if users can be written to only once they have an account or have logged in.
+    pub(crate) refuse_unknown: bool,
 }
 
 /// Rate limits, and the maximum size of groups.

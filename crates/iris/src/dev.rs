@@ -21,7 +21,8 @@ use serde::Deserialize;
 use crate::admin::create_account;
 use crate::cli::{Dev, ServerSelection};
 use crate::config::{
-    Admin, Config, Limits, Notifications, Postgres, Proxies, Role, Server, Storage, Tls, Tokens, Web, Worker,
+    Admin, Config, Limits, Notifications, Postgres, Proxies, Role, Server, Storage, Tls, Tokens, Users, Web,
+    Worker,
 };
 use crate::server::{self, Serving};
 
@@ -33,6 +34,7 @@ struct Overrides {
     event_loops: usize,
     segment_bytes: Option<u64>,
     reserve_bytes: Option<u64>,
+    users: Users,
     limits: Option<Limits>,
     worker: Worker,
     notifications: Notifications,
@@ -106,8 +108,8 @@ fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
     let mut config = default_configuration(files, arguments.listen, arguments.web_listen());
     config.server.event_loops = overrides.event_loops;
     config.storage.reserve_bytes = overrides.reserve_bytes;
-    config.worker = overrides.worker;
     config.notifications = overrides.notifications;
+    (config.users, config.worker) = (overrides.users, overrides.worker);
     if let Some(versions) = overrides.protocol_versions {
         config.server.protocol_versions = versions;
     }
@@ -148,6 +150,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         backup: None,
         notifications: Notifications::default(),
         admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },
+        users: Users::default(),
         limits: Limits::HIGH,
         worker: Worker::default(),
         cluster: None,

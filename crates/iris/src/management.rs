@@ -67,11 +67,12 @@ pub(crate) async fn read_directory(
     }
 }
 
-/// Takes the user out of all groups, and declines all invitations. Returns their number.
+/// Takes the user out of all groups, and declines all invitations. Returns their number. Also marks the user's direct
+/// conversations, so that they refuse further messages.
 pub(crate) async fn leave_groups(operator: &impl Operator, user: &UserId) -> Result<usize, AccountRefusal> {
     let (mut after, mut count, mut failure) = (None, 0, None);
     loop {
-        let AccountAnswer::Groups { groups, next } =
+        let AccountAnswer::Groups { groups, others, next } =
             operator.ask(user, AccountCall::ListGroups { after }).await?
         else {
             return Err(UNAVAILABLE);
@@ -89,6 +90,8 @@ pub(crate) async fn leave_groups(operator: &impl Operator, user: &UserId) -> Res
                 Err(refusal) => failure = Some(refusal),
             }
         }
+        let mark = |other| operator.ask(user, AccountCall::MarkSuspended { other });
+        failure = join_all(others.into_iter().map(mark)).await.into_iter().find_map(Result::err).or(failure);
         after = next;
         if after.is_none() {
             return failure.map_or(Ok(count), Err);

@@ -376,6 +376,7 @@ fn start_core(
                 state_cache_bytes: worker.state_cache_bytes,
                 linger_ms: worker.linger_ms,
                 critical_direct_conversations: worker.critical_direct_conversations,
+                refuses_unknown_users: config.users.refuse_unknown,
                 pacing: storage.pacing(),
                 group_members_max: config.limits.group_members,
                 messages: Rate {

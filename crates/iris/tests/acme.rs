@@ -110,7 +110,7 @@ fn first_certificate_comes_once_the_authority_reaches_the_server() {
     assert_eq!(server.stop(), Some(0));
     server.start();
     let mut alice = server.chat("alice", "phone");
-    alice.send("bob", "hello");
+    alice.send("alice", "hello");
     alice.wait_for("sent");
     assert_eq!([NEW, FAILED].map(|text| server.log().matches(text).count()), [1, 2], "{}", server.log());
 }
@@ -126,6 +126,7 @@ fn certificate_is_renewed_before_its_end_and_stays_if_the_authority_is_gone() {
     server.wait_for_log(NEW, 2);
     drop(pebble);
     let mut bob = server.chat("bob", "phone");
+    bob.wait_for("synced");
     alice.send("bob", "still here");
     assert_eq!(bob.wait_for("message")["text"], "still here");
     assert_eq!(

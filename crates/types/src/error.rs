@@ -109,6 +109,8 @@ catalogue! {
     406 UnknownConversation "unknown_conversation" final,
     /// The title, description or policy of a group is not valid.
     407 InvalidGroup "invalid_group" final,
+    /// The recipient, or a user who is to be added to a group, does not exist, is suspended or was erased.
+    412 UnknownUser "unknown_user" final,
     /// The entry at the device's cursor is not the one that the device has, or does not exist, because the server was
     /// restored to an earlier state. The client has to delete its cursor and conversations, and sync again.
     413 CursorInvalid "cursor_invalid" final,

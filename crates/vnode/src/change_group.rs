@@ -12,7 +12,7 @@ use crate::events::{Authorship, Event, MessageEvent};
 use crate::forward::Recipient;
 use crate::group::{Group, Member, Membership, MembershipPeriod};
 use crate::rows::MessageRow;
-use crate::send_message::{DedupLookup, append, check_device, check_id, repeated_answer};
+use crate::send_message::{DedupLookup, append, check_device, check_id, check_users, repeated_answer};
 use crate::{ChunkNumber, Map};
 
 /// Outcome of a request to change or create a group.
@@ -73,7 +73,8 @@ pub fn decide(
     let planned = check_id(request.id, now, &lookups)
         .and_then(|()| check_device(&lookups))
         .and_then(|()| conversation.group().ok_or(ErrorCode::NotMember))
-        .and_then(|group| plan(group, user, &request.change, members_max));
+        .and_then(|group| plan(group, user, &request.change, members_max))
+        .and_then(|plan| check_users(&lookups).map(|()| plan));
     let plan = match planned {
         Ok(Some(plan)) => plan,
         Ok(None) => return Decision::Nothing { after },

@@ -128,7 +128,7 @@ pub struct Direct {
     pub members: DirectMembers,
 }
 
-/// Receipt markers and block flag of each member of a direct conversation, the one whose name sorts first at index 0.
+/// Receipt markers and flags of each member of a direct conversation, the one whose name sorts first at index 0.
 /// They are stored in a row of their own, because they do not change with every message. Layout: [`crate::rows`].
 pub type DirectMembers = [DirectMember; 2];
 
@@ -137,6 +137,9 @@ pub struct DirectMember {
     pub marks: ReceiptMarkers,
     /// `true` if this member has blocked the other one. Messages of the blocked member are refused.
     pub blocks: bool,
+    /// `true` if this member was suspended, and may still be. Each message to the member is then checked: see
+    /// [`crate::recipients`].
+    pub was_suspended: bool,
 }
 
 impl Conversation {

@@ -13,7 +13,7 @@ use crate::events::{Authorship, Event};
 use crate::forward::Recipient;
 use crate::group::{Group, GroupInfo, LastSent, Member, Membership, MembershipPeriod};
 use crate::rows::MessageRow;
-use crate::send_message::{DedupLookup, append, check_device, check_id, repeated_answer};
+use crate::send_message::{DedupLookup, append, check_device, check_id, check_users, repeated_answer};
 
 /// Decides a request to create a group. `conversation` is the state loaded for the new group's id, which is derived
 /// from the creator and the request's id. `members_max` limits the number of members and invited users.
@@ -43,7 +43,8 @@ pub fn decide(
     others.sort_unstable();
     others.dedup();
     let checked = checked
-        .and_then(|()| if others.len() + 1 > members_max { Err(ErrorCode::GroupFull) } else { Ok(()) });
+        .and_then(|()| if others.len() + 1 > members_max { Err(ErrorCode::GroupFull) } else { Ok(()) })
+        .and_then(|()| check_users(&lookups));
     if let Err(code) = checked {
         return Decision::Refused { code, after: conversation.last_change };
     }

@@ -36,6 +36,7 @@ pub mod read_inbox;
 pub mod read_receipts;
 pub mod read_roster;
 pub mod receipts;
+pub mod recipients;
 pub mod rename_device;
 pub mod revocation;
 pub mod revoke_device;

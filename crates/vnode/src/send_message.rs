@@ -26,6 +26,8 @@ pub struct DedupLookup {
     /// `true` if the user has revoked the sending device. Its new messages are refused, but retries of accepted
     /// messages get their answer.
     pub is_device_revoked: bool,
+    /// `true` if the recipient, or a user whom the request adds to a group, does not exist or is suspended.
+    pub has_unknown_user: bool,
 }
 
 /// Outcome of a request to send a message.
@@ -69,6 +71,7 @@ pub fn decide(
     let checked = check_id(send.id, now, &lookups)
         .and_then(|()| check_device(&lookups))
         .and_then(|()| conversation.may_write(author))
+        .and_then(|authorship| check_users(&lookups).map(|()| authorship))
         .and_then(|authorship| check_previous(conversation, author, send, &lookups).map(|()| authorship))
         .and_then(|authorship| Ok((authorship, conversation.last.next().ok_or(ErrorCode::Unavailable)?)));
     match checked {
@@ -128,6 +131,11 @@ pub(crate) fn check_id(id: MessageId, now: Timestamp, lookups: &DedupLookup) -> 
 /// accepted before the revocation, so it has to be refused as too old instead.
 pub(crate) const fn check_device(lookups: &DedupLookup) -> Result<(), ErrorCode> {
     if lookups.is_device_revoked { Err(ErrorCode::DeviceRevoked) } else { Ok(()) }
+}
+
+/// Refuses a request for a user who does not exist or is suspended. Call it after the check of the caller's rights.
+pub(crate) const fn check_users(lookups: &DedupLookup) -> Result<(), ErrorCode> {
+    if lookups.has_unknown_user { Err(ErrorCode::UnknownUser) } else { Ok(()) }
 }
 
 fn check_previous(

@@ -33,13 +33,15 @@ pub enum AdminCommand {
     Groups { user: UserId, command: GroupCommand },
 }
 
-/// An operator's command about the groups of a user.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// An operator's command about the groups and direct conversations of a user.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GroupCommand {
     /// Lists the groups in one page of the user's conversations. The answer is [`AdminAnswer::Groups`].
     List { after: Option<ConversationId> },
     /// Leaves a group or declines its invitation. `id` is that of the message which tells the members.
     Leave { group: ConversationId, id: MessageId },
+    /// Records in the direct conversation with `other` that the user is suspended, so that messages to the user are refused.
+    MarkSuspended { other: UserId },
 }
 
 impl AdminCommand {
@@ -50,10 +52,15 @@ impl AdminCommand {
             AccountCall::OnBehalf { role: Role::Administrator | Role::Owner, call, .. } => call,
             call => call,
         };
-        match *inner {
-            AccountCall::ListGroups { after } => Self::Groups { user, command: GroupCommand::List { after } },
-            AccountCall::LeaveGroup { group, id } => {
+        match inner {
+            &AccountCall::ListGroups { after } => {
+                Self::Groups { user, command: GroupCommand::List { after } }
+            }
+            &AccountCall::LeaveGroup { group, id } => {
                 Self::Groups { user, command: GroupCommand::Leave { group, id } }
+            }
+            AccountCall::MarkSuspended { other } => {
+                Self::Groups { user, command: GroupCommand::MarkSuspended { other: other.clone() } }
             }
             _ => Self::Account { user, call: Box::new(call) },
         }
@@ -78,6 +85,9 @@ impl AdminCommand {
     pub fn home(&self, vnodes: VnodeCount) -> VnodeId {
         match self {
             Self::Groups { command: GroupCommand::Leave { group, .. }, .. } => vnodes.of_group(*group),
+            Self::Groups { user, command: GroupCommand::MarkSuspended { other } } => {
+                vnodes.of_direct(user, other)
+            }
             command => vnodes.of_user(command.user()),
         }
     }
@@ -94,6 +104,8 @@ pub enum AdminAnswer {
     /// at its end.
     Groups {
         groups: Vec<ConversationId>,
+        /// Users with whom the user has a direct conversation.
+        others: Vec<UserId>,
         next: Option<ConversationId>,
     },
     Refused(Refusal),
@@ -107,7 +119,7 @@ impl AdminAnswer {
             Self::Account(answer) => *answer,
             Self::Refused(refusal) => AccountAnswer::Refused(refusal.into()),
             Self::Done => AccountAnswer::Done { was_known: true },
-            Self::Groups { groups, next } => AccountAnswer::Groups { groups, next },
+            Self::Groups { groups, others, next } => AccountAnswer::Groups { groups, others, next },
             Self::Devices(_) => AccountAnswer::Refused(Refusal::new(ErrorCode::Unavailable).into()),
         }
     }

@@ -49,6 +49,9 @@ pub(crate) fn refuse_user_command(
         UserCommand::Admin { id, .. } => {
             cx.answer_admin(id, AdminAnswer::Refused(code.into()));
         }
+        UserCommand::CheckRecipient { reply_to } => {
+            cx.answer_relayed(reply_to, Answer::Refused { refusal: code.into(), server_time: cx.now });
+        }
         // No caller waits for these: watches are renewed, unanswered queries are refused after a while, and permits are
         // requested again.
         UserCommand::AskPresence(_) | UserCommand::ShowPresence(_) | UserCommand::Permits { .. } => {}
@@ -62,7 +65,7 @@ pub(crate) fn drop_user_command(vnodes: &mut Vnodes, cx: &mut Context, command: 
         UserCommand::Attach { session, .. } | UserCommand::Register { session, .. } => {
             vnodes.attaching.remove(&session);
         }
-        UserCommand::Request { .. } => {}
+        UserCommand::Request { .. } | UserCommand::CheckRecipient { .. } => {}
         command => refuse_user_command(vnodes, cx, command, ErrorCode::Unavailable),
     }
 }
@@ -170,6 +173,7 @@ impl Context {
                 | ErrorCode::GroupFull
                 | ErrorCode::NotAllowed
                 | ErrorCode::UnknownMember
+                | ErrorCode::UnknownUser
                 | ErrorCode::NotAccepted
                 | ErrorCode::UnknownConversation
         );

@@ -125,6 +125,9 @@ pub struct WorkerLimits {
     pub expiry_caution_ms: u64,
     /// `true` if all direct conversations are critical, like groups with [`iris_types::Policy::CRITICAL`].
     pub critical_direct_conversations: bool,
+    /// `true` if the first message to a user who does not exist or is suspended is refused, and also adding such a user
+    /// to a group.
+    pub refuses_unknown_users: bool,
 }
 
 impl Default for WorkerLimits {
@@ -149,6 +152,7 @@ impl Default for WorkerLimits {
             acknowledge_interval_ms: ACKNOWLEDGE_INTERVAL_MS_MIN,
             expiry_caution_ms: EXPIRY_CAUTION_MS,
             critical_direct_conversations: false,
+            refuses_unknown_users: false,
         }
     }
 }

@@ -37,7 +37,7 @@ impl RequestIdentity {
     }
 
     /// Returns the identity by which a user's command is blamed for defects and matched against isolations. Returns
-    /// `None` for commands that the server generates itself, about presence and permits.
+    /// `None` for commands that the server generates itself, about presence, permits and recipients.
     pub(crate) fn of_user(command: &UserCommand) -> Option<Self> {
         let (user, name) = match command {
             UserCommand::Attach { login, .. } => (&login.user, "login"),
@@ -50,7 +50,10 @@ impl RequestIdentity {
                 (user, "account")
             }
             UserCommand::Admin { command, .. } => (command.user(), ADMIN),
-            UserCommand::AskPresence(_) | UserCommand::ShowPresence(_) | UserCommand::Permits { .. } => {
+            UserCommand::AskPresence(_)
+            | UserCommand::ShowPresence(_)
+            | UserCommand::Permits { .. }
+            | UserCommand::CheckRecipient { .. } => {
                 return None;
             }
         };

@@ -8,6 +8,7 @@ use crate::admin::AdminAnswer;
 use crate::admin::{AdminCommand, AdminId};
 use crate::admission::send_quota::{grant_permits, permits_granted};
 use crate::answers::{drop_user_command, refuse_user_command};
+use crate::commands::recipients::answer_check;
 use crate::commands::run::{dedup_read, member_failed, run_ready_commands};
 use crate::commands::{Caller, UserCommand, Waiter};
 use crate::context::{Context, Phase};
@@ -135,6 +136,11 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
             presence_received(vnodes, cx, &to, (&of, group), state, lookup);
         }
         Ephemeral::Typing { user, target, on } => typing_in(vnodes, cx, &user, &target, on),
+        // If the vnode has left, the sender asks the next owner.
+        Ephemeral::CheckRecipient { user, .. } if !vnodes.accepts(cx.config.vnodes.of_user(&user)) => {}
+        Ephemeral::CheckRecipient { reply_to, user } => {
+            user_command(vnodes, cx, &user, UserCommand::CheckRecipient { reply_to });
+        }
         Ephemeral::AskPermits { user, reply_to } => {
             user_command(vnodes, cx, &user, UserCommand::Permits { reply_to });
         }
@@ -195,6 +201,7 @@ pub(crate) fn run_user_command(vnodes: &mut Vnodes, cx: &mut Context, slot: User
         UserCommand::AskPresence(request) => ask_presence(vnodes, cx, slot, request),
         UserCommand::ShowPresence(watch) => show_presence(vnodes, cx, slot, watch),
         UserCommand::Permits { reply_to } => grant_permits(vnodes, cx, slot, reply_to),
+        UserCommand::CheckRecipient { reply_to } => answer_check(vnodes, cx, slot, reply_to),
     }
 }
 

@@ -52,6 +52,9 @@ pub enum Ephemeral {
         /// Milliseconds until the user's send quota allows another message, if no permits were granted. Otherwise 0.
         retry_after_ms: u32,
     },
+    /// Asks a user's vnode if the user exists and is not suspended. The answer is [`Self::AdminAnswer`] if so, and
+    /// otherwise a [`Self::ReceiptsAnswer`] with a refusal, as for every relayed request.
+    CheckRecipient { reply_to: ReplyTo, user: UserId },
     /// Passes a typing notice to the users `to`, who are members of the conversation and all belong to the receiving
     /// worker.
     ShowTyping { to: Vec<UserId>, typing: Arc<Typing> },

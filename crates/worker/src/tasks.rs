@@ -5,7 +5,7 @@
 use std::collections::VecDeque;
 
 use iris_types::request::{Answer, ConnectionId, RequestId, TokenInfo};
-use iris_types::{DeviceId, ErrorCode, Offset, Position, UserId, VnodeId};
+use iris_types::{DeviceId, ErrorCode, Offset, Position, Refusal, UserId, VnodeId};
 use iris_vnode::deliver::NewEntry;
 use iris_vnode::revocation::Revocation;
 
@@ -14,7 +14,7 @@ use crate::admin::AdminId;
 use crate::commands::Waiter;
 use crate::ephemeral::Ephemeral;
 use crate::log::guarantees::GuaranteedSend;
-use crate::memory::refs::{ConversationRef, NeededRows, UserRef};
+use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
 use crate::messages::{Confirm, MessageAnswer, MessageQuery};
 use crate::output::Arrival;
 
@@ -95,6 +95,8 @@ pub(crate) enum Task {
     /// Tells work that waited for the rows `needed` that they cannot be read. Requests are refused with `code`, and
     /// forwards may continue without the rows.
     Refuse { waiter: Waiter, code: ErrorCode, needed: NeededRows },
+    /// Gives a queued command, named by its conversation and number, the answer of a recipient's vnode.
+    RecipientChecked { command: (ConversationKey, u64), result: Result<(), Refusal> },
     /// Runs an effect whose decision is committed.
     Run(Box<Effect>),
     /// Processes an ephemeral message that one vnode of this worker has sent to another.

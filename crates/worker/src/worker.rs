@@ -12,6 +12,7 @@ use iris_types::request::Request;
 use iris_types::{Epoch, ErrorCode, Monotonic, Timestamp, VnodeId};
 
 use crate::answers::refuse_user_command;
+use crate::commands::recipients::recipient_checked;
 use crate::commands::run::{run_commands_that_waited_for_room, run_ready_commands};
 use crate::commands::{Caller, UserCommand};
 use crate::config::{MemberConfig, WorkerConfig};
@@ -435,6 +436,7 @@ fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
             Task::DeliverParked(needed) => deliver_parked(vnodes, cx, &needed),
             Task::Wake(slot, waiter) => wake(vnodes, cx, slot, waiter),
             Task::Refuse { waiter, code, needed } => refuse_waiter(vnodes, cx, waiter, code, &needed),
+            Task::RecipientChecked { command, result } => recipient_checked(vnodes, cx, command, result),
             Task::Run(effect) => run_effect(vnodes, cx, *effect),
             Task::Take(ephemeral) => take_ephemeral(vnodes, cx, *ephemeral),
             Task::FindMessages(query) => find_messages(vnodes, cx, *query),

@@ -55,7 +55,7 @@ fn is_departure(index: &Index<'_>, invoked: &Invoked, seen: &Seen) -> bool {
 fn proves_absence(code: u16) -> bool {
     use ErrorCode::{
         GroupFull, IdConflict, IdTooOld, NotAccepted, NotAllowed, NotMember, UnknownConversation,
-        UnknownMember,
+        UnknownMember, UnknownUser,
     };
     let depends_on_time = [
         IdConflict,
@@ -66,6 +66,7 @@ fn proves_absence(code: u16) -> bool {
         UnknownMember,
         NotAccepted,
         UnknownConversation,
+        UnknownUser,
     ];
     !depends_on_time.iter().any(|one| *one as u16 == code)
 }

@@ -13,7 +13,7 @@ use iris_types::Timestamp;
 
 use super::local_time::LocalTime;
 use super::names::similar_user;
-use super::{CLIENT_PANICKED, Ended, final_refusal, input};
+use super::{CLIENT_PANICKED, Ended, final_refusal, input, reason};
 use crate::cli::Chat;
 
 const HELP: &str = concat!(
@@ -302,7 +302,7 @@ fn settle(settled: &SettledMessage) {
     match settled.outcome {
         Outcome::Sent { .. } => print_line!("  ✓ {}", settled.to),
         Outcome::Accepted => print_line!("  ? {}: accepted, and may be lost", settled.to),
-        Outcome::Failed(refusal) => print_line!("! not sent to {}: {refusal}", settled.to),
+        Outcome::Failed(refusal) => print_line!("! not sent to {}: {}", settled.to, reason(refusal)),
     }
 }
 

@@ -72,6 +72,7 @@ fn defaults(given: &toml::Table) -> String {
         format!("server.listen = '{}:443'", if has_ipv6 { "[::]" } else { "0.0.0.0" }),
         "web = {}".to_owned(),
         "tokens.secret_file = 'tokens.secret'".to_owned(),
+        "users.refuse_unknown = true".to_owned(),
         "admin.listen = '127.0.0.1:7480'".to_owned(),
         format!("admin.socket = {}", in_state("admin.sock")),
     ];

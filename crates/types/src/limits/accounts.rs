@@ -84,3 +84,5 @@ pub const AUDIT_TEXT_BYTES_MAX: usize = 200;
 pub const AUDIT_PAGE_ENTRIES_MAX: usize = 50;
 /// Maximum number of pages of the audit log that one request with a filter searches.
 pub const AUDIT_PAGES_SEARCHED_MAX: usize = 40;
+/// Maximum number of users whose vnodes are asked at the same time if they exist, for one request that creates a group.
+pub const RECIPIENT_CHECKS_MAX: usize = 64;

@@ -84,6 +84,8 @@ pub enum AccountCall {
     ListGroups { after: Option<ConversationId> },
     /// Leaves a group or declines its invitation. `id` is that of the message which tells the members.
     LeaveGroup { group: ConversationId, id: MessageId },
+    /// Records in the direct conversation with `other` that the user is suspended: see [`crate::recipients`].
+    MarkSuspended { other: UserId },
     /// Writes an entry of the audit log, or its outcome. The call is for [`super::DIRECTORY_HOME`].
     Record { entry: AuditEntry },
     /// Reads a page of the audit log, the newest entry first. The call is for [`super::DIRECTORY_HOME`].
@@ -158,6 +160,8 @@ pub enum AccountAnswer {
     /// Groups of which the user is a member or to which the user is invited. `next` continues the list.
     Groups {
         groups: Vec<ConversationId>,
+        /// Users with whom the user has a direct conversation.
+        others: Vec<UserId>,
         next: Option<ConversationId>,
     },
     /// A page of the audit log. It is full unless it is the last.
@@ -225,6 +229,7 @@ impl AccountCall {
                 | Self::RevokeTokens
                 | Self::ListGroups { .. }
                 | Self::LeaveGroup { .. }
+                | Self::MarkSuspended { .. }
                 | Self::Record { .. }
                 | Self::ReadAudit { .. }
         )

@@ -200,7 +200,8 @@ variants!(AccountCall:
     28 ListGroups { after },
     29 LeaveGroup { group, id },
     30 Record { entry },
-    31 ReadAudit { before }
+    31 ReadAudit { before },
+    42 MarkSuspended { other }
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -215,7 +216,7 @@ variants!(AccountAnswer:
     8 Directory { entries },
     9 Rights { role, fresh_for_ms },
     10 Summary(summary),
-    11 Groups { groups, next },
+    11 Groups { groups, others, next },
     12 Audit { entries }
 );
 variants!(AccountRefusal:

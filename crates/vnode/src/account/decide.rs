@@ -255,9 +255,7 @@ impl Deciding<'_> {
 
     fn profile(&self) -> AccountAnswer {
         let account = self.state.account.as_deref();
-        let has_logged_in =
-            self.state.devices.as_ref().is_some_and(|devices| devices.last_seen > Timestamp(0));
-        let of_back_end = has_logged_in.then(|| self.situation.user.into());
+        let of_back_end = crate::recipients::exists(self.state).then(|| self.situation.user.into());
         AccountAnswer::Profile {
             name: account.map(|account| account.name.clone()).or(of_back_end),
             is_suspended: account.is_some_and(|account| account.is_suspended),

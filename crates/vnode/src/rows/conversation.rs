@@ -212,7 +212,7 @@ pub fn direct_members_value(direct: &Direct) -> Bytes {
         for side in &direct.members {
             put_varint(bytes, side.marks.delivered.0);
             put_varint(bytes, side.marks.read.0);
-            bytes.put_u8(u8::from(side.blocks));
+            bytes.put_u8(u8::from(side.blocks) | u8::from(side.was_suspended) << 1);
         }
     })
 }
@@ -221,7 +221,12 @@ pub fn read_direct_members(value: Bytes) -> Result<DirectMembers, Malformed> {
     let mut reader = Reader::new(value, "direct members row");
     let mut side = || {
         let marks = ReceiptMarkers { delivered: reader.seq()?, read: reader.seq()? };
-        Ok(DirectMember { marks, blocks: reader.flag()? })
+        match reader.u8()? {
+            flags @ 0..=3 => {
+                Ok(DirectMember { marks, blocks: flags & 1 != 0, was_suspended: flags & 2 != 0 })
+            }
+            _ => Err(reader.malformed()),
+        }
     };
     let members = [side()?, side()?];
     reader.end()?;

@@ -16,7 +16,7 @@
 //! | Users         | user, 0, 6                              | [`crate::settings`]; none if the user changed nothing |
 //! | Users         | user, 0, 9                              | [`crate::RevokedDevices`]; most users have none |
 //! | Conversations | conversation 16, 1                      | last seq, lower name, higher name; of a group: last seq, 0 |
-//! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, blocks 1 |
+//! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, flags 1 (1: blocks, 2: was suspended) |
 //! | Conversations | conversation 16, 3                      | [`crate::group::GroupInfo`] |
 //! | Conversations | conversation 16, 4, user                | [`crate::group::Member`] |
 //! | Conversations | conversation 16, 5, user                | last message of the member, without changes: seq, receipt sent for it: delivered, read |

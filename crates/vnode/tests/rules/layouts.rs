@@ -117,6 +117,7 @@ fn direct() -> Direct {
     let side = |delivered, read, blocks| DirectMember {
         marks: ReceiptMarkers { delivered: Seq(delivered), read: Seq(read) },
         blocks,
+        was_suspended: false,
     };
     let members = [side(5, 4, false), side(7, 6, true)];
     Direct { lower: user("a"), higher: user("b"), last_ids: [None, None], members }

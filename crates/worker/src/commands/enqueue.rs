@@ -82,7 +82,16 @@ fn enqueue(
         state.queue = VecDeque::with_capacity(1);
     }
     let (own_id, previous_id) = (LookupState::Unasked, LookupState::Unasked);
-    let pending = QueuedCommand { number, caller, author, command, own_id, previous_id, pinned: None };
+    let pending = QueuedCommand {
+        number,
+        caller,
+        author,
+        command,
+        own_id,
+        previous_id,
+        pinned: None,
+        recipients: None,
+    };
     cx.loading.waiting_bytes += pending.bytes();
     state.queue.push_back(pending);
     let (index, is_loading) = (state.queue.len() - 1, state.conversation.is_none());

@@ -2,6 +2,7 @@
 
 pub(crate) mod enqueue;
 pub(crate) mod queue;
+pub(crate) mod recipients;
 pub(crate) mod run;
 
 use iris_types::request::{
@@ -17,7 +18,7 @@ use iris_vnode::conversation::AcceptedMessage;
 
 use crate::admin::{AdminCommand, AdminId};
 use crate::config::WorkerIndex;
-use crate::ephemeral::{PresenceQueryItem, WatchPresence};
+use crate::ephemeral::{PresenceQueryItem, ReplyTo, WatchPresence};
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
 
 /// A user's request for the presence of the user `watched`. The asking user's vnode checks the request, and then passes
@@ -94,6 +95,10 @@ pub(crate) enum UserCommand {
     Permits {
         reply_to: WorkerIndex,
     },
+    /// Tells the vnode of a conversation if this user exists and is not suspended.
+    CheckRecipient {
+        reply_to: ReplyTo,
+    },
 }
 
 impl UserCommand {
@@ -119,6 +124,19 @@ pub(crate) struct QueuedCommand {
     /// Users who are protected from eviction until the command is decided. `None` until the command is first in the
     /// queue and has to wait.
     pub(crate) pinned: Option<Vec<UserRef>>,
+    /// Questions to the vnodes of the command's recipients. `None` for most commands, which need none.
+    pub(crate) recipients: Option<Box<RecipientCheck>>,
+}
+
+/// Progress of the questions if the recipients of a command exist and are not suspended.
+#[derive(Debug, Default)]
+pub(crate) struct RecipientCheck {
+    /// Number of the command's recipients, in their order, that were asked.
+    asked: usize,
+    unanswered: usize,
+    refusal: Option<ErrorCode>,
+    /// `true` if the rows of a recipient are damaged, so that nothing is known of that user.
+    has_unreadable: bool,
 }
 
 #[derive(Debug)]
@@ -133,6 +151,8 @@ pub(crate) enum ConversationCommand {
     /// receipts, and may therefore see those of others.
     ReadReceipts(ReadReceipts, bool),
     Block(BlockUser),
+    /// Records in a direct conversation that the caller is suspended. Only an operator's command becomes this one.
+    MarkSuspended,
 }
 
 impl ConversationCommand {
@@ -148,15 +168,20 @@ impl ConversationCommand {
             Self::ReadRoster(_) => "read_roster",
             Self::ReadReceipts(..) => "read_receipts",
             Self::Block(_) => "block_user",
+            Self::MarkSuspended => "mark_suspended",
         }
     }
 
     /// Returns `true` if the user who sent the command has to be loaded before it is decided. That is so for all
-    /// commands that change something.
+    /// requests of users that change something.
     pub(crate) const fn needs_author(&self) -> bool {
         match self {
             Self::Send(_) | Self::Create(_) | Self::Change(_) | Self::Block(_) => true,
-            Self::ReadHistory(_) | Self::ReadGroup | Self::ReadRoster(_) | Self::ReadReceipts(..) => false,
+            Self::ReadHistory(_)
+            | Self::ReadGroup
+            | Self::ReadRoster(_)
+            | Self::ReadReceipts(..)
+            | Self::MarkSuspended => false,
         }
     }
 
@@ -171,7 +196,8 @@ impl ConversationCommand {
             | Self::ReadGroup
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
-            | Self::Block(_) => None,
+            | Self::Block(_)
+            | Self::MarkSuspended => None,
         }
     }
 

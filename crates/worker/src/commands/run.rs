@@ -11,6 +11,7 @@ use crate::admission::room::{has_room, row_bytes_of_next};
 use crate::admission::send_quota::{QuotaDecision, permit};
 use crate::commands::enqueue::{decode_accepted, find_accepted, find_previous, is_own_message, load_members};
 use crate::commands::queue::{refuse_queue, take_front, take_queued};
+use crate::commands::recipients::{find_unknown_user, mark_suspended};
 use crate::commands::{ConversationCommand, LookupResult, LookupState, QueuedCommand};
 use crate::context::Context;
 use crate::defects::Decision;
@@ -95,6 +96,7 @@ fn run_conversation_command(
             run_read_receipts(vnodes, cx, slot, &caller, &read, shows_reads);
         }
         ConversationCommand::Block(block) => decide_block(vnodes, cx, slot, &caller, &block),
+        ConversationCommand::MarkSuspended => mark_suspended(vnodes, cx, slot, &caller, &author),
     }
 }
 
@@ -159,9 +161,24 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
             Readiness::Waiting
         }
         (LookupResult::Known(accepted), LookupResult::Known(previous_exists)) => {
+            let unknown = match accepted {
+                Some(_) => LookupResult::Known(false),
+                None => find_unknown_user(vnodes, cx, slot),
+            };
+            let has_unknown_user = match unknown {
+                LookupResult::Known(has_unknown_user) => has_unknown_user,
+                LookupResult::Waiting => return Readiness::Waiting,
+                LookupResult::Failed(code) => return Readiness::Refused(Refusal::new(code)),
+            };
             let (dedup_horizon, is_device_revoked) =
                 (vnodes.dedup_horizon(slot), vnodes.is_front_ended(slot));
-            Readiness::Ready(DedupLookup { accepted, previous_exists, dedup_horizon, is_device_revoked })
+            Readiness::Ready(DedupLookup {
+                accepted,
+                previous_exists,
+                dedup_horizon,
+                is_device_revoked,
+                has_unknown_user,
+            })
         }
     }
 }

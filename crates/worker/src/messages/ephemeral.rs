@@ -28,6 +28,7 @@ const TYPING: u8 = 22;
 const SHOW_TYPING: u8 = 23;
 const ASK_PERMITS: u8 = 24;
 const PERMITS: u8 = 25;
+const CHECK_RECIPIENT: u8 = 28;
 
 /// A value that can be encoded and decoded as a field of an ephemeral message.
 trait Field: Sized {
@@ -84,6 +85,7 @@ pub(super) fn put(into: &mut Vec<u8>, message: &Ephemeral) -> u8 {
         }
         Ephemeral::Typing { user, target, on } => (TYPING, put!(into, user, target, on)),
         Ephemeral::ShowTyping { to, typing } => (SHOW_TYPING, put!(into, to, &**typing)),
+        Ephemeral::CheckRecipient { reply_to, user } => (CHECK_RECIPIENT, put!(into, reply_to, user)),
         Ephemeral::AskPermits { user, reply_to } => (ASK_PERMITS, put!(into, user, reply_to)),
         Ephemeral::Permits { user, granted, retry_after_ms } => {
             (PERMITS, put!(into, user, granted, retry_after_ms))
@@ -110,6 +112,7 @@ pub(super) fn read(kind: u8, from: &mut Reader) -> Result<Option<Ephemeral>, Mal
         },
         TYPING => Ephemeral::Typing { user: get(from)?, target: get(from)?, on: get(from)? },
         SHOW_TYPING => Ephemeral::ShowTyping { to: get(from)?, typing: Arc::new(get(from)?) },
+        CHECK_RECIPIENT => Ephemeral::CheckRecipient { reply_to: get(from)?, user: get(from)? },
         ASK_PERMITS => Ephemeral::AskPermits { user: get(from)?, reply_to: get(from)? },
         PERMITS => Ephemeral::Permits { user: get(from)?, granted: get(from)?, retry_after_ms: get(from)? },
         _ => return Ok(None),
@@ -259,6 +262,9 @@ impl Field for AdminCommand {
             Self::Groups { user, command: GroupCommand::Leave { group, id } } => {
                 put!(into, &7_u64, user, group, id)
             }
+            Self::Groups { user, command: GroupCommand::MarkSuspended { other } } => {
+                put!(into, &8_u64, user, other)
+            }
         }
     }
 
@@ -275,6 +281,9 @@ impl Field for AdminCommand {
                 user,
                 command: GroupCommand::Leave { group: get(reader)?, id: get(reader)? },
             }),
+            (8, user) => {
+                Ok(Self::Groups { user, command: GroupCommand::MarkSuspended { other: get(reader)? } })
+            }
             _ => Err(reader.malformed()),
         }
     }
@@ -287,7 +296,7 @@ impl Field for AdminAnswer {
             Self::Devices(devices) => put!(into, &1_u64, devices),
             Self::Refused(refusal) => put!(into, &2_u64, refusal),
             Self::Account(answer) => put!(into, &3_u64, answer),
-            Self::Groups { groups, next } => put!(into, &4_u64, groups, next),
+            Self::Groups { groups, others, next } => put!(into, &4_u64, groups, others, next),
         }
     }
 
@@ -297,7 +306,7 @@ impl Field for AdminAnswer {
             1 => get(reader).map(Self::Devices),
             2 => get(reader).map(Self::Refused),
             3 => get(reader).map(Self::Account),
-            4 => Ok(Self::Groups { groups: get(reader)?, next: get(reader)? }),
+            4 => Ok(Self::Groups { groups: get(reader)?, others: get(reader)?, next: get(reader)? }),
             _ => Err(reader.malformed()),
         }
     }

@@ -16,6 +16,7 @@ use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::output::Output;
 use crate::relays::state::{Origin, Relay};
+use crate::tasks::Task;
 
 impl Context {
     /// Passes a request or admin command on to the owner of `vnode`, and repeats it until it is answered, so it may run
@@ -82,7 +83,7 @@ impl Context {
         }
     }
 
-    /// Sends the answer to a request for receipts, or to a command about groups, back to the worker that has passed the request on.
+    /// Sends the answer to a request for receipts, a command about groups or the check of a recipient back to the worker that has passed the request on.
     pub(crate) fn answer_relayed(&mut self, ReplyTo { worker, number }: ReplyTo, answer: Answer) {
         let answer = match answer {
             Answer::Receipts(page) => Ok(page),
@@ -114,6 +115,10 @@ impl Context {
     pub(crate) fn admin_answered(&mut self, number: u64, answer: AdminAnswer) {
         match self.relays.waiting.remove(&number).map(|relay| relay.origin) {
             Some(Origin::Admin(id)) => self.push_output(Output::Admin { id, answer }),
+            Some(Origin::Command { conversation, number }) => {
+                self.tasks
+                    .push_back(Task::RecipientChecked { command: (conversation, number), result: Ok(()) });
+            }
             Some(origin) => self.refuse_relay(origin, ErrorCode::Unavailable.into()),
             None => {} // The command was sent twice, or refused because it took too long.
         }
@@ -127,6 +132,12 @@ impl Context {
             Origin::Admin(id) => {
                 self.push_output(Output::Admin { id, answer: AdminAnswer::Refused(refusal) })
             }
+            Origin::Command { conversation, number } => {
+                self.tasks.push_back(Task::RecipientChecked {
+                    command: (conversation, number),
+                    result: Err(refusal),
+                });
+            }
         }
     }
 }
@@ -136,8 +147,13 @@ fn groups_of(page: &ConversationPage) -> AdminAnswer {
         matches!(item.with, ConversationTitle::Group(_)) && item.standing != MembershipStatus::Gone
     };
     let groups = page.items.iter().filter(is_present).map(|item| item.conversation).collect();
+    let other = |item: &ConversationSummary| match &item.with {
+        ConversationTitle::User(other) => Some(other.clone()),
+        ConversationTitle::Group(_) => None,
+    };
     AdminAnswer::Groups {
         groups,
+        others: page.items.iter().filter_map(other).collect(),
         next: page.items.last().filter(|_| page.more).map(|item| item.conversation),
     }
 }

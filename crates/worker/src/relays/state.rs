@@ -8,6 +8,7 @@ use iris_types::{Monotonic, VnodeId};
 use crate::admin::AdminId;
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, ReplyTo};
+use crate::memory::refs::ConversationKey;
 
 /// Edge number that no real edge has. A request that another worker has passed on has no connection here, so its
 /// [`ReplyTo`] is packed into a [`ConnectionId`] with this number.
@@ -38,7 +39,7 @@ pub(crate) struct Relay {
     pub(super) until: Monotonic,
 }
 
-/// The caller that gets the answer to a relayed request or command: a client's session, or an operator.
+/// The caller that gets the answer to a relayed request or command: a client's session, an operator, or a conversation.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Origin {
     /// The request `id` of a client's `session`. `home` is the vnode of the session's user.
@@ -48,6 +49,11 @@ pub(crate) enum Origin {
         home: VnodeId,
     },
     Admin(AdminId),
+    /// The queued command with `number`, which waits for the check of a recipient.
+    Command {
+        conversation: ConversationKey,
+        number: u64,
+    },
 }
 
 impl Relays {

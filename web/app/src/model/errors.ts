@@ -34,7 +34,7 @@ const SENTENCES: Record<string, string> = {
   not_accepted: 'They do not take your messages.',
   unknown_conversation: 'There is no such chat.',
   invalid_group: 'This name or description is too long for a group, or has characters that cannot be used.',
-  unknown_user: 'Nobody on this server has this name.',
+  unknown_user: 'Nobody on this server has this name, or that account is closed.',
   busy: 'Too much is waiting at the moment. Try again soon.',
   storage_full: 'The server has no room for new messages. Tell whoever runs it. Your message is kept.',
   data_corrupt: 'The server cannot read a part of its data. Tell whoever runs it.',

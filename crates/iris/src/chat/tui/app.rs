@@ -359,11 +359,14 @@ impl App {
                 if let Some(pending) = thread.pending.get_mut(at) {
                     pending.failed = Some(refusal);
                 }
-                self.show_error(format!("Not sent: {refusal}. /resend tries again."));
+                self.show_error(format!("Not sent: {}. /resend tries again.", crate::chat::reason(refusal)));
             }
             (Outcome::Failed(refusal), None) => {
                 let title = thread.title.clone();
-                self.show_error(format!("A message to {title} was not sent: {refusal}"));
+                self.show_error(format!(
+                    "A message to {title} was not sent: {}",
+                    crate::chat::reason(refusal)
+                ));
             }
         }
     }

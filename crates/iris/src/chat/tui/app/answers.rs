@@ -78,7 +78,12 @@ impl App {
                 }
             }
             Purpose::Quiet | Purpose::Group(_) | Purpose::Receipts { shown: false, .. } => {}
-            _ => self.notice = Some(Notice { text: format!("Refused: {refusal}"), is_error: true }),
+            _ => {
+                self.notice = Some(Notice {
+                    text: format!("Refused: {}", crate::chat::reason(refusal)),
+                    is_error: true,
+                })
+            }
         }
     }
 

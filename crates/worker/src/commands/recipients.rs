@@ -1,0 +1,162 @@
+//! Asks the vnodes of a command's recipients if they exist and are not suspended. [`iris_vnode::recipients`] has the rules.
+//!
+//! The command waits at the head of its queue, so the order of messages is kept. Each question is a relay, which is
+//! repeated if it is lost or its vnode moves.
+
+use iris_types::limits::RECIPIENT_CHECKS_MAX;
+use iris_types::request::{Answer, RequestId};
+use iris_types::{ChangeGroup, ErrorCode, GroupChange, Refusal, UserId};
+use iris_vnode::{Author, Conversation, Side, recipients};
+
+use crate::admission::send_quota::consume_quota;
+use crate::commands::{Caller, ConversationCommand, LookupResult, QueuedCommand};
+use crate::context::Context;
+use crate::ephemeral::{Ephemeral, ReplyTo};
+use crate::log::commit::commit;
+use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
+use crate::memory::vnodes::Vnodes;
+use crate::relays::state::Origin;
+use crate::tasks::{Effect, Task};
+
+/// Finds out if the first queued command is for a user who does not exist or is suspended: the result is `true` then.
+pub(super) fn find_unknown_user(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+) -> LookupResult<bool> {
+    let needs_check = vnodes.queued(slot, 0).is_some_and(|(state, front)| {
+        state.conversation.as_ref().is_some_and(|loaded| !users_to_check(cx, loaded, front).is_empty())
+    });
+    if needs_check { continue_check(vnodes, cx, slot) } else { LookupResult::Known(false) }
+}
+
+#[inline]
+fn users_to_check<'a>(
+    cx: &Context,
+    conversation: &'a Conversation,
+    pending: &'a QueuedCommand,
+) -> &'a [UserId] {
+    let refuses_unknown = cx.config.limits.refuses_unknown_users;
+    match (&pending.command, &pending.author) {
+        (ConversationCommand::Send(_), Author::Side(side)) => {
+            recipients::to_check(conversation, *side, refuses_unknown).map_or(&[], std::slice::from_ref)
+        }
+        _ if !refuses_unknown => &[],
+        (ConversationCommand::Create(create), _) => &create.members,
+        // A stranger's request is refused anyway, and must not make the group's messages wait.
+        (
+            ConversationCommand::Change(ChangeGroup {
+                change: GroupChange::Add(user) | GroupChange::Invite(user),
+                ..
+            }),
+            Author::Member(author),
+        ) if conversation.group().is_some_and(|group| group.role(author).is_some()) => {
+            std::slice::from_ref(user)
+        }
+        _ => &[],
+    }
+}
+
+/// Asks the next users of the first queued command, or returns the result once all have answered or one has refused.
+#[cold]
+fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> LookupResult<bool> {
+    let queued = vnodes
+        .conversations
+        .get_mut(slot)
+        .and_then(|state| Some((state.key, state.conversation.as_ref()?, state.queue.front_mut()?)));
+    let Some((conversation, loaded, front)) = queued else {
+        cx.defect("a check of recipients without its command");
+        return LookupResult::Waiting;
+    };
+    let mut check = front.recipients.take().unwrap_or_default();
+    let users = users_to_check(cx, loaded, front);
+    if check.unanswered == 0 && check.refusal.is_none() {
+        for user in users.iter().skip(check.asked).take(RECIPIENT_CHECKS_MAX) {
+            (check.asked, check.unanswered) = (check.asked + 1, check.unanswered + 1);
+            let (origin, home) =
+                (Origin::Command { conversation, number: front.number }, cx.config.vnodes.of_user(user));
+            cx.relay(origin, home, |reply_to| Ephemeral::CheckRecipient { reply_to, user: user.clone() });
+        }
+    }
+    let (refusal, unanswered, is_confirmed) = (check.refusal, check.unanswered, !check.has_unreadable);
+    front.recipients = Some(check);
+    let (caller, author) = (front.caller.user.clone(), front.author.clone());
+    match refusal {
+        Some(ErrorCode::UnknownUser) => {
+            // Otherwise a user could have any number of other users loaded.
+            consume_quota(vnodes, cx, &caller, 0);
+            LookupResult::Known(true)
+        }
+        Some(code) => LookupResult::Failed(code),
+        None if unanswered > 0 => LookupResult::Waiting,
+        None => {
+            if let (Author::Side(side), true) = (author, is_confirmed) {
+                commit_mark(vnodes, cx, slot, side.other(), false);
+            }
+            LookupResult::Known(false)
+        }
+    }
+}
+
+/// Answers the question of a conversation's vnode about the user in `slot`.
+pub(crate) fn answer_check(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, reply_to: ReplyTo) {
+    let Some((_, state)) = vnodes.loaded_user(slot) else {
+        return cx.defect("a check of a recipient who is not loaded");
+    };
+    let (answer, after) = if recipients::is_reachable(state) {
+        (Answer::Done, state.devices_last_change)
+    } else {
+        // The refusal is final, so it must not come from a worker that has lost the vnode without noticing.
+        (
+            Answer::Refused { refusal: ErrorCode::UnknownUser.into(), server_time: cx.now },
+            cx.prove_ownership(),
+        )
+    };
+    cx.after_commit(after, Effect::Answer { session: reply_to.stand_in(), id: RequestId(0), answer });
+}
+
+/// Stores the answer of a recipient's vnode in the queued command with `number`, and resumes the conversation's queue.
+pub(crate) fn recipient_checked(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    (conversation, number): (ConversationKey, u64),
+    result: Result<(), Refusal>,
+) {
+    let slot = vnodes.conversation_index.get(&conversation).copied();
+    let front = slot.and_then(|slot| vnodes.conversations.get_mut(slot)?.queue.front_mut());
+    let check = front.filter(|front| front.number == number).and_then(|front| front.recipients.as_mut());
+    // The command was refused, or its vnode was released.
+    let (Some(slot), Some(check)) = (slot, check) else { return };
+    check.unanswered = check.unanswered.saturating_sub(1);
+    match result.map_err(|refusal| refusal.code) {
+        Ok(()) => {}
+        // The message is accepted, and parked until the rows of its recipient can be read.
+        Err(ErrorCode::DataCorrupt) => check.has_unreadable = true,
+        Err(code) => check.refusal = Some(code),
+    }
+    cx.tasks.push_back(Task::RunCommands(slot));
+}
+
+/// Records in a direct conversation that the caller is suspended.
+pub(super) fn mark_suspended(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    caller: &Caller,
+    author: &Author,
+) {
+    let Author::Side(side) = author else { return cx.defect("the mark of a suspension in a group") };
+    commit_mark(vnodes, cx, slot, *side, true);
+    let chunk = cx.prove_ownership();
+    cx.answer(caller, Answer::Done, chunk);
+}
+
+fn commit_mark(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, member: Side, on: bool) {
+    let chunk = cx.log.open_chunk(&cx.config.limits);
+    let marked = vnodes.conversations.get_mut(slot).and_then(|state| {
+        Some((state.vnode, recipients::mark(state.conversation.as_mut()?, member, on, chunk)?))
+    });
+    if let Some((vnode, event)) = marked {
+        commit(vnodes, cx, vnode, event, None);
+    }
+}

@@ -1,0 +1,115 @@
+//! The refusal `unknown_user`.
+
+use iris_types::limits::{RECIPIENT_CHECKS_MAX, RELAY_MS_MAX};
+use iris_types::request::{Request, SendMessage};
+use iris_types::{ErrorCode, Policy};
+use iris_vnode::account::{AccountCall, SecretHash};
+use iris_worker::{AdminAnswer, AdminCommand, GroupCommand, WorkerLimits};
+
+use crate::world::*;
+
+const UNKNOWN: Result<u64, ErrorCode> = Err(ErrorCode::UnknownUser);
+
+fn strict() -> WorkerLimits {
+    WorkerLimits { refuses_unknown_users: true, ..small() }
+}
+
+fn account(world: &mut World, name: &str, call: AccountCall) {
+    world.revoke(AdminCommand::Account { user: user(name), call: Box::new(call) });
+}
+
+fn invite(world: &mut World, name: &str) {
+    account(world, name, AccountCall::Invite { name: None, link: SecretHash([1; 32]) });
+}
+
+fn send(world: &mut World, from: &str, to: &str) -> Result<u64, ErrorCode> {
+    let id = world.id();
+    world.send_as(from, message(id, to, "text")).map(|sent| sent.seq.0)
+}
+
+#[test]
+fn first_message_needs_a_recipient_with_an_account_or_an_earlier_login() {
+    for workers in 1..=3 {
+        let mut world = World::new(workers, strict());
+        for number in 0..6 {
+            let [invited, bot, suspended] =
+                ["invited", "bot", "suspended"].map(|name| format!("{name}{number}"));
+            assert_eq!(send(&mut world, "anna", &invited), UNKNOWN);
+            invite(&mut world, &invited);
+            world.attach(&bot);
+            account(&mut world, &suspended, AccountCall::Suspend);
+            world.settle();
+            world.restart_without_cache();
+            assert_eq!(
+                [&invited, &bot, &suspended].map(|to| send(&mut world, "anna", to)),
+                [Ok(1), Ok(1), UNKNOWN]
+            );
+            assert_eq!((world.texts(&invited).len(), world.texts(&suspended).len()), (1, 0));
+        }
+    }
+}
+
+#[test]
+fn nobody_unknown_gets_into_a_group() {
+    let mut world = World::new(3, strict());
+    let names: Vec<String> = (0..2 * RECIPIENT_CHECKS_MAX + 2).map(|number| format!("u{number}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let (last, known) = names.split_last().unwrap();
+    known.iter().for_each(|name| invite(&mut world, name));
+    let create = creation(world.id(), Policy::ADMINS_ADD, &names);
+    assert_eq!(refused(world.ask("anna", Request::CreateGroup(create))), Some(ErrorCode::UnknownUser));
+    assert_eq!(world.texts("u0"), [""; 0]);
+    let group = world.group("anna", Policy::ADMINS_ADD, known);
+    for change in ["add", "invite"].map(|change| format!("{change} {last}")) {
+        let refusals = ["anna", "u0", "stranger"].map(|who| refused(world.change(who, group, &change)));
+        assert_eq!(refusals, [ErrorCode::UnknownUser, ErrorCode::NotAllowed, ErrorCode::NotMember].map(Some));
+    }
+    invite(&mut world, last);
+    assert_eq!(refused(world.change("anna", group, &format!("add {last}"))), None);
+}
+
+#[test]
+fn marked_conversation_refuses_messages_only_while_its_member_is_suspended() {
+    let mut world = World::cluster(2, small());
+    let (anna, ben) = (world.user_of(0, 'a'), world.user_of(1, 'b'));
+    let first = message(world.id(), &ben, "before");
+    world.send_as(&anna, first.clone()).unwrap();
+    account(&mut world, &ben, AccountCall::Suspend);
+    let command = GroupCommand::MarkSuspended { other: user(&anna) };
+    world.revoke(AdminCommand::Groups { user: user(&ben), command });
+    assert_eq!(world.admin.last(), Some(&AdminAnswer::Done));
+    world.join(0);
+    world.until_settled();
+    assert_eq!(send(&mut world, &anna, &ben), UNKNOWN);
+    assert_eq!(world.send_as(&anna, first).map(|sent| sent.seq.0), Ok(1), "a retry gets its first answer");
+    account(&mut world, &ben, AccountCall::Resume);
+    assert_eq!(send(&mut world, &anna, &ben), Ok(2));
+    world.members.frozen.insert(1);
+    assert_eq!(send(&mut world, &anna, &ben), Ok(3), "later messages ask nobody");
+}
+
+#[test]
+fn first_messages_wait_in_order_for_the_next_owner_of_their_recipient() {
+    let mut world = World::cluster(2, strict());
+    let (anna, ben) = (world.user_of(0, 'a'), world.user_of(1, 'b'));
+    invite(&mut world, &ben);
+    world.members.frozen.insert(1);
+    let (one, two) = (message(world.id(), &ben, "1"), message(world.id(), &ben, "2"));
+    let two = SendMessage { previous: Some(one.id), ..two };
+    let requests = [one.clone(), two, one].map(|send| world.begin(&anna, send));
+    let seconds = world.seconds_until(|world| world.answer(requests[2]).is_some());
+    assert!((1..RELAY_MS_MAX / 1_000).contains(&seconds), "{seconds}");
+    assert_eq!(requests.map(|id| sent(world.answer(id).unwrap()).unwrap().seq.0), [1, 2, 1]);
+    assert_eq!(world.texts(&ben), ["1", "2"]);
+}
+
+#[test]
+fn recipient_who_cannot_be_asked_causes_no_final_refusal() {
+    let mut world = World::new(2, strict());
+    let (anna, ben) = (world.user_of(0, 'a'), world.user_of(1, 'b'));
+    world.members.frozen.insert(1);
+    let send = message(world.id(), &ben, "1");
+    let request = world.begin(&anna, send);
+    world.seconds_until(|world| world.answer(request).is_some());
+    assert_eq!(refused(world.answer(request).unwrap()), Some(ErrorCode::Unavailable));
+}
