@@ -141,6 +141,15 @@ impl Storage {
         }
     }
 
+    /// Returns the directory in which a server on a database records revocations, and their key. Returns `None` if none is
+    /// configured, and for files, whose revocations are recorded beside their backups.
+    pub(crate) fn revocations_directory(&self) -> Option<(std::path::PathBuf, iris_store::keys::DataKey)> {
+        match self {
+            Self::Files(_) => None,
+            Self::Database(database) => database.revocations.clone(),
+        }
+    }
+
     /// Returns the engine on files, or `None` if a database has the data.
     pub(crate) fn local(&self) -> Option<&LocalEngine> {
         match self {

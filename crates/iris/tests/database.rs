@@ -269,6 +269,39 @@ fn restored_database_takes_the_next_generation_and_keeps_its_number_of_vnodes() 
     assert!(code == Some(1) && error.contains("set vnodes = 256 in [worker]"), "{error}");
 }
 
+#[test]
+fn restored_database_gives_back_no_recorded_right() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    let section =
+        format!("[storage.postgres]\n{}revocations_directory = \"revoked\"\n[admin]", settings(&database));
+    let mut server = Configured::new(folder.path(), &[("directory = \"data\"\n", ""), ("[admin]", &section)]);
+    std::fs::create_dir(server.file("revoked")).unwrap();
+    let (file, dump) = (server.file("iris.toml"), server.file("dump").display().to_string());
+    let command = |words: &str| {
+        let (code, said, error) = run(iris().args(words.split(' ')).arg("--config").arg(&file));
+        assert!(code == Some(0) && !said.contains("warning"), "{said}{error}");
+    };
+    server.start();
+    for user in ["anna", "ben", "carla"] {
+        server.chat(user, "phone").wait_for("synced");
+    }
+    // The backup contains this suspension and its end.
+    command("admin suspend --user carla");
+    command("admin resume --user carla");
+    database.execute("pg_dump", &["--format=custom", "--schema=iris", "--file", &dump, "postgres"]);
+    command("admin suspend --user anna");
+    command("admin revoke --user ben --device phone");
+    assert_eq!(server.stop(), Some(0));
+    database.query("DROP SCHEMA iris CASCADE");
+    database.execute("pg_restore", &["--dbname=postgres", &dump]);
+    command("restore --database");
+    server.start();
+    assert_eq!(server.chat("anna", "laptop").wait_for("error")["name"], "token_revoked");
+    assert_eq!(server.chat("ben", "phone").wait_for("error")["name"], "device_revoked");
+    server.chat("carla", "laptop").wait_for("synced");
+}
+
 /// Starts a server, sends `text` to bob, kills the server, and exports its data to the file `export` in its directory.
 fn exported(directory: &std::path::Path, text: &str) -> Configured {
     let mut server = Configured::new(directory, &[]);

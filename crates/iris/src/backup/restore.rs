@@ -7,6 +7,7 @@ use anyhow::{Context, Result, bail};
 use iris_console::{print_error, print_line};
 use iris_server_files::write_private;
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
+use iris_types::Timestamp;
 use iris_worker::{Cell, Generation, Revocation};
 
 use super::directory::{BackupDirectory, time_of};
@@ -35,26 +36,61 @@ pub(crate) fn restore(arguments: &Restore) -> Result<()> {
     let config = arguments.server.configuration()?;
     match &arguments.from {
         Some(from) => restore_files(from, arguments, &config),
-        None => finish_database(&config.storage, Generation(arguments.after_generation)),
+        None => finish_database(config, Generation(arguments.after_generation)),
     }
 }
 
 /// Finishes a restore made with PostgreSQL's tools, by giving the data a new generation. The new generation is greater
-/// than the stored one and than `used`, the highest that the operator knows from earlier restores.
-fn finish_database(config: &config::Storage, used: Generation) -> Result<()> {
-    let mut config = config.clone();
-    let Some(postgres) = &mut config.postgres else {
+/// than the stored one and than `used`, the highest that the operator knows from earlier restores. Then repeats the recorded
+/// revocations.
+fn finish_database(mut config: config::Config, used: Generation) -> Result<()> {
+    let Some(postgres) = &mut config.storage.postgres else {
         bail!("this server has its data in files, not in PostgreSQL: run `iris restore BACKUPS`");
     };
     // No core of a cluster may run meanwhile either.
     postgres.lease = iris_store_postgres::Lease::Exclusive;
-    let generation = Cell::take_next_generation(&Storage::open(&config)?.engine(), used)?;
+    let storage = Storage::open(&config.storage)?;
+    let generation = Cell::take_next_generation(&storage.engine(), used)?;
+    print_line!("the data are now generation {generation}");
+    let revoked = repeat_in_database(&config, &storage)?;
     print_line!(
-        "the data are now generation {generation}\n\
-         Start the server. Clients notice by themselves that messages since the backup are gone.\n\
-         What was revoked since then is valid again: repeat `iris admin revoke` for it."
+        "Start the server. Clients notice by themselves that messages since the backup are gone.\n{revoked}"
     );
     Ok(())
+}
+
+/// Repeats all revocations that are recorded for a database, because the date of its backup is not known. Those that the
+/// backup contains change nothing. Returns a sentence for the operator.
+fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<String> {
+    let Some((directory, key)) = storage.revocations_directory() else {
+        return Ok(
+            "What was revoked since then is valid again: repeat `iris admin revoke` for it.".to_owned()
+        );
+    };
+    let found = Since::of(&directory).after(Timestamp(0), &key);
+    if !found.revocations.is_empty() {
+        revocations::store(&storage.engine(), &found.revocations)?;
+    }
+    if revocations::has_revocations_to_repeat(&storage.engine())? {
+        crate::server::flush(config, storage)
+            .context("cannot repeat the revocations: run this command again")?;
+    }
+    if revocations::has_revocations_to_repeat(&storage.engine())? {
+        bail!(
+            "the data of some users are damaged or isolated; they are refused until this command can repeat their revocations"
+        );
+    }
+    if !found.unreadable.is_empty() {
+        bail!(
+            "some revocations cannot be read, so repeat `iris admin revoke` for what was revoked after the backup:{}",
+            listed(&found.unreadable)
+        );
+    }
+    Ok(format!(
+        "Revocations that are recorded in {} stay in force: {}.",
+        directory.display(),
+        found.revocations.len()
+    ))
 }
 
 fn restore_files(from: &Path, arguments: &Restore, config: &config::Config) -> Result<()> {

@@ -13,6 +13,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
 use iris_core::{Core, REVOCATIONS_TO_REPEAT};
+use iris_store::keys::DataKey;
 use iris_store::{Change, Compared, Engine};
 use iris_types::limits::{
     BACKUP_DIRECTORIES_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX, REVOCATIONS_RETRY_MS,
@@ -21,7 +22,6 @@ use iris_types::limits::{
 use iris_worker::{AdminAnswer, Revocation};
 use tokio::sync::oneshot;
 
-use super::Source;
 use super::since::Since;
 use crate::storage::Storage;
 
@@ -33,8 +33,34 @@ const DIRECTORIES: &str = "backups";
 #[derive(Clone)]
 pub(crate) struct Recorder {
     /// Queue to the thread that writes revocations to the backup directories. `None` if there is nothing to record: in
-    /// an edge, or if the data are in a database, whose backups are made by other tools.
+    /// an edge, or on a database without a directory for revocations.
     orders: Option<SyncSender<Order>>,
+}
+
+/// The places in which revocations are recorded.
+struct Destination {
+    /// Function that returns the directories. Those of backups can change while the server runs.
+    directories: Box<dyn Fn() -> Result<Vec<PathBuf>> + Send>,
+    key: DataKey,
+}
+
+impl Destination {
+    fn of(storage: &Storage) -> Option<Self> {
+        if let Some(source) = storage.backup_source(true) {
+            let engine = source.encrypted;
+            return Some(Self { directories: Box::new(move || directories(&engine)), key: source.key });
+        }
+        let (directory, key) = storage.revocations_directory()?;
+        // The directory itself is not created, because its disk may not be mounted.
+        let prepared = move || {
+            if directory.is_dir() {
+                // If this fails, so does the write, which is reported and repeated.
+                let _ = Since::of(&directory).make_if_missing();
+            }
+            Ok(vec![directory.clone()])
+        };
+        Some(Self { directories: Box::new(prepared), key })
+    }
 }
 
 enum Order {
@@ -46,10 +72,10 @@ enum Order {
 
 impl Recorder {
     /// Starts a thread that writes each new revocation of the core to the backup directories. The returned recorder
-    /// does nothing if `data` is `None`, as in an edge, or if the storage is a database.
+    /// does nothing if `data` is `None`, as in an edge, or on a database without a directory for revocations.
     pub(crate) fn start(data: Option<(&Arc<Core>, &Storage)>) -> Result<Self> {
-        let Some((core, source)) =
-            data.and_then(|(core, storage)| Some((core, storage.backup_source(true)?)))
+        let Some((core, destination)) =
+            data.and_then(|(core, storage)| Some((core, Destination::of(storage)?)))
         else {
             return Ok(Self { orders: None });
         };
@@ -61,7 +87,7 @@ impl Recorder {
         )]
         std::thread::Builder::new()
             .name("revocations".to_owned())
-            .spawn(move || record(&source, &received))?;
+            .spawn(move || record(&destination, &received))?;
         let sender = orders.clone();
         core.report_revocations(Box::new(move |revocation| {
             if sender.try_send(Order::Record(revocation)).is_err() {
@@ -91,7 +117,7 @@ impl Recorder {
 
 /// Runs the recorder's thread: writes the revocations from `orders` to all backup directories, and retries failed
 /// writes. Returns when all senders are dropped.
-fn record(source: &Source, orders: &Receiver<Order>) {
+fn record(destination: &Destination, orders: &Receiver<Order>) {
     let mut waiting: BTreeMap<PathBuf, Vec<Revocation>> = BTreeMap::new();
     loop {
         let first = match orders.recv_timeout(Duration::from_millis(REVOCATIONS_RETRY_MS)) {
@@ -105,7 +131,8 @@ fn record(source: &Source, orders: &Receiver<Order>) {
                 Order::Report(report) => reports.push(report),
             }
         }
-        let problems = write(source, &mut waiting, &new).unwrap_or_else(|error| vec![format!("{error:#}")]);
+        let problems =
+            write(destination, &mut waiting, &new).unwrap_or_else(|error| vec![format!("{error:#}")]);
         if !new.is_empty() && !problems.is_empty() {
             tracing::warn!("a revocation is not recorded beside the backups yet: {}", problems.join("; "));
         }
@@ -117,18 +144,18 @@ fn record(source: &Source, orders: &Receiver<Order>) {
 /// Writes the revocations `new` to each backup directory, together with those in `waiting`, whose write has failed
 /// before. Returns an error message for each directory that cannot be written.
 fn write(
-    source: &Source,
+    destination: &Destination,
     waiting: &mut BTreeMap<PathBuf, Vec<Revocation>>,
     new: &[Revocation],
 ) -> Result<Vec<String>> {
-    let directories = directories(&source.encrypted)?;
+    let directories = (destination.directories)()?;
     waiting.retain(|directory, _| directories.contains(directory));
     let mut problems = Vec::new();
     for directory in directories {
         let since = Since::of(&directory);
         let revocations = waiting.entry(directory.clone()).or_default();
         revocations.extend_from_slice(new);
-        match if revocations.is_empty() { Ok(()) } else { since.add(revocations, &source.key) } {
+        match if revocations.is_empty() { Ok(()) } else { since.add(revocations, &destination.key) } {
             Ok(()) => revocations.clear(),
             Err(error) => problems.push(format!("{error:#}")),
         }

@@ -46,6 +46,11 @@ impl Since {
         Ok(())
     }
 
+    /// Does the same as [`Self::make`], but touches no folder that exists.
+    pub(super) fn make_if_missing(&self) -> Result<()> {
+        if self.folder.is_dir() { Ok(()) } else { self.make() }
+    }
+
     /// Writes revocations durably to a new encrypted file in the folder. Does not create a missing folder but fails,
     /// because the backup disk may not be mounted.
     pub(super) fn add(&self, revocations: &[Revocation], key: &DataKey) -> Result<()> {

@@ -49,6 +49,8 @@ pub(crate) struct Postgres {
     /// `true` if the server may use a database without synchronous standbys.
     #[serde(default)]
     pub(crate) single_database: bool,
+    /// Directory in which the server records revocations, so that a restore of the database cannot undo them.
+    pub(crate) revocations_directory: Option<PathBuf>,
     /// Lease that the server takes on the database: exclusive, or shared with the other cores of a cluster. It is not
     /// in the file: [`super::Config::with_role`] sets it.
     #[serde(skip)]
@@ -82,7 +84,9 @@ impl Storage {
     /// Returns the paths of this section, so that the caller can resolve them against the configuration file's
     /// directory.
     pub(super) fn paths(&mut self) -> impl Iterator<Item = &mut PathBuf> {
-        let database = self.postgres.as_mut().map(|one| [one.password_file.as_mut(), one.ca_file.as_mut()]);
+        let database = self.postgres.as_mut().map(|one| {
+            [one.password_file.as_mut(), one.ca_file.as_mut(), one.revocations_directory.as_mut()]
+        });
         let own = [self.directory.as_mut(), self.master_key_file.as_mut()];
         own.into_iter().chain(database.into_iter().flatten()).flatten()
     }

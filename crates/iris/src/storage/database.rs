@@ -1,6 +1,6 @@
 //! The store in a PostgreSQL database: opens it, and watches it.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -8,6 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use iris_core::CoreClock;
 use iris_server_files::{random, read_private};
+use iris_store::keys::DataKey;
 use iris_store::{Engine, StoreError};
 use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine};
 use iris_types::Monotonic;
@@ -35,6 +36,8 @@ pub(crate) struct Database {
     engine: PostgresEngine,
     lease: Lease,
     pub(super) encrypted: Engine,
+    /// Directory in which revocations are recorded, and the key that encrypts them.
+    pub(super) revocations: Option<(PathBuf, DataKey)>,
 }
 
 impl Database {
@@ -50,7 +53,8 @@ impl Database {
                 "not all connections to the database are open, so moves of vnodes may take longer: {error}"
             );
         }
-        Ok(Self { encrypted: encrypt(engine.engine(), &key)?, engine, lease: postgres.lease })
+        let revocations = postgres.revocations_directory.clone().map(|directory| (directory, key.clone()));
+        Ok(Self { encrypted: encrypt(engine.engine(), &key)?, engine, lease: postgres.lease, revocations })
     }
 
     /// Returns the engine without the layer of encryption. It reads and writes bytes as they are stored.
