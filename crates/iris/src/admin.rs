@@ -82,6 +82,9 @@ pub(crate) enum AccountChange {
         link: [u8; 32],
     },
     Suspend,
+    Erase {
+        is_urgent: bool,
+    },
     Resume,
 }
 

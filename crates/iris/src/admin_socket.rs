@@ -185,6 +185,12 @@ impl AdminSocket {
         let text = self.recorded(text).await;
         match change {
             AccountChange::Resume => tokio::time::sleep(until_new_tokens(wall())).await,
+            AccountChange::Erase { .. } => {
+                let advice = || {
+                    format!("{text}\n  but the user may be in the directory or in groups: repeat the command")
+                };
+                management::finish_erasure(&*self.core, user).await.with_context(advice)?;
+            }
             AccountChange::Suspend => {
                 let advice = || format!("{text}\n  but the user has not left all groups: repeat the command");
                 let count = management::leave_groups(&*self.core, user).await.with_context(advice)?;

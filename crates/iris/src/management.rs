@@ -56,6 +56,13 @@ pub(crate) async fn list(operator: &impl Operator, user: &UserId) -> Result<(), 
         .map(drop)
 }
 
+/// Removes the traces of an erased user outside the user's vnode: the entry in the directory, and memberships that a restore
+/// has brought back.
+pub(crate) async fn finish_erasure(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
+    operator.ask_directory(AccountCall::Unlist { user: user.clone() }).await?;
+    leave_groups(operator, user).await.map(drop)
+}
+
 /// Returns a page of the user directory.
 pub(crate) async fn read_directory(
     operator: &impl Operator,

@@ -3,7 +3,7 @@
 //!
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
 //! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
-//! remains 1.
+//! remains 1; 8 an erasure.
 
 use bytes::{BufMut, Bytes};
 use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
@@ -41,6 +41,8 @@ pub enum Revoked {
     Account,
     /// Any greater role than this one, if it was given before the revocation.
     RolesAbove(Role),
+    /// Everything, for ever: the user is erased.
+    Erased,
 }
 
 impl Revocation {
@@ -51,6 +53,8 @@ impl Revocation {
     pub fn repeat(&self, state: &mut UserState, now: Timestamp, chunk: ChunkNumber) -> Vec<Event> {
         let (user, at) = (&self.user, self.at.min(now));
         match &self.revoked {
+            // Nothing is left to withdraw, and the name of a device must not come back.
+            _ if state.account.as_ref().is_some_and(|account| account.is_erased) => Vec::new(),
             Revoked::AllTokens => {
                 let devices = state.devices.get_or_insert_default();
                 devices.revoked_before = devices.revoked_before.max(at.plus_millis(TOKEN_AHEAD_MS_MAX));
@@ -71,6 +75,7 @@ impl Revocation {
                 let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };
                 std::iter::once(revoked).chain(attach::devices_events(state, user, now, chunk)).collect()
             }
+            Revoked::Erased => crate::account::erase(state, user, (self.at, now), chunk),
             // An account that was made after the backup has no role.
             Revoked::RolesAbove(role) => {
                 if let Some(account) = state.account.as_mut().filter(|account| account.role_at < self.at) {
@@ -107,7 +112,11 @@ impl Revocation {
             Revoked::Token { id, .. } => session.token == *id,
             Revoked::Device(device) => session.device == *device,
             // Each session that these changes end has a revocation of its own.
-            Revoked::Link | Revoked::Credentials | Revoked::Account | Revoked::RolesAbove(_) => false,
+            Revoked::Link
+            | Revoked::Credentials
+            | Revoked::Account
+            | Revoked::RolesAbove(_)
+            | Revoked::Erased => false,
         }
     }
 
@@ -139,6 +148,7 @@ impl Revocation {
             Revoked::Link => bytes.put_u8(4),
             Revoked::Credentials => bytes.put_u8(5),
             Revoked::Account => bytes.put_u8(6),
+            Revoked::Erased => bytes.put_u8(8),
             Revoked::RolesAbove(role) => {
                 bytes.put_u8(7);
                 role.put(bytes);
@@ -172,6 +182,7 @@ impl Revocation {
             4 => Revoked::Link,
             5 => Revoked::Credentials,
             6 => Revoked::Account,
+            8 => Revoked::Erased,
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };

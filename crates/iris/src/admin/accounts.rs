@@ -25,6 +25,9 @@ pub(super) fn run(command: &Accounts) -> Result<()> {
             run_request(server, &request(user, AccountChange::SetRole { role: role.name().to_owned() }))
         }
         Accounts::Suspend { user, server } => run_request(server, &request(user, AccountChange::Suspend)),
+        Accounts::Erase { user, now, server } => {
+            run_request(server, &request(user, AccountChange::Erase { is_urgent: *now }))
+        }
         Accounts::Resume { user, server } => run_request(server, &request(user, AccountChange::Resume)),
     }
 }

@@ -37,6 +37,7 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
         }
         AccountChange::SetRole { role } => AccountCall::SetRole { role: role.parse()? },
         AccountChange::Recover { link } => AccountCall::Recover { link: SecretHash(*link) },
+        AccountChange::Erase { is_urgent } => AccountCall::Erase { is_urgent: *is_urgent },
         AccountChange::Suspend => AccountCall::Suspend,
         AccountChange::Resume => AccountCall::Resume,
     };
@@ -45,7 +46,13 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
         Err(refusal) => return Err(refused(refusal, format!("{user}: {refusal}{}", way_out(refusal)))),
         _ => bail!("the answer of the core makes no sense: another version?"),
     };
-    if !matches!(change, AccountChange::Suspend | AccountChange::Resume | AccountChange::SetRole { .. }) {
+    if !matches!(
+        change,
+        AccountChange::Suspend
+            | AccountChange::Erase { .. }
+            | AccountChange::Resume
+            | AccountChange::SetRole { .. }
+    ) {
         list(core, user).await.context("cannot add the user to the directory: repeat the command")?;
     }
     Ok(reply(user, change, was_known))
@@ -70,6 +77,7 @@ fn reply(user: &UserId, change: &AccountChange, was_known: bool) -> String {
         (AccountChange::Suspend, false) => {
             format!("{user} is suspended\nwarning: this name was never used here; check its spelling")
         }
+        (AccountChange::Erase { .. }, _) => format!("{user} is erased, and the name cannot be used again"),
         (AccountChange::Resume, _) => format!("{user} may sign in again"),
         (AccountChange::SetRole { role }, _) if role == Role::Owner.name() => {
             format!(
@@ -112,6 +120,8 @@ const fn way_out(refusal: AccountRefusal) -> &'static str {
         }
         AccountRefusal::NoAccount => "\n  check the spelling, or use `iris admin invite`",
         AccountRefusal::Suspended => "\n  `iris admin resume` lifts that",
+        AccountRefusal::NotSuspended => "\n  use `iris admin suspend` first",
+        AccountRefusal::TooEarly(_) => "\n  --now erases it at once; that cannot be undone",
         AccountRefusal::CapitalLetters => "\n  --name takes the display name",
         _ => "",
     }

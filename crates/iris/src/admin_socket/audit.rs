@@ -102,6 +102,9 @@ fn account_action(change: &AccountChange) -> Action {
         AccountChange::InviteFirstOwner { .. } => Action::new("invite").detail("owner"),
         AccountChange::Recover { .. } => Action::new("recover"),
         AccountChange::SetRole { role } => Action::new("role").detail(role),
+        AccountChange::Erase { is_urgent } => {
+            Action::new("erase").detail(if *is_urgent { "at once" } else { "" })
+        }
         AccountChange::Suspend => Action::new("suspend"),
         AccountChange::Resume => Action::new("resume"),
     }

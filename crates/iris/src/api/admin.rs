@@ -29,6 +29,7 @@ pub(super) async fn respond(
         "recover" => change_user::recover(&admin).await,
         "role" => change_user::set_role(&admin).await,
         "suspend" => change_user::suspend(&admin).await,
+        "users/erase" => change_user::erase(&admin).await,
         "resume" => change_user::resume(&admin).await,
         "revoke-device" => change_user::revoke_device(&admin).await,
         "sign-out" => change_user::sign_out(&admin).await,

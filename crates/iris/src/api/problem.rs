@@ -55,6 +55,13 @@ pub(super) enum Problem {
     TooManyPasskeys,
     #[error("This is your only way to sign in. Add a password or another passkey first.")]
     LastCredential,
+    #[error("This user was erased. The name cannot be used again.")]
+    Erased,
+    #[error("Only a suspended account can be erased. Suspend it first.")]
+    NotSuspended,
+    /// The value is the date from which on the account can be erased.
+    #[error("An account can be erased 30 days after its suspension.")]
+    TooEarly(iris_types::Timestamp),
     /// A reason that the client protocol has, too.
     #[error("The server has refused the request: {0}.")]
     Refused(#[from] Refusal),
@@ -114,6 +121,9 @@ impl Problem {
             Self::NoAccount => (NOT_FOUND, "no_account"),
             Self::Exists => (CONFLICT, "exists"),
             Self::TargetSuspended => (CONFLICT, "target_suspended"),
+            Self::Erased => (CONFLICT, "erased"),
+            Self::NotSuspended => (CONFLICT, "not_suspended"),
+            Self::TooEarly(_) => (CONFLICT, "too_early"),
             Self::Conflict => (CONFLICT, "conflict"),
             Self::GroupsNotLeft => (UNAVAILABLE, "groups_not_left"),
             Self::DeviceExists => (CONFLICT, "device_exists"),
@@ -143,6 +153,9 @@ impl From<AccountRefusal> for Problem {
             AccountRefusal::CapitalLetters => Self::BadRequest("A new user name has no capital letters."),
             AccountRefusal::NotFresh => Self::NotFresh,
             AccountRefusal::OwnersOnly => Self::OwnersOnly,
+            AccountRefusal::Erased => Self::Erased,
+            AccountRefusal::NotSuspended => Self::NotSuspended,
+            AccountRefusal::TooEarly(at) => Self::TooEarly(at),
             AccountRefusal::Conflict => Self::Conflict,
             AccountRefusal::DeviceExists => Self::DeviceExists,
             AccountRefusal::TooManyPasskeys => Self::TooManyPasskeys,
@@ -163,6 +176,7 @@ impl From<Problem> for ApiResponse {
                 body["retry_after_ms"] = wait_ms.into();
                 headers.push(("Retry-After", wait_ms.div_ceil(1_000).to_string()));
             }
+            Problem::TooEarly(at) => body["erasable_at"] = at.0.into(),
             Problem::Method => headers.push(("Allow", "POST".to_owned())),
             _ => {}
         }

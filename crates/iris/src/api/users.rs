@@ -68,6 +68,9 @@ async fn read(service: &Service, users: Vec<UserId>) -> Result<Vec<Value>, Probl
                     .push(json!({"user": user.as_str(), "name": name.as_str(), "suspended": is_suspended}));
             }
             Ok(_) => {}
+            Err(Problem::Erased) => {
+                profiles.push(json!({"user": user.as_str(), "name": "Former colleague", "suspended": true, "erased": true}));
+            }
             // One user with damaged rows must not stop every search that would find that user.
             Err(Problem::Refused(refusal)) if !refusal.code.is_retryable() => {}
             Err(problem) => return Err(problem),

@@ -19,10 +19,11 @@ use iris_types::limits::{
     BACKUP_DIRECTORIES_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX, REVOCATIONS_RETRY_MS,
     REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX,
 };
-use iris_worker::{AdminAnswer, Revocation};
+use iris_worker::{AdminAnswer, Revocation, Revoked};
 use tokio::sync::oneshot;
 
 use super::since::Since;
+use crate::management::finish_erasure;
 use crate::storage::Storage;
 
 /// Key of the register that lists the backup directories in which revocations are recorded. The most recently used path
@@ -247,6 +248,17 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
                         "cannot repeat a revocation from before the restore ({refusal}): start the server again"
                     )
                 }
+            }
+        }
+        let is_erasure = |one: &&Revocation| one.revoked == Revoked::Erased && !left.contains(one);
+        for Revocation { user, .. } in all.iter().filter(is_erasure) {
+            // The user is locked out already, so a damaged group must not prevent the start.
+            let finished = tokio::time::timeout(
+                Duration::from_millis(REVOCATIONS_REPEAT_MS_MAX),
+                finish_erasure(core, user),
+            );
+            if !matches!(finished.await, Ok(Ok(()))) {
+                tracing::warn!(%user, "an erased user may be in the directory or in groups: repeat `iris admin erase`");
             }
         }
         if left != all {

@@ -43,6 +43,17 @@ pub(crate) enum Accounts {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Delete a user who has been suspended for 30 days: display name, password, passkeys, devices and inbox. The user's
+    /// messages stay in their conversations. This cannot be undone, and the user name can never be used again
+    Erase {
+        #[arg(long)]
+        user: UserId,
+        /// Do not wait for the 30 days
+        #[arg(long)]
+        now: bool,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
     /// Let a suspended user sign in again. Groups have to add the user anew
     Resume {
         #[arg(long)]

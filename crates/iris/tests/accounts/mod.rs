@@ -1,6 +1,7 @@
 //! Accounts and sessions with the real binary: the commands of `docs/accounts.md`, and the HTTP API.
 
 mod console;
+mod matrix;
 mod months;
 mod passkeys;
 

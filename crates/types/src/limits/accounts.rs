@@ -86,3 +86,6 @@ pub const AUDIT_PAGE_ENTRIES_MAX: usize = 50;
 pub const AUDIT_PAGES_SEARCHED_MAX: usize = 40;
 /// Maximum number of users whose vnodes are asked at the same time if they exist, for one request that creates a group.
 pub const RECIPIENT_CHECKS_MAX: usize = 64;
+/// Milliseconds after the last change of a suspended account before which only root can erase it: 30 days, in which a
+/// mistake or a stolen owner's session can be noticed.
+pub const ERASURE_DELAY_MS: u64 = 30 * 24 * 3_600_000;

@@ -84,6 +84,10 @@ pub enum AccountCall {
     ListGroups { after: Option<ConversationId> },
     /// Leaves a group or declines its invitation. `id` is that of the message which tells the members.
     LeaveGroup { group: ConversationId, id: MessageId },
+    /// Erases a suspended user, if the account has not changed for 30 days or the call `is_urgent`.
+    Erase { is_urgent: bool },
+    /// Removes an entry from the user directory. The call is for [`super::DIRECTORY_HOME`].
+    Unlist { user: UserId },
     /// Records in the direct conversation with `other` that the user is suspended: see [`crate::recipients`].
     MarkSuspended { other: UserId },
     /// Writes an entry of the audit log, or its outcome. The call is for [`super::DIRECTORY_HOME`].
@@ -201,6 +205,13 @@ pub enum AccountRefusal {
     TooManyPasskeys,
     #[error("the account has no other password or passkey")]
     LastCredential,
+    #[error("the user was erased, and the name cannot be used again")]
+    Erased,
+    #[error("only a suspended account can be erased")]
+    NotSuspended,
+    /// The value is the date from which on the account can be erased.
+    #[error("the account has not been suspended for 30 days yet")]
+    TooEarly(Timestamp),
     /// A reason that is not special to accounts.
     #[error("{0}")]
     Other(#[from] Refusal),
@@ -230,6 +241,8 @@ impl AccountCall {
                 | Self::ListGroups { .. }
                 | Self::LeaveGroup { .. }
                 | Self::MarkSuspended { .. }
+                | Self::Erase { .. }
+                | Self::Unlist { .. }
                 | Self::Record { .. }
                 | Self::ReadAudit { .. }
         )
@@ -245,6 +258,7 @@ impl AccountCall {
                 | Self::ReadSummary
                 | Self::List { .. }
                 | Self::ReadDirectory { .. }
+                | Self::Unlist { .. }
                 | Self::Record { .. }
                 | Self::ReadAudit { .. }
         )

@@ -3,7 +3,7 @@
 //! ```text
 //! account     name · suspended 1 · changed-at · resumed-at · optional link · credentials · credentials-at ·
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
-//!             4: optional subscription of each session
+//!             3: erased 1; 4: optional subscription of each session
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key
 //! session     device · hash of the secret 32 · id of its tokens 16 · created-at · used-at ·
@@ -149,7 +149,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 });
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
-    tagged role, role_at);
+    tagged role, role_at, is_erased);
 record!(Link: secret, created_at, expires_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
 record!(Passkey: id, algorithm, public_key);
@@ -201,6 +201,8 @@ variants!(AccountCall:
     29 LeaveGroup { group, id },
     30 Record { entry },
     31 ReadAudit { before },
+    40 Erase { is_urgent },
+    41 Unlist { user },
     42 MarkSuspended { other }
 );
 variants!(AccountAnswer:
@@ -233,7 +235,10 @@ variants!(AccountRefusal:
     11 Conflict,
     12 DeviceExists,
     13 TooManyPasskeys,
-    14 LastCredential
+    14 LastCredential,
+    20 Erased,
+    21 NotSuspended,
+    22 TooEarly(at)
 );
 
 whole!(AuditEntry, "entry of the audit log");
@@ -251,6 +256,7 @@ impl Account {
             self.sessions.iter().map(|session| session.authenticated_at).collect();
         while dates.pop_if(|at| at.0 == 0).is_some() {}
         put_unless_default(&mut bytes, 2, &dates);
+        put_unless_default(&mut bytes, 3, &self.is_erased);
         let mut subscriptions: Vec<_> = self.sessions.iter().map(|one| one.subscription.clone()).collect();
         while subscriptions.pop_if(|one| one.is_none()).is_some() {}
         put_unless_default(&mut bytes, 4, &subscriptions);
@@ -269,6 +275,7 @@ impl Account {
         (account.role, account.role_at) = read_or_default(&mut tagged, 1)?;
         let dates: Vec<Timestamp> = read_or_default(&mut tagged, 2)?;
         account.sessions.iter_mut().zip(dates).for_each(|(session, at)| session.authenticated_at = at);
+        account.is_erased = read_or_default(&mut tagged, 3)?;
         let subscriptions: Vec<_> = read_or_default(&mut tagged, 4)?;
         account.sessions.iter_mut().zip(subscriptions).for_each(|(session, one)| session.subscription = one);
         tagged.end()?;

@@ -8,8 +8,9 @@ mod notifications;
 mod roles;
 
 use iris_types::limits::{
-    DEVICE_CODE_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS, SESSION_IDLE_MS_MAX,
-    SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX, TOKEN_AHEAD_MS_MAX,
+    DEVICE_CODE_MS, ERASURE_DELAY_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS,
+    SESSION_IDLE_MS_MAX, SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX,
+    TOKEN_AHEAD_MS_MAX,
 };
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Offset, Refusal, Timestamp, UserId};
@@ -48,9 +49,14 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         devices.correct_dates(situation.times);
     }
     let was_known = state.account.is_some() || state.devices.is_some() || state.last > Offset::ZERO;
+    let is_erased = state.account.as_ref().is_some_and(|account| account.is_erased);
     let mut deciding = Deciding { state, situation, now, changes: Changes::default(), removed: None };
     let done = |()| AccountAnswer::Done { was_known };
     let answer = match call {
+        AccountCall::Erase { is_urgent } => deciding.erase(is_urgent).map(done),
+        _ if is_erased && (call.is_for_operators() || call == AccountCall::ReadProfile) => {
+            Err(AccountRefusal::Erased)
+        }
         AccountCall::Invite { name, link } => deciding.invite(name, link).map(done),
         AccountCall::Recover { link } => deciding.set_link(link, RECOVERY_LINK_MS).map(done),
         AccountCall::Suspend => {
@@ -153,6 +159,23 @@ impl Deciding<'_> {
         self.report(at, Revoked::Account);
         self.report(times.now, Revoked::AllTokens);
         self.store_account();
+    }
+
+    /// Erases the user. A repeated call erases again, and makes up for a lost report.
+    fn erase(&mut self, is_urgent: bool) -> Decided<()> {
+        let (Situation { user, chunk, .. }, now) = (&self.situation, self.now);
+        let Some(account) = self.state.account.as_deref_mut().filter(|account| account.is_suspended) else {
+            let exists = crate::recipients::exists(self.state);
+            return Err(if exists { AccountRefusal::NotSuspended } else { AccountRefusal::NoAccount });
+        };
+        let due_at = account.changed_at.plus_millis(ERASURE_DELAY_MS);
+        if now < due_at && !is_urgent && !account.is_erased {
+            return Err(AccountRefusal::TooEarly(due_at));
+        }
+        let at = account.next_change(now);
+        self.changes.events.extend(super::erase(self.state, user, (at, now), *chunk));
+        self.report(at, Revoked::Erased);
+        Ok(())
     }
 
     fn resume(&mut self) -> Decided<()> {

@@ -15,6 +15,7 @@ mod call;
 mod codec;
 mod decide;
 mod directory;
+mod erase;
 mod notifications;
 mod role;
 mod state;
@@ -26,6 +27,7 @@ pub use call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, New
 pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
+pub(crate) use erase::erase;
 pub use notifications::{
     Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
 };

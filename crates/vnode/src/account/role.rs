@@ -54,6 +54,9 @@ pub fn permit(state: &UserState, call: AccountCall) -> Result<AccountCall, Accou
         AccountCall::Invite { .. } | AccountCall::InviteWithRole { .. } => {
             return Err(Refusal::new(ErrorCode::NotAllowed).into());
         }
+        AccountCall::Erase { is_urgent } if is_urgent || role < Role::Owner => {
+            return Err(AccountRefusal::OwnersOnly);
+        }
         _ if !call.acts_on_user() => return Ok(*call),
         AccountCall::Create { role, .. } if role < Role::Owner => return Ok(*call),
         AccountCall::Create { role, .. } => (role, false),

@@ -14,6 +14,8 @@ pub struct Account {
     pub name: DisplayName,
     /// `true` while every sign-in and every token of the user is refused.
     pub is_suspended: bool,
+    /// `true` once the user is erased. The account is then empty, and suspended for ever.
+    pub is_erased: bool,
     /// Date of the last change of link, credentials, role or suspension. It grows with each such change, even if the clock
     /// is set back, so that a revocation which is repeated after a restore can be compared with the dates below.
     pub changed_at: Timestamp,
@@ -144,6 +146,7 @@ impl Account {
         Self {
             name: user.into(),
             is_suspended: false,
+            is_erased: false,
             changed_at: Timestamp(0),
             resumed_at: Timestamp(0),
             link: None,

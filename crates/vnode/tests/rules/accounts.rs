@@ -209,6 +209,16 @@ const MATRIX: &[(&str, Change, &str)] = &[
     ),
     ("recovery", |anna| drop(anna.call(use_link(LINK, session("laptop", 2)))), "back-end"),
     ("suspension", |anna| drop(anna.call(AccountCall::Suspend)), ""),
+    (
+        "erasure",
+        |anna| {
+            anna.call(AccountCall::Suspend).unwrap();
+            // The record of the erasure has to be enough by itself.
+            anna.revocations.clear();
+            anna.call(AccountCall::Erase { is_urgent: true }).unwrap();
+        },
+        "",
+    ),
 ];
 
 #[test]
@@ -220,6 +230,33 @@ fn withdrawn_rights_let_nobody_in_also_after_a_restore() {
         assert_eq!(anna.ways_in(), *expected, "{name}");
         for (backup, is_reversed) in [(&backup, false), (&backup, true), (&anna, false)] {
             assert_eq!(anna.restored_from(backup, is_reversed).ways_in(), *expected, "{name}, restored");
+        }
+    }
+}
+
+#[test]
+fn erasure_waits_for_thirty_days_of_suspension_and_leaves_only_the_user_name() {
+    let (mut anna, erase) = (Anna::new(), AccountCall::Erase { is_urgent: false });
+    assert_eq!(anna.call(AccountCall::Erase { is_urgent: true }), Err(AccountRefusal::NotSuspended));
+    anna.revoke_now(Revoked::Device(device("stolen")));
+    anna.call(AccountCall::Suspend).unwrap();
+    let due_at = Timestamp(anna.now + 30 * DAY_MS);
+    anna.now = due_at.0 - 1;
+    assert_eq!(anna.call(erase.clone()), Err(AccountRefusal::TooEarly(due_at)));
+    anna.now += 1;
+    anna.call(erase.clone()).unwrap();
+    anna.call(erase).unwrap();
+    for mut anna in [anna.restored_from(&Anna::new(), false), anna.restored_from(&Anna::new(), true), anna] {
+        let stored: Vec<u8> = anna.rows.values().flatten().copied().collect();
+        for secret in [&b"Anna"[..], b"phone", b"stolen", &[9; 32], &LINK.0] {
+            assert!(!stored.windows(secret.len()).any(|part| part == secret), "{secret:?}");
+        }
+        for call in [
+            AccountCall::Resume,
+            AccountCall::Recover { link: LINK },
+            AccountCall::Invite { name: None, link: LINK },
+        ] {
+            assert_eq!(anna.call(call), Err(AccountRefusal::Erased));
         }
     }
 }

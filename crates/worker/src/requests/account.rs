@@ -1,5 +1,6 @@
 //! Calls about accounts, and the end of sessions.
 
+use iris_types::VnodeId;
 use iris_vnode::account::{
     self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, NotificationCall, Session, Situation,
 };
@@ -8,6 +9,7 @@ use iris_vnode::{ChunkNumber, Event};
 use crate::admin::{AdminAnswer, AdminCommand, AdminId};
 use crate::context::Context;
 use crate::log::commit::commit;
+use crate::log::state::CommittedPosition;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::directory::{Listing, read_listing, write_row};
@@ -48,6 +50,10 @@ pub(crate) fn run_account_call(
                 id,
                 Event::Listed { user: entry.user, name: entry.name.encode() },
             );
+        }
+        // An empty value removes a row.
+        AccountCall::Unlist { user } => {
+            return write_row(vnodes, cx, vnode, id, Event::Listed { user, name: bytes::Bytes::new() });
         }
         AccountCall::Record { entry } => {
             return write_row(vnodes, cx, vnode, id, Event::Audited { id: entry.id, entry: entry.encode() });
@@ -120,13 +126,27 @@ fn commit_changes(
     let Some((vnode, user)) = vnodes.users.get(slot).map(|user| (user.vnode, user.user.clone())) else {
         return cx.defect("an account of a user who is not in memory");
     };
-    for event in changes.events {
-        commit(vnodes, cx, vnode, event, None);
-    }
+    commit_events(vnodes, cx, (vnode, slot), changes.events);
     if !changes.revocations.is_empty() {
         for revocation in changes.revocations {
             cx.after_commit(chunk, Effect::Revoked(Box::new(revocation)));
         }
         cx.after_commit(chunk, Effect::Revoke { user, except: None });
+    }
+}
+
+/// Adds events about the user in `slot` to the open chunk. Those of an erasure also empty the user's inbox.
+pub(crate) fn commit_events(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    (vnode, slot): (VnodeId, UserRef),
+    events: Vec<Event>,
+) {
+    for event in events {
+        let position = match &event {
+            Event::Skipped(skipped) => Some(CommittedPosition::Skipped(slot, skipped.up_to)),
+            _ => None,
+        };
+        commit(vnodes, cx, vnode, event, position);
     }
 }

@@ -69,7 +69,16 @@ pub(crate) fn read_listing(
         Listing::Audit { before } => AuditId::keys_before(*before),
     };
     let (table, rows) = (Table::Users, listing.rows_max());
-    let memory = hosted.rows(table, &keys.start[..]..&keys.end[..], Direction::Forward, rows);
+    // Each row that was removed since the last flush hides a stored one, and the page has to be full all the same.
+    let (page_rows, mut rows) = (rows, rows);
+    let memory = loop {
+        let memory = hosted.rows(table, &keys.start[..]..&keys.end[..], Direction::Forward, rows);
+        let needed = page_rows + memory.iter().filter(|(_, value)| table.is_removed(value)).count();
+        if needed <= rows {
+            break memory;
+        }
+        rows = needed.max(2 * rows);
+    };
     let what = ReadWhat::state(table, keys, Limit { rows, bytes: usize::MAX });
     cx.loading.waiting += 1;
     push_read(

@@ -10,7 +10,7 @@ use crate::context::Context;
 use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
-use crate::requests::account::{end_sessions, run_account_call};
+use crate::requests::account::{commit_events, end_sessions, run_account_call};
 use crate::requests::list_devices::devices_of;
 use crate::requests::revoke_device::{Report, commit_revocation, end_revoked};
 use crate::tasks::Effect;
@@ -47,9 +47,8 @@ pub(crate) fn run_admin(
         AdminCommand::Account { call, .. } => return run_account_call(vnodes, cx, slot, id, *call),
         AdminCommand::Groups { .. } => return cx.defect("a command about groups that was not relayed"),
         AdminCommand::Repeat(revocation) => {
-            for event in revocation.repeat(state, times.now, chunk) {
-                commit(vnodes, cx, vnode, event, None);
-            }
+            let events = revocation.repeat(state, times.now, chunk);
+            commit_events(vnodes, cx, (vnode, slot), events);
             vnodes.look_at_cursors(vnode, slot);
             if let Revoked::Device(device) = &revocation.revoked {
                 end_revoked(cx, &revocation.user, device, None, chunk);
@@ -57,6 +56,8 @@ pub(crate) fn run_admin(
                 cx.after_commit(chunk, Effect::Revoke { user: revocation.user.clone(), except: None });
             }
             end_sessions(vnodes, cx, slot, chunk, |session| revocation.ends(session, times.now));
+            // The revocation may have added no event.
+            let chunk = cx.prove_ownership();
             return cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
         }
     };

@@ -4,8 +4,8 @@ use iris_store::Doubt;
 use iris_store::memory::DoubtOutcome;
 use iris_types::{DeviceId, Timestamp};
 use iris_vnode::account::{
-    AccountAnswer, AccountCall, AuditEntry, AuditId, AuditText, Credential, NewSession, Outcome,
-    PasswordHash, SecretHash,
+    AccountAnswer, AccountCall, AuditEntry, AuditId, AuditText, Credential, DirectoryEntry, NewSession,
+    Outcome, PasswordHash, SecretHash,
 };
 use iris_worker::{AdminCommand, WorkerLimits};
 
@@ -62,4 +62,47 @@ fn audit_log_keeps_entries_for_a_year() {
     assert_eq!(oldest_entry_after_merges(&mut world), first);
     world.pass(3 * DAY);
     assert!(oldest_entry_after_merges(&mut world) > first + 364 * DAY);
+}
+
+#[test]
+fn erasure_empties_the_inbox_and_leaves_the_conversation() {
+    let mut world = World::new(2, small());
+    world.send("bob", "anna", "in a run");
+    world.settle();
+    world.send("anna", "bob", "in the log");
+    assert_eq!(world.texts("anna").len(), 2);
+    call(&mut world, AccountCall::Suspend);
+    assert!(matches!(
+        call(&mut world, AccountCall::Erase { is_urgent: true }),
+        Some(AccountAnswer::Done { .. })
+    ));
+    for step in [|_: &mut World| (), World::restart, World::settle, World::restart_without_cache] {
+        step(&mut world);
+        assert_eq!((world.texts("anna").len(), world.history("bob", "anna", 9).len()), (0, 2));
+    }
+}
+
+#[test]
+fn page_of_the_directory_is_full_although_entries_were_removed_since_the_last_flush() {
+    let mut world = World::new(1, WorkerLimits::default());
+    let names: Vec<_> =
+        (0..DIRECTORY_PAGE_ENTRIES_MAX + 9).map(|number| user(&format!("u{number:03}"))).collect();
+    for name in &names {
+        call(
+            &mut world,
+            AccountCall::List { entry: DirectoryEntry { user: name.clone(), name: name.into() } },
+        );
+    }
+    world.settle();
+    names[..5].iter().for_each(|name| drop(call(&mut world, AccountCall::Unlist { user: name.clone() })));
+    for step in [|_: &mut World| (), World::restart, World::settle] {
+        step(&mut world);
+        let Some(AccountAnswer::Directory { entries }) =
+            call(&mut world, AccountCall::ReadDirectory { after: None })
+        else {
+            panic!("no page")
+        };
+        let listed: Vec<_> = entries.into_iter().map(|entry| entry.user).collect();
+        assert_eq!(listed, names[5..5 + DIRECTORY_PAGE_ENTRIES_MAX]);
+    }
 }

@@ -59,6 +59,15 @@ pub(super) async fn suspend(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     Ok(ok(&json!({"groups_left": groups_left})))
 }
 
+/// Erases a user. If that ends half-way, the request fails, and can be repeated.
+pub(super) async fn erase(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    admin.require_owner()?;
+    let (target, call) = (admin.target()?, AccountCall::Erase { is_urgent: false });
+    admin.audited(Action::new("erase").about(&target), admin.call(&target, call)).await?;
+    management::finish_erasure(admin, &target).await?;
+    Ok(ok(&json!({})))
+}
+
 pub(super) async fn resume(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     change(admin, Action::new("resume"), AccountCall::Resume).await
 }

@@ -33,7 +33,7 @@ pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     for (user, summary) in names.iter().zip(join_all(names.iter().map(|user| admin.summary(user))).await) {
         match summary {
             Ok(summary) => users.push(user_json(user, &summary)),
-            Err(Problem::NoAccount) => {}
+            Err(Problem::NoAccount | Problem::Erased) => {}
             // One user with damaged rows must not hide the others.
             Err(Problem::Refused(refusal)) if !refusal.code.is_retryable() => {}
             Err(problem) => return Err(problem),
