@@ -201,6 +201,7 @@ impl Driver {
                 Input::Admin { id, command }
             }
             Event::Isolations(stored) => Input::Isolations(stored),
+            Event::Limits(messages, group_members_max) => Input::Limits { messages, group_members_max },
             Event::ReadOnly(on) => Input::ReadOnly(on),
             Event::Drain => Input::Drain,
         };

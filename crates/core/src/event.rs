@@ -24,6 +24,8 @@ pub(crate) enum Event {
         command: AdminCommand,
     },
     Isolations(Vec<iris_worker::Isolation>),
+    /// New rate of messages, and new greatest size of groups.
+    Limits(iris_worker::Rate, usize),
     ReadOnly(bool),
     Drain,
 }

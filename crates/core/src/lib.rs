@@ -225,6 +225,11 @@ impl Core {
         let _ = self.shared.isolations.push_internal(Order::Lift(lift, reply));
     }
 
+    /// Replaces the rate at which a user may send, and the greatest size of groups.
+    pub fn set_limits(&self, messages: iris_worker::Rate, group_members_max: usize) {
+        self.send_to_all_workers(|| Event::Limits(messages, group_members_max));
+    }
+
     /// Tells the workers that the disk is nearly full (`on`), or has enough space again.
     pub fn set_read_only(&self, on: bool) {
         self.send_to_all_workers(|| Event::ReadOnly(on));

@@ -155,6 +155,13 @@ impl Admission {
         }))
     }
 
+    /// Replaces the limits on logins. The limit on connections stays as it is.
+    pub(crate) fn set_login_limits(&self, limits: AdmissionLimits) {
+        let mut counts = self.lock();
+        counts.logins.set_rate(Rate::new(limits.logins_per_minute, MINUTE_MS));
+        counts.failed.set_rate(Rate::new(limits.failed_logins_per_hour, HOUR_MS));
+    }
+
     /// Counts a new connection against the rate limit of the address `from`. Above that limit, the connection is still
     /// admitted, with a shortened login deadline. Returns `None` if the address has also used up these trial
     /// connections, and the caller has to close this one without an answer.

@@ -57,15 +57,23 @@ impl ApiLimits {
     #[must_use]
     pub fn new(limits: AdmissionLimits) -> Self {
         let requests = limits.connections_per_minute.saturating_mul(RATE_VISITS_FACTOR);
-        let wider = Rate::new(limits.failed_logins_per_hour.saturating_mul(WRONG_PASSWORDS_FACTOR), HOUR_MS);
+        let (of_pair, wider) = password_rates(limits);
         Self(Mutex::new(Counts {
             known_addresses: TokenBuckets::new(Rate::new(1, KNOWN_ADDRESS_MS)),
             requests: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
             requests_of_user: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
-            passwords_of_pair: TokenBuckets::new(Rate::new(limits.failed_logins_per_hour, HOUR_MS)),
+            passwords_of_pair: TokenBuckets::new(of_pair),
             passwords_of_account: TokenBuckets::new(wider),
             passwords_of_address: TokenBuckets::new(wider),
         }))
+    }
+
+    /// Replaces the limits on wrong passwords.
+    pub fn set_login_limits(&self, limits: AdmissionLimits) {
+        let ((of_pair, wider), mut counts) = (password_rates(limits), self.lock());
+        counts.passwords_of_pair.set_rate(of_pair);
+        counts.passwords_of_account.set_rate(wider);
+        counts.passwords_of_address.set_rate(wider);
     }
 
     /// Counts a request.
@@ -126,6 +134,12 @@ impl ApiLimits {
     fn lock(&self) -> MutexGuard<'_, Counts> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Returns the rate of wrong passwords for one account from one address, and that for an account or an address as a whole.
+fn password_rates(limits: AdmissionLimits) -> (Rate, Rate) {
+    let times = limits.failed_logins_per_hour;
+    (Rate::new(times, HOUR_MS), Rate::new(times.saturating_mul(WRONG_PASSWORDS_FACTOR), HOUR_MS))
 }
 
 #[cfg(test)]

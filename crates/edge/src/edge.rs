@@ -38,6 +38,7 @@ pub struct Edge {
     web_addresses: Vec<SocketAddr>,
     inboxes: Vec<Arc<EdgeInbox>>,
     control: Arc<Control>,
+    admission: Arc<Admission>,
     threads: Vec<JoinHandle<io::Result<()>>>,
 }
 
@@ -70,6 +71,7 @@ impl Edge {
             web_addresses,
             inboxes: config.inboxes.clone(),
             control: Arc::clone(&control),
+            admission: Arc::clone(&admission),
             threads: Vec::new(),
         };
         for number in 0..event_loops {
@@ -100,6 +102,11 @@ impl Edge {
     #[must_use]
     pub fn inboxes(&self) -> &[Arc<EdgeInbox>] {
         &self.inboxes
+    }
+
+    /// Replaces the limits on logins of [`EdgeConfig::admission`].
+    pub fn set_login_limits(&self, limits: crate::AdmissionLimits) {
+        self.admission.set_login_limits(limits);
     }
 
     /// Accepts no more connections, and asks every client to reconnect later. Connections that are still open after

@@ -10,7 +10,7 @@ use iris_types::Monotonic;
 use iris_types::limits::RATE_ENTRIES_MAX;
 
 /// A rate limit: the number of uses that are allowed in a period, all at once or spread over the period.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Rate {
     times: u64,
     /// Refill interval in microseconds: a token bucket regains one use in this time.
@@ -39,6 +39,13 @@ impl Rate {
 impl<K: Clone + Ord> TokenBuckets<K> {
     pub(crate) fn new(rate: Rate) -> Self {
         Self { rate, full_at_us: BTreeMap::new(), order: BTreeSet::new(), entries_max: RATE_ENTRIES_MAX }
+    }
+
+    /// Changes the rate. The counts begin anew then, because they are times that depend on it.
+    pub(crate) fn set_rate(&mut self, rate: Rate) {
+        if rate != self.rate {
+            *self = Self::new(rate);
+        }
     }
 
     /// Counts one use for `key` if its rate limit allows it. Otherwise returns, as the error, the milliseconds until

@@ -5,6 +5,7 @@ mod accounts;
 mod audit;
 pub(crate) mod cluster;
 pub(crate) mod dispatch;
+mod organisation;
 
 use std::io::{BufRead, BufReader, ErrorKind, Write};
 use std::os::unix::net::UnixStream;
@@ -17,6 +18,7 @@ use iris_types::{DeviceId, UserId};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::accounts::invite_first_owner;
+pub(crate) use self::organisation::OrganisationRequest;
 use crate::cli::{Dev, ServerSelection};
 use crate::config::{Config, OF_AN_EDGE};
 use crate::dev::default_configuration;
@@ -50,6 +52,7 @@ pub(crate) enum AdminRequest {
         conversation: String,
     },
     LiftAll,
+    Organisation(OrganisationRequest),
     Account {
         user: String,
         change: AccountChange,

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod audit;
+mod organisation;
 
 use std::io::{self, Write as _};
 use std::path::Path;
@@ -45,6 +46,8 @@ pub(crate) struct AdminSocket {
     /// The store that backups and repairs work on. `None` if the data are in a database, which has its own tools.
     pub(crate) backup: Option<Arc<backup::Source>>,
     pub(crate) recorder: backup::Recorder,
+    /// Limits of the configuration file, which apply unless the organisation has set others.
+    pub(crate) configured: crate::config::Limits,
 }
 
 impl AdminSocket {
@@ -175,6 +178,9 @@ impl AdminSocket {
             }
             AdminRequest::Audit(filter) => {
                 Ok(serde_json::to_string(&filter.search(&*self.core, filter.position()?).await?)?)
+            }
+            AdminRequest::Organisation(request) => {
+                organisation::act(&self.core, self.configured, request).await
             }
             AdminRequest::LiftAll => self.lift(Lift::All).await,
         }

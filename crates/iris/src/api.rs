@@ -9,6 +9,7 @@ mod admin;
 mod calls;
 mod directory;
 mod notifications;
+mod organisation;
 mod passkeys;
 mod password_rules;
 mod passwords;
@@ -26,8 +27,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_edge::{
-    AddressKey, AdmissionLimits, ApiHandler, ApiLimits, ApiReply, Clock as _, CoreLink, FailureHandler,
-    SystemClock,
+    AddressKey, ApiHandler, ApiLimits, ApiReply, Clock as _, CoreLink, FailureHandler, SystemClock,
 };
 use iris_protocol::http::{ApiRequest, ApiResponse};
 use iris_types::limits::API_REQUESTS_MAX;
@@ -36,6 +36,7 @@ use tokio::task::JoinSet;
 
 pub(crate) use self::calls::Answers;
 use self::calls::Calls;
+pub(crate) use self::organisation::Api;
 use self::passwords::Hasher;
 use self::problem::Problem;
 use self::request::Request;
@@ -52,20 +53,23 @@ type Queued = (ApiRequest, AddressKey, ApiReply);
 pub(crate) fn start(
     (core, answers): (Arc<dyn CoreLink>, Arc<Answers>),
     credentials: Arc<Credentials>,
-    limits: AdmissionLimits,
+    configured: crate::config::Limits,
     has_notifications: bool,
     on_failure: FailureHandler,
-) -> Result<ApiHandler> {
+) -> Result<(ApiHandler, Api)> {
     let service = Arc::new(Service {
         calls: Calls { core, answers },
         hasher: Hasher::start()?,
         credentials,
+        limits: ApiLimits::new(configured.admission()),
+        configured,
+        organisation: Default::default(),
         has_notifications,
-        limits: ApiLimits::new(limits),
         clock: SystemClock::new(),
         directory: Default::default(),
         refused: 0.into(),
     });
+    let api = Api(Arc::clone(&service));
     let (queue, queued) = mpsc::channel(API_REQUESTS_MAX);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
     #[allow(clippy::disallowed_methods, reason = "the binary starts its threads; this one ends by itself")]
@@ -73,11 +77,12 @@ pub(crate) fn start(
         .name("api".to_owned())
         .spawn(move || runtime.block_on(serve(service, queued, on_failure)))
         .context("cannot start the thread of the HTTP API")?;
-    Ok(Arc::new(move |request, from, reply| {
+    let handler: ApiHandler = Arc::new(move |request, from, reply| {
         if let Err(refused) = queue.try_send((request, from, reply)) {
             refused.into_inner().2.send(Problem::busy().into());
         }
-    }))
+    });
+    Ok((handler, api))
 }
 
 async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_failure: FailureHandler) {
@@ -117,6 +122,7 @@ async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Re
     let signed_in = match path {
         "link" => return sign_in::read_link(service, &request).await,
         "passkey-challenge" => return sign_in::challenge(service),
+        "organisation" => return Ok(organisation::name(service)),
         "sessions" => return Ok(sessions::list(&request)),
         "token" => return sessions::renew(service, &request).await,
         "sign-out" => return sessions::sign_out(service, &request).await,

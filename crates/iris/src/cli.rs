@@ -1,6 +1,7 @@
 //! The command line: all commands with their arguments. Its comments are the help texts that users read.
 
 mod accounts;
+mod organisation;
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
@@ -14,6 +15,7 @@ use iris_types::{DeviceId, UserId};
 use crate::config::{Role, interval};
 
 pub(crate) use self::accounts::{Accounts, Audit, NewLink, SignIn};
+pub(crate) use self::organisation::Organisation;
 
 /// Self-hosted messaging: durable, ordered, exactly once
 #[derive(Debug, Parser)]
@@ -229,6 +231,8 @@ pub(crate) struct ServerSelection {
 pub(crate) enum Admin {
     #[command(flatten)]
     Accounts(Accounts),
+    #[command(flatten)]
+    Organisation(Organisation),
     /// Print the audit log, the newest entry first: the changes made in the console and with `iris admin`
     Audit(Audit),
     /// List a user's devices

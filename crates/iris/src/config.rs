@@ -157,7 +157,7 @@ pub(crate) struct Limits {
     /// Maximum number of messages that a user can send at once after a pause.
     pub(crate) messages_burst: u32,
     /// Maximum number of members and invited users of one group.
-    pub(crate) group_members: usize,
+    pub(crate) group_members: u32,
 }
 
 impl Default for Limits {
@@ -169,7 +169,7 @@ impl Default for Limits {
             failed_logins_per_hour: limits::FAILED_LOGINS_PER_HOUR,
             messages_per_minute: limits::MESSAGES_PER_MINUTE,
             messages_burst: limits::MESSAGES_BURST,
-            group_members: limits::GROUP_MEMBERS_MAX,
+            group_members: limits::GROUP_MEMBERS_MAX as u32,
         }
     }
 }
@@ -182,8 +182,17 @@ impl Limits {
         failed_logins_per_hour: iris_types::limits::RATE_MAX,
         messages_per_minute: Rate::GENEROUS.per_minute,
         messages_burst: Rate::GENEROUS.burst,
-        group_members: iris_types::limits::GROUP_MEMBERS_MAX,
+        group_members: iris_types::limits::GROUP_MEMBERS_MAX as u32,
     };
+
+    pub(crate) const fn messages(self) -> Rate {
+        Rate { per_minute: self.messages_per_minute, burst: self.messages_burst }
+    }
+
+    pub(crate) const fn admission(self) -> iris_edge::AdmissionLimits {
+        let Self { connections_per_minute, logins_per_minute, failed_logins_per_hour, .. } = self;
+        iris_edge::AdmissionLimits { connections_per_minute, logins_per_minute, failed_logins_per_hour }
+    }
 }
 
 impl std::fmt::Display for Limits {
@@ -333,7 +342,7 @@ impl Config {
         if !(1..=most.burst).contains(&self.limits.messages_burst) {
             return Err(("messages_burst", format!("1 to {}", most.burst)));
         }
-        let most = iris_types::limits::GROUP_MEMBERS_HARD_MAX;
+        let most = iris_types::limits::GROUP_MEMBERS_HARD_MAX as u32;
         if !(2..=most).contains(&self.limits.group_members) {
             return Err(("group_members", format!("2 to {most}")));
         }

@@ -4,6 +4,7 @@ mod cluster;
 mod edge;
 mod operators;
 mod parts;
+mod settings;
 mod signals;
 mod systemd;
 
@@ -16,7 +17,7 @@ use iris_core::{Core, CoreConfig, CoreEvent};
 use iris_edge::{Clock, CoreLink, Edge, EdgeLink, FailureHandler, SystemClock};
 use iris_server_files::random;
 use iris_types::limits::MEMBER_LOG_TAIL_BYTES_MAX;
-use iris_worker::{Rate, StopReason, WorkerLimits};
+use iris_worker::{StopReason, WorkerLimits};
 use tokio::sync::mpsc;
 
 use self::cluster::{ClusterNode, Links};
@@ -129,12 +130,10 @@ async fn serve(
     if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
         return Ok(());
     }
-    if let Some(link) = link_to_cores(core, &links).filter(|_| config.role.has_edge()) {
-        let started =
-            edge::start(config, plain, (&credentials, connections_max), inboxes, (link, on_failure))?;
-        edge.get_or_init(|| started);
-    }
-    let edge = edge.get();
+    let start =
+        |link| edge::start(config, plain, (&credentials, connections_max), inboxes, (link, on_failure));
+    let started = link_to_cores(core, &links).filter(|_| config.role.has_edge()).map(start).transpose()?;
+    let (edge, api) = started.map(|(started, api)| (edge.get_or_init(|| started), api)).unzip();
     let addresses = Serving::of(config, edge, &links, admin_address);
     // This comes before the start of the maintenance thread, which may change to read-only mode at once.
     status.enter(Phase::Serving);
@@ -144,7 +143,8 @@ async fn serve(
     renewal.map(Renewal::start).transpose()?;
     serving(&addresses).await?;
     announce_start(&addresses);
-    run_until_stopped(&mut reported, &mut signals, (&credentials, edge)).await?;
+    let settings = settings::follow(config.limits, parts, edge.zip(api.as_ref()));
+    run_until_stopped(&mut reported, &mut signals, (&credentials, edge), settings).await?;
     status.enter(Phase::Draining);
     drain((edge, parts, &mut links), &mut reported).await;
     recorder.wait().await.inspect(|warning| tracing::error!("{warning}"));
@@ -269,7 +269,9 @@ async fn run_until_stopped(
     reported: &mut mpsc::Receiver<CoreEvent>,
     signals: &mut Signals,
     (credentials, edge): (&Credentials, Option<&Edge>),
+    settings: impl Future<Output = std::convert::Infallible>,
 ) -> Result<()> {
+    let mut settings = std::pin::pin!(settings);
     let mut summaries = tokio::time::interval(SUMMARY);
     let mut reminders = tokio::time::interval(REMINDER);
     loop {
@@ -286,6 +288,7 @@ async fn run_until_stopped(
                 }
                 Signal::Reload => credentials.reload(),
             },
+            never = &mut settings => match never {},
             _ = summaries.tick() => edge.into_iter().for_each(edge::log_refusals),
             _ = reminders.tick() => {
                 for problem in credentials.certificate_problems(wall()) {
@@ -378,11 +381,8 @@ fn start_core(
                 critical_direct_conversations: worker.critical_direct_conversations,
                 refuses_unknown_users: config.users.refuse_unknown,
                 pacing: storage.pacing(),
-                group_members_max: config.limits.group_members,
-                messages: Rate {
-                    per_minute: config.limits.messages_per_minute,
-                    burst: config.limits.messages_burst,
-                },
+                group_members_max: config.limits.group_members as usize,
+                messages: config.limits.messages(),
                 ..WorkerLimits::default()
             },
             engine: storage.engine(),

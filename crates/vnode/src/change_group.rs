@@ -3,8 +3,8 @@
 use iris_types::limits::{GROUP_ROSTER_MAX, MEMBERSHIP_PERIODS_MAX};
 use iris_types::request::Sent;
 use iris_types::{
-    Change, ChangeGroup, ErrorCode, GroupChange, MembershipStatus, Policy, ReceiptMarkers, Role, Seq,
-    Timestamp, UserId,
+    Change, ChangeGroup, ErrorCode, GroupChange, MembershipStatus, MessageId, Policy, ReceiptMarkers, Role,
+    Seq, Timestamp, UserId,
 };
 
 use crate::conversation::{Author, Conversation};
@@ -57,6 +57,37 @@ pub fn decide(
     request: &ChangeGroup,
     members_max: usize,
     lookups: DedupLookup,
+    times: (Timestamp, ChunkNumber),
+) -> Decision {
+    let plan = |group: &Group| plan(group, user, &request.change, members_max);
+    decide_planned(conversation, user, request, plan, lookups, times)
+}
+
+/// Decides an operator's request to take `owner` out of a group, and to make its member `successor` the owner. The members
+/// are told as if the owner had left.
+pub fn hand_over(
+    conversation: &mut Conversation,
+    (owner, successor): (&UserId, &UserId),
+    id: MessageId,
+    lookups: DedupLookup,
+    times: (Timestamp, ChunkNumber),
+) -> Decision {
+    let request = ChangeGroup { id, group: conversation.id, change: GroupChange::Leave };
+    let plan = |group: &Group| {
+        check(group.role(owner) == Some(Role::Owner))?;
+        group.role(successor).filter(|_| successor != owner).ok_or(ErrorCode::UnknownMember)?;
+        Ok(Some(leave_to(owner, Some(successor.clone()))))
+    };
+    decide_planned(conversation, owner, &request, plan, lookups, times)
+}
+
+/// Decides a request for which `plan` checks the rules.
+fn decide_planned(
+    conversation: &mut Conversation,
+    user: &UserId,
+    request: &ChangeGroup,
+    plan: impl FnOnce(&Group) -> Result<Option<Plan>, ErrorCode>,
+    lookups: DedupLookup,
     (now, chunk): (Timestamp, ChunkNumber),
 ) -> Decision {
     let author = Author::Member(user.clone());
@@ -73,7 +104,7 @@ pub fn decide(
     let planned = check_id(request.id, now, &lookups)
         .and_then(|()| check_device(&lookups))
         .and_then(|()| conversation.group().ok_or(ErrorCode::NotMember))
-        .and_then(|group| plan(group, user, &request.change, members_max))
+        .and_then(plan)
         .and_then(|plan| check_users(&lookups).map(|()| plan));
     let plan = match planned {
         Ok(Some(plan)) => plan,
@@ -216,7 +247,10 @@ fn remove(group: &Group, role: Role, other: &UserId) -> Result<NewMemberships, E
 }
 
 fn leave(group: &Group, user: &UserId, role: Role) -> Plan {
-    let successor = if role == Role::Owner { group.successor(user) } else { None };
+    leave_to(user, if role == Role::Owner { group.successor(user) } else { None })
+}
+
+fn leave_to(user: &UserId, successor: Option<UserId>) -> Plan {
     let mut memberships = vec![(user.clone(), Membership::Gone)];
     memberships.extend(successor.clone().map(|successor| (successor, Membership::Joined(Role::Owner))));
     Plan { change: Change::Left(successor), memberships }

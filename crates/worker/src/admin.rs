@@ -4,7 +4,7 @@ use iris_types::placement::VnodeCount;
 use iris_types::{
     ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Timestamp, UserId, VnodeId,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall, Role};
+use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor, Role};
 use iris_vnode::revocation::Revocation;
 
 /// Id that the driver gives to an admin command. The worker's answer carries the same id, so that the two can be
@@ -42,6 +42,12 @@ pub enum GroupCommand {
     Leave { group: ConversationId, id: MessageId },
     /// Records in the direct conversation with `other` that the user is suspended, so that messages to the user are refused.
     MarkSuspended { other: UserId },
+    /// Lists some groups of one vnode, whoever their members are.
+    Scan { from: GroupCursor },
+    /// Reads the title and members of a group, whoever they are.
+    Read { group: ConversationId, after: Option<UserId> },
+    /// Leaves a group as its owner, and makes the member `successor` the owner.
+    HandOver { group: ConversationId, id: MessageId, successor: UserId },
 }
 
 impl AdminCommand {
@@ -52,18 +58,18 @@ impl AdminCommand {
             AccountCall::OnBehalf { role: Role::Administrator | Role::Owner, call, .. } => call,
             call => call,
         };
-        match inner {
-            &AccountCall::ListGroups { after } => {
-                Self::Groups { user, command: GroupCommand::List { after } }
+        let command = match inner.clone() {
+            AccountCall::ListGroups { after } => GroupCommand::List { after },
+            AccountCall::LeaveGroup { group, id } => GroupCommand::Leave { group, id },
+            AccountCall::MarkSuspended { other } => GroupCommand::MarkSuspended { other },
+            AccountCall::ScanGroups { from } => GroupCommand::Scan { from },
+            AccountCall::ReadGroup { group, after } => GroupCommand::Read { group, after },
+            AccountCall::HandOverGroup { group, id, successor } => {
+                GroupCommand::HandOver { group, id, successor }
             }
-            &AccountCall::LeaveGroup { group, id } => {
-                Self::Groups { user, command: GroupCommand::Leave { group, id } }
-            }
-            AccountCall::MarkSuspended { other } => {
-                Self::Groups { user, command: GroupCommand::MarkSuspended { other: other.clone() } }
-            }
-            _ => Self::Account { user, call: Box::new(call) },
-        }
+            _ => return Self::Account { user, call: Box::new(call) },
+        };
+        Self::Groups { user, command }
     }
 
     /// Returns the user whom the command is about.
@@ -84,7 +90,14 @@ impl AdminCommand {
     #[must_use]
     pub fn home(&self, vnodes: VnodeCount) -> VnodeId {
         match self {
-            Self::Groups { command: GroupCommand::Leave { group, .. }, .. } => vnodes.of_group(*group),
+            Self::Groups {
+                command:
+                    GroupCommand::Leave { group, .. }
+                    | GroupCommand::Read { group, .. }
+                    | GroupCommand::HandOver { group, .. },
+                ..
+            } => vnodes.of_group(*group),
+            Self::Groups { command: GroupCommand::Scan { from }, .. } => from.home(vnodes),
             Self::Groups { user, command: GroupCommand::MarkSuspended { other } } => {
                 vnodes.of_direct(user, other)
             }

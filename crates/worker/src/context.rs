@@ -140,7 +140,8 @@ impl Context {
             phase: Phase::Starting,
             is_member: false,
             owners: Owners::fixed(config.vnodes, config.placement),
-            relays: Relays::default(),
+            // The number of a relay becomes an `AdminId` at its receiver, so it must differ from those of other workers.
+            relays: Relays::after((u64::from(config.index.0) + 1) << 40),
             has_log: false,
             block_cache: SharedCache::default(),
             flush_wanted: false,

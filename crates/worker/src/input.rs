@@ -54,6 +54,11 @@ pub enum Input {
     /// The complete list of stored isolations, which replaces the list that the worker got before. Isolations that are
     /// no longer listed count as lifted.
     Isolations(Vec<Isolation>),
+    /// New values of the limits that an organisation can change. They replace those of [`crate::WorkerLimits`].
+    Limits {
+        messages: iris_vnode::token_bucket::Rate,
+        group_members_max: usize,
+    },
     /// The disk is nearly full (`true`), or has room again (`false`).
     ReadOnly(bool),
     /// An order to drain: the worker accepts no new requests, commits and flushes everything, then outputs

@@ -123,8 +123,12 @@ impl Worker {
         self.cx.deciding = None;
         let Self { vnodes, membership, cx, .. } = self;
         match input {
-            // A stopped worker keeps these three for its restart and ignores everything else.
+            // A stopped worker keeps these four for its restart and ignores everything else.
             Input::Isolations(stored) => cx.defects.set_stored(stored),
+            Input::Limits { messages, group_members_max } => {
+                (cx.config.limits.messages, cx.config.limits.group_members_max) =
+                    (messages, group_members_max);
+            }
             Input::ReadOnly(on) if cx.is_stopped() => cx.read_only = on,
             Input::Drain if cx.is_stopped() => cx.drain_requested = true,
             _ if cx.is_stopped() => {}

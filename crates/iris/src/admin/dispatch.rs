@@ -9,6 +9,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
     match command {
         Admin::Accounts(command) => accounts::run(command),
         Admin::Audit(arguments) => audit::run(arguments),
+        Admin::Organisation(command) => super::organisation::run(command),
         Admin::Devices { user, server } => {
             run_request(server, &AdminRequest::ListDevices { user: user.to_string() })
         }

@@ -71,6 +71,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         | AdminRequest::Status
         | AdminRequest::ListIsolations
         | AdminRequest::Audit(_) => return None,
+        AdminRequest::Organisation(request) => return super::organisation::action(request),
         AdminRequest::RevokeUser { user } => Action::new("sign-out").about(user),
         AdminRequest::RevokeToken { token } => {
             Action::new("revoke-token").about(subject(token).unwrap_or_default())

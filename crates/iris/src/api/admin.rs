@@ -3,8 +3,10 @@
 //! Every path passes the guard before it is looked at, so no request can lack the check.
 
 mod change_user;
+mod groups;
 mod guard;
 mod invite;
+mod settings;
 mod users;
 
 use iris_protocol::http::ApiResponse;
@@ -33,6 +35,11 @@ pub(super) async fn respond(
         "resume" => change_user::resume(&admin).await,
         "revoke-device" => change_user::revoke_device(&admin).await,
         "sign-out" => change_user::sign_out(&admin).await,
+        "groups/ownerless" => groups::list(&admin).await,
+        "groups/members" => groups::members(&admin).await,
+        "groups/set-owner" => groups::set_owner(&admin).await,
+        "settings" => settings::read(&admin).await,
+        "settings/change" => settings::change(&admin).await,
         "audit" => read_audit(&admin).await,
         _ => Err(Problem::NotFound),
     }

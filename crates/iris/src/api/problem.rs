@@ -55,6 +55,12 @@ pub(super) enum Problem {
     TooManyPasskeys,
     #[error("This is your only way to sign in. Add a password or another passkey first.")]
     LastCredential,
+    #[error("There is no such group.")]
+    NoGroup,
+    #[error("This group has an owner, who decides about it.")]
+    HasOwner,
+    #[error("The new owner has to be a member of the group who is not suspended.")]
+    NotMember,
     #[error("This user was erased. The name cannot be used again.")]
     Erased,
     #[error("Only a suspended account can be erased. Suspend it first.")]
@@ -121,6 +127,9 @@ impl Problem {
             Self::NoAccount => (NOT_FOUND, "no_account"),
             Self::Exists => (CONFLICT, "exists"),
             Self::TargetSuspended => (CONFLICT, "target_suspended"),
+            Self::NoGroup => (NOT_FOUND, "no_group"),
+            Self::HasOwner => (CONFLICT, "has_owner"),
+            Self::NotMember => (CONFLICT, "not_member"),
             Self::Erased => (CONFLICT, "erased"),
             Self::NotSuspended => (CONFLICT, "not_suspended"),
             Self::TooEarly(_) => (CONFLICT, "too_early"),

@@ -17,6 +17,10 @@ pub(super) struct Service {
     /// `false` if the operator has switched notifications off.
     pub(super) has_notifications: bool,
     pub(super) limits: ApiLimits,
+    /// Limits of the configuration file, which apply unless the organisation has set others.
+    pub(super) configured: crate::config::Limits,
+    /// Name of the organisation, as it was a moment ago.
+    pub(super) organisation: std::sync::Mutex<Option<String>>,
     pub(super) clock: SystemClock,
     /// Searches wait at this lock while one of them reads the directory.
     pub(super) directory: tokio::sync::Mutex<Directory>,

@@ -155,7 +155,7 @@ fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Conf
         (node_files(files, name).map(text), databases::addresses(&directory(files)).map(text));
     let (secret, master_key, servers) = (text(files.secret()), text(files.master_key()), servers.to_vec());
     let config::Limits { messages_per_minute, messages_burst, group_members, .. } = config.limits;
-    let group_members = u32::try_from(group_members).unwrap_or(u32::MAX);
+    let refuse_unknown = config.users.refuse_unknown;
     toml! {
         [tokens]
         secret_file = secret
@@ -167,6 +167,9 @@ fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Conf
         servers = servers
         database = "postgres"
         user = "postgres"
+
+        [users]
+        refuse_unknown = refuse_unknown
 
         [limits]
         messages_per_minute = messages_per_minute

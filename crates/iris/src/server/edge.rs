@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_edge::{
-    AdmissionLimits, CoreLink, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason,
-    SystemClock, WebAddress, WebListener,
+    CoreLink, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason, SystemClock, WebAddress,
+    WebListener,
 };
 use iris_protocol::{DrainHint, Versions};
 
@@ -61,21 +61,16 @@ pub(super) fn start(
     (credentials, connections_max): (&Arc<Credentials>, usize),
     inboxes: Inboxes,
     (core, on_failure): (Arc<dyn CoreLink>, FailureHandler),
-) -> Result<Edge> {
+) -> Result<(Edge, api::Api)> {
     let versions = config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));
     let protocol = iris_protocol::server::ServerConfig { versions: Versions(versions), ..Default::default() };
     let (tls, credentials) =
         (credentials.tls().context("an edge needs the section [tls]")?, Arc::clone(credentials));
     let accept_unbound = config.tokens.accept_unbound;
-    let admission = AdmissionLimits {
-        connections_per_minute: config.limits.connections_per_minute,
-        logins_per_minute: config.limits.logins_per_minute,
-        failed_logins_per_hour: config.limits.failed_logins_per_hour,
-    };
-    let api = api::start(
+    let (api, running_api) = api::start(
         (Arc::clone(&core), inboxes.api),
         Arc::clone(&credentials),
-        admission,
+        config.limits,
         config.notifications.enabled,
         Arc::clone(&on_failure),
     )?;
@@ -93,10 +88,10 @@ pub(super) fn start(
         connections_max,
         output_bytes_max: iris_types::limits::ALL_OUTPUT_BYTES_MAX,
         proxies: Arc::new(config.proxies.clone().into()),
-        admission,
+        admission: config.limits.admission(),
         on_failure,
     };
-    Ok(Edge::start(edge, core)?)
+    Ok((Edge::start(edge, core)?, running_api))
 }
 
 /// Logs the number of refused connections and logins since the last call, by reason. Names and addresses of clients are

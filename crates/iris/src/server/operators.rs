@@ -38,6 +38,7 @@ pub(super) async fn serve(
             status,
             engine: storage.engine(),
             recorder: recorder.clone(),
+            configured: config.limits,
             core: Arc::clone(core),
             backup: storage.backup_source(true).map(Arc::new),
         };

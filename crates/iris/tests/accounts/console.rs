@@ -16,14 +16,14 @@ use crate::support::{DevServer, iris, run};
 const DOCUMENT: &str = include_str!("../../../../docs/console.md");
 
 /// The HTTPS listener of a server or an edge, and the configuration for `iris admin`.
-struct Site {
-    address: SocketAddr,
-    authority: PathBuf,
-    config: PathBuf,
+pub(super) struct Site {
+    pub(super) address: SocketAddr,
+    pub(super) authority: PathBuf,
+    pub(super) config: PathBuf,
 }
 
 impl Site {
-    fn of(server: &Configured) -> Self {
+    pub(super) fn of(server: &Configured) -> Self {
         Self {
             address: server.addresses[1],
             authority: server.file("ca.pem"),
@@ -32,7 +32,7 @@ impl Site {
     }
 
     /// Sends a request of a session. Returns the body, or the code of the problem.
-    fn post(&self, session: &Value, path: &str, mut body: Value) -> Result<Value, String> {
+    pub(super) fn post(&self, session: &Value, path: &str, mut body: Value) -> Result<Value, String> {
         if let Some(user) = session.get("user") {
             body["user"] = user.clone();
         }
@@ -57,13 +57,13 @@ impl Site {
     }
 
     /// Sends a request of the console about `target`.
-    fn act(&self, session: &Value, path: &str, target: &str) -> Result<Value, String> {
+    pub(super) fn act(&self, session: &Value, path: &str, target: &str) -> Result<Value, String> {
         let people = json!([{"name": format!("New {}", session["user"].as_str().unwrap())}]);
         let body = json!({"target": target, "role": "standard", "device": "phone", "people": people});
         self.post(session, &format!("admin/{path}"), body)
     }
 
-    fn command(&self, words: &str) -> String {
+    pub(super) fn command(&self, words: &str) -> String {
         let (code, output, errors) = run(iris().args(words.split(' ')).arg("--config").arg(&self.config));
         assert_eq!(code, Some(0), "{words}: {errors}");
         output
@@ -74,7 +74,7 @@ impl Site {
         self.post(&json!({}), "sign-in/link", json!({"link": link, "device": "phone", "password": PASSWORD}))
     }
 
-    fn join(&self, user: &str, role: &str) -> Value {
+    pub(super) fn join(&self, user: &str, role: &str) -> Value {
         self.use_link(
             &self.command(&format!("admin invite --user {user} --role {role} --url https://a.test")),
         )
@@ -82,7 +82,7 @@ impl Site {
     }
 
     /// Returns the entries that `iris admin audit` prints with these options, the oldest first.
-    fn audit(&self, options: &str) -> Vec<String> {
+    pub(super) fn audit(&self, options: &str) -> Vec<String> {
         let line = |line: &str| {
             let entry: Value = serde_json::from_str(line).unwrap();
             let words = ["actor", "action", "target", "detail", "outcome"]

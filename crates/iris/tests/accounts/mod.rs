@@ -3,6 +3,7 @@
 mod console;
 mod matrix;
 mod months;
+mod organisation;
 mod passkeys;
 
 use std::io::{BufRead as _, BufReader, Write as _};

@@ -89,3 +89,13 @@ pub const RECIPIENT_CHECKS_MAX: usize = 64;
 /// Milliseconds after the last change of a suspended account before which only root can erase it: 30 days, in which a
 /// mistake or a stolen owner's session can be noticed.
 pub const ERASURE_DELAY_MS: u64 = 30 * 24 * 3_600_000;
+/// Maximum number of rows of conversations that one call reads to find groups: at most 1.5 MB.
+pub const GROUP_SCAN_ROWS_MAX: usize = 2_048;
+/// Number of vnodes, and of groups, after which one request stops looking for groups without an owner.
+pub const GROUP_SEARCH_STEPS_MAX: usize = 256;
+/// Maximum number of groups that such a request reads at the same time.
+pub const GROUP_SEARCH_READS_MAX: usize = 16;
+/// Milliseconds between two reads of the organisation's settings by each process, so that a change applies within 2 s.
+pub const SETTINGS_READ_MS: u64 = 1_000;
+/// Maximum number of the organisation's settings that are read. There are far fewer.
+pub const SETTINGS_MAX: usize = 256;

@@ -8,7 +8,9 @@ use iris_types::{ConversationId, DeviceId, MessageId, Refusal, Timestamp, UserId
 
 use super::audit::{AuditEntry, AuditId};
 use super::directory::DirectoryEntry;
+use super::groups::{GroupCursor, GroupOverview};
 use super::notifications::{Audience, NotificationCall, TestResult};
+use super::organisation::Setting;
 use super::role::Role;
 use super::state::{Credential, DisplayName, Passkey, PasswordHash, SecretHash};
 use super::summary::Summary;
@@ -84,6 +86,16 @@ pub enum AccountCall {
     ListGroups { after: Option<ConversationId> },
     /// Leaves a group or declines its invitation. `id` is that of the message which tells the members.
     LeaveGroup { group: ConversationId, id: MessageId },
+    /// Lists some groups of one vnode. The call may be addressed to any user.
+    ScanGroups { from: GroupCursor },
+    /// Reads a group, with the members behind `after`. The call may be addressed to any user.
+    ReadGroup { group: ConversationId, after: Option<UserId> },
+    /// Leaves a group of which the user is the owner, and makes its member `successor` the owner.
+    HandOverGroup { group: ConversationId, id: MessageId, successor: UserId },
+    /// Reads the organisation's settings. The call is for [`super::DIRECTORY_HOME`].
+    ReadSettings,
+    /// Sets or removes some of the organisation's settings in one commit. The call is for [`super::DIRECTORY_HOME`].
+    ChangeSettings { changes: Vec<Setting> },
     /// Erases a suspended user, if the account has not changed for 30 days or the call `is_urgent`.
     Erase { is_urgent: bool },
     /// Removes an entry from the user directory. The call is for [`super::DIRECTORY_HOME`].
@@ -168,6 +180,13 @@ pub enum AccountAnswer {
         others: Vec<UserId>,
         next: Option<ConversationId>,
     },
+    /// Groups that a scan has found. `next` continues it.
+    GroupIds {
+        groups: Vec<ConversationId>,
+        next: Option<GroupCursor>,
+    },
+    Group(GroupOverview),
+    Settings(Vec<Setting>),
     /// A page of the audit log. It is full unless it is the last.
     Audit {
         entries: Vec<AuditEntry>,
@@ -241,6 +260,10 @@ impl AccountCall {
                 | Self::ListGroups { .. }
                 | Self::LeaveGroup { .. }
                 | Self::MarkSuspended { .. }
+                | Self::ChangeSettings { .. }
+                | Self::ScanGroups { .. }
+                | Self::ReadGroup { .. }
+                | Self::HandOverGroup { .. }
                 | Self::Erase { .. }
                 | Self::Unlist { .. }
                 | Self::Record { .. }
@@ -258,6 +281,8 @@ impl AccountCall {
                 | Self::ReadSummary
                 | Self::List { .. }
                 | Self::ReadDirectory { .. }
+                | Self::ReadSettings
+                | Self::ChangeSettings { .. }
                 | Self::Unlist { .. }
                 | Self::Record { .. }
                 | Self::ReadAudit { .. }

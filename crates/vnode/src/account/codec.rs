@@ -20,6 +20,8 @@ use iris_types::{ConversationId, DeviceId, DeviceLabel, ErrorCode, MessageId, Re
 use super::audit::{AuditEntry, AuditId, AuditText, Outcome};
 use super::call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
 use super::directory::DirectoryEntry;
+use super::groups::{GroupCursor, GroupOverview};
+use super::organisation::Setting;
 use super::role::Role;
 use super::state::{
     Account, Credential, DisplayName, Link, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash, Session,
@@ -123,6 +125,10 @@ value!(SecretHash, |value, into| into.put_slice(&value.0), |reader| reader.array
 value!(DisplayName, |value, into| put_sized(into, value.as_str().as_bytes()), |reader| {
     str::from_utf8(&reader.sized()?).ok().and_then(|text| text.parse().ok()).ok_or(reader.malformed())
 });
+value!(iris_types::GroupTitle, |value, into| put_name(into, value.as_bytes()), |reader| reader.title());
+value!(iris_types::Role, |value, into| into.put_u8(value.number()), |reader| {
+    Self::from_number(reader.u8()?).ok_or(reader.malformed())
+});
 value!(ConversationId, |value, into| into.put_slice(&value.0), |reader| reader.conversation());
 value!(MessageId, |value, into| into.put_slice(&value.to_bytes()), |reader| reader.message());
 value!(DeviceLabel, |value, into| put_name(into, value.as_str().as_bytes()), |reader| {
@@ -161,6 +167,9 @@ record!(Summary:
     name, has_account, role, is_suspended, changed_at, has_password, passkeys, link_expires_at, last_seen, devices);
 record!(DeviceDetails: device, label, is_online, last_login, session);
 record!(SessionDates: created_at, used_at);
+record!(GroupCursor: vnode, from);
+record!(GroupOverview: title, member_count, owner, members);
+record!(Setting: name, value);
 record!(Refusal: code, retry_after_ms);
 
 variants!(PasskeyAlgorithm: 1 Es256, 2 EdDsa, 3 Rs256);
@@ -203,7 +212,12 @@ variants!(AccountCall:
     31 ReadAudit { before },
     40 Erase { is_urgent },
     41 Unlist { user },
-    42 MarkSuspended { other }
+    42 MarkSuspended { other },
+    43 ScanGroups { from },
+    44 ReadGroup { group, after },
+    45 HandOverGroup { group, id, successor },
+    46 ReadSettings,
+    47 ChangeSettings { changes }
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -219,7 +233,10 @@ variants!(AccountAnswer:
     9 Rights { role, fresh_for_ms },
     10 Summary(summary),
     11 Groups { groups, others, next },
-    12 Audit { entries }
+    12 Audit { entries },
+    20 GroupIds { groups, next },
+    21 Group(overview),
+    22 Settings(list)
 );
 variants!(AccountRefusal:
     1 InvalidLink,

@@ -16,7 +16,9 @@ mod codec;
 mod decide;
 mod directory;
 mod erase;
+mod groups;
 mod notifications;
+mod organisation;
 mod role;
 mod state;
 mod summary;
@@ -28,9 +30,11 @@ pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
 pub(crate) use erase::erase;
+pub use groups::{GroupCursor, GroupOverview};
 pub use notifications::{
     Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
 };
+pub use organisation::Setting;
 pub use role::{InvalidRole, Role, permit};
 pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, Passkey, PasskeyAlgorithm, PasswordHash,

@@ -30,6 +30,7 @@
 //! 20. account: user, [`crate::account::Account`]
 //! 21. entry of the user directory: user, row of [`crate::account::DirectoryEntry`]
 //! 22. entry of the audit log: its id 16, [`crate::account::AuditEntry`]
+//! 23. setting of the organisation: name and value, each behind its length
 //!
 //! Most events of a chunk follow from a message. They name the last message of the chunk instead of repeating it:
 //!
@@ -119,6 +120,8 @@ pub enum Event {
         id: AuditId,
         entry: Bytes,
     },
+    /// New value of one of the organisation's settings.
+    Setting(crate::account::Setting),
     /// New title, description and settings of a group. `info` is an encoded `GroupInfo`.
     Group {
         group: ConversationId,
@@ -326,6 +329,7 @@ impl Event {
             }
             Self::Listed { user, name } => rows.put(Table::Users, none, &DirectoryEntry::key(user), name),
             Self::Audited { id, entry } => rows.put(Table::Users, none, &id.key(), entry),
+            Self::Setting(setting) => rows.put(Table::Users, none, &setting.key(), &setting.value),
             Self::Group { group, info } => {
                 rows.put(Table::Conversations, none, &rows::group_key(*group), info);
             }

@@ -120,6 +120,9 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         kind::ACCOUNT => Event::Account { user: fields.user()?, account: fields.rest() },
         kind::LISTED => Event::Listed { user: fields.user()?, name: fields.rest() },
         kind::AUDITED => Event::Audited { id: Field::read(&mut fields)?, entry: fields.rest() },
+        kind::SETTING => {
+            Event::Setting(Field::read(&mut fields).and_then(|setting| fields.end().map(|()| setting))?)
+        }
         kind::SETTINGS => Event::Settings { user: fields.user()?, settings: fields.rest() },
         kind::GROUP => Event::Group { group: fields.conversation()?, info: fields.rest() },
         kind::MEMBER => {

@@ -9,6 +9,7 @@ use iris_types::{
 };
 
 use super::{Authorship, EntryEvent, Event, GroupEntriesEvent, MessageEvent, kind};
+use crate::account::Field as _;
 use crate::codec::{put_body, put_name, put_sent_at, put_varint};
 use crate::conversation::Side;
 use crate::entry_body::{EntryBody, StoredMessage};
@@ -160,6 +161,10 @@ impl ChunkWriter {
                 bytes.put_u128(id.0);
                 bytes.put_slice(entry);
                 kind::AUDITED
+            }
+            Event::Setting(setting) => {
+                setting.put(bytes);
+                kind::SETTING
             }
             Event::Settings { user, settings } => put_named(bytes, user, settings, kind::SETTINGS),
             Event::Group { group, info } => {

@@ -8,6 +8,7 @@
 //! | MessageIds    | id 16, first 8 bytes of the conversation | seq |
 //! | Users         | `#`, 0, user                            | [`crate::account::DirectoryEntry`]; in one vnode only |
 //! | Users         | `%`, 0, inverted id 16                  | [`crate::account::AuditEntry`]; in the same vnode only |
+//! | Users         | `#`, 2, name                            | [`crate::account::Setting`]; in one vnode only |
 //! | Users         | user, 0, 1                              | [`crate::account::Account`]; none if a back-end issues the tokens |
 //! | Users         | user, 0, 2                              | [`crate::Devices`] |
 //! | Users         | user, 0, 3                              | last offset |

@@ -221,6 +221,7 @@ pub(crate) fn direct_events() -> Vec<Event> {
         Event::Account { user: user("a"), account: sample_account().encode() },
         Event::Listed { user: user("a"), name: sample_account().name.encode() },
         audited(),
+        Event::Setting(iris_vnode::account::Setting { name: "name".into(), value: "Org".into() }),
         Event::DirectMembers {
             conversation: ConversationId([3; 16]),
             members: rows::direct_members_value(&direct()),

@@ -153,6 +153,10 @@ pub(crate) enum ConversationCommand {
     Block(BlockUser),
     /// Records in a direct conversation that the caller is suspended. Only an operator's command becomes this one.
     MarkSuspended,
+    /// Reads a group for an operator, with the members behind this one.
+    ReadOverview(Option<UserId>),
+    /// Leaves a group for an operator, and makes this member its owner. The id is that of the message about it.
+    HandOver(MessageId, UserId),
 }
 
 impl ConversationCommand {
@@ -169,6 +173,8 @@ impl ConversationCommand {
             Self::ReadReceipts(..) => "read_receipts",
             Self::Block(_) => "block_user",
             Self::MarkSuspended => "mark_suspended",
+            Self::ReadOverview(_) => "read_overview",
+            Self::HandOver(..) => "hand_over",
         }
     }
 
@@ -176,12 +182,13 @@ impl ConversationCommand {
     /// requests of users that change something.
     pub(crate) const fn needs_author(&self) -> bool {
         match self {
-            Self::Send(_) | Self::Create(_) | Self::Change(_) | Self::Block(_) => true,
+            Self::Send(_) | Self::Create(_) | Self::Change(_) | Self::Block(_) | Self::HandOver(..) => true,
             Self::ReadHistory(_)
             | Self::ReadGroup
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
-            | Self::MarkSuspended => false,
+            | Self::MarkSuspended
+            | Self::ReadOverview(_) => false,
         }
     }
 
@@ -192,12 +199,14 @@ impl ConversationCommand {
             Self::Send(send) => Some(send.id),
             Self::Create(create) => Some(create.id),
             Self::Change(change) => Some(change.id),
+            Self::HandOver(id, _) => Some(*id),
             Self::ReadHistory(_)
             | Self::ReadGroup
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
             | Self::Block(_)
-            | Self::MarkSuspended => None,
+            | Self::MarkSuspended
+            | Self::ReadOverview(_) => None,
         }
     }
 

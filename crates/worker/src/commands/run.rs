@@ -24,8 +24,8 @@ use crate::memory::conversations::Participants;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::requests::block_user::decide_block;
-use crate::requests::change_group::{decide_change, decide_creation};
-use crate::requests::read_group::run_read_group;
+use crate::requests::change_group::{decide_change, decide_creation, decide_hand_over};
+use crate::requests::read_group::{run_overview, run_read_group};
 use crate::requests::read_history::run_history;
 use crate::requests::read_receipts::run_read_receipts;
 use crate::requests::read_roster::run_read_roster;
@@ -96,6 +96,10 @@ fn run_conversation_command(
             run_read_receipts(vnodes, cx, slot, &caller, &read, shows_reads);
         }
         ConversationCommand::Block(block) => decide_block(vnodes, cx, slot, &caller, &block),
+        ConversationCommand::ReadOverview(after) => run_overview(vnodes, cx, slot, &caller, after.as_ref()),
+        ConversationCommand::HandOver(id, successor) => {
+            decide_hand_over(vnodes, cx, slot, &caller, (id, &successor), lookups)
+        }
         ConversationCommand::MarkSuspended => mark_suspended(vnodes, cx, slot, &caller, &author),
     }
 }

@@ -10,7 +10,7 @@ use iris_types::{
     ConversationId, DeviceSummary, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage, Refusal, Target,
     Timestamp, Typing, UserId,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall};
+use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor};
 use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 use iris_vnode::revocation::Revocation;
 
@@ -158,6 +158,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
     Ok(Self::from_number(reader.u16()?).unwrap_or(Self::Unavailable))
 });
 
+record!(GroupCursor: vnode, from);
 record!(ReplyTo: worker, number);
 record!(RemoteCaller: reply_to, user, device);
 record!(ReadReceipts: target, seq, after, limit);
@@ -262,6 +263,13 @@ impl Field for AdminCommand {
             Self::Groups { user, command: GroupCommand::Leave { group, id } } => {
                 put!(into, &7_u64, user, group, id)
             }
+            Self::Groups { user, command: GroupCommand::Scan { from } } => put!(into, &9_u64, user, from),
+            Self::Groups { user, command: GroupCommand::Read { group, after } } => {
+                put!(into, &10_u64, user, group, after)
+            }
+            Self::Groups { user, command: GroupCommand::HandOver { group, id, successor } } => {
+                put!(into, &11_u64, user, group, id, successor)
+            }
             Self::Groups { user, command: GroupCommand::MarkSuspended { other } } => {
                 put!(into, &8_u64, user, other)
             }
@@ -280,6 +288,19 @@ impl Field for AdminCommand {
             (7, user) => Ok(Self::Groups {
                 user,
                 command: GroupCommand::Leave { group: get(reader)?, id: get(reader)? },
+            }),
+            (9, user) => Ok(Self::Groups { user, command: GroupCommand::Scan { from: get(reader)? } }),
+            (10, user) => Ok(Self::Groups {
+                user,
+                command: GroupCommand::Read { group: get(reader)?, after: get(reader)? },
+            }),
+            (11, user) => Ok(Self::Groups {
+                user,
+                command: GroupCommand::HandOver {
+                    group: get(reader)?,
+                    id: get(reader)?,
+                    successor: get(reader)?,
+                },
             }),
             (8, user) => {
                 Ok(Self::Groups { user, command: GroupCommand::MarkSuspended { other: get(reader)? } })

@@ -51,6 +51,12 @@ pub(crate) fn run_account_call(
                 Event::Listed { user: entry.user, name: entry.name.encode() },
             );
         }
+        AccountCall::ReadSettings => return read_listing(vnodes, cx, vnode, id, Listing::Settings),
+        AccountCall::ChangeSettings { changes } => {
+            commit_events(vnodes, cx, (vnode, slot), changes.into_iter().map(Event::Setting).collect());
+            let after = cx.prove_ownership();
+            return cx.after_commit(after, Effect::Admin { id, answer: AdminAnswer::Done });
+        }
         // An empty value removes a row.
         AccountCall::Unlist { user } => {
             return write_row(vnodes, cx, vnode, id, Event::Listed { user, name: bytes::Bytes::new() });

@@ -2,7 +2,7 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
-use iris_types::{ChangeGroup, ConversationId, CreateGroup, Target};
+use iris_types::{ChangeGroup, ConversationId, CreateGroup, MessageId, Target, UserId};
 use iris_vnode::change_group::{DecidedChange, Decision};
 use iris_vnode::send_message::DedupLookup;
 use iris_vnode::{Event, change_group, create_group};
@@ -59,6 +59,24 @@ pub(crate) fn decide_change(
         return cx.defect("a change of a group that is not loaded");
     };
     let decision = change_group::decide(conversation, &caller.user, change, members_max, lookups, times);
+    act_on_change(vnodes, cx, slot, caller, decision);
+}
+
+/// Decides an operator's request to replace the caller, a group's owner, by `successor`.
+pub(crate) fn decide_hand_over(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    caller: &Caller,
+    (id, successor): (MessageId, &UserId),
+    lookups: DedupLookup,
+) {
+    let times = (cx.now, cx.log.open_chunk(&cx.config.limits));
+    let state = vnodes.conversations.get_mut(slot);
+    let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
+        return cx.defect("a new owner of a group that is not loaded");
+    };
+    let decision = change_group::hand_over(conversation, (&caller.user, successor), id, lookups, times);
     act_on_change(vnodes, cx, slot, caller, decision);
 }
 

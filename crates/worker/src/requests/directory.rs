@@ -1,9 +1,12 @@
 //! Writes and reads the user directory and the audit log. Their rows are not kept in memory, because they are seldom read.
 
 use iris_tables::{Direction, Limit, Table, TableError};
-use iris_types::limits::{AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX};
+use iris_types::limits::{
+    AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, GROUP_SCAN_ROWS_MAX, SETTINGS_MAX,
+};
+use iris_types::placement::VnodeCount;
 use iris_types::{ErrorCode, UserId, VnodeId};
-use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry};
+use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry, GroupCursor, Setting};
 use iris_vnode::page::Row;
 use iris_vnode::{Event, Malformed};
 
@@ -19,8 +22,18 @@ use crate::tasks::Effect;
 /// A page of rows that a call asks for.
 #[derive(Debug)]
 pub(crate) enum Listing {
-    Users { after: Option<UserId> },
-    Audit { before: Option<AuditId> },
+    Users {
+        after: Option<UserId>,
+    },
+    Audit {
+        before: Option<AuditId>,
+    },
+    Settings,
+    /// Rows of conversations, in which groups are looked for. `count` is the number of all vnodes.
+    Groups {
+        from: GroupCursor,
+        count: VnodeCount,
+    },
 }
 
 impl Listing {
@@ -28,12 +41,16 @@ impl Listing {
         match self {
             Self::Users { .. } => DIRECTORY_PAGE_ENTRIES_MAX,
             Self::Audit { .. } => AUDIT_PAGE_ENTRIES_MAX,
+            Self::Settings => SETTINGS_MAX,
+            Self::Groups { .. } => GROUP_SCAN_ROWS_MAX,
         }
     }
 
     fn answer(&self, rows: &[Row]) -> Result<AccountAnswer, Malformed> {
-        let rows = rows.iter().take(self.rows_max());
+        let (all, rows) = (rows, rows.iter().take(self.rows_max()));
         Ok(match self {
+            Self::Settings => AccountAnswer::Settings(rows.map(Setting::of_row).collect()),
+            Self::Groups { from, count } => from.advance(all, *count)?,
             Self::Users { .. } => AccountAnswer::Directory {
                 entries: rows.map(DirectoryEntry::read).collect::<Result<_, _>>()?,
             },
@@ -65,10 +82,13 @@ pub(crate) fn read_listing(
     }
     let Some(hosted) = vnodes.get(vnode) else { return cx.defect("a directory that is not on this worker") };
     let keys = match &listing {
+        Listing::Settings => Setting::keys(),
+        Listing::Groups { from, .. } => from.keys(),
         Listing::Users { after } => DirectoryEntry::keys_after(after.as_ref()),
         Listing::Audit { before } => AuditId::keys_before(*before),
     };
-    let (table, rows) = (Table::Users, listing.rows_max());
+    let table = if matches!(listing, Listing::Groups { .. }) { Table::Conversations } else { Table::Users };
+    let rows = listing.rows_max();
     // Each row that was removed since the last flush hides a stored one, and the page has to be full all the same.
     let (page_rows, mut rows) = (rows, rows);
     let memory = loop {
@@ -79,8 +99,16 @@ pub(crate) fn read_listing(
         }
         rows = needed.max(2 * rows);
     };
-    let what = ReadWhat::state(table, keys, Limit { rows, bytes: usize::MAX });
+    let limit = Limit { rows, bytes: usize::MAX };
     cx.loading.waiting += 1;
+    // Every process reads the settings each second, which must not keep a database busy.
+    if matches!(listing, Listing::Settings)
+        && let Some(stored) =
+            hosted.scan_cached(table, &keys.start[..]..&keys.end[..], limit, &cx.block_cache)
+    {
+        return directory_read(cx, id, &listing, memory, Ok(ReadResult::Rows(stored)));
+    }
+    let what = ReadWhat::state(table, keys, limit);
     push_read(
         vnodes,
         cx,

@@ -1,4 +1,5 @@
 //! Lists a user's conversations, leaves the groups and marks the others, for an operator who has suspended the user.
+//! Also finds the groups in which that was left undone, and gives them a new owner.
 //!
 //! They run as ordinary requests of the user, so ownership passes on and members are told as always. They are relayed
 //! even within one worker, because a relay is repeated if its vnode moves.
@@ -8,12 +9,13 @@ use iris_types::request::{ListConversations, RequestId};
 use iris_types::{ChangeGroup, DeviceId, GroupChange, Target, UserId};
 
 use crate::admin::GroupCommand;
-use crate::commands::enqueue::conversation_change;
+use crate::commands::enqueue::{conversation_change, conversation_command};
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::ephemeral::ReplyTo;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::change_group::change_group;
+use crate::requests::directory::{Listing, read_listing};
 use crate::requests::list_conversations::list_conversations;
 
 /// Runs a command whose vnode this worker serves. The answer goes to `reply_to`.
@@ -38,6 +40,30 @@ pub(crate) fn run_group_command(
         }
         GroupCommand::Leave { group, id } => {
             change_group(vnodes, cx, caller, ChangeGroup { id, group, change: GroupChange::Leave });
+        }
+        GroupCommand::Scan { from } => {
+            if let Some(id) = cx.run_for(reply_to) {
+                let count = cx.config.vnodes;
+                read_listing(vnodes, cx, from.home(count), id, Listing::Groups { from, count });
+            }
+        }
+        GroupCommand::Read { group, after } => {
+            conversation_command(
+                vnodes,
+                cx,
+                caller,
+                &Target::Group(group),
+                ConversationCommand::ReadOverview(after),
+            );
+        }
+        GroupCommand::HandOver { group, id, successor } => {
+            conversation_change(
+                vnodes,
+                cx,
+                caller,
+                &Target::Group(group),
+                ConversationCommand::HandOver(id, successor),
+            );
         }
         GroupCommand::MarkSuspended { other } => {
             conversation_change(vnodes, cx, caller, &Target::User(other), ConversationCommand::MarkSuspended);

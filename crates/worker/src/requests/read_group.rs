@@ -1,14 +1,18 @@
 //! Handles the request for a summary of a group: its title, policy and number of members.
 
 use iris_types::request::Answer;
-use iris_types::{ConversationId, Target};
+use iris_types::{ConversationId, ErrorCode, Target, UserId};
+use iris_vnode::account::{AccountAnswer, GroupOverview};
 use iris_vnode::{ChunkNumber, read_group};
 
+use crate::admin::AdminAnswer;
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
+use crate::ephemeral::ReplyTo;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
+use crate::tasks::Effect;
 
 pub(crate) fn read_group(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, group: ConversationId) {
     conversation_command(vnodes, cx, caller, &Target::Group(group), ConversationCommand::ReadGroup);
@@ -24,4 +28,24 @@ pub(crate) fn run_read_group(vnodes: &mut Vnodes, cx: &mut Context, slot: Conver
         Ok(summary) => cx.answer(caller, Answer::Group(summary), seen),
         Err(code) => cx.refuse_by_state(caller, code, seen),
     }
+}
+
+/// Answers an operator's request for the title and members of a group.
+pub(crate) fn run_overview(
+    vnodes: &Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    caller: &Caller,
+    after: Option<&UserId>,
+) {
+    let conversation = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref());
+    let (Some(conversation), Some(reply_to)) = (conversation, ReplyTo::behind(caller.session)) else {
+        return cx.defect("an overview of a group that is not loaded, or for no operator");
+    };
+    let Some(group) = conversation.group() else {
+        return cx.refuse_by_state(caller, ErrorCode::UnknownConversation, conversation.last_change);
+    };
+    let Some(id) = cx.run_for(reply_to) else { return }; // The answer to the same command waits for a commit.
+    let answer = AdminAnswer::Account(Box::new(AccountAnswer::Group(GroupOverview::of(group, after))));
+    cx.after_commit(conversation.last_change, Effect::Admin { id, answer });
 }

@@ -2,6 +2,7 @@
 
 use iris_store::Doubt;
 use iris_store::memory::DoubtOutcome;
+use iris_types::limits::DIRECTORY_PAGE_ENTRIES_MAX;
 use iris_types::{DeviceId, Timestamp};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AuditEntry, AuditId, AuditText, Credential, DirectoryEntry, NewSession,
@@ -105,4 +106,32 @@ fn page_of_the_directory_is_full_although_entries_were_removed_since_the_last_fl
         let listed: Vec<_> = entries.into_iter().map(|entry| entry.user).collect();
         assert_eq!(listed, names[5..5 + DIRECTORY_PAGE_ENTRIES_MAX]);
     }
+}
+
+#[test]
+fn scan_finds_each_group_once_in_bounded_pages() {
+    let mut world = World::unstarted(WorkerLimits::default());
+    world.vnodes = 2;
+    world.start(2);
+    let names: Vec<String> = (0..400).map(|number| format!("u{number}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let mut groups = Vec::new();
+    for number in 0..14 {
+        groups.push(world.group("anna", iris_types::Policy::default(), &names));
+        world.send("anna", names[number], "a direct conversation");
+        if number == 6 {
+            world.settle();
+        }
+    }
+    let (mut found, mut next, mut pages) = (Vec::new(), Some(Default::default()), 0);
+    while let Some(from) = next {
+        world.revoke(AdminCommand::of_account_call(user("anna"), AccountCall::ScanGroups { from }));
+        let answer = world.admin.pop().unwrap().of_account_call();
+        let AccountAnswer::GroupIds { groups, next: later } = answer else { panic!("{answer:?}") };
+        found.extend(groups);
+        (next, pages) = (later, pages + 1);
+    }
+    [&mut found, &mut groups].into_iter().for_each(|ids| ids.sort());
+    assert_eq!(found, groups);
+    assert!(pages > 2, "no vnode has needed a second page");
 }

@@ -1,0 +1,101 @@
+//! `iris admin settings`, `ownerless` and `set-owner`.
+
+use anyhow::{Context, Result};
+use iris_console::print_line;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use super::{AdminRequest, ask, run_request};
+use crate::cli::{Organisation, ServerSelection};
+use crate::organisation::{Change, LimitReport, NAME, Report};
+use crate::ownerless::{Group, Groups, Member, Members};
+
+/// A request about the whole organisation. The replies of those that only read are JSON.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub(crate) enum OrganisationRequest {
+    ReadSettings,
+    ChangeSettings(Change),
+    Ownerless { after: Option<String> },
+    Members { group: String, after: Option<String> },
+    SetOwner { group: String, user: String },
+}
+
+pub(super) fn run(command: &Organisation) -> Result<()> {
+    match command {
+        Organisation::Settings { set, reset, server } => settings(server, change(set, reset)?),
+        Organisation::Ownerless { group: None, server } => ownerless(server),
+        Organisation::Ownerless { group: Some(group), server } => members(server, group),
+        Organisation::SetOwner { group, user, server } => {
+            let request = OrganisationRequest::SetOwner { group: group.clone(), user: user.to_string() };
+            run_request(server, &AdminRequest::Organisation(request))
+        }
+    }
+}
+
+fn change(set: &[String], reset: &[String]) -> Result<Change> {
+    let mut change = Change::default();
+    let set = set.iter().map(|pair| {
+        pair.split_once('=').map(|(key, value)| (key, Some(value))).context("--set takes KEY=VALUE")
+    });
+    for pair in set.chain(reset.iter().map(|key| Ok((key.as_str(), None)))) {
+        match pair? {
+            (NAME, name) => change.name = Some(name.map(str::to_owned)),
+            (key, value) => {
+                let value =
+                    value.map(str::parse).transpose().with_context(|| format!("{key} needs a number"))?;
+                change.limits.insert(key.to_owned(), value);
+            }
+        }
+    }
+    Ok(change)
+}
+
+fn settings(server: &ServerSelection, change: Change) -> Result<()> {
+    if change != Change::default() {
+        ask(&server.socket()?, &AdminRequest::Organisation(OrganisationRequest::ChangeSettings(change)))?;
+    }
+    let Report { name, limits } = read(server, OrganisationRequest::ReadSettings)?;
+    print_line!("{NAME} = {}", name.as_deref().unwrap_or("(not set)"));
+    for LimitReport { key, reason, value, default, min, max, is_set, .. } in limits {
+        let origin = if is_set { format!("set; the default is {default}") } else { "default".to_owned() };
+        print_line!("{key} = {value} ({origin}; {min} to {max})\n    {reason}");
+    }
+    Ok(())
+}
+
+fn ownerless(server: &ServerSelection) -> Result<()> {
+    let (mut after, mut count) = (None, 0);
+    loop {
+        let Groups { groups, next } = read(server, OrganisationRequest::Ownerless { after })?;
+        count += groups.len();
+        for Group { group, title, members, owner } in groups {
+            // Users choose titles, so they are quoted.
+            print_line!("{group}  {members} members, owner {owner}: {title:?}");
+        }
+        after = next;
+        if after.is_none() {
+            print_line!("groups without an owner: {count}");
+            return Ok(());
+        }
+    }
+}
+
+fn members(server: &ServerSelection, group: &str) -> Result<()> {
+    let mut after = None;
+    loop {
+        let Members { members, next } =
+            read(server, OrganisationRequest::Members { group: group.to_owned(), after })?;
+        for Member { user, role } in members {
+            print_line!("{user}  {role}");
+        }
+        after = next;
+        if after.is_none() {
+            return Ok(());
+        }
+    }
+}
+
+fn read<T: DeserializeOwned>(server: &ServerSelection, request: OrganisationRequest) -> Result<T> {
+    Ok(serde_json::from_str(&ask(&server.socket()?, &AdminRequest::Organisation(request))?)?)
+}

@@ -1,0 +1,65 @@
+//! The server's side of the commands of `iris admin` about the whole organisation.
+
+use anyhow::{Context, Result};
+use iris_core::Core;
+use iris_types::{ConversationId, UserId};
+
+use super::audit::{Unchanged, refused};
+use crate::admin::OrganisationRequest;
+use crate::audit::Action;
+use crate::config::Limits;
+use crate::management::Operator as _;
+use crate::organisation::Settings;
+use crate::ownerless::{self, GroupRefusal};
+
+/// Carries out a request. `configured` are the limits of this server's configuration file.
+pub(super) async fn act(core: &Core, configured: Limits, request: OrganisationRequest) -> Result<String> {
+    Ok(match request {
+        OrganisationRequest::ReadSettings => {
+            serde_json::to_string(&Settings::read(core).await?.report(configured))?
+        }
+        OrganisationRequest::ChangeSettings(change) => {
+            let advice =
+                |problem| Unchanged(format!("{problem}\n  `iris admin settings` shows all keys and ranges"));
+            core.ask_directory(change.call().map_err(advice)?).await?;
+            "the settings are changed".to_owned()
+        }
+        OrganisationRequest::Ownerless { after } => {
+            let from =
+                after.map(|text| ownerless::cursor(&text).context("not the end of a page")).transpose()?;
+            serde_json::to_string(&ownerless::search(core, from.unwrap_or_default()).await?)?
+        }
+        OrganisationRequest::Members { group, after } => {
+            let after = after.as_deref().map(UserId::new).transpose()?;
+            serde_json::to_string(&ownerless::members(core, group_of(&group)?, after).await?)?
+        }
+        OrganisationRequest::SetOwner { group, user } => {
+            ownerless::hand_over(core, group_of(&group)?, UserId::new(&user)?).await.map_err(|refusal| {
+                match refusal {
+                    GroupRefusal::Other(other) => refused(other, refusal.to_string()),
+                    _ => Unchanged(refusal.to_string()).into(),
+                }
+            })?;
+            format!("{user} is the owner of {group}")
+        }
+    })
+}
+
+/// Returns the description of a request for the audit log, or `None` if it only reads.
+pub(super) fn action(request: &OrganisationRequest) -> Option<Action> {
+    match request {
+        OrganisationRequest::ChangeSettings(change) => Some(change.action()),
+        OrganisationRequest::SetOwner { group, user } => {
+            Some(Action::new("group-owner").about(user).detail(group))
+        }
+        OrganisationRequest::ReadSettings
+        | OrganisationRequest::Ownerless { .. }
+        | OrganisationRequest::Members { .. } => None,
+    }
+}
+
+fn group_of(text: &str) -> Result<ConversationId, Unchanged> {
+    let advice =
+        || Unchanged("a group has 32 hexadecimal digits, as `iris admin ownerless` prints them".to_owned());
+    ConversationId::parse(text).map_err(|_| advice())
+}

@@ -1,0 +1,21 @@
+//! Shows and changes the organisation's settings.
+
+use iris_protocol::http::ApiResponse;
+use serde_json::json;
+
+use super::guard::Admin;
+use crate::api::problem::Problem;
+use crate::api::request::ok;
+use crate::management::Operator as _;
+use crate::organisation::{Change, Settings};
+
+pub(super) async fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    Ok(ok(&json!(Settings::read(admin).await?.report(admin.service.configured))))
+}
+
+pub(super) async fn change(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let change: Change = admin.request.body()?;
+    let call = change.call().map_err(Problem::BadRequest)?;
+    admin.audited(change.action(), async { Ok(admin.ask_directory(call).await?) }).await?;
+    read(admin).await
+}

@@ -1,0 +1,36 @@
+//! The organisation's settings, as far as they concern the HTTP API itself.
+
+use std::sync::{Arc, PoisonError};
+
+use iris_protocol::http::ApiResponse;
+use iris_types::UserId;
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
+use serde_json::json;
+
+use super::request::ok;
+use super::service::Service;
+use crate::management::Operator;
+use crate::organisation::Settings;
+
+/// The running HTTP API, for the task that follows the settings.
+pub(crate) struct Api(pub(super) Arc<Service>);
+
+impl Api {
+    pub(crate) fn apply(&self, settings: &Settings) {
+        self.0.limits.set_login_limits(settings.limits(self.0.configured).admission());
+        *self.0.organisation.lock().unwrap_or_else(PoisonError::into_inner) =
+            settings.name().map(str::to_owned);
+    }
+}
+
+/// The calls name no role, so cores accept only those that any edge may make.
+impl Operator for Api {
+    async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+        self.0.calls.ask(user, &call).await
+    }
+}
+
+/// Tells anybody the organisation's name, because the sign-in page shows it.
+pub(super) fn name(service: &Service) -> ApiResponse {
+    ok(&json!({"name": *service.organisation.lock().unwrap_or_else(PoisonError::into_inner)}))
+}

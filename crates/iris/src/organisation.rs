@@ -1,0 +1,180 @@
+//! The organisation's settings: its name, and the limits about people. `iris admin` and the console share this.
+//!
+//! A limit that is set here takes precedence over `[limits]` in the configuration file.
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX};
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DisplayName, Setting};
+use serde::{Deserialize, Deserializer, Serialize};
+
+use crate::audit::Action;
+use crate::config::Limits;
+use crate::management::{Operator, UNAVAILABLE};
+
+/// Key of the organisation's name.
+pub(crate) const NAME: &str = "name";
+
+/// A limit that administrators can change. `key` is also its key in the configuration file.
+struct Limit {
+    key: &'static str,
+    title: &'static str,
+    reason: &'static str,
+    range: RangeInclusive<u32>,
+    field: fn(&mut Limits) -> &mut u32,
+}
+
+static LIMITS: [Limit; 5] = [
+    Limit {
+        key: "messages_per_minute",
+        title: "Messages a minute",
+        reason: "Messages and changes of groups of one user, from all devices. It keeps a faulty program from flooding others.",
+        range: 1..=RATE_MAX,
+        field: |limits| &mut limits.messages_per_minute,
+    },
+    Limit {
+        key: "messages_burst",
+        title: "Messages at once",
+        reason: "Messages that a user may send at once after a pause, such as those written while offline.",
+        range: 1..=RATE_MAX,
+        field: |limits| &mut limits.messages_burst,
+    },
+    Limit {
+        key: "group_members",
+        title: "Members of a group",
+        reason: "Each message is stored for every member. A group that is larger already keeps its members, but gets no new ones.",
+        range: 2..=GROUP_MEMBERS_HARD_MAX as u32,
+        field: |limits| &mut limits.group_members,
+    },
+    Limit {
+        key: "logins_per_minute",
+        title: "Connections of a device a minute",
+        reason: "It slows down a device that reconnects again and again. Each reload of the page counts as one.",
+        range: 1..=RATE_MAX,
+        field: |limits| &mut limits.logins_per_minute,
+    },
+    Limit {
+        key: "failed_logins_per_hour",
+        title: "Wrong passwords an hour",
+        reason: "Attempts for one account from one address. It slows down guessing. Passkeys and signed-in devices are not affected.",
+        range: 1..=RATE_MAX,
+        field: |limits| &mut limits.failed_logins_per_hour,
+    },
+];
+
+/// The settings that are stored.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Settings(BTreeMap<String, String>);
+
+/// The settings as administrators see them.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Report {
+    pub(crate) name: Option<String>,
+    pub(crate) limits: Vec<LimitReport>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct LimitReport {
+    pub(crate) key: String,
+    title: String,
+    pub(crate) reason: String,
+    pub(crate) value: u32,
+    /// Value of the configuration file, or the built-in one. It applies unless the limit `is_set`.
+    pub(crate) default: u32,
+    pub(crate) min: u32,
+    pub(crate) max: u32,
+    pub(crate) is_set: bool,
+}
+
+/// A change of some settings. An inner `None` removes one, so that its default applies.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Change {
+    #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    pub(crate) name: Option<Option<String>>,
+    #[serde(default)]
+    pub(crate) limits: BTreeMap<String, Option<u32>>,
+}
+
+impl Settings {
+    pub(crate) async fn read(operator: &impl Operator) -> Result<Self, AccountRefusal> {
+        let AccountAnswer::Settings(list) = operator.ask_directory(AccountCall::ReadSettings).await? else {
+            return Err(UNAVAILABLE);
+        };
+        let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+        Ok(Self(list.iter().map(|setting| (text(&setting.name), text(&setting.value))).collect()))
+    }
+
+    pub(crate) fn name(&self) -> Option<&str> {
+        self.0.get(NAME).map(String::as_str)
+    }
+
+    /// Returns the limits that are in effect in a process with the limits `configured`.
+    pub(crate) fn limits(&self, mut configured: Limits) -> Limits {
+        for limit in &LIMITS {
+            let field = (limit.field)(&mut configured);
+            *field = self.value(limit).unwrap_or(*field);
+        }
+        configured
+    }
+
+    pub(crate) fn report(&self, mut configured: Limits) -> Report {
+        let limits = LIMITS.iter().map(|limit| {
+            let (default, value) = (*(limit.field)(&mut configured), self.value(limit));
+            LimitReport {
+                key: limit.key.to_owned(),
+                title: limit.title.to_owned(),
+                reason: limit.reason.to_owned(),
+                value: value.unwrap_or(default),
+                default,
+                min: *limit.range.start(),
+                max: *limit.range.end(),
+                is_set: value.is_some(),
+            }
+        });
+        Report { name: self.name().map(str::to_owned), limits: limits.collect() }
+    }
+
+    /// Returns the stored value of a limit. Ignores one that only another version allows.
+    fn value(&self, limit: &Limit) -> Option<u32> {
+        self.0.get(limit.key)?.parse().ok().filter(|value| limit.range.contains(value))
+    }
+}
+
+impl Change {
+    /// Returns the call that makes the whole change, or a sentence that says what is wrong.
+    pub(crate) fn call(&self) -> Result<AccountCall, &'static str> {
+        if self.name.iter().flatten().any(|name| name.parse::<DisplayName>().is_err()) {
+            return Err("A name has 1 to 100 bytes, no control characters, and no spaces around it.");
+        }
+        for (key, value) in &self.limits {
+            let limit = LIMITS.iter().find(|limit| limit.key == key).ok_or("There is no such limit.")?;
+            if value.is_some_and(|value| !limit.range.contains(&value)) {
+                return Err("A limit is outside of its range.");
+            }
+        }
+        let setting = |(name, value): (&str, Option<String>)| Setting {
+            name: name.to_owned().into(),
+            value: value.unwrap_or_default().into(),
+        };
+        Ok(AccountCall::ChangeSettings { changes: self.values().map(setting).collect() })
+    }
+
+    /// Returns the description for the audit log. The name comes last, because long descriptions are cut.
+    pub(crate) fn action(&self) -> Action {
+        let text =
+            |(key, value): (&str, Option<String>)| format!("{key}={}", value.as_deref().unwrap_or("default"));
+        Action::new("settings").detail(self.values().map(text).collect::<Vec<_>>().join(", "))
+    }
+
+    fn values(&self) -> impl Iterator<Item = (&str, Option<String>)> {
+        let limits =
+            self.limits.iter().map(|(key, value)| (key.as_str(), value.map(|value| value.to_string())));
+        limits.chain(self.name.clone().map(|name| (NAME, name)))
+    }
+}
+
+/// Tells a field that is `null` from one that is missing.
+fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<String>>, D::Error> {
+    Option::deserialize(deserializer).map(Some)
+}

@@ -1,0 +1,158 @@
+//! Finds groups whose owner is suspended or erased, and gives them another. `iris admin` and the console share this.
+//!
+//! A suspension passes ownership on by itself. Such groups remain if it was interrupted, if a restore has undone that
+//! step, or if the successor was suspended, too.
+
+use futures_util::future::join_all;
+use iris_server_files::{hexadecimal, random};
+use iris_types::limits::{GROUP_SEARCH_READS_MAX, GROUP_SEARCH_STEPS_MAX, PAGE_ITEMS_MAX};
+use iris_types::{ConversationId, ErrorCode, MessageId, UserId};
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, GroupCursor, GroupOverview};
+use serde::{Deserialize, Serialize};
+
+use crate::clock::wall;
+use crate::management::{Operator, UNAVAILABLE};
+
+/// Some groups without an owner. There may be more if `next` is set, even if this page is empty.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Groups {
+    pub(crate) groups: Vec<Group>,
+    pub(crate) next: Option<String>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Group {
+    pub(crate) group: String,
+    pub(crate) title: String,
+    pub(crate) members: u32,
+    pub(crate) owner: String,
+}
+
+/// Some members of a group. `next` is the last of them if there may be more.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Members {
+    pub(crate) members: Vec<Member>,
+    pub(crate) next: Option<String>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Member {
+    pub(crate) user: String,
+    pub(crate) role: String,
+}
+
+/// Reason why a group is not shown or not changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum GroupRefusal {
+    #[error("there is no such group")]
+    NoGroup,
+    #[error("the group has an owner who is not suspended")]
+    HasOwner,
+    #[error("the new owner has to be a member who can sign in")]
+    NotMember,
+    #[error("{0}")]
+    Other(#[from] AccountRefusal),
+}
+
+/// Reads the `next` of a page of groups.
+pub(crate) fn cursor(text: &str) -> Option<GroupCursor> {
+    let (vnode, from) = text.split_once('-')?;
+    Some(GroupCursor { vnode: vnode.parse().ok()?, from: ConversationId::parse(from).ok()?.0 })
+}
+
+/// Looks at a bounded number of vnodes and groups from `from` on. Groups in which nobody else is left are not listed.
+pub(crate) async fn search(operator: &impl Operator, from: GroupCursor) -> Result<Groups, AccountRefusal> {
+    let (mut found, mut next, mut scans, mut reads) = (Vec::new(), Some(from), 0, 0);
+    while let Some(from) = next.filter(|_| scans.max(reads) < GROUP_SEARCH_STEPS_MAX) {
+        let AccountAnswer::GroupIds { groups, next: later } =
+            operator.ask_directory(AccountCall::ScanGroups { from }).await?
+        else {
+            return Err(UNAVAILABLE);
+        };
+        for part in groups.chunks(GROUP_SEARCH_READS_MAX) {
+            let overviews = join_all(part.iter().map(|group| read(operator, *group, None))).await;
+            for (group, overview) in part.iter().zip(overviews) {
+                match overview {
+                    Ok((owner, overview)) if overview.member_count > 1 => found.push(Group {
+                        group: group.to_string(),
+                        title: overview.title.as_str().to_owned(),
+                        members: overview.member_count,
+                        owner: owner.to_string(),
+                    }),
+                    // One damaged group must not hide the others.
+                    Err(GroupRefusal::Other(refusal))
+                        if refusal != AccountRefusal::Other(ErrorCode::DataCorrupt.into()) =>
+                    {
+                        return Err(refusal);
+                    }
+                    _ => {}
+                }
+            }
+        }
+        (next, scans, reads) = (later, scans + 1, reads + groups.len());
+    }
+    let text = |next: GroupCursor| format!("{}-{}", next.vnode, hexadecimal(&next.from).as_str());
+    Ok(Groups { groups: found, next: next.map(text) })
+}
+
+/// Returns the members behind `after` of a group without an owner.
+pub(crate) async fn members(
+    operator: &impl Operator,
+    group: ConversationId,
+    after: Option<UserId>,
+) -> Result<Members, GroupRefusal> {
+    let (_, GroupOverview { members, .. }) = read(operator, group, after).await?;
+    let next = members.last().filter(|_| members.len() >= PAGE_ITEMS_MAX).map(|(user, _)| user.to_string());
+    let members =
+        members.iter().map(|(user, role)| Member { user: user.to_string(), role: role.name().to_owned() });
+    Ok(Members { members: members.collect(), next })
+}
+
+/// Makes a member the owner of a group without one. The suspended owner leaves the group.
+pub(crate) async fn hand_over(
+    operator: &impl Operator,
+    group: ConversationId,
+    successor: UserId,
+) -> Result<(), GroupRefusal> {
+    let (owner, _) = read(operator, group, None).await?;
+    if is_suspended(operator, &successor).await? {
+        return Err(GroupRefusal::NotMember);
+    }
+    let id = MessageId::from_parts(wall(), *random().map_err(|_| UNAVAILABLE)?);
+    match operator.ask(&owner, AccountCall::HandOverGroup { group, id, successor }).await {
+        Ok(_) => Ok(()),
+        Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownMember => {
+            Err(GroupRefusal::NotMember)
+        }
+        // Somebody else was faster.
+        Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::NotAllowed => {
+            Err(GroupRefusal::HasOwner)
+        }
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+/// Returns a group and its owner, but only if that owner is suspended or erased.
+async fn read(
+    operator: &impl Operator,
+    group: ConversationId,
+    after: Option<UserId>,
+) -> Result<(UserId, GroupOverview), GroupRefusal> {
+    let overview = match operator.ask_directory(AccountCall::ReadGroup { group, after }).await {
+        Ok(AccountAnswer::Group(overview)) => overview,
+        Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownConversation => {
+            return Err(GroupRefusal::NoGroup);
+        }
+        other => return Err(other.err().unwrap_or(UNAVAILABLE).into()),
+    };
+    let owner = overview.owner.clone().ok_or(GroupRefusal::NoGroup)?;
+    if is_suspended(operator, &owner).await? { Ok((owner, overview)) } else { Err(GroupRefusal::HasOwner) }
+}
+
+async fn is_suspended(operator: &impl Operator, user: &UserId) -> Result<bool, AccountRefusal> {
+    match operator.ask(user, AccountCall::ReadProfile).await {
+        Ok(AccountAnswer::Profile { is_suspended, .. }) => Ok(is_suspended),
+        Err(AccountRefusal::Erased) => Ok(true),
+        other => Err(other.err().unwrap_or(UNAVAILABLE)),
+    }
+}

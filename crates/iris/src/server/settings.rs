@@ -1,0 +1,42 @@
+//! Applies the organisation's settings to the core and the edge of this process.
+
+use std::convert::Infallible;
+use std::sync::Arc;
+use std::time::Duration;
+
+use iris_core::Core;
+use iris_edge::Edge;
+use iris_types::limits::SETTINGS_READ_MS;
+use tokio::time::MissedTickBehavior;
+
+use crate::api::Api;
+use crate::config::Limits;
+use crate::organisation::Settings;
+
+/// Reads the settings again and again, and applies each change. While they cannot be read, the last ones stay in effect.
+pub(super) async fn follow(
+    configured: Limits,
+    cores: &[Arc<Core>],
+    edge: Option<(&Edge, &Api)>,
+) -> Infallible {
+    let (mut applied, mut ticks) =
+        (Settings::default(), tokio::time::interval(Duration::from_millis(SETTINGS_READ_MS)));
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        ticks.tick().await;
+        let read = match (cores.first(), edge) {
+            (Some(core), _) => Settings::read(&**core).await.ok(),
+            (None, Some((_, api))) => Settings::read(api).await.ok(),
+            (None, None) => None,
+        };
+        let Some(settings) = read.filter(|read| *read != applied) else { continue };
+        let limits = settings.limits(configured);
+        cores.iter().for_each(|core| core.set_limits(limits.messages(), limits.group_members as usize));
+        if let Some((edge, api)) = edge {
+            edge.set_login_limits(limits.admission());
+            api.apply(&settings);
+        }
+        tracing::info!("the organisation's settings are applied: {limits}");
+        applied = settings;
+    }
+}
