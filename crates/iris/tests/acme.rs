@@ -126,7 +126,6 @@ fn certificate_is_renewed_before_its_end_and_stays_if_the_authority_is_gone() {
     server.wait_for_log(NEW, 2);
     drop(pebble);
     let mut bob = server.chat("bob", "phone");
-    bob.wait_for("synced");
     alice.send("bob", "still here");
     assert_eq!(bob.wait_for("message")["text"], "still here");
     assert_eq!(

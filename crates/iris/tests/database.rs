@@ -284,7 +284,7 @@ fn restored_database_gives_back_no_recorded_right() {
     };
     server.start();
     for user in ["anna", "ben", "carla"] {
-        server.chat(user, "phone").wait_for("synced");
+        server.chat(user, "phone");
     }
     // The backup contains this suspension and its end.
     command("admin suspend --user carla");
@@ -297,9 +297,15 @@ fn restored_database_gives_back_no_recorded_right() {
     database.execute("pg_restore", &["--dbname=postgres", &dump]);
     command("restore --database");
     server.start();
-    assert_eq!(server.chat("anna", "laptop").wait_for("error")["name"], "token_revoked");
-    assert_eq!(server.chat("ben", "phone").wait_for("error")["name"], "device_revoked");
-    server.chat("carla", "laptop").wait_for("synced");
+    assert_eq!(
+        server.start_chat(server.addresses[0], "anna", "laptop").wait_for("error")["name"],
+        "token_revoked"
+    );
+    assert_eq!(
+        server.start_chat(server.addresses[0], "ben", "phone").wait_for("error")["name"],
+        "device_revoked"
+    );
+    server.chat("carla", "laptop");
 }
 
 /// Starts a server, sends `text` to bob, kills the server, and exports its data to the file `export` in its directory.

@@ -40,7 +40,6 @@ fn server_with_an_own_authority_serves_browsers_and_other_clients_on_one_port() 
     assert_eq!(server.addresses[0], server.addresses[1]);
     assert!(server.first_page().unwrap().contains("<html"));
     let [mut alice, mut bob] = ["alice", "bob"].map(|user| server.chat(user, "phone"));
-    bob.wait_for("synced");
     alice.send("bbo", "hello");
     assert_eq!(alice.wait_for("error")["name"], "unknown_user");
     alice.send("bob", "hello");

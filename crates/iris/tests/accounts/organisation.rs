@@ -23,12 +23,6 @@ fn started(folder: &tempfile::TempDir) -> (Configured, Site) {
     (server, site)
 }
 
-fn synced(server: &Configured, user: &str, device: &str) -> Chat {
-    let mut chat = server.chat(user, device);
-    chat.wait_for("synced");
-    chat
-}
-
 fn create_group(chat: &mut Chat, name: &str, members: &[&str]) -> Value {
     chat.ask("group_create", json!({"name": name, "members": members, "policy": ["admins_add"]}), "group")
 }
@@ -39,15 +33,14 @@ fn only_an_owner_erases_and_only_after_thirty_days_of_suspension() {
     let (mut server, site) = started(&folder);
     let [owner, admin, _] = [("owner", "owner"), ("admin", "administrator"), ("ben", "standard")]
         .map(|(user, role)| site.join(user, role));
-    let mut anna = synced(&server, "anna", "phone");
-    synced(&server, "ben", "terminal").ask("send", json!({"to": "anna", "text": "good-bye"}), "sent");
+    let mut anna = server.chat("anna", "phone");
+    server.chat("ben", "terminal").ask("send", json!({"to": "anna", "text": "good-bye"}), "sent");
     anna.wait_for("message");
     assert_eq!(site.act(&owner, "users/erase", "ben"), refused("not_suspended"));
     site.act(&admin, "suspend", "ben").unwrap();
     assert_eq!(anna.ask("send", json!({"to": "ben", "text": "wait"}), "sent")["name"], "unknown_user");
     assert_eq!(site.act(&admin, "users/erase", "ben"), refused("owners_only"));
     assert_eq!(site.act(&owner, "users/erase", "ben"), refused("too_early"));
-    site.command(&format!("backup --to {}", server.file("backups").display()));
     drop(anna);
     assert_eq!(server.stop(), Some(0));
 
@@ -74,10 +67,10 @@ fn group_whose_suspended_owner_a_restore_has_brought_back_gets_another() {
     let folder = tempfile::tempdir().unwrap();
     let (mut server, site) = started(&folder);
     let admin = site.join("admin", "administrator");
-    let mut ben = synced(&server, "ben", "phone");
+    let mut ben = server.chat("ben", "phone");
     let [first, second] = ["First", "Second"]
         .map(|name| create_group(&mut ben, name, &["anna", "carla", "dora"])["group"].clone());
-    let healthy = create_group(&mut synced(&server, "anna", "phone"), "Anna's", &["ben"])["group"].clone();
+    let healthy = create_group(&mut server.chat("anna", "phone"), "Anna's", &["ben"])["group"].clone();
     let backups = server.file("backups").display().to_string();
     site.command("admin settings --set name=Example");
     site.command(&format!("backup --to {backups}"));
@@ -110,7 +103,7 @@ fn group_whose_suspended_owner_a_restore_has_brought_back_gets_another() {
     for stranger in ["admin", "ben", "dora"] {
         assert_eq!(ask("set-owner", &first, stranger), refused("not_member"), "{stranger}");
     }
-    let mut anna = synced(&server, "anna", "laptop");
+    let mut anna = server.chat("anna", "laptop");
     ask("set-owner", &first, "carla").unwrap();
     anna.wait_until("member", |change| change["group"] == first && change["owner"] == "carla");
     let second = second.as_str().unwrap();
@@ -189,7 +182,7 @@ fn limit_on_logins_takes_precedence_over_the_file_also_after_a_restart() {
     let before = server.log().matches(APPLIED).count();
     server.start();
     server.wait_for_log(APPLIED, before + 1);
-    synced(&server, "anna", "phone").quit();
-    let _waiting = server.chat("anna", "phone");
+    server.chat("anna", "phone").quit();
+    let _waiting = server.start_chat(server.addresses[0], "anna", "phone");
     wait_for_metric(server.addresses[2], "iris_refused_total{code=\"rate_limited\"}", |count| count >= 1.0);
 }

@@ -177,6 +177,13 @@ impl Configured {
 
     /// Starts a client that connects to another address.
     pub fn chat_at(&self, address: SocketAddr, user: &str, device: &str) -> Chat {
+        let mut chat = self.start_chat(address, user, device);
+        chat.wait_for("synced");
+        chat
+    }
+
+    /// Starts a client without waiting until it has logged in.
+    pub fn start_chat(&self, address: SocketAddr, user: &str, device: &str) -> Chat {
         let secret = self.file("tokens.secret");
         let is_named = self.configuration.starts_with("name");
         let bound = if is_named { &["--device", device][..] } else { &[] };
@@ -188,7 +195,7 @@ impl Configured {
         std::fs::write(&file, token).unwrap();
         let address = if is_named { format!("localhost:{}", address.port()) } else { address.to_string() };
         let authority = self.file("ca.pem");
-        let mut chat = Chat::with(&[
+        Chat::with(&[
             "--as",
             user,
             "--device",
@@ -201,9 +208,7 @@ impl Configured {
             file.to_str().unwrap(),
             "--state",
             state.to_str().unwrap(),
-        ]);
-        chat.wait_for("synced");
-        chat
+        ])
     }
 
     /// Returns the web client's first page as curl gets it, which trusts only `ca.pem`. Returns `None` if curl fails.

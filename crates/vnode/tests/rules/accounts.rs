@@ -78,8 +78,10 @@ impl Anna {
 
     fn store(&mut self, events: &[Event]) {
         for event in events {
-            event.replayed_rows(&mut |_, _, key, value| {
-                self.rows.insert(Bytes::copy_from_slice(key), Bytes::copy_from_slice(value));
+            event.replayed_rows(&mut |table, _, key, value| {
+                if table == iris_tables::Table::Users {
+                    self.rows.insert(Bytes::copy_from_slice(key), Bytes::copy_from_slice(value));
+                }
             });
         }
     }
