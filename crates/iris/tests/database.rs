@@ -277,7 +277,7 @@ fn restored_database_gives_back_no_recorded_right() {
         format!("[storage.postgres]\n{}revocations_directory = \"revoked\"\n[admin]", settings(&database));
     let mut server = Configured::new(folder.path(), &[("directory = \"data\"\n", ""), ("[admin]", &section)]);
     std::fs::create_dir(server.file("revoked")).unwrap();
-    let (file, dump) = (server.file("iris.toml"), server.file("dump").display().to_string());
+    let (file, dump) = (server.file("iris.toml"), database.socket().join("dump").display().to_string());
     let command = |words: &str| {
         let (code, said, error) = run(iris().args(words.split(' ')).arg("--config").arg(&file));
         assert!(code == Some(0) && !said.contains("warning"), "{said}{error}");

@@ -4,11 +4,12 @@ use std::fmt::Write as _;
 
 use bytes::Bytes;
 use iris_worker::account::{
-    AccountAnswer, AccountCall, AccountRefusal, Credential, DIRECTORY_HOME, DirectoryEntry, NewSession,
-    NotificationCall, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash, Subscription,
+    AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, Credential, DIRECTORY_HOME,
+    DirectoryEntry, NewSession, NotificationCall, Outcome, Passkey, PasskeyAlgorithm, PasswordHash, Role,
+    SecretHash, Setting, Subscription,
 };
 
-use crate::server::{Server, device, user};
+use crate::server::{NOON, Server, device, user};
 
 /// Hashes of each user's link and session, and of the code that erin's session offers.
 const LINK: SecretHash = SecretHash([0x11; 32]);
@@ -62,7 +63,7 @@ fn invite(server: &mut Server, name: &str, display_name: &str, credential: Optio
     }
 }
 
-/// Writes accounts with a password, with a passkey and with an unused link, and a suspended one.
+/// Writes accounts with a password, with a passkey and with an unused link, a suspended and an erased one.
 pub(crate) fn write_before_flush(server: &mut Server) {
     invite(server, "erin", "Erin Müller", Some(PASSWORD));
     change(server, "erin", AccountCall::OfferCode { secret: SESSION, code: CODE });
@@ -72,15 +73,57 @@ pub(crate) fn write_before_flush(server: &mut Server) {
     invite(server, "grace", "Grace Invited", None);
     invite(server, "heidi", "Heidi Suspended", Some(PASSWORD));
     change(server, "heidi", AccountCall::Suspend);
+    change(server, "heidi", AccountCall::MarkSuspended { other: user("alice") });
+    change(server, "frank", AccountCall::SetRole { role: Role::Owner });
+    invite(server, "karl", "Karl Erased", Some(PASSWORD));
+    change(server, "karl", AccountCall::Suspend);
+    change(server, "karl", AccountCall::Erase { is_urgent: true });
+    change(server, DIRECTORY_HOME, AccountCall::Unlist { user: user("karl") });
+    change_setting(server, 1, "name", "Example Org");
 }
 
 /// Writes an account that is in the log only.
 pub(crate) fn write_after_flush(server: &mut Server) {
     invite(server, "ivan", "Ivan Late", Some(PASSWORD));
+    change_setting(server, 2, "group_members", "800");
+}
+
+/// Changes a setting of the organisation, with the entry `number` in the audit log.
+fn change_setting(server: &mut Server, number: u8, name: &'static str, value: &'static str) {
+    let [from, action, target, detail] = ["192.0.2.1", "settings", "", name].map(AuditText::new);
+    let id = AuditId::new(iris_types::Timestamp(NOON), [number; 10]);
+    let entry =
+        AuditEntry { id, actor: Some(user("frank")), from, action, target, detail, outcome: Outcome::Done };
+    change(server, DIRECTORY_HOME, AccountCall::Record { entry });
+    let changes = vec![Setting { name: name.into(), value: value.into() }];
+    change(server, DIRECTORY_HOME, AccountCall::ChangeSettings { changes });
+}
+
+/// Describes the owner, the erased user, the settings and the audit log.
+fn describe_organisation(server: &mut Server, seen: &mut String) {
+    let (AccountAnswer::Summary(frank), AccountAnswer::Settings(settings), AccountAnswer::Audit { entries }) = (
+        server.call_account("frank", AccountCall::ReadSummary),
+        server.call_account(DIRECTORY_HOME, AccountCall::ReadSettings),
+        server.call_account(DIRECTORY_HOME, AccountCall::ReadAudit { before: None }),
+    ) else {
+        panic!("no organisation")
+    };
+    writeln!(seen, "frank is {}", frank.role.name()).unwrap();
+    assert_eq!(
+        server.call_account("karl", AccountCall::Resume),
+        AccountAnswer::Refused(AccountRefusal::Erased)
+    );
+    for Setting { name, value } in settings {
+        writeln!(seen, "setting {} = {}", name.escape_ascii(), value.escape_ascii()).unwrap();
+    }
+    for entry in entries {
+        writeln!(seen, "audit: {} {}", entry.action.as_str(), entry.detail.as_str()).unwrap();
+    }
 }
 
 /// Describes the accounts of all users in the directory, in words that do not change with the code.
 pub(crate) fn describe(server: &mut Server, seen: &mut String) {
+    describe_organisation(server, seen);
     let read = AccountCall::ReadDirectory { after: None };
     let AccountAnswer::Directory { entries } = server.call_account(DIRECTORY_HOME, read) else {
         panic!("no directory")

@@ -235,6 +235,8 @@ fn data_of_every_format_is_read_and_continued() {
         let again = sent(server.ask("alice", message(id(6), "carol", "only in the log"))).unwrap();
         assert_eq!(again.seq, Seq(1));
         assert_eq!(server.send("carol", "alice", id(8), "new").seq, Seq(2));
+        let to_suspended = sent(server.ask("alice", message(id(9), "heidi", "refused")));
+        assert_eq!(to_suspended.err(), Some(iris_types::ErrorCode::UnknownUser));
         example_accounts::continue_with(&mut server);
         let before = seen(&mut server);
         server.settle();
