@@ -65,6 +65,7 @@ fn check(event: &Event) {
         Event::RevokedDevices { revoked, .. } => RevokedDevices::decode(revoked.clone()).map(drop),
         Event::Account { account, .. } => iris_vnode::account::Account::decode(account).map(drop),
         Event::Listed { name, .. } => iris_vnode::account::DisplayName::decode(name).map(drop),
+        Event::Setting(_) => Ok(()),
         Event::Audited { entry, .. } => iris_vnode::account::AuditEntry::decode(entry).map(drop),
         Event::Group { info: facts, .. } => GroupInfo::decode(facts.clone()).map(drop),
         Event::Member { member, .. } => Member::decode(member.clone()).map(drop),

@@ -29,6 +29,7 @@ pub(super) async fn follow(
             (None, Some((_, api))) => Settings::read(api).await.ok(),
             (None, None) => None,
         };
+        // Nothing has changed, or the settings cannot be read now.
         let Some(settings) = read.filter(|read| *read != applied) else { continue };
         let limits = settings.limits(configured);
         cores.iter().for_each(|core| core.set_limits(limits.messages(), limits.group_members as usize));
