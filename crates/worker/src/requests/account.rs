@@ -17,6 +17,9 @@ use crate::requests::notifications::select_audience;
 use crate::requests::revoke::run_admin;
 use crate::tasks::Effect;
 
+const NOT_LOADED: &str = "an account call for a user who is not loaded";
+
+/// Checks that a call is permitted, and passes it to the function that carries it out.
 pub(crate) fn run_account_call(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -24,13 +27,9 @@ pub(crate) fn run_account_call(
     id: AdminId,
     call: AccountCall,
 ) {
-    let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
-    let user = vnodes.users.get_mut(slot);
     let loaded =
-        user.and_then(|user| Some((user.vnode, user.user.clone(), &user.sessions, user.state.as_mut()?)));
-    let Some((vnode, user, connections, state)) = loaded else {
-        return cx.defect("an account call for a user who is not loaded");
-    };
+        vnodes.users.get(slot).and_then(|user| Some((user.vnode, user.user.clone(), user.state.as_ref()?)));
+    let Some((vnode, user, state)) = loaded else { return cx.defect(NOT_LOADED) };
     let permitted = account::permit(state, call).and_then(|call| match cx.change_refusal() {
         Some(refusal) if call.adds_right() => Err(refusal.into()),
         _ => Ok(call),
@@ -41,46 +40,44 @@ pub(crate) fn run_account_call(
             return cx.answer_admin(id, AdminAnswer::Account(Box::new(AccountAnswer::Refused(refusal))));
         }
     };
-    let call = match call {
+    match call {
         AccountCall::List { entry } => {
-            return write_row(
-                vnodes,
-                cx,
-                vnode,
-                id,
-                Event::Listed { user: entry.user, name: entry.name.encode() },
-            );
-        }
-        AccountCall::ReadSettings => return read_listing(vnodes, cx, vnode, id, Listing::Settings),
-        AccountCall::ChangeSettings { changes } => {
-            commit_events(vnodes, cx, (vnode, slot), changes.into_iter().map(Event::Setting).collect());
-            let after = cx.prove_ownership();
-            return cx.after_commit(after, Effect::Admin { id, answer: AdminAnswer::Done });
+            write_row(vnodes, cx, vnode, id, Event::Listed { user: entry.user, name: entry.name.encode() });
         }
         // An empty value removes a row.
         AccountCall::Unlist { user } => {
-            return write_row(vnodes, cx, vnode, id, Event::Listed { user, name: bytes::Bytes::new() });
+            write_row(vnodes, cx, vnode, id, Event::Listed { user, name: bytes::Bytes::new() })
         }
         AccountCall::Record { entry } => {
-            return write_row(vnodes, cx, vnode, id, Event::Audited { id: entry.id, entry: entry.encode() });
+            write_row(vnodes, cx, vnode, id, Event::Audited { id: entry.id, entry: entry.encode() })
         }
-        AccountCall::ReadDirectory { after } => {
-            return read_listing(vnodes, cx, vnode, id, Listing::Users { after });
+        AccountCall::ChangeSettings { changes } => {
+            // This also holds the answer back if there are no changes.
+            let chunk = cx.prove_ownership();
+            commit_events(vnodes, cx, (vnode, slot), changes.into_iter().map(Event::Setting).collect());
+            cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
         }
-        AccountCall::ReadAudit { before } => {
-            return read_listing(vnodes, cx, vnode, id, Listing::Audit { before });
-        }
-        AccountCall::RevokeTokens => {
-            return run_admin(vnodes, cx, slot, id, AdminCommand::RevokeUser { user });
-        }
+        AccountCall::ReadSettings => read_listing(vnodes, cx, vnode, id, Listing::Settings),
+        AccountCall::ReadDirectory { after } => read_listing(vnodes, cx, vnode, id, Listing::Users { after }),
+        AccountCall::ReadAudit { before } => read_listing(vnodes, cx, vnode, id, Listing::Audit { before }),
+        AccountCall::RevokeTokens => run_admin(vnodes, cx, slot, id, AdminCommand::RevokeUser { user }),
         AccountCall::RevokeDevice { device } => {
-            return run_admin(vnodes, cx, slot, id, AdminCommand::RevokeDevice { user, device });
+            run_admin(vnodes, cx, slot, id, AdminCommand::RevokeDevice { user, device })
         }
         AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset }) => {
-            return select_audience(vnodes, cx, (slot, id), (conversation, seq, offset));
+            select_audience(vnodes, cx, (slot, id), (conversation, seq, offset));
         }
-        call => call,
-    };
+        call => decide_call(vnodes, cx, slot, id, call),
+    }
+}
+
+/// Decides a call about the account of the user in `slot`.
+fn decide_call(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, id: AdminId, call: AccountCall) {
+    let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
+    let user = vnodes.users.get_mut(slot);
+    let loaded =
+        user.and_then(|user| Some((user.vnode, user.user.clone(), &user.sessions, user.state.as_mut()?)));
+    let Some((vnode, user, connections, state)) = loaded else { return cx.defect(NOT_LOADED) };
     let is_connected = |device: &_| connections.iter().any(|connection| connection.device == *device);
     let situation = Situation { user: &user, times, chunk, is_full: cx.is_full, is_connected: &is_connected };
     let Decision { answer, changes, removed } = account::decide(state, call, situation);
