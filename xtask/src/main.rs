@@ -10,6 +10,7 @@
 mod build;
 mod chaos;
 mod dependencies;
+mod differential;
 mod figures;
 mod fuzz;
 mod outcome;
@@ -64,6 +65,8 @@ enum Task {
     Deny,
     /// Check the dependencies for known vulnerabilities. Needs the network.
     Advisories,
+    /// Test the crate `iris-e2ee` against OpenMLS, and its known answers against a program in Python.
+    Differential,
     /// Run short benchmarks, and compare the results with the requirements.
     Figures,
     /// Test the client in Python, which was written from `docs/protocol.md`, against a new server.
@@ -119,6 +122,7 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
         Task::Chaos(passed) => chaos::run(root, &passed.arguments),
         Task::Deny => dependencies::check(root),
         Task::Advisories => dependencies::advisories(root),
+        Task::Differential => differential::run(root),
         Task::Figures => figures::run(root),
         Task::Python => python::run(root),
         Task::Web { check } => web::build(root, *check),

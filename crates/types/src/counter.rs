@@ -53,6 +53,10 @@ counter! {
     Epoch(u64)
 }
 counter! {
+    /// Place of a key event in the key log of its conversation. The first is 1. 0 stands for no key event.
+    KeyEventNumber(u64)
+}
+counter! {
     /// Id of a vnode, counted from 0. A vnode holds a part of all users and conversations.
     VnodeId(u16)
 }

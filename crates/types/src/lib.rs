@@ -29,7 +29,7 @@ pub mod text;
 pub mod user;
 
 pub use conversation::{ConversationId, ConversationTitle, Target};
-pub use counter::{Epoch, Monotonic, Offset, Position, Seq, Timestamp, VnodeId};
+pub use counter::{Epoch, KeyEventNumber, Monotonic, Offset, Position, Seq, Timestamp, VnodeId};
 pub use durability::Durability;
 pub use error::{ErrorCode, Refusal};
 pub use group::{

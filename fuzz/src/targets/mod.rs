@@ -2,6 +2,7 @@
 
 mod client_session;
 mod data_directory;
+mod e2ee;
 mod events;
 mod frames;
 mod http;
@@ -39,6 +40,13 @@ pub const ALL: &[Target] = &[
     Target { name: "data_directory", run: data_directory::run, seeds: data_directory::seeds },
     Target { name: "keys", run: keys::run, seeds: keys::seeds },
     Target { name: "token", run: token::run, seeds: token::seeds },
+    Target { name: "e2ee_device_list", run: e2ee::run_device_list, seeds: e2ee::device_list_seeds },
+    Target { name: "e2ee_prekey", run: e2ee::run_prekey, seeds: e2ee::prekey_seeds },
+    Target { name: "e2ee_key_event", run: e2ee::run_key_event, seeds: e2ee::key_event_seeds },
+    Target { name: "e2ee_commit", run: e2ee::run_commit, seeds: e2ee::commit_seeds },
+    Target { name: "e2ee_welcome", run: e2ee::welcome::run, seeds: e2ee::welcome::seeds },
+    Target { name: "e2ee_message", run: e2ee::run_message, seeds: e2ee::message_seeds },
+    Target { name: "e2ee_stored", run: e2ee::run_stored, seeds: e2ee::stored_seeds },
 ];
 
 /// Reads an input as a sequence of steps and arguments. After the end of the input, all further bytes are zero.

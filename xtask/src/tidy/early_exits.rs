@@ -15,6 +15,7 @@ const CHECKED: &[&str] = &[
     "crates/client/",
     "crates/cluster/",
     "crates/core/",
+    "crates/e2ee/",
     "crates/edge/",
     "crates/iris/",
     "crates/peer/",

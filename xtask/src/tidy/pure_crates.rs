@@ -17,6 +17,7 @@ pub(super) const PURE: &[&str] = &[
     "crates/client-core",
     "crates/client-json",
     "crates/cluster",
+    "crates/e2ee",
     "history",
 ];
 /// Names that must not occur in the pure crates, except in tests.
@@ -53,6 +54,15 @@ const LIBRARIES: &[&str] = &[
     "serde",
     "serde_json",
     "zeroize",
+    "chacha20",
+    "chacha20poly1305",
+    "curve25519-dalek",
+    "ed25519-dalek",
+    "hkdf",
+    "hmac",
+    "hpke",
+    "mls-rs",
+    "mls-rs-core",
 ];
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {

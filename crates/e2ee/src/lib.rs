@@ -1,0 +1,75 @@
+//! End-to-end encryption: device lists, prekeys, MLS groups, messages and the key backup.
+//!
+//! **No other part of Iris uses this crate yet, so messages are not end-to-end encrypted.** `docs/e2ee.md` has the
+//! layouts, the claims and their tests.
+//!
+//! Pure: bytes, time and randomness are arguments. The crate stores nothing and sends nothing. It also knows no rights:
+//! it reports who has added or removed whom, and the caller decides if that was allowed.
+//!
+//! - [`DeviceKey`], [`DeviceList`]: a device's signature key, and the signed list of a user's devices.
+//! - [`PrekeySecrets`], [`Prekey`]: keys with which a device is added to an MLS group while it is offline.
+//! - [`MlsGroup`]: the devices of a conversation. Each key event makes a [`NewEpoch`] of it.
+//! - [`KeyEpoch`]: encrypts and decrypts messages. [`RootKey`] decrypts the history.
+//! - [`KeyBackup`], [`RecoveryKey`]: root keys for a user's later devices.
+//! - [`SafetyNumber`], [`ApprovalCode`]: digits and letters that people compare.
+//!
+//! A call that fails changes nothing. All that is composed from primitives is in `crypto.rs`.
+
+#![cfg_attr(not(test), deny(clippy::indexing_slicing, clippy::panic, clippy::unreachable))]
+
+mod approval_code;
+mod base32;
+mod cipher_suite;
+mod codec;
+mod crypto;
+mod device_key;
+mod device_list;
+mod device_list_entry;
+mod follow;
+mod key_backup;
+mod key_epoch;
+mod key_event;
+mod message;
+mod mls;
+mod mls_group;
+mod prekey;
+mod prekey_secrets;
+mod re_key;
+mod recovery_key;
+mod safety_number;
+mod secret;
+mod sender_key;
+mod transcript;
+mod update_path;
+
+pub use approval_code::ApprovalCode;
+pub use codec::Malformed;
+pub use crypto::{PublicKey, Random};
+pub use device_key::{Credential, DeviceKey, Member};
+pub use device_list::{AppendError, DeviceList, DeviceLists, IdentityHash, Signer};
+pub use device_list_entry::{ListChange, Withdrawal};
+pub use follow::{Changes, Joined, Processed};
+pub use key_backup::{KeyBackup, KeyBackupError};
+pub use key_epoch::{EncryptError, KeyEpoch, Outgoing};
+pub use key_event::{KeyEventHash, KeyEventIndex};
+pub use message::{Content, ContentKind, DecryptError, Decrypted, Header, Incoming, InvalidContent};
+pub use mls::MlsFailure;
+pub use mls_group::{Differences, KeyEventError, MlsGroup, NewEpoch, Place};
+pub use prekey::{Prekey, PrekeyError};
+pub use prekey_secrets::PrekeySecrets;
+pub use re_key::{Pending, Prepared, ReKeyError};
+pub use recovery_key::{InvalidRecoveryKey, RecoveryKey};
+pub use safety_number::SafetyNumber;
+pub use secret::SecretBytes;
+pub use sender_key::RootKey;
+pub use transcript::{Transcript, TranscriptMark};
+
+#[cfg(test)]
+extern crate self as iris_e2ee;
+#[cfg(test)]
+mod insider_tests;
+#[cfg(test)]
+mod secrecy_tests;
+#[cfg(test)]
+#[path = "../tests/e2ee/world.rs"]
+mod world;

@@ -1,0 +1,63 @@
+//! The recovery key: 32 random bytes that a user keeps outside all devices.
+
+use zeroize::Zeroizing;
+
+use crate::base32;
+use crate::crypto::{Label, Random, SignatureKey, XWingKey, derive, sha256};
+use crate::device_list_entry::ListChange;
+use crate::secret::Secret;
+
+const CHARACTERS: usize = 52;
+
+/// Error for a text that cannot be a recovery key. A key with a wrong character is usually refused only later, because
+/// the device list names another one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("a recovery key has {CHARACTERS} letters and digits: check what was typed")]
+pub struct InvalidRecoveryKey;
+
+/// Key that signs entries of the device list and decrypts a copy of the key backup's secrets. No device stores it.
+#[derive(Clone, Debug)]
+pub struct RecoveryKey(Secret);
+
+impl RecoveryKey {
+    #[must_use]
+    pub fn generate(random: &mut Random) -> Self {
+        Self(random.secret())
+    }
+
+    pub fn parse(text: &str) -> Result<Self, InvalidRecoveryKey> {
+        let mut decoded = None;
+        let secret = Secret::with(|bytes| decoded = base32::decode(text, CHARACTERS, bytes));
+        decoded.map(|()| Self(secret)).ok_or(InvalidRecoveryKey)
+    }
+
+    /// Returns the 52 characters that the user writes down, in groups of four.
+    #[must_use]
+    pub fn reveal(&self) -> Zeroizing<String> {
+        base32::encode(self.0.bytes(), CHARACTERS)
+    }
+
+    /// Returns the change that makes this the recovery key of a device list.
+    #[must_use]
+    pub fn list_change(&self) -> ListChange {
+        ListChange::RecoveryKey {
+            key: self.signature_key().public(),
+            x_wing_hash: sha256(&self.x_wing_key()),
+        }
+    }
+
+    /// Returns the public key to which devices encrypt the key backup's secrets. The server keeps it. The device list has
+    /// only its hash, because contacts do not need its 1,216 bytes.
+    #[must_use]
+    pub fn x_wing_key(&self) -> Vec<u8> {
+        XWingKey::of(&self.x_wing_secret()).to_bytes()
+    }
+
+    pub(crate) fn signature_key(&self) -> SignatureKey {
+        SignatureKey::new(&derive(&self.0, Label::RECOVERY_SIGNATURE_KEY, &[]))
+    }
+
+    pub(crate) fn x_wing_secret(&self) -> Secret {
+        derive(&self.0, Label::RECOVERY_X_WING_KEY, &[])
+    }
+}

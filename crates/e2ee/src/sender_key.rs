@@ -1,0 +1,83 @@
+//! The root key of a key epoch, and the hash ratchets that every member derives from it.
+//!
+//! ```text
+//! sender key(leaf, 0)     = HKDF-Expand(root key, "iris sender key 1" · 0 · leaf 4, 32)
+//! sender key(leaf, i + 1) = HKDF-Expand(sender key(leaf, i), "iris next sender key 1" · 0, 32)
+//! key 32 · nonce 12       = HKDF-Expand(sender key(leaf, i), "iris message 1" · 0 · message id 16, 44)
+//! ```
+
+use iris_types::{ConversationId, KeyEventNumber, MessageId};
+
+use crate::crypto::{Label, SingleUseKey, derive};
+use crate::message::{self, DecryptError, Decrypted, Header, Incoming};
+use crate::secret::Secret;
+
+/// Secret of a key epoch, which decrypts all its messages in any order. It cannot encrypt, so a forged record in the key
+/// backup reveals nothing.
+#[derive(Clone, Debug)]
+pub struct RootKey {
+    conversation: ConversationId,
+    key_event: KeyEventNumber,
+    secret: Secret,
+}
+
+impl RootKey {
+    pub(crate) const fn new(conversation: ConversationId, key_event: KeyEventNumber, secret: Secret) -> Self {
+        Self { conversation, key_event, secret }
+    }
+
+    #[must_use]
+    pub const fn conversation(&self) -> ConversationId {
+        self.conversation
+    }
+
+    /// Returns the number of the key event that began the key epoch.
+    #[must_use]
+    pub const fn key_event(&self) -> KeyEventNumber {
+        self.key_event
+    }
+
+    /// Decrypts a message of the history. It does not notice a message that is repeated.
+    pub fn decrypt(&self, incoming: Incoming<'_>) -> Result<Decrypted, DecryptError> {
+        let header = Header::of(incoming.body)?;
+        if header.last_key_event < self.key_event {
+            return Err(DecryptError::WrongKey);
+        }
+        let key = self.sender_key(header.leaf).at(header.generation).ok_or(DecryptError::KeyDeleted)?;
+        message::decrypt(key.for_message(incoming.id), self.conversation, header, incoming)
+            .map(|(message, _)| message)
+    }
+
+    pub(crate) const fn secret(&self) -> &Secret {
+        &self.secret
+    }
+
+    pub(crate) fn sender_key(&self, leaf: u32) -> SenderKey {
+        SenderKey { generation: 0, secret: derive(&self.secret, Label::SENDER_KEY, &[&leaf.to_be_bytes()]) }
+    }
+}
+
+/// Key for the next message of one device. Earlier keys cannot be computed from it.
+#[derive(Clone, Debug)]
+pub(crate) struct SenderKey {
+    pub(crate) generation: u32,
+    pub(crate) secret: Secret,
+}
+
+impl SenderKey {
+    pub(crate) fn next(&self) -> Self {
+        Self { generation: self.generation + 1, secret: derive(&self.secret, Label::NEXT_SENDER_KEY, &[]) }
+    }
+
+    /// Returns the key of this or a later generation. `None` for an earlier one.
+    pub(crate) fn at(&self, generation: u32) -> Option<Self> {
+        let steps = generation.checked_sub(self.generation)?;
+        Some((0..steps).fold(self.clone(), |key, _| key.next()))
+    }
+
+    /// Returns key and nonce for a message. They depend on its id, so that a device whose storage was set back does not
+    /// use them for a second message.
+    pub(crate) fn for_message(&self, id: MessageId) -> SingleUseKey {
+        SingleUseKey::derive(&self.secret, Label::MESSAGE, &id.to_bytes())
+    }
+}

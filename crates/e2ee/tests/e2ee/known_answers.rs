@@ -1,0 +1,82 @@
+//! Known answers for all our layouts. `differential/layouts.py` checks the file with other code and other libraries.
+//!
+//! The keys come from a seed of zeros. `UPDATE_VECTORS=1` writes the file anew.
+
+use iris_e2ee::{
+    ApprovalCode, KeyBackup, ListChange, Outgoing, RecoveryKey, SafetyNumber, Signer, Transcript,
+};
+use iris_types::{DeviceId, Seq};
+use serde_json::{Value, json};
+
+use crate::world::{CONVERSATION, NOW, World, text, user};
+
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/iris.json");
+
+fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Gives Alice's device list an entry of each kind.
+fn fill_list(world: &mut World, recovery: &RecoveryKey, backup: &KeyBackup) {
+    let renewed = world.new_key("alice/laptop").credential();
+    for change in [ListChange::Renew(renewed), recovery.list_change(), backup.list_change()] {
+        world.change_list("alice/phone", change);
+    }
+    let list = world.lists.get_mut(&user("alice")).unwrap();
+    let removal = ListChange::Remove { device: DeviceId::new("laptop").unwrap(), is_lost: true };
+    list.append(&list.next_entry(removal, Signer::RecoveryKey(recovery), NOW).unwrap()).unwrap();
+}
+
+fn messages(world: &mut World) -> Vec<Value> {
+    let (mut transcript, mut keys) = (Transcript::new(CONVERSATION, world.last), world.devices["bob"].keys());
+    let encrypt = |(seq, words): (u64, String)| {
+        let content = text(&words);
+        let message = Outgoing { seen: transcript.mark(), ..world.outgoing(&content) };
+        let body = keys.encrypt(&world.devices["bob"].key, &world.lists[&user("bob")], message).unwrap();
+        transcript.add(Seq(seq), message.id, &user("bob"), &body);
+        json!({ "seq": seq, "id": hex(&message.id.to_bytes()), "text": words, "body": hex(&body) })
+    };
+    (1..).zip(["Hello".to_owned(), "Grüße ".repeat(20), "x".repeat(2_000)]).map(encrypt).collect()
+}
+
+fn answers() -> Value {
+    let mut world = World::new(&["alice/phone", "alice/laptop", "bob"]);
+    let recovery = RecoveryKey::generate(&mut world.random);
+    let backup =
+        KeyBackup::generate(user("alice"), &mut world.random).with_new_secret(&mut world.random).unwrap();
+    fill_list(&mut world, &recovery, &backup);
+    let prepared = world.create("alice/phone", &["bob"]);
+    let (prekeys, key_event) = (world.devices["bob"].prekeys.clone(), world.publish("alice/phone", prepared));
+    let messages = messages(&mut world);
+    let (alice, bob, random) = (&world.lists[&user("alice")], &world.lists[&user("bob")], &mut world.random);
+    let entries =
+        |list: &iris_e2ee::DeviceList| list.entries().iter().map(|entry| hex(entry)).collect::<Vec<_>>();
+    json!({
+        "device_lists": { "alice": entries(alice), "bob": entries(bob) },
+        "safety_number": SafetyNumber::of(alice, bob).to_string(),
+        "approval_code": ApprovalCode::of(alice.identity(), &world.devices["alice/laptop"].key.credential()).to_string(),
+        "recovery_key": *recovery.reveal(),
+        "backup_copy": hex(&backup.copy_for_recovery_key(alice, &recovery.x_wing_key(), random).unwrap()),
+        "backup_record": hex(&backup.encrypt(alice, world.devices["alice/phone"].root.as_ref().unwrap(), random).unwrap()),
+        "conversation": hex(&CONVERSATION.0),
+        "key_event": hex(&key_event),
+        "signed_prekey": hex(prekeys.signed_prekey()),
+        "stored_prekey_secrets": hex(&prekeys.to_stored()),
+        "stored_mls_group": hex(&world.devices["bob"].group().to_stored()),
+        "stored_key_epoch": hex(&world.devices["bob"].parts[&0]),
+        "messages": messages,
+    })
+}
+
+/// This test also fails if `mls-rs` gets the feature `std`, because KeyPackages then depend on the clock.
+#[test]
+fn same_seed_gives_the_known_bytes() {
+    let answers = answers();
+    if std::env::var_os("UPDATE_VECTORS").is_some() {
+        std::fs::write(FILE, format!("{answers:#}\n")).unwrap();
+    }
+    let known: Value = serde_json::from_str(&std::fs::read_to_string(FILE).unwrap()).unwrap();
+    for (name, answer) in answers.as_object().unwrap() {
+        assert_eq!(*answer, known[name], "{name}");
+    }
+}

@@ -1,0 +1,46 @@
+//! Limits of end-to-end encryption.
+
+/// Maximum size in bytes of a key event. The creation of an MLS group with [`MLS_GROUP_DEVICES_MAX`] devices fits.
+pub const KEY_EVENT_BYTES_MAX: usize = 4 * 1_024 * 1_024;
+/// Maximum number of devices in an MLS group. Each member stores and checks the keys of all.
+pub const MLS_GROUP_DEVICES_MAX: usize = 2_048;
+/// Maximum size in bytes of a KeyPackage, and of a leaf of an MLS group. Ours have under 500. Without a bound, one member
+/// could make the ratchet tree too large for a key event.
+pub const MLS_LEAF_BYTES_MAX: usize = 1_024;
+/// Maximum size in bytes of one device's encrypted Welcome. Ours have about 1,600.
+pub const WELCOME_BYTES_MAX: usize = 8 * 1_024;
+/// Maximum number of messages that one device encrypts in one key epoch. It bounds the keys that a reader derives for
+/// one message, which takes a few milliseconds at most.
+pub const GENERATIONS_MAX: u32 = 4_096;
+
+/// Maximum number of entries in a device list. Every contact stores and checks all of them.
+pub const DEVICE_LIST_ENTRIES_MAX: usize = 4_096;
+/// Number of the last entries of a device list that only the recovery key may sign, so that a thief cannot lock it out by
+/// filling the list.
+pub const DEVICE_LIST_RECOVERY_ENTRIES: usize = 64;
+/// Maximum number of current devices in a device list. It is above [`super::DEVICES_PER_USER_MAX`], because the server
+/// ends the sessions of idle devices, but cannot sign their removal.
+pub const DEVICE_LIST_DEVICES_MAX: usize = 32;
+
+/// Maximum number of one-time prekeys that a device leaves at the server.
+pub const ONE_TIME_PREKEYS_MAX: usize = 100;
+/// Number of one-time prekeys at the server below which a device warns and refills them.
+pub const ONE_TIME_PREKEYS_LOW: usize = 20;
+/// Maximum number of one-time prekeys that are made in one call, so that a refill does not hold up a client.
+pub const PREKEY_REFILL_MAX: usize = 10;
+/// Maximum number of secrets of one-time prekeys that a device keeps. Prekeys can be claimed and never used, so the oldest
+/// secrets are deleted.
+pub const ONE_TIME_SECRETS_MAX: usize = 400;
+/// Milliseconds after which a device replaces its signed prekey (7 days).
+pub const SIGNED_PREKEY_RENEWAL_MS: u64 = 7 * 24 * 3_600_000;
+/// Milliseconds for which a device keeps the secret of a replaced signed prekey (35 days). A Welcome may wait in an inbox
+/// for [`super::INBOX_TTL_MS`].
+pub const SIGNED_PREKEY_KEPT_MS: u64 = 35 * 24 * 3_600_000;
+/// Maximum age in milliseconds of a signed prekey with which a device is added to an MLS group (42 days). It limits how
+/// long a server can present one whose secret was stolen.
+pub const SIGNED_PREKEY_AGE_MS_MAX: u64 = SIGNED_PREKEY_RENEWAL_MS + SIGNED_PREKEY_KEPT_MS;
+/// Maximum number of secrets of signed prekeys that a device keeps. Only a clock that jumps makes more than 7.
+pub const SIGNED_SECRETS_MAX: usize = 8;
+
+/// Maximum number of secrets of a user's key backup. Each lost device adds one, and readers of a record try them all.
+pub const KEY_BACKUP_SECRETS_MAX: usize = 256;
