@@ -28,7 +28,7 @@ pub enum NotificationCall {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Audience {
     pub user: UserId,
-    /// Number of unread messages in the conversation, 0 for a test.
+    /// Number of unread messages in the conversation, up to the one that is told. 0 for a test.
     pub unread: u32,
     pub subscribed: Vec<Subscriber>,
     /// Devices that have a session but no subscription. Only a test lists them.
@@ -138,13 +138,14 @@ impl Audience {
     }
 
     /// Returns the devices that have to be told of the message `seq`, which the inbox has at `offset`: those that have
-    /// not acknowledged it. `last` is the last message of the conversation.
+    /// not acknowledged it. Later messages are not counted as unread, because the notification names the sender of this one
+    /// as the last.
     ///
     /// A connection proves nothing, because a phone that is put away keeps it open until it times out.
     #[must_use]
     pub fn of_message(
         (state, user): (&UserState, &UserId),
-        (conversation, last): (&UserConversation, Seq),
+        conversation: &UserConversation,
         (seq, offset): (Seq, Offset),
         now: Timestamp,
     ) -> Self {
@@ -155,7 +156,7 @@ impl Audience {
         };
         let mut audience = Self::all(state, user, now);
         audience.subscribed.retain(|one| is_wanted && !has_it(&one.device));
-        let unread = u32::try_from(conversation.unread(last)).unwrap_or(u32::MAX);
+        let unread = u32::try_from(conversation.unread(seq)).unwrap_or(u32::MAX);
         Self { unread, others: Vec::new(), ..audience }
     }
 }

@@ -28,8 +28,7 @@ pub(crate) fn select_audience(
         let command = AdminCommand::Account { user: user.user.clone(), call: Box::new(call) };
         return wait_with(vnodes, cx, slot, conversation, UserCommand::Admin { id, command });
     };
-    let last = known.listed.map_or(seq, |listed| listed.last);
-    let audience = Audience::of_message((state, &user.user), (&known.state, last), (seq, offset), cx.now);
+    let audience = Audience::of_message((state, &user.user), &known.state, (seq, offset), cx.now);
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Audience(audience)));
     cx.after_commit(known.last_change.max(state.devices_last_change), Effect::Admin { id, answer });
 }

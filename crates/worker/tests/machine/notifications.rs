@@ -118,6 +118,13 @@ fn user_who_is_not_in_memory_is_notified_unless_the_chat_is_muted() {
 }
 
 #[test]
+fn notification_counts_no_message_after_the_one_whose_sender_it_names() {
+    let mut world = subscribed(1);
+    let arrivals = [(); 3].map(|()| from_ben(&mut world));
+    assert_eq!(arrivals.map(|arrival| selected(&mut world, &arrival).1), [1, 2, 3]);
+}
+
+#[test]
 fn connected_device_is_left_out_once_it_has_acknowledged_and_all_are_once_the_message_is_read() {
     let mut world = subscribed(1);
     world.attach("anna");
