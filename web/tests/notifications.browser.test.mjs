@@ -130,8 +130,16 @@ test('a closed page is notified, from the offer to the click', LIMIT, async () =
   assert.deepEqual(await worker.evaluate(click), []);
   await waitForText(anna, 'two');
   await anna.keyboard.press('Escape');
+  const setFocus = (hasFocus) => {
+    document.hasFocus = () => hasFocus;
+    dispatchEvent(new Event(hasFocus ? 'focus' : 'blur'));
+  };
+  await anna.evaluate(setFocus, false);
   await showing(anna, () => say(ben, 'three'));
   await waitForShown(worker, [tested, 'ben: three']);
+  const isHeard = async () => (await self.registration.getNotifications()).find(({ title }) => title === 'ben').renotify;
+  assert.ok(await worker.evaluate(isHeard), 'a page in the background is heard, also if it replaces a notification');
+  await anna.evaluate(setFocus, true);
   await anna.click('.chat-row');
   await waitForTicks(ben, 'read', 3);
   await waitForShown(worker, [tested]);

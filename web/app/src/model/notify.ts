@@ -1,6 +1,7 @@
 /** Notifications of the system, for messages that nobody sees. The service worker shows them, because Android allows nothing else. */
 
 import { signal } from '@preact/signals';
+import { isLookedAt } from './attention.js';
 import { ICON, tagOf, type Subject } from './notices.js';
 import { cut } from './voice.js';
 
@@ -50,7 +51,8 @@ export function serviceWorker(): Promise<ServiceWorkerRegistration> {
 /** Shows a notification, which takes the place of the former one about the same conversation. */
 export function notify(title: string, text: string, about: Subject): void {
   if (permission() !== 'granted') return;
-  const options = { body: cut(text, SHOWN_MAX), tag: tagOf(about), data: about, icon: ICON };
+  // Without `renotify`, a notification that replaces another makes no sound, and the server sends none to a device that has the message.
+  const options = { body: cut(text, SHOWN_MAX), tag: tagOf(about), data: about, icon: ICON, renotify: !isLookedAt.value };
   const show = (worker: ServiceWorkerRegistration) => worker.showNotification(title, options).catch(() => (isRefused.value = true));
   void inTurn(() => serviceWorker().then(show));
 }
