@@ -98,6 +98,12 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }}: the check of the backup fails or is overdue; the log says why"
+      - alert: IrisNotificationsFail
+        expr: sum by (instance) (increase(iris_notifications_total{result=~"refused|unreachable|dropped"}[6h])) > 10 + 0.1 * sum by (instance) (increase(iris_notifications_total[6h]))
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: more than 10 % of the notifications are not sent; the log says why"
       - alert: IrisVnodesWithoutOwner
         expr: iris_vnodes_without_owner > 0
         for: 2m

@@ -28,7 +28,7 @@ const TOPIC_BYTES: usize = 24;
 
 /// The parts that all tasks for notifications share.
 pub(super) struct Notifier {
-    /// The core of this process. It passes calls on to the owner of a user's vnode, which may have changed meanwhile.
+    /// The first core of this process. It passes calls on to the owner of a user's vnode, which may have changed meanwhile.
     pub(super) core: Weak<Core>,
     pub(super) sender: Sender,
     pub(super) outcomes: Arc<Outcomes>,
