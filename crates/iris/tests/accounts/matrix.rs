@@ -1,12 +1,9 @@
 //! Every way to get in, against every withdrawal of a whole user, before and after a restore.
 
-use aws_lc_rs::digest::{SHA256, digest};
-use aws_lc_rs::encoding::AsDer as _;
-use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair as _};
-use base64::Engine as _;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use aws_lc_rs::signature::Ed25519KeyPair;
 use serde_json::{Value, json};
 
+use super::passkeys::Browser;
 use super::{admin, chat, command, refused};
 use crate::support::api::{Api, PASSWORD};
 use crate::support::{Chat, DevServer};
@@ -33,19 +30,10 @@ impl Holder {
     fn new(server: &DevServer, user: String) -> Self {
         let (api, passkey) = (Api::of(server), Ed25519KeyPair::generate().unwrap());
         let session = api.join(&admin(server, &format!("invite --user {user} --name Secret")), "phone");
-        let (head, _) = browse(
-            &api,
-            "sign-in/password",
-            "",
-            &json!({"user": user, "device": "web", "password": PASSWORD}),
-        );
-        let cookie =
-            head.lines().find_map(|line| line.strip_prefix("Set-Cookie: ")?.split(';').next()).unwrap();
-        let mut created = ceremony(&api, "webauthn.create").0;
-        created["algorithm"] = json!(-8);
-        created["public_key"] = BASE64.encode(passkey.public_key().as_der().unwrap().as_ref()).into();
-        let body = json!({"user": user, "passkey": created});
-        assert_eq!(browse(&api, "account/add-passkey", &format!("Cookie: {cookie}\r\n"), &body).1, json!({}));
+        let mut browser = Browser { api: &api, user: &user, key: &passkey, cookie: String::new() };
+        browser.post("sign-in/password", json!({"device": "web", "password": PASSWORD}));
+        let body = json!({"passkey": browser.passkey("webauthn.create")});
+        assert_eq!(browser.post("account/add-passkey", body), json!({}));
         let code = api.post("device-code", &session, &json!({"user": user})).unwrap()["code"].clone();
         Self { link: admin(server, &format!("recover --user {user}")), user, session, code, passkey }
     }
@@ -57,11 +45,8 @@ impl Holder {
             chat.wait_until_any(&["synced", "error"], |_| true);
             chat.seen.iter().any(|event| event.get("synced").is_some())
         };
-        let signs_in = || {
-            let (mut passkey, signed) = ceremony(&api, "webauthn.get");
-            passkey["signature"] = BASE64.encode(self.passkey.sign(&signed)).into();
-            browse(&api, "sign-in/passkey", "", &json!({"user": user, "device": "key", "passkey": passkey})).1
-        };
+        let mut browser = Browser { api: &api, user, key: &self.passkey, cookie: String::new() };
+        let signed = json!({"device": "key", "passkey": browser.passkey("webauthn.get")});
         let code = json!({"user": user, "device": "terminal", "code": self.code});
         let ways = [
             ("token", logs_in(chat(server, &self.session))),
@@ -69,31 +54,11 @@ impl Holder {
             ("back-end", logs_in(server.chat(user, "of-a-back-end"))),
             ("code", api.post("sign-in/code", &Value::Null, &code).is_ok()),
             ("password", api.sign_in(user, "laptop", PASSWORD).is_ok()),
-            ("passkey", signs_in()["token"].is_string()),
+            ("passkey", browser.post("sign-in/passkey", signed)["token"].is_string()),
             ("link", api.use_link(&self.link, "tablet", PASSWORD).is_ok()),
         ];
         ways.iter().filter(|(_, works)| *works).map(|(name, _)| *name).collect::<Vec<_>>().join(" ")
     }
-}
-
-/// Sends a request as a browser does.
-fn browse(api: &Api, path: &str, headers: &str, body: &Value) -> (String, Value) {
-    api.exchange(
-        path,
-        &format!("Origin: http://{}\r\nContent-Type: application/json\r\n{headers}", api.address),
-        body,
-    )
-}
-
-/// Returns the fields with which a passkey answers a new challenge, and the bytes that it has to sign.
-fn ceremony(api: &Api, kind: &str) -> (Value, Vec<u8>) {
-    let challenge = browse(api, "passkey-challenge", "", &json!({})).1["challenge"].clone();
-    let client = json!({"type": kind, "challenge": challenge, "origin": format!("http://{}", api.address)})
-        .to_string();
-    let host = digest(&SHA256, api.address.split(':').next().unwrap().as_bytes());
-    let data = [host.as_ref(), &[0x45], &[0; 20], &[0, 2, 7, 7]].concat();
-    let fields = json!({"id": BASE64.encode([7, 7]), "client_data": BASE64.encode(&client), "authenticator_data": BASE64.encode(&data)});
-    (fields, [&data[..], digest(&SHA256, client.as_bytes()).as_ref()].concat())
 }
 
 #[test]

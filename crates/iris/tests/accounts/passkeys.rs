@@ -13,11 +13,12 @@ use crate::support::api::Api;
 
 const ID: [u8; 2] = [7, 7];
 
-/// Anna's browser, with its cookie and one passkey.
-struct Browser<'a> {
-    api: &'a Api,
-    key: &'a Ed25519KeyPair,
-    cookie: String,
+/// A user's browser, with its cookie and one passkey.
+pub(super) struct Browser<'a> {
+    pub(super) api: &'a Api,
+    pub(super) user: &'a str,
+    pub(super) key: &'a Ed25519KeyPair,
+    pub(super) cookie: String,
 }
 
 impl Browser<'_> {
@@ -25,8 +26,8 @@ impl Browser<'_> {
         format!("http://{}", self.api.address)
     }
 
-    fn post(&mut self, path: &str, mut body: Value) -> Value {
-        body["user"] = "anna".into();
+    pub(super) fn post(&mut self, path: &str, mut body: Value) -> Value {
+        body["user"] = self.user.into();
         let headers = format!(
             "Origin: {}\r\nContent-Type: application/json\r\nCookie: {}\r\n",
             self.origin(),
@@ -42,7 +43,7 @@ impl Browser<'_> {
     }
 
     /// Returns the passkey's answer to a new challenge. It has the fields of both a registration and an assertion.
-    fn passkey(&mut self, kind: &str) -> Value {
+    pub(super) fn passkey(&mut self, kind: &str) -> Value {
         let challenge = self.post("passkey-challenge", json!({}))["challenge"].clone();
         let client = json!({"type": kind, "challenge": challenge, "origin": self.origin()}).to_string();
         let host = digest(&SHA256, self.api.address.split(':').next().unwrap().as_bytes());
@@ -68,7 +69,7 @@ fn added_passkey_makes_a_session_fresh_until_it_is_removed() {
     // A code gives a session that is not fresh.
     let [mut first, mut second] = ["first", "second"].map(|device| {
         let code = api.post("device-code", &phone, &json!({"user": "anna"})).unwrap()["code"].clone();
-        let mut browser = Browser { api: &api, key: &key, cookie: String::new() };
+        let mut browser = Browser { api: &api, user: "anna", key: &key, cookie: String::new() };
         browser.post("sign-in/code", json!({"device": device, "code": code}));
         browser
     });
