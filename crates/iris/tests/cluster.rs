@@ -28,7 +28,9 @@ impl Ring {
     fn start(directory: &Path, cores: u8, workers: u8) -> Self {
         let server = DevServer::new(directory)
             .with(&["--cluster", &cores.to_string()])
-            .overridden(&format!("[worker]\nvnodes = 32\nworkers = {workers}\n"))
+            .overridden(&format!(
+                "[worker]\nvnodes = 32\nworkers = {workers}\n[users]\nrefuse_unknown = true\n"
+            ))
             .started();
         let chats = USERS.iter().map(|user| server.chat_in("2", user, "phone")).collect();
         Self { server, chats, sent: 0 }
@@ -91,6 +93,18 @@ impl Ring {
     fn owners(&self) -> Vec<Value> {
         self.status()["vnodes"].as_array().unwrap().iter().map(|vnode| vnode["owner"].clone()).collect()
     }
+}
+
+/// Checks the requests about the suspended user frank and about the organisation, which pass between cores.
+fn check_leaver_and_settings(ring: &mut Ring) {
+    ring.admin("erase --now --user frank").unwrap();
+    for chat in &mut ring.chats[..5] {
+        for to in ["frank", "nobody"] {
+            assert_eq!(chat.ask("send", json!({"to": to, "text": "hello"}), "sent")["name"], "unknown_user");
+        }
+    }
+    assert!(ring.admin("ownerless").unwrap().contains("without an owner: 0"));
+    assert!(ring.admin("settings --set group_members=2").unwrap().contains("group_members = 2 (set"));
 }
 
 /// ARC-5, ARC-7, NFR-8, MSG-3, MSG-4
@@ -157,6 +171,7 @@ fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
     assert!(ring.admin("suspend --user frank").unwrap().contains("groups left: 6"));
     assert_eq!(ring.chats[5].wait_for("error")["name"], "token_revoked");
     assert_eq!(api.renew(&sessions[5]), Err("no_session".to_owned()));
+    check_leaver_and_settings(&mut ring);
     for (user, chat) in USERS[..5].iter().zip(0..) {
         ring.admin(&format!("revoke --user {user} --device phone")).unwrap();
         assert_eq!(ring.chats[chat].wait_for("error")["name"], "device_revoked");
