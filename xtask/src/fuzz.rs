@@ -15,6 +15,10 @@ const CORPUS: &str = "fuzz/corpus";
 /// Arguments of libFuzzer for the tests. With them every run on a machine tries the same inputs. Two functions that
 /// would depend on memory addresses or on the clock are switched off.
 const BRIEFLY: [&str; 4] = ["-runs=5000", "-seed=1", "-use_cmp=0", "-reload=0"];
+/// Beginning of the names of the targets for end-to-end encryption. One of their inputs can take 20 milliseconds.
+const SLOW: &str = "e2ee_";
+/// Argument of libFuzzer that replaces the number of inputs in [`BRIEFLY`] for the [`SLOW`] targets.
+const FEWER_RUNS: &str = "-runs=500";
 /// Arguments of libFuzzer that choose inputs for the corpus. There should be few and small ones, because they are
 /// committed.
 const KEEP: [&str; 3] = ["-set_cover_merge=1", "-use_counters=0", "-max_len=4096"];
@@ -59,12 +63,16 @@ pub(crate) fn run(root: &Path, arguments: &Arguments) -> Result<Outcome> {
     Ok(all)
 }
 
-/// Runs each fuzz target for a short time, as a step of the tests: on its corpus and on a few thousand further inputs.
+/// Runs each fuzz target for a short time, as a step of the tests: on its corpus and on up to 5,000 further inputs.
 pub(crate) fn briefly(root: &Path) -> Result<Outcome> {
     let program = build::fuzzer(root)?;
     let mut all = find_needle(root, &program)?;
     for target in targets(root)? {
-        all = all.and(search(root, &program, &target, &BRIEFLY, LIMIT)?);
+        let mut arguments = BRIEFLY.to_vec();
+        if target.starts_with(SLOW) {
+            arguments.push(FEWER_RUNS);
+        }
+        all = all.and(search(root, &program, &target, &arguments, LIMIT)?);
     }
     Ok(all)
 }
