@@ -129,12 +129,14 @@ def check_messages(messages, conversation, root, bob):
         for _ in range(header.number(4)):
             key = expand(key, label("next sender key"))
         authenticated = conversation + message_id + name(b"bob") + body[:17]
-        plaintext = decrypt(key, label("message") + message_id, authenticated, header.rest)
+        salt = header.take(12)
+        plaintext = decrypt(key, label("message") + salt, authenticated, header.rest)
 
         origin = name(b"phone") + seen.to_bytes(8, "big") + transcript[:8] + (1).to_bytes(4, "big") + bob.hashes[0][:8]
         text, signature = message["text"].encode(), plaintext[len(origin):][:64]
         content = b"\1" + len(text).to_bytes(4, "big") + text
         verify(bob.keys[b"phone"], signature, label("message") + authenticated + origin + content)
+        assert salt == expand(key, label("message salt") + signature, 12)
         unpadded = origin + signature + content
         step = max(64, 2 ** (len(unpadded).bit_length() - 1) // 16)
         assert plaintext == unpadded + bytes(-len(unpadded) % step)

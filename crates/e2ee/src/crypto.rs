@@ -36,6 +36,7 @@ impl Label {
     pub(crate) const CREDENTIAL: Self = Self("iris device credential 1");
     pub(crate) const LIST_ENTRY: Self = Self("iris device list entry 1");
     pub(crate) const MESSAGE: Self = Self("iris message 1");
+    pub(crate) const MESSAGE_SALT: Self = Self("iris message salt 1");
     pub(crate) const NEXT_SENDER_KEY: Self = Self("iris next sender key 1");
     pub(crate) const RECOVERY_SIGNATURE_KEY: Self = Self("iris recovery signature key 1");
     pub(crate) const RECOVERY_X_WING_KEY: Self = Self("iris recovery x-wing key 1");

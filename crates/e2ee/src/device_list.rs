@@ -71,6 +71,8 @@ pub struct DeviceList {
     /// The recovery key's public key, and the hash of its X-Wing key.
     recovery: Option<(PublicKey, [u8; 32])>,
     key_backup: Option<[u8; 32]>,
+    /// The values that `key_backup` had when devices were removed as lost.
+    lost_key_backups: Vec<[u8; 32]>,
 }
 
 /// Origin of an entry. Signatures of stored entries were checked when they arrived.
@@ -104,6 +106,7 @@ impl DeviceList {
             keys: Vec::new(),
             recovery: None,
             key_backup: None,
+            lost_key_backups: Vec::new(),
         }
     }
 
@@ -191,6 +194,11 @@ impl DeviceList {
 
     pub(crate) const fn key_backup(&self) -> Option<[u8; 32]> {
         self.key_backup
+    }
+
+    /// Returns `true` if a lost device may know the newest secret of the key backup that the list names.
+    pub(crate) fn is_key_backup_lost(&self) -> bool {
+        self.key_backup.is_some_and(|id| self.lost_key_backups.contains(&id))
     }
 
     #[must_use]
@@ -304,6 +312,7 @@ impl DeviceList {
             ListChange::Create(new) | ListChange::Add(new) => self.keys.push(listed(new)),
             ListChange::Remove { device, is_lost } => {
                 self.withdraw(device, number, if *is_lost { Withdrawal::Lost } else { Withdrawal::Retired });
+                self.lost_key_backups.extend(self.key_backup.filter(|_| *is_lost));
             }
             ListChange::Renew(new) => {
                 self.withdraw(&new.member().device, number, Withdrawal::Renewed);

@@ -108,6 +108,26 @@ fn tree_of_blank_nodes_is_refused_before_it_is_in_memory() {
 }
 
 #[test]
+fn tree_with_bytes_behind_its_end_is_refused() {
+    assert_eq!(mls::read_tree(&[1, 0]).map(drop), Ok(()));
+    assert_eq!(mls::read_tree(&[1, 0, 0]).map(drop), Err(MlsFailure::new("the tree has a wrong length")));
+}
+
+#[test]
+fn member_cannot_encrypt_the_message_of_another_anew() {
+    let mut world = World::with_group(&["alice", "bob", "mallory"]);
+    let sent = world.send("alice", "once");
+    let header = Header::of(&sent.body).unwrap();
+    let key = world.devices["mallory"].root.as_ref().unwrap().sender_key(header.leaf);
+    let (head, rest) = sent.body.split_at(17);
+    let (salt, ciphertext) = rest.split_first_chunk().unwrap();
+    let authenticated = [&CONVERSATION.0, &sent.id.to_bytes(), b"\x05alice".as_slice(), head].concat();
+    let plaintext = key.for_message(salt).decrypt(&authenticated, ciphertext).unwrap();
+    let body = [head, &[0; 12], &key.for_message(&[0; 12]).encrypt(&authenticated, &plaintext)].concat();
+    assert!(matches!(world.read("bob", &Sent { body, ..sent }), Err(DecryptError::Malformed(_))));
+}
+
+#[test]
 fn welcome_of_another_conversation_is_refused_even_if_it_is_encrypted_anew() {
     let mut world = World::new(&["alice", "mallory"]);
     let (elsewhere, add) = (iris_types::ConversationId([8; 16]), world.claim(&["alice"]));
@@ -132,13 +152,13 @@ fn forge(world: &mut World, leaf_of: &str, author: &str) -> Sent {
     let message = world.outgoing(&content);
     let (leaf, mallory) = (world.devices[leaf_of].group().state().own_leaf, &world.devices["mallory"]);
     let header = Header { last_key_event: world.last, leaf, generation: 50 };
-    let key = mallory.root.as_ref().unwrap().sender_key(leaf).at(50).unwrap().for_message(message.id);
+    let key = mallory.root.as_ref().unwrap().sender_key(leaf).at(50).unwrap();
     let binding = Binding { conversation: CONVERSATION, id: message.id, author: &user(author), header };
     let origin = Origin::new(&world.member(author), &world.lists[&user(author)], message.seen);
     Sent {
         id: message.id,
         author: user(author),
-        body: message::encrypt(key, &binding, (&mallory.key, &origin), &content),
+        body: message::encrypt(&key, &binding, (&mallory.key, &origin), &content),
     }
 }
 

@@ -26,6 +26,8 @@ use crate::sender_key::RootKey;
 pub enum KeyBackupError {
     #[error("the device list names other secrets: read the device list and the newest copy again")]
     NotCurrent,
+    #[error("a lost device knows the newest secret: add a new one, and name it in the device list")]
+    NewSecretNeeded,
     #[error("the recipient is neither a current device of this user nor the user's recovery key")]
     WrongRecipient,
     #[error("the bytes are damaged, or were encrypted for another key or another place")]
@@ -47,7 +49,8 @@ impl KeyBackup {
         Self { user, secrets: vec![random.secret()] }
     }
 
-    /// Returns the backup with a new secret, after a device was lost. The lost device cannot decrypt later records.
+    /// Returns the backup with a new secret, after a device was lost. The lost device cannot decrypt later records. The
+    /// device list has to name the result after the removal.
     pub fn with_new_secret(&self, random: &mut Random) -> Result<Self, KeyBackupError> {
         if self.secrets.len() >= KEY_BACKUP_SECRETS_MAX {
             return Err(KeyBackupError::Full);
@@ -63,7 +66,8 @@ impl KeyBackup {
         ListChange::KeyBackup { id: self.id() }
     }
 
-    /// Encrypts a root key as a record of 60 bytes. Fails unless `list`, the user's own, names these secrets.
+    /// Encrypts a root key as a record of 60 bytes. Fails unless `list`, the user's own, names these secrets, and
+    /// no device was lost since.
     pub fn encrypt(
         &self,
         list: &DeviceList,
@@ -72,6 +76,10 @@ impl KeyBackup {
     ) -> Result<Vec<u8>, KeyBackupError> {
         let secret =
             self.secrets.last().filter(|_| self.is_current(list)).ok_or(KeyBackupError::NotCurrent)?;
+        // The removal and the new secret are two entries, and a server can withhold the second.
+        if list.is_key_backup_lost() {
+            return Err(KeyBackupError::NewSecretNeeded);
+        }
         let unique: [u8; NONCE_BYTES] = random.array();
         let key = SingleUseKey::derive(secret, Label::BACKUP_RECORD, &unique);
         let encrypted =

@@ -110,10 +110,11 @@ impl KeyEpoch {
             generation: sender_key.generation,
         };
         let binding = Binding { conversation, id: message.id, author: &member.user, header };
-        let (key, origin) = (sender_key.for_message(message.id), Origin::new(member, list, message.seen));
+        let origin = Origin::new(member, list, message.seen);
+        let body = message::encrypt(sender_key, &binding, (device, &origin), message.content);
         *sender_key = sender_key.next();
         self.changed_parts.insert(own_leaf / PART_LEAVES);
-        Ok(message::encrypt(key, &binding, (device, &origin), message.content))
+        Ok(body)
     }
 
     /// Decrypts the next message of another device. Deletes its key, and the keys of that device's skipped messages.
@@ -124,8 +125,7 @@ impl KeyEpoch {
         let leaf = self.leaves.get_mut(&header.leaf).filter(|_| header.last_key_event >= self.head.key_event);
         let leaf = leaf.ok_or(DecryptError::WrongKey)?;
         let key = leaf.sender_key.at(header.generation).ok_or(DecryptError::KeyDeleted)?;
-        let (decrypted, signer) =
-            message::decrypt(key.for_message(incoming.id), self.head.conversation, header, incoming)?;
+        let (decrypted, signer) = message::decrypt(&key, self.head.conversation, header, incoming)?;
         // Otherwise a member could write with another member's sender key, and so make readers delete it.
         if signer != leaf.device_key {
             return Err(DecryptError::Forged);

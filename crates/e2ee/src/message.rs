@@ -1,7 +1,7 @@
 //! The bytes of an encrypted message.
 //!
 //! ```text
-//! body:          last key event 8 · version 1 · leaf 4 · generation 4 · encrypted plaintext · tag 16
+//! body:          last key event 8 · version 1 · leaf 4 · generation 4 · salt 12 · encrypted plaintext · tag 16
 //! plaintext:     device 1+n · seen seq 8 · transcript hash 8 · device list entry 4 · its hash 8 · signature 64
 //!                · kind 1 · length 4 · content · zeros
 //! authenticated: conversation 16 · message id 16 · author 1+n · the first 17 bytes of the body
@@ -14,11 +14,12 @@ use iris_types::limits::{BODY_BYTES_MAX, GENERATIONS_MAX};
 use iris_types::{ConversationId, DeviceId, KeyEventNumber, MessageId, Seq, UserId};
 
 use crate::codec::{Malformed, Reader, VERSION, Writer};
-use crate::crypto::{Label, PublicKey, SIGNATURE_BYTES, SingleUseKey};
+use crate::crypto::{Label, PublicKey, SIGNATURE_BYTES};
 use crate::device_key::{DeviceKey, Member};
 use crate::device_list::DeviceList;
 use crate::device_list_entry::Withdrawal;
 use crate::secret::SecretBytes;
+use crate::sender_key::SenderKey;
 use crate::transcript::TranscriptMark;
 
 const HEADER_BYTES: usize = 17;
@@ -181,7 +182,7 @@ fn encode_content(content: &Content) -> SecretBytes {
 
 /// Signs, pads and encrypts a message, and returns its body.
 pub(crate) fn encrypt(
-    key: SingleUseKey,
+    key: &SenderKey,
     binding: &Binding<'_>,
     (device, origin): (&DeviceKey, &Origin),
     content: &Content,
@@ -191,21 +192,27 @@ pub(crate) fn encrypt(
     let length = origin.len() + SIGNATURE_BYTES + content.len();
     let plaintext =
         SecretBytes::from([&origin, &signature[..], &content, &vec![0; padded(length) - length]].concat());
-    [binding.header.encode(), key.encrypt(&authenticated, &plaintext)].concat()
+    let salt = key.salt(&signature);
+    let ciphertext = key.for_message(&salt).encrypt(&authenticated, &plaintext);
+    [binding.header.encode(), salt.to_vec(), ciphertext].concat()
 }
 
 /// Decrypts a message, and checks its signature by the author's device list. Also returns the key that has signed it.
 pub(crate) fn decrypt(
-    key: SingleUseKey,
+    key: &SenderKey,
     conversation: ConversationId,
     header: Header,
     Incoming { id, author, body }: Incoming<'_>,
 ) -> Result<(Decrypted, PublicKey), DecryptError> {
     let authenticated = Binding { conversation, id, author: author.user(), header }.encode();
-    let ciphertext = body.get(HEADER_BYTES..).unwrap_or_default();
-    let plaintext = key.decrypt(&authenticated, ciphertext).ok_or(DecryptError::WrongKey)?;
+    let rest = body.get(HEADER_BYTES..).unwrap_or_default();
+    let (salt, ciphertext) = rest.split_first_chunk().ok_or(Malformed("encrypted message"))?;
+    let plaintext =
+        key.for_message(salt).decrypt(&authenticated, ciphertext).ok_or(DecryptError::WrongKey)?;
     let mut reader = Reader::new(&plaintext, "plaintext of a message");
     let (origin, signature) = (Origin::read(&mut reader)?, reader.array()?);
+    // Otherwise a member could make a second body of another member's message.
+    reader.require(key.salt(signature) == *salt)?;
     let content = Content::new(ContentKind(reader.u8()?), reader.sized()?).map_err(|_| reader.malformed())?;
     let zeros = reader.rest();
     reader.require(

@@ -97,7 +97,9 @@ pub(crate) fn member(identity: &SigningIdentity) -> Result<Member, MlsFailure> {
 /// Reads a ratchet tree. Counts its nodes first, because a blank node has one byte here and hundreds in memory.
 pub(crate) fn read_tree(bytes: &[u8]) -> Result<ExportedTree<'static>, MlsFailure> {
     let mut rest = bytes;
-    VarInt::mls_decode(&mut rest).map_err(MlsError::from)?;
+    let length = u32::from(VarInt::mls_decode(&mut rest).map_err(MlsError::from)?);
+    // `mls-rs` would ignore bytes behind the tree.
+    MlsFailure::unless(usize::try_from(length) == Ok(rest.len()), "the tree has a wrong length")?;
     for _ in 0..2 * MLS_GROUP_DEVICES_MAX {
         if rest.is_empty() {
             return Ok(ExportedTree::from_bytes(bytes)?.into_owned());

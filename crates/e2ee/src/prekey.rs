@@ -29,7 +29,7 @@ pub enum PrekeyError {
         "the prekey is not from this device: read the device list again, and warn the user if that does not help"
     )]
     NotSigned,
-    #[error("the signed prekey is too old: the device has to connect and renew it")]
+    #[error("the signed prekey is too old, or from the future: the device has to connect and renew it")]
     Expired,
 }
 
@@ -63,7 +63,8 @@ impl Prekey {
         let x_wing = XWingKey::from_bytes(reader.bytes(X_WING_KEY_BYTES)?).ok_or(malformed)?;
         let last_resort = reader.sized()?;
         reader.end()?;
-        if now.millis_since(made_at) > SIGNED_PREKEY_AGE_MS_MAX {
+        // A prekey with a date in the far future would otherwise stay valid until then.
+        if now.0.abs_diff(made_at.0) > SIGNED_PREKEY_AGE_MS_MAX {
             return Err(PrekeyError::Expired);
         }
         let key_package = key_package(member, one_time.unwrap_or(last_resort), one_time.is_none())?;

@@ -12,7 +12,7 @@ use crate::sender_key::SenderKey;
 use crate::world::{CONVERSATION, Device, Sent, World, text, user};
 use crate::{Header, KeyBackup, KeyEventError, MlsGroup, RecoveryKey, RootKey, message};
 
-/// Returns all that a device stores.
+/// Returns all that a device stores, except for the secrets of a key backup.
 fn steal(device: &Device) -> Vec<u8> {
     let values = [device.key.to_stored(), device.prekeys.to_stored(), device.group().to_stored()];
     values.iter().chain(device.parts.values()).flat_map(|value| value.to_vec()).collect()
@@ -27,8 +27,8 @@ fn decrypts(stolen: &[u8], sent: &Sent, world: &World) -> bool {
         let direct =
             (0..=header.generation).map(|generation| SenderKey { generation, secret: Secret::new(bytes) });
         direct.chain([of_root(Secret::new(bytes)), of_root(exported)]).any(|key| {
-            let key = key.at(header.generation).unwrap().for_message(sent.id);
-            message::decrypt(key, CONVERSATION, header, sent.incoming(&world.lists)).is_ok()
+            let key = key.at(header.generation).unwrap();
+            message::decrypt(&key, CONVERSATION, header, sent.incoming(&world.lists)).is_ok()
         })
     })
 }

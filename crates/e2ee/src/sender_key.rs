@@ -3,14 +3,18 @@
 //! ```text
 //! sender key(leaf, 0)     = HKDF-Expand(root key, "iris sender key 1" · 0 · leaf 4, 32)
 //! sender key(leaf, i + 1) = HKDF-Expand(sender key(leaf, i), "iris next sender key 1" · 0, 32)
-//! key 32 · nonce 12       = HKDF-Expand(sender key(leaf, i), "iris message 1" · 0 · message id 16, 44)
+//! salt                    = HKDF-Expand(sender key(leaf, i), "iris message salt 1" · 0 · signature 64, 12)
+//! key 32 · nonce 12       = HKDF-Expand(sender key(leaf, i), "iris message 1" · 0 · salt 12, 44)
 //! ```
 
-use iris_types::{ConversationId, KeyEventNumber, MessageId};
+use iris_types::{ConversationId, KeyEventNumber};
 
-use crate::crypto::{Label, SingleUseKey, derive};
+use crate::crypto::{Label, SIGNATURE_BYTES, SingleUseKey, derive, prefix};
 use crate::message::{self, DecryptError, Decrypted, Header, Incoming};
 use crate::secret::Secret;
+
+/// Public value from which key and nonce of a message are derived, together with the sender key.
+pub(crate) type Salt = [u8; 12];
 
 /// Secret of a key epoch, which decrypts all its messages in any order. It cannot encrypt, so a forged record in the key
 /// backup reveals nothing.
@@ -44,8 +48,7 @@ impl RootKey {
             return Err(DecryptError::WrongKey);
         }
         let key = self.sender_key(header.leaf).at(header.generation).ok_or(DecryptError::KeyDeleted)?;
-        message::decrypt(key.for_message(incoming.id), self.conversation, header, incoming)
-            .map(|(message, _)| message)
+        message::decrypt(&key, self.conversation, header, incoming).map(|(message, _)| message)
     }
 
     pub(crate) const fn secret(&self) -> &Secret {
@@ -75,9 +78,14 @@ impl SenderKey {
         Some((0..steps).fold(self.clone(), |key, _| key.next()))
     }
 
-    /// Returns key and nonce for a message. They depend on its id, so that a device whose storage was set back does not
-    /// use them for a second message.
-    pub(crate) fn for_message(&self, id: MessageId) -> SingleUseKey {
-        SingleUseKey::derive(&self.secret, Label::MESSAGE, &id.to_bytes())
+    /// Returns the salt for a message with this signature. The signature covers all that is encrypted or authenticated. So
+    /// a device whose storage was set back uses key and nonce again only for the same bytes, even under the same message id.
+    pub(crate) fn salt(&self, signature: &[u8; SIGNATURE_BYTES]) -> Salt {
+        prefix(derive(&self.secret, Label::MESSAGE_SALT, &[signature]).bytes())
+    }
+
+    /// Returns key and nonce for a message.
+    pub(crate) fn for_message(&self, salt: &Salt) -> SingleUseKey {
+        SingleUseKey::derive(&self.secret, Label::MESSAGE, salt)
     }
 }

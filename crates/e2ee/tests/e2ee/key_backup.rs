@@ -77,6 +77,27 @@ fn lost_device_decrypts_no_later_record_and_its_secret_is_not_taken_again() {
 }
 
 #[test]
+fn no_record_is_made_between_the_loss_of_a_device_and_the_new_secret() {
+    let (mut world, stolen) = with_backup(&["alice/phone", "alice/laptop", "alice/tablet"]);
+    let remove = |name, is_lost| ListChange::Remove { device: DeviceId::new(name).unwrap(), is_lost };
+    world.change_list("alice/phone", remove("tablet", false));
+    assert!(record(&mut world, &stolen, "alice/phone").is_ok());
+    // Naming the same secrets again does not help.
+    for change in [remove("laptop", true), stolen.list_change()] {
+        world.change_list("alice/phone", change);
+        assert_eq!(record(&mut world, &stolen, "alice/phone"), Err(KeyBackupError::NewSecretNeeded));
+    }
+    // A device that replaces the lost one still gets the secrets, and adds the new one.
+    world.sign_in("alice/new");
+    let (list, prekey) = (&world.lists[&user("alice")], world.prekey("alice/new", None));
+    let copy = stolen.copy_for_device(list, &prekey, &mut world.random).unwrap();
+    let copy = KeyBackup::from_device_copy(list, &world.devices["alice/new"].prekeys, &copy).unwrap();
+    let backup = copy.with_new_secret(&mut world.random).unwrap();
+    world.change_list("alice/new", backup.list_change());
+    assert!(record(&mut world, &backup, "alice/phone").is_ok());
+}
+
+#[test]
 fn secrets_go_to_no_key_that_the_server_has_chosen() {
     let (mut world, backup) = with_backup(&["alice", "mallory"]);
     let [recovery, swapped] = [(); 2].map(|()| RecoveryKey::generate(&mut world.random));

@@ -19,12 +19,13 @@ fn hex(bytes: &[u8]) -> String {
 /// Gives Alice's device list an entry of each kind.
 fn fill_list(world: &mut World, recovery: &RecoveryKey, backup: &KeyBackup) {
     let renewed = world.new_key("alice/laptop").credential();
-    for change in [ListChange::Renew(renewed), recovery.list_change(), backup.list_change()] {
+    for change in [ListChange::Renew(renewed), recovery.list_change()] {
         world.change_list("alice/phone", change);
     }
     let list = world.lists.get_mut(&user("alice")).unwrap();
     let removal = ListChange::Remove { device: DeviceId::new("laptop").unwrap(), is_lost: true };
     list.append(&list.next_entry(removal, Signer::RecoveryKey(recovery), NOW).unwrap()).unwrap();
+    world.change_list("alice/phone", backup.list_change());
 }
 
 fn messages(world: &mut World) -> Vec<Value> {

@@ -1,6 +1,6 @@
 use iris_e2ee::{
     Content, ContentKind, DecryptError, DeviceKey, DeviceList, EncryptError, Header, Incoming, KeyEpoch,
-    ListChange, MlsGroup, Outgoing, PrekeySecrets, Transcript, Withdrawal,
+    ListChange, MlsGroup, Outgoing, PrekeySecrets, Transcript, TranscriptMark, Withdrawal,
 };
 use iris_types::limits::{BODY_BYTES_MAX, GENERATIONS_MAX};
 use iris_types::{DeviceId, KeyEventNumber, Seq};
@@ -49,7 +49,7 @@ fn changed_body_id_or_author_is_refused_and_uses_up_no_key() {
 fn length_of_a_body_shows_only_a_class() {
     let mut world = World::with_group(&["alice/nine-byte", "bob"]);
     let classes =
-        [(1, 161), (22, 225), (85, 225), (86, 289), (200, 353), (1_942, 2_209), (BODY_BYTES_MAX, 34_849)];
+        [(1, 173), (22, 237), (85, 237), (86, 301), (200, 365), (1_942, 2_221), (BODY_BYTES_MAX, 34_861)];
     for (length, wanted) in classes {
         let sent = world.send("alice/nine-byte", &"x".repeat(length));
         assert_eq!((sent.body.len(), world.read("bob", &sent).unwrap().len()), (wanted, length));
@@ -63,13 +63,22 @@ fn length_of_a_body_shows_only_a_class() {
 #[test]
 fn device_whose_storage_was_set_back_uses_another_key_stream() {
     let mut world = World::with_group(&["alice"]);
-    let saved = world.devices["alice"].clone();
-    let first = world.send("alice", "same");
-    *world.device("alice") = saved;
-    let second = world.send("alice", "same");
-    assert_eq!(Header::of(&first.body), Header::of(&second.body));
-    // The plaintexts begin with the same bytes.
-    assert_ne!(first.body[17..33], second.body[17..33]);
+    let (content, edited) = (text("yes"), text("no"));
+    let (first, other_id) = (world.outgoing(&content), world.outgoing(&content));
+    let (alice, list) = (&world.devices["alice"], &world.lists[&user("alice")]);
+    // Each call begins with the same stored keys.
+    let encrypt = |message| alice.keys().encrypt(&alice.key, list, message).unwrap();
+    assert_eq!(encrypt(first), encrypt(first));
+    // A message that waited in the outbox keeps its id, while the conversation goes on.
+    for second in [
+        other_id,
+        Outgoing { seen: TranscriptMark { seq: Seq(1), ..first.seen }, ..first },
+        Outgoing { last_key_event: world.next(), ..first },
+        Outgoing { content: &edited, ..first },
+    ] {
+        // All plaintexts begin with the device's name, behind the header and the salt.
+        assert_ne!(encrypt(first)[29..35], encrypt(second)[29..35], "{second:?}");
+    }
 }
 
 #[test]

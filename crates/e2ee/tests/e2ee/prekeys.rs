@@ -52,6 +52,16 @@ fn the_signed_prekey_is_renewed_after_a_week() {
 }
 
 #[test]
+fn signed_prekey_from_the_far_future_is_refused() {
+    let mut world = World::new(&["bob"]);
+    maintain(&mut world, SIGNED_PREKEY_AGE_MS_MAX + 1);
+    let (list, bob) = (&world.lists[&user("bob")], &world.devices["bob"]);
+    let verify = |now| Prekey::verify(list, &bob.key.member().device, bob.prekeys.signed_prekey(), None, now);
+    assert_eq!(verify(NOW).unwrap_err(), PrekeyError::Expired);
+    assert!(verify(NOW.plus_millis(1)).is_ok());
+}
+
+#[test]
 fn clock_that_jumps_back_and_forth_renews_and_keeps_few_secrets() {
     let mut world = World::new(&["alice", "bob"]);
     let waiting = invite(&mut world, None);

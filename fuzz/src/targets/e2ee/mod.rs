@@ -28,6 +28,8 @@ use world::{CONVERSATION, Device, NOW, Sent, World, commit, index, user};
 const COMMIT_END_BYTES: usize = 66 + 33 + 33;
 /// Length of the unencrypted beginning of a message.
 const HEADER_BYTES: usize = 17;
+/// Place of the ciphertext in a message, behind the header and the salt.
+const CIPHERTEXT_AT: usize = HEADER_BYTES + 12;
 
 /// An MLS group of Alice, Bob, Carol and Dave, and valid things that Alice has made. Erin is not a member yet.
 struct Fixture {
@@ -236,7 +238,8 @@ fn short_path() -> Vec<u8> {
 fn message_key() -> (ChaCha20Poly1305, [u8; 12], Vec<u8>) {
     let (sent, mut output) = (&FIXTURE.sent, [0; 44]);
     let hkdf = Hkdf::<Sha256>::from_prk(&device("bob").parts[&0][78..110]).unwrap();
-    hkdf.expand_multi_info(&[b"iris message 1\0", &sent.id.to_bytes()], &mut output).unwrap();
+    hkdf.expand_multi_info(&[b"iris message 1\0", &sent.body[HEADER_BYTES..CIPHERTEXT_AT]], &mut output)
+        .unwrap();
     let authenticated =
         [&CONVERSATION.0, &sent.id.to_bytes(), b"\x05alice".as_slice(), &sent.body[..HEADER_BYTES]].concat();
     (ChaCha20Poly1305::new_from_slice(&output[..32]).unwrap(), *output.last_chunk().unwrap(), authenticated)
@@ -246,7 +249,7 @@ fn message_key() -> (ChaCha20Poly1305, [u8; 12], Vec<u8>) {
 pub(crate) fn run_message(input: &[u8]) {
     let (cipher, nonce, aad) = message_key();
     let encrypted = cipher.encrypt(&nonce.into(), Payload { msg: input, aad: &aad }).unwrap();
-    for body in [input.to_vec(), [&FIXTURE.sent.body[..HEADER_BYTES], &encrypted].concat()] {
+    for body in [input.to_vec(), [&FIXTURE.sent.body[..CIPHERTEXT_AT], &encrypted].concat()] {
         let (sent, bob) = (Sent { body, ..FIXTURE.sent.clone() }, device("bob"));
         let incoming = sent.incoming(&FIXTURE.world.lists);
         let accepted =
@@ -258,7 +261,7 @@ pub(crate) fn run_message(input: &[u8]) {
 pub(crate) fn message_seeds() -> Vec<Vec<u8>> {
     let ((cipher, nonce, aad), body) = (message_key(), &FIXTURE.sent.body);
     vec![
-        cipher.decrypt(&nonce.into(), Payload { msg: &body[HEADER_BYTES..], aad: &aad }).unwrap(),
+        cipher.decrypt(&nonce.into(), Payload { msg: &body[CIPHERTEXT_AT..], aad: &aad }).unwrap(),
         body.clone(),
     ]
 }
