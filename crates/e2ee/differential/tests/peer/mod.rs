@@ -184,8 +184,9 @@ impl Peer {
         let root = group.export_secret(crypto, "iris messages 1", &[], 32).unwrap();
         let sender_key =
             expand(&root, b"iris sender key 1\0", &Header::of(&sent.body).unwrap().leaf.to_be_bytes(), 32);
-        let (key, (header, ciphertext)) =
-            (expand(&sender_key, b"iris message 1\0", &id, 44), sent.body.split_at(17));
+        let (header, rest) = sent.body.split_at(17);
+        let (salt, ciphertext) = rest.split_at(12);
+        let key = expand(&sender_key, b"iris message 1\0", salt, 44);
         let authenticated = [&CONVERSATION.0, &id, name(sent.author.as_bytes()).as_slice(), header].concat();
         crypto
             .aead_decrypt(AeadType::ChaCha20Poly1305, &key[..32], ciphertext, &key[32..], &authenticated)
