@@ -438,7 +438,7 @@ mod tests {
         let select = NotificationCall::Select { conversation, seq: Seq(1), offset: Offset(1) };
         for (call, refusal) in [
             (AccountCall::Invite { name: None, link }, not_allowed),
-            (AccountCall::Recover { link }, not_allowed),
+            (AccountCall::Recover { link, maker: None }, not_allowed),
             (AccountCall::Resume, not_allowed),
             (AccountCall::Notifications(select), not_allowed),
             (AccountCall::ReadLink { link }, AccountRefusal::InvalidLink),

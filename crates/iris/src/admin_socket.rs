@@ -115,7 +115,7 @@ impl AdminSocket {
     }
 
     async fn answer(&self, request: AdminRequest, from: &str) -> AdminResponse {
-        let result = audit::run(&self.core, &request, from, self.act(request.clone())).await;
+        let result = audit::run(&*self.core, &request, from, self.act(request.clone())).await;
         reply(result, audit::action(&request).is_some())
     }
 

@@ -36,7 +36,7 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
             first_owner(core, user, display_name(name)?, SecretHash(*link)).await?
         }
         AccountChange::SetRole { role } => AccountCall::SetRole { role: role.parse()? },
-        AccountChange::Recover { link } => AccountCall::Recover { link: SecretHash(*link) },
+        AccountChange::Recover { link } => AccountCall::Recover { link: SecretHash(*link), maker: None },
         AccountChange::Erase { is_urgent } => AccountCall::Erase { is_urgent: *is_urgent },
         AccountChange::Suspend => AccountCall::Suspend,
         AccountChange::Resume => AccountCall::Resume,
@@ -97,9 +97,12 @@ async fn first_owner(
 ) -> Result<AccountCall> {
     let is_alone = read_directory(core, None).await?.iter().all(|entry| entry.user == *user);
     match core.ask(user, AccountCall::ReadSummary).await {
-        Err(AccountRefusal::NoAccount) if is_alone => {
-            Ok(AccountCall::Create { name: name.unwrap_or_else(|| user.into()), role: Role::Owner, link })
-        }
+        Err(AccountRefusal::NoAccount) if is_alone => Ok(AccountCall::Create {
+            name: name.unwrap_or_else(|| user.into()),
+            role: Role::Owner,
+            link,
+            maker: None,
+        }),
         Ok(AccountAnswer::Summary(Summary {
             role: Role::Owner,
             is_suspended: false,

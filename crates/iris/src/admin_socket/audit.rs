@@ -3,15 +3,15 @@
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use iris_core::Core;
-use iris_worker::account::{AccountRefusal, Outcome};
+use iris_worker::account::{AccountRefusal, Outcome, Role};
 
 use crate::admin::cluster::PlanChange;
 use crate::admin::{AccountChange, AdminRequest};
 use crate::audit::{self, Action};
+use crate::management::Operator;
 
-/// Time for which a repair waits for its entry.
-const REPAIR_ENTRY_TIME_LIMIT: Duration = Duration::from_secs(2);
+/// Time for which an urgent command waits for its entry.
+const URGENT_ENTRY_TIME_LIMIT: Duration = Duration::from_secs(2);
 
 /// Error of a command that has certainly changed nothing. After any other error the outcome is unknown.
 #[derive(Debug, thiserror::Error)]
@@ -28,25 +28,18 @@ pub(super) fn refused(refusal: AccountRefusal, text: String) -> anyhow::Error {
     }
 }
 
-/// Runs `command`, which carries out `request`, after its entry is committed. Only repairs run without an entry if none
-/// can be written, because the vnode of the audit log may need them.
+/// Runs `command`, which carries out `request`, after its entry is committed. Only urgent commands run without an entry
+/// if none can be written.
 pub(super) async fn run(
-    core: &Core,
+    core: &impl Operator,
     request: &AdminRequest,
     from: &str,
     command: impl Future<Output = Result<String>>,
 ) -> Result<String> {
     let Some(action) = action(request) else { return command.await };
-    let is_repair = matches!(
-        request,
-        AdminRequest::Plan(_)
-            | AdminRequest::LiftUser { .. }
-            | AdminRequest::LiftConversation { .. }
-            | AdminRequest::LiftAll
-    );
     let begun = action.begin(core, None, from);
-    let entry = if is_repair {
-        tokio::time::timeout(REPAIR_ENTRY_TIME_LIMIT, begun).await.ok().and_then(Result::ok)
+    let entry = if is_urgent(request) {
+        tokio::time::timeout(URGENT_ENTRY_TIME_LIMIT, begun).await.ok().and_then(Result::ok)
     } else {
         Some(begun.await.context("nothing is changed, because the audit log cannot be written")?)
     };
@@ -60,8 +53,26 @@ pub(super) async fn run(
         Err(_) => Outcome::Unknown,
     };
     // The operator gets the result even if the vnode of the audit log has just lost its owner.
-    let _ = tokio::time::timeout(REPAIR_ENTRY_TIME_LIMIT, audit::finish(core, entry, outcome)).await;
+    let _ = tokio::time::timeout(URGENT_ENTRY_TIME_LIMIT, audit::finish(core, entry, outcome)).await;
     result
+}
+
+/// Returns `true` for a repair, which the vnode of the audit log may need, and for a command that locks an intruder out.
+fn is_urgent(request: &AdminRequest) -> bool {
+    match request {
+        AdminRequest::Plan(_)
+        | AdminRequest::LiftUser { .. }
+        | AdminRequest::LiftConversation { .. }
+        | AdminRequest::LiftAll
+        | AdminRequest::RevokeUser { .. }
+        | AdminRequest::RevokeToken { .. }
+        | AdminRequest::RevokeDevice { .. }
+        | AdminRequest::Account { change: AccountChange::Suspend, .. } => true,
+        AdminRequest::Account { change: AccountChange::SetRole { role }, .. } => {
+            role == Role::Standard.name()
+        }
+        _ => false,
+    }
 }
 
 /// Returns the description of a request, or `None` if it only reads.
@@ -116,4 +127,39 @@ fn subject(token: &str) -> Option<String> {
     use base64::Engine as _;
     let claims = base64::prelude::BASE64_URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?;
     Some(serde_json::from_slice::<serde_json::Value>(&claims).ok()?["sub"].as_str()?.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use iris_types::{ErrorCode, Refusal, UserId};
+    use iris_worker::account::{AccountAnswer, AccountCall};
+
+    use super::*;
+
+    /// A core at which the vnode of the audit log is damaged.
+    struct Damaged;
+
+    impl Operator for Damaged {
+        async fn ask(&self, _: &UserId, _: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+            Err(Refusal::new(ErrorCode::DataCorrupt).into())
+        }
+    }
+
+    #[tokio::test]
+    async fn without_the_audit_log_an_intruder_is_locked_out_but_nobody_is_let_in() {
+        let of_anna = |change| AdminRequest::Account { user: "anna".to_owned(), change };
+        let role = |role: Role| of_anna(AccountChange::SetRole { role: role.name().to_owned() });
+        for (request, goes_on) in [
+            (of_anna(AccountChange::Suspend), true),
+            (AdminRequest::RevokeUser { user: "anna".to_owned() }, true),
+            (role(Role::Standard), true),
+            (role(Role::Administrator), false),
+            (of_anna(AccountChange::Resume), false),
+            (of_anna(AccountChange::Recover { link: [1; 32] }), false),
+        ] {
+            let reply = run(&Damaged, &request, "root", async { Ok("done".to_owned()) }).await.ok();
+            let expected = goes_on.then_some("done\nwarning: this may be missing from the audit log");
+            assert_eq!(reply.as_deref(), expected);
+        }
+    }
 }

@@ -6,8 +6,8 @@
 use iris_edge::Clock as _;
 use iris_protocol::http::ApiResponse;
 use iris_server_files::hexadecimal;
-use iris_types::UserId;
 use iris_types::limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
+use iris_types::{Timestamp, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall, Role, SecretHash};
 use serde::Deserialize;
 use serde_json::json;
@@ -30,6 +30,7 @@ pub(super) struct Caller {
     pub(super) role: Role,
     /// Time for which the session needs no re-authentication.
     pub(super) fresh_for_ms: u32,
+    pub(super) access_at: Timestamp,
 }
 
 #[derive(Deserialize)]
@@ -41,13 +42,13 @@ struct CallerBody {
 pub(super) async fn caller(service: &Service, request: &Request) -> Result<Caller, Problem> {
     let user = request::user(&request.body::<CallerBody>()?.user)?;
     let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
-    let AccountAnswer::Rights { role, fresh_for_ms } =
+    let AccountAnswer::Rights { role, fresh_for_ms, access_at } =
         service.calls.call(&user, &AccountCall::ReadRights { secret }).await?
     else {
         return Err(Problem::unavailable());
     };
     service.limits.move_request(request.from, &user, service.clock.now().monotonic)?;
-    Ok(Caller { user, secret, role, fresh_for_ms })
+    Ok(Caller { user, secret, role, fresh_for_ms, access_at })
 }
 
 /// Lists the users for whom a browser has a cookie. It does not tell if their sessions have ended.
@@ -59,10 +60,17 @@ pub(super) async fn renew(service: &Service, request: &Request) -> Result<ApiRes
     let body: Body = request.body()?;
     let (user, device) =
         (request::user(&body.user)?, body.device.as_deref().map(request::device).transpose()?);
+    // A revoked device has no session any more, so only its name proves that the caller is no stranger.
+    let device = device.filter(|device| is_random_name(device.as_str()));
     let secret = secret_of(request, &user).ok_or(Problem::NoSession)?;
     let answer = service.calls.call(&user, &AccountCall::Renew { secret: secret.hash(), device }).await?;
     service.limits.move_request(request.from, &user, service.clock.now().monotonic)?;
     granted(service, request, (&user, &secret), answer)
+}
+
+/// Returns `true` if a device's name ends in 64 bits as hexadecimal digits, like the random names of the web client.
+fn is_random_name(name: &str) -> bool {
+    name.bytes().rev().take_while(u8::is_ascii_hexdigit).count() >= 16
 }
 
 /// Checks that the request comes from a session of `user`.

@@ -3,7 +3,10 @@
 use iris_edge::Clock as _;
 use iris_protocol::http::ApiResponse;
 use iris_types::{DeviceId, Timestamp, UserId};
-use iris_worker::account::{AccountAnswer, AccountCall, Credential, NewSession, PasswordHash, SecretHash};
+use iris_worker::account::{
+    AccountAnswer, AccountCall, Credential, DisplayName, LinkMaker, NewSession, PasswordHash, Role,
+    SecretHash,
+};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -54,12 +57,33 @@ struct CodeBody {
 /// Tells whose link it is, without using it.
 pub(super) async fn read_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let (user, link) = parse_link(&request.body::<LinkBody>()?.link)?;
-    match service.calls.call(&user, &AccountCall::ReadLink { link }).await? {
-        AccountAnswer::Link { name, is_recovery } => {
-            Ok(ok(&json!({"user": user.as_str(), "name": name.as_str(), "recovery": is_recovery})))
-        }
-        _ => Err(Problem::unavailable()),
-    }
+    let (name, is_recovery) = check_link(service, &user, link).await?;
+    Ok(ok(&json!({"user": user.as_str(), "name": name.as_str(), "recovery": is_recovery})))
+}
+
+/// Checks a link and its maker. Returns the user's display name, and `true` for a link that replaces credentials.
+async fn check_link(
+    service: &Service,
+    user: &UserId,
+    link: SecretHash,
+) -> Result<(DisplayName, bool), Problem> {
+    let AccountAnswer::Link { name, is_recovery, role, maker } =
+        service.calls.call(user, &AccountCall::ReadLink { link }).await?
+    else {
+        return Err(Problem::unavailable());
+    };
+    check_link_maker(service, maker, role).await?;
+    Ok((name, is_recovery))
+}
+
+/// Checks that a link's maker, if it has one, may still open an account with this `role`.
+pub(super) async fn check_link_maker(
+    service: &Service,
+    maker: Option<LinkMaker>,
+    role: Role,
+) -> Result<(), Problem> {
+    let Some(LinkMaker { user, access_at }) = maker else { return Ok(()) }; // The link is from a command on the server.
+    service.calls.call(&user, &AccountCall::CheckLinkMaker { access_at, role }).await.map(drop)
 }
 
 pub(super) fn challenge(service: &Service) -> Result<ApiResponse, Problem> {
@@ -72,7 +96,7 @@ pub(super) async fn with_link(service: &Service, request: &Request) -> Result<Ap
     let body: UseLinkBody = request.body()?;
     let ((user, link), device) = (parse_link(&body.link)?, request::device(&body.device)?);
     // Only the holder of a link may make the server hash a new password.
-    service.calls.call(&user, &AccountCall::ReadLink { link }).await?;
+    check_link(service, &user, link).await?;
     let credential = match (body.password, body.passkey) {
         (Some(password), None) => {
             password_rules::check(password.text(), &user).map_err(Problem::WeakPassword)?;

@@ -142,7 +142,7 @@ fn every_request_of_the_console_needs_the_role_now_and_a_fresh_session() {
         let body = json!({"target": "ben", "role": "owner", "people": [{"name": "Boss"}]});
         assert_eq!(site.post(&admin, path, body), refused("owners_only"));
     }
-    for path in ["role", "suspend"] {
+    for path in ["role", "suspend", "resume"] {
         assert_eq!(site.act(&owner, path, "owner"), refused("own_account"));
     }
     assert_eq!(server.stop(), Some(0));
@@ -220,6 +220,49 @@ fn console_manages_users_through_edges_apart_and_every_change_is_in_the_audit_lo
     for link in [link, &recovery] {
         assert!(!written.contains(link.split_once(':').unwrap().1));
     }
+}
+
+#[test]
+fn links_end_with_the_rights_of_their_maker() {
+    let folder = tempfile::tempdir().unwrap();
+    let (_server, site) = started(&folder);
+    let owner = site.join("owner", "owner");
+    let invite = |maker: &Value, user: &str, role: &str| {
+        let body = json!({"people": [{"name": user}], "role": role});
+        site.post(maker, "admin/invite", body).unwrap()["people"][0]["link"].as_str().unwrap().to_owned()
+    };
+    let check_ended = |link: &str| {
+        assert_eq!(site.post(&json!({}), "link", json!({"link": link})), refused("invalid_link"), "{link}");
+        assert_eq!(site.use_link(link), refused("invalid_link"), "{link}");
+        let user = site.act(&owner, "user", link.split_once(':').unwrap().0).unwrap();
+        assert!(user["link_expires_at"].is_null(), "{user}");
+    };
+    for (name, commands) in [
+        ("demoted", &["role --role standard"][..]),
+        ("suspended", &["suspend"]),
+        ("resumed", &["suspend", "resume"]),
+        ("recovered", &["recover --url https://a.test"]),
+    ] {
+        let (maker, victim) = (site.join(name, "administrator"), format!("victim.{name}"));
+        let invitation = invite(&maker, &format!("guest.{name}"), "administrator");
+        invite(&owner, &victim, "standard");
+        let recovery = site.act(&maker, "recover", &victim).unwrap()["link"].as_str().unwrap().to_owned();
+        assert!(site.act(&owner, "user", &victim).unwrap()["link_expires_at"].is_number());
+        for command in commands {
+            let output = site.command(&format!("admin {command} --user {name}"));
+            if output.contains("#link=") {
+                site.use_link(&output).unwrap();
+            }
+        }
+        check_ended(&invitation);
+        check_ended(&recovery);
+    }
+    let former = site.join("former", "owner");
+    let [of_owner, of_administrator] =
+        ["owner", "administrator"].map(|role| invite(&former, &format!("new.{role}"), role));
+    site.command("admin role --user former --role administrator");
+    check_ended(&of_owner);
+    site.use_link(&of_administrator).unwrap();
 }
 
 #[test]

@@ -93,18 +93,19 @@ fn invited_user_chooses_a_password_and_stays_signed_in_through_a_kill() {
 
 #[test]
 fn each_withdrawal_closes_the_connection_ends_the_session_and_outlives_a_restore() {
+    const BROWSER: &str = "web-0123456789abcdef";
     let folder = tempfile::tempdir().unwrap();
     let (mut server, backups) = (DevServer::start(&folder.path().join("dev")), folder.path().join("backups"));
     let api = Api::of(&server);
     let users = ["out", "device", "own", "token", "user", "recovered", "suspended", "kept"];
-    let sessions = users.map(|user| api.join(&admin(&server, &format!("invite --user {user}")), "phone"));
+    let sessions = users.map(|user| api.join(&admin(&server, &format!("invite --user {user}")), BROWSER));
     let mut chats = sessions.each_ref().map(|session| connected(&server, session));
     let recovery = admin(&server, "recover --user recovered");
     command(&server, &format!("backup --to {}", backups.display())).unwrap();
 
     api.post("sign-out", &sessions[0], &json!({"user": "out"})).unwrap();
-    admin(&server, "revoke --user device --device phone");
-    chats[2].ask("device_revoke", json!({"device": "phone"}), "done");
+    admin(&server, &format!("revoke --user device --device {BROWSER}"));
+    chats[2].ask("device_revoke", json!({"device": BROWSER}), "done");
     command(&server, &format!("admin revoke --token {}", sessions[3]["token"].as_str().unwrap())).unwrap();
     admin(&server, "revoke --user user");
     api.use_link(&recovery, "laptop", "another long password").unwrap();
@@ -138,6 +139,17 @@ fn each_withdrawal_closes_the_connection_ends_the_session_and_outlives_a_restore
     check(&server);
     admin(&server, "resume --user suspended");
     connected(&server, &Api::of(&server).sign_in("suspended", "new", PASSWORD).unwrap());
+}
+
+#[test]
+fn stranger_who_guesses_the_name_of_a_revoked_device_learns_nothing() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let api = Api::of(&server);
+    api.join(&admin(&server, "invite --user anna"), "phone");
+    admin(&server, "revoke --user anna --device phone");
+    let guess = json!({"user": "anna", "device": "phone"});
+    assert_eq!(api.post("token", &json!({"secret": "guess"}), &guess), refused("no_session"));
 }
 
 #[test]

@@ -12,7 +12,7 @@ use super::groups::{GroupCursor, GroupOverview};
 use super::notifications::{Audience, NotificationCall, TestResult};
 use super::organisation::Setting;
 use super::role::Role;
-use super::state::{Credential, DisplayName, Passkey, PasswordHash, SecretHash};
+use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
 use super::summary::Summary;
 
 /// A call about one user's account, from an operator or from the HTTP API of an edge.
@@ -22,7 +22,7 @@ pub enum AccountCall {
     /// `name`, the display name stays as it is.
     Invite { name: Option<DisplayName>, link: SecretHash },
     /// Gives an existing account a recovery link. Credentials and sessions stay valid until it is used.
-    Recover { link: SecretHash },
+    Recover { link: SecretHash, maker: Option<LinkMaker> },
     /// Refuses all sign-ins and tokens of the user, ends all sessions, and removes the link.
     Suspend,
     /// Lifts a suspension. The credentials work again, but no earlier session, token or link does.
@@ -71,7 +71,9 @@ pub enum AccountCall {
     /// Changes the credentials for the fresh session with this secret.
     ChangeCredentials { secret: SecretHash, change: CredentialChange },
     /// Creates an account with an invitation link, unless the name has ever had an account, a device or a message.
-    Create { name: DisplayName, role: Role, link: SecretHash },
+    Create { name: DisplayName, role: Role, link: SecretHash, maker: Option<LinkMaker> },
+    /// Checks that a link which this user has made at `access_at` may still open an account that has `role`.
+    CheckLinkMaker { access_at: Timestamp, role: Role },
     /// Does the same as [`Self::Invite`], and sets the role.
     InviteWithRole { name: Option<DisplayName>, role: Role, link: SecretHash },
     /// Sets the role. A user who becomes an owner loses the link.
@@ -133,10 +135,13 @@ pub enum AccountAnswer {
     Done {
         was_known: bool,
     },
-    /// The link is valid. `is_recovery` is `true` if using it replaces credentials.
+    /// The link is valid. `is_recovery` is `true` if using it replaces credentials. If it has a `maker`, the edge
+    /// also has to make [`AccountCall::CheckLinkMaker`], with the account's `role`.
     Link {
         name: DisplayName,
         is_recovery: bool,
+        role: Role,
+        maker: Option<LinkMaker>,
     },
     /// The credentials, and the date at which they were set. The list is empty for a user without an account.
     Credentials {
@@ -167,10 +172,11 @@ pub enum AccountAnswer {
     Directory {
         entries: Vec<DirectoryEntry>,
     },
-    /// The user's role, and the time for which the session needs no re-authentication.
+    /// The user's role, the time for which the session needs no re-authentication, and [`super::Account::access_at`].
     Rights {
         role: Role,
         fresh_for_ms: u32,
+        access_at: Timestamp,
     },
     Summary(Summary),
     /// Groups of which the user is a member or to which the user is invited. `next` continues the list.

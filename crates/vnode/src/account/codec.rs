@@ -3,7 +3,7 @@
 //! ```text
 //! account     name · suspended 1 · changed-at · resumed-at · optional link · credentials · credentials-at ·
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
-//!             3: erased 1; 4: optional subscription of each session
+//!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key
 //! session     device · hash of the secret 32 · id of its tokens 16 · created-at · used-at ·
@@ -24,7 +24,8 @@ use super::groups::{GroupCursor, GroupOverview};
 use super::organisation::Setting;
 use super::role::Role;
 use super::state::{
-    Account, Credential, DisplayName, Link, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash, Session,
+    Account, Credential, DisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash,
+    Session,
 };
 use super::summary::{DeviceDetails, SessionDates, Summary};
 use crate::codec::{Malformed, Reader, TaggedFields, put_date, put_name, put_sized, put_tagged, put_varint};
@@ -156,7 +157,8 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
     tagged role, role_at, is_erased);
-record!(Link: secret, created_at, expires_at);
+record!(Link: secret, created_at, expires_at; tagged maker);
+record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
 record!(Passkey: id, algorithm, public_key);
 record!(Session: device, secret, token, created_at, used_at, code; tagged authenticated_at, subscription);
@@ -164,7 +166,8 @@ record!(DirectoryEntry: user, name);
 record!(NewSession: device, secret, token);
 record!(AuditEntry: id, actor, from, action, target, detail, outcome);
 record!(Summary:
-    name, has_account, role, is_suspended, changed_at, has_password, passkeys, link_expires_at, last_seen, devices);
+    name, has_account, role, is_suspended, changed_at, has_password, passkeys, link_expires_at, link_maker, last_seen,
+    devices);
 record!(DeviceDetails: device, label, is_online, last_login, session);
 record!(SessionDates: created_at, used_at);
 record!(GroupCursor: vnode, from);
@@ -179,7 +182,7 @@ variants!(Role: 1 Standard, 2 Administrator, 3 Owner);
 variants!(Outcome: 1 Unknown, 2 Done, 3 Refused);
 variants!(AccountCall:
     1 Invite { name, link },
-    2 Recover { link },
+    2 Recover { link, maker },
     3 Suspend,
     4 Resume,
     5 ReadLink { link },
@@ -200,7 +203,7 @@ variants!(AccountCall:
     19 ConfirmOwner { secret },
     20 Reauthenticate { secret, credentials_at, challenge },
     21 ChangeCredentials { secret, change },
-    22 Create { name, role, link },
+    22 Create { name, role, link, maker },
     23 InviteWithRole { name, role, link },
     24 SetRole { role },
     25 ReadSummary,
@@ -210,6 +213,7 @@ variants!(AccountCall:
     29 LeaveGroup { group, id },
     30 Record { entry },
     31 ReadAudit { before },
+    32 CheckLinkMaker { access_at, role },
     40 Erase { is_urgent },
     41 Unlist { user },
     42 MarkSuspended { other },
@@ -221,7 +225,7 @@ variants!(AccountCall:
 );
 variants!(AccountAnswer:
     1 Done { was_known },
-    2 Link { name, is_recovery },
+    2 Link { name, is_recovery, role, maker },
     3 Credentials { list, set_at },
     4 Granted { device, name, at, role },
     5 Refused(refusal),
@@ -230,7 +234,7 @@ variants!(AccountAnswer:
     65 Tested { results },
     7 Profile { name, is_suspended },
     8 Directory { entries },
-    9 Rights { role, fresh_for_ms },
+    9 Rights { role, fresh_for_ms, access_at },
     10 Summary(summary),
     11 Groups { groups, others, next },
     12 Audit { entries },
@@ -277,6 +281,7 @@ impl Account {
         let mut subscriptions: Vec<_> = self.sessions.iter().map(|one| one.subscription.clone()).collect();
         while subscriptions.pop_if(|one| one.is_none()).is_some() {}
         put_unless_default(&mut bytes, 4, &subscriptions);
+        put_unless_default(&mut bytes, 5, &self.link.as_ref().and_then(|link| link.maker.clone()));
         bytes.into()
     }
 
@@ -295,6 +300,10 @@ impl Account {
         account.is_erased = read_or_default(&mut tagged, 3)?;
         let subscriptions: Vec<_> = read_or_default(&mut tagged, 4)?;
         account.sessions.iter_mut().zip(subscriptions).for_each(|(session, one)| session.subscription = one);
+        let maker = read_or_default(&mut tagged, 5)?;
+        if let Some(link) = &mut account.link {
+            link.maker = maker;
+        }
         tagged.end()?;
         Ok(account)
     }

@@ -16,7 +16,7 @@ use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Offset, Refusal, Timestamp, UserId};
 
 use super::call::{AccountAnswer, AccountCall, AccountRefusal, NewSession};
-use super::state::{Account, Credential, DisplayName, Link, SecretHash, Session};
+use super::state::{Account, Credential, DisplayName, Link, LinkMaker, SecretHash, Session};
 use super::withdraw::{Changes, account_event, end_sessions};
 use crate::revocation::{Revocation, Revoked};
 use crate::{ChunkNumber, Times, UserState, attach, revoke_tokens};
@@ -57,17 +57,17 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         _ if is_erased && (call.is_for_operators() || call == AccountCall::ReadProfile) => {
             Err(AccountRefusal::Erased)
         }
-        AccountCall::Invite { name, link } => deciding.invite(name, link).map(done),
-        AccountCall::Recover { link } => deciding.set_link(link, RECOVERY_LINK_MS).map(done),
+        AccountCall::Invite { name, link } => deciding.invite(name, link, None).map(done),
+        AccountCall::Recover { link, maker } => deciding.set_link(link, maker, RECOVERY_LINK_MS).map(done),
         AccountCall::Suspend => {
             deciding.suspend();
             Ok(done(()))
         }
         AccountCall::Resume => deciding.resume().map(done),
-        AccountCall::ReadLink { link } => deciding.account_of_link(link).map(|account| AccountAnswer::Link {
-            name: account.name.clone(),
-            is_recovery: !account.credentials.is_empty(),
-        }),
+        AccountCall::ReadLink { link } => deciding.read_link(link),
+        AccountCall::CheckLinkMaker { access_at, role } => {
+            deciding.check_link_maker(access_at, role).map(done)
+        }
         AccountCall::UseLink { link, credential, session } => deciding.use_link(link, credential, session),
         AccountCall::ReadCredentials => Ok(deciding.credentials()),
         AccountCall::SignIn { credentials_at, challenge, session } => {
@@ -93,9 +93,11 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         AccountCall::ChangeCredentials { secret, change } => {
             deciding.change_credentials(secret, change).map(done)
         }
-        AccountCall::Create { name, role, link } => deciding.create(name, role, link, was_known).map(done),
+        AccountCall::Create { name, role, link, maker } => {
+            deciding.create(name, role, link, maker, was_known).map(done)
+        }
         AccountCall::InviteWithRole { name, role, link } => {
-            deciding.invite_with_role(name, role, link).map(done)
+            deciding.invite_with_role(name, role, link, None).map(done)
         }
         AccountCall::SetRole { role } => deciding.set_role(role).map(done),
         AccountCall::ReadSummary => deciding.summary(),
@@ -118,7 +120,12 @@ struct Deciding<'a> {
 }
 
 impl Deciding<'_> {
-    fn invite(&mut self, name: Option<DisplayName>, link: SecretHash) -> Decided<()> {
+    fn invite(
+        &mut self,
+        name: Option<DisplayName>,
+        link: SecretHash,
+        maker: Option<LinkMaker>,
+    ) -> Decided<()> {
         let user = self.situation.user;
         match self.state.account.as_deref() {
             Some(account) if account.is_suspended => return Err(AccountRefusal::Suspended),
@@ -133,14 +140,14 @@ impl Deciding<'_> {
         if let Some(name) = name {
             account.name = name;
         }
-        self.set_link(link, INVITATION_LINK_MS)
+        self.set_link(link, maker, INVITATION_LINK_MS)
     }
 
-    fn set_link(&mut self, secret: SecretHash, lifetime_ms: u64) -> Decided<()> {
+    fn set_link(&mut self, secret: SecretHash, maker: Option<LinkMaker>, lifetime_ms: u64) -> Decided<()> {
         let now = self.now;
         let account = self.active_account()?;
         let created_at = account.next_change(now);
-        let link = Link { secret, created_at, expires_at: now.plus_millis(lifetime_ms) };
+        let link = Link { secret, created_at, expires_at: now.plus_millis(lifetime_ms), maker };
         if account.link.replace(link).is_some() {
             self.report(created_at, Revoked::Link);
         }
@@ -188,6 +195,15 @@ impl Deciding<'_> {
             self.store_account();
         }
         Ok(())
+    }
+
+    fn read_link(&self, link: SecretHash) -> Decided<AccountAnswer> {
+        self.account_of_link(link).map(|account| AccountAnswer::Link {
+            name: account.name.clone(),
+            is_recovery: !account.credentials.is_empty(),
+            role: account.role,
+            maker: account.link.as_ref().and_then(|link| link.maker.clone()),
+        })
     }
 
     fn use_link(
@@ -364,10 +380,10 @@ impl Deciding<'_> {
 
     /// Returns the account if `secret` opens it. The refusal does not tell if the account exists.
     fn account_of_link(&self, secret: SecretHash) -> Decided<&Account> {
-        let opens = |link: Link| link.secret == secret && self.now < link.expires_at;
+        let opens = |link: &Link| link.secret == secret && self.now < link.expires_at;
         let account = self.state.account.as_deref();
         account
-            .filter(|account| !account.is_suspended && account.link.is_some_and(opens))
+            .filter(|account| !account.is_suspended && account.link.as_ref().is_some_and(opens))
             .ok_or(AccountRefusal::InvalidLink)
     }
 

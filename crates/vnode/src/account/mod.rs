@@ -37,8 +37,8 @@ pub use notifications::{
 pub use organisation::Setting;
 pub use role::{InvalidRole, Role, permit};
 pub use state::{
-    Account, Credential, DisplayName, InvalidDisplayName, Link, Passkey, PasskeyAlgorithm, PasswordHash,
-    SecretHash, Session, Subscription,
+    Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm,
+    PasswordHash, SecretHash, Session, Subscription,
 };
 pub use summary::{DeviceDetails, SessionDates, Summary};
 pub(crate) use withdraw::account_event;

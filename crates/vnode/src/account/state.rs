@@ -53,11 +53,21 @@ pub struct InvalidDisplayName;
 pub struct SecretHash(pub [u8; 32]);
 
 /// An invitation or recovery link. Its holder can set the account's credentials once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     pub secret: SecretHash,
     pub created_at: Timestamp,
     pub expires_at: Timestamp,
+    /// `None` for a link from a command on the server.
+    pub maker: Option<LinkMaker>,
+}
+
+/// The administrator or owner who has made a link. The link works only while this user could make it again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkMaker {
+    pub user: UserId,
+    /// The user's [`Account::access_at`] when the link was asked for.
+    pub access_at: Timestamp,
 }
 
 /// The stored part of an authentication method.
@@ -163,6 +173,12 @@ impl Account {
     pub fn withdraw_access(&mut self) {
         (self.link, self.credentials, self.sessions) = (None, Vec::new(), Vec::new());
         self.role = Role::Standard;
+    }
+
+    /// Returns the date since which the user has neither been suspended nor had a credential replaced or removed.
+    #[must_use]
+    pub fn access_at(&self) -> Timestamp {
+        self.resumed_at.max(self.credentials_at)
     }
 
     /// Advances [`Self::changed_at`], and returns it as the date of a change that is made at `now`.

@@ -4,7 +4,7 @@ use iris_types::{DeviceId, DeviceLabel, Timestamp};
 
 use super::Situation;
 use super::role::Role;
-use super::state::{Account, Credential, DisplayName};
+use super::state::{Account, Credential, DisplayName, LinkMaker};
 use crate::UserState;
 
 /// A user as administrators see it. The fields that [`Account`] has, too, mean the same.
@@ -20,6 +20,7 @@ pub struct Summary {
     pub passkeys: u32,
     /// Expiry of the link, if one can still be used.
     pub link_expires_at: Option<Timestamp>,
+    pub link_maker: Option<LinkMaker>,
     pub last_seen: Option<Timestamp>,
     pub devices: Vec<DeviceDetails>,
 }
@@ -58,6 +59,7 @@ impl Summary {
                 session: session.map(|one| SessionDates { created_at: one.created_at, used_at: one.used_at }),
             }
         });
+        let link = account.link.as_ref().filter(|link| situation.times.now < link.expires_at);
         Some(Self {
             name: account.name.clone(),
             has_account: state.account.is_some(),
@@ -66,7 +68,8 @@ impl Summary {
             changed_at: account.changed_at,
             has_password: account.credentials.len() > passkeys,
             passkeys: passkeys as u32,
-            link_expires_at: account.link.map(|link| link.expires_at).filter(|at| situation.times.now < *at),
+            link_expires_at: link.map(|link| link.expires_at),
+            link_maker: link.and_then(|link| link.maker.clone()),
             last_seen,
             devices: devices.collect(),
         })

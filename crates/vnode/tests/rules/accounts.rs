@@ -66,7 +66,7 @@ impl Anna {
         let link = SecretHash([9; 32]);
         anna.call(AccountCall::Invite { name: "Anna".parse().ok(), link }).unwrap();
         anna.call(use_link(link, session("phone", 1))).unwrap();
-        anna.call(AccountCall::Recover { link: LINK }).unwrap();
+        anna.call(AccountCall::Recover { link: LINK, maker: None }).unwrap();
         anna.call(AccountCall::OfferCode { secret: session("phone", 1).secret, code: CODE }).unwrap();
         anna.now += 10_000;
         anna
@@ -206,7 +206,7 @@ const MATRIX: &[(&str, Change, &str)] = &[
     ("revoked user", |anna| anna.revoke_now(Revoked::AllTokens), "link password passkey"),
     (
         "replaced link",
-        |anna| drop(anna.call(AccountCall::Recover { link: SecretHash([8; 32]) })),
+        |anna| drop(anna.call(AccountCall::Recover { link: SecretHash([8; 32]), maker: None })),
         "token back-end session code password passkey",
     ),
     ("recovery", |anna| drop(anna.call(use_link(LINK, session("laptop", 2)))), "back-end"),
@@ -255,7 +255,7 @@ fn erasure_waits_for_thirty_days_of_suspension_and_leaves_only_the_user_name() {
         }
         for call in [
             AccountCall::Resume,
-            AccountCall::Recover { link: LINK },
+            AccountCall::Recover { link: LINK, maker: None },
             AccountCall::Invite { name: None, link: LINK },
         ] {
             assert_eq!(anna.call(call), Err(AccountRefusal::Erased));
@@ -267,7 +267,7 @@ fn erasure_waits_for_thirty_days_of_suspension_and_leaves_only_the_user_name() {
 fn resumption_restores_only_credentials_and_outlives_a_repeated_suspension() {
     let mut anna = Anna::new();
     anna.call(AccountCall::Suspend).unwrap();
-    assert_eq!(anna.call(AccountCall::Recover { link: LINK }), Err(AccountRefusal::Suspended));
+    assert_eq!(anna.call(AccountCall::Recover { link: LINK, maker: None }), Err(AccountRefusal::Suspended));
     anna.call(AccountCall::Resume).unwrap();
     let too_early = Refusal::after(ErrorCode::Busy, 2_000).into();
     assert_eq!(anna.sign_in(session("phone", 2), None), Err(too_early), "its token would be refused");

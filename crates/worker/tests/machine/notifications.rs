@@ -175,7 +175,13 @@ fn subscription_ends_with_its_session_also_for_a_message_that_has_arrived() {
         (vec![AdminCommand::RevokeDevice { user: user("anna"), device: device("e") }], "d"),
         (vec![AdminCommand::RevokeUser { user: user("anna") }], ""),
         (vec![account(AccountCall::Suspend), account(AccountCall::Resume)], ""),
-        (vec![account(AccountCall::Recover { link: LINK }), account(use_link("d", SecretHash([3; 32])))], ""),
+        (
+            vec![
+                account(AccountCall::Recover { link: LINK, maker: None }),
+                account(use_link("d", SecretHash([3; 32]))),
+            ],
+            "",
+        ),
         (vec![notifications(NotificationCall::Unsubscribe { secret: SECRETS[1] })], "d"),
         (vec![notifications(NotificationCall::Forget { subscription: subscription("https://push/d") })], "e"),
         (

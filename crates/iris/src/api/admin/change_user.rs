@@ -28,7 +28,7 @@ pub(super) async fn recover(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     if target == admin.user {
         return Err(Problem::OwnAccount);
     }
-    let call = AccountCall::Recover { link: secret.hash() };
+    let call = AccountCall::Recover { link: secret.hash(), maker: Some(admin.as_maker()) };
     admin.audited(Action::new("recover").about(&target), admin.call(&target, call)).await?;
     management::list(admin, &target).await?;
     Ok(ok(&json!({"link": secret.link_of(&target), "expires_in_s": RECOVERY_LINK_MS / 1_000})))
@@ -69,6 +69,10 @@ pub(super) async fn erase(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
 }
 
 pub(super) async fn resume(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    // Otherwise a request that has passed the guard just before its caller is suspended would undo the suspension.
+    if admin.target()? == admin.user {
+        return Err(Problem::OwnAccount);
+    }
     change(admin, Action::new("resume"), AccountCall::Resume).await
 }
 

@@ -1,7 +1,9 @@
 //! The check that a request comes from a fresh session of an administrator or owner, and the calls that it may make.
 
-use iris_types::UserId;
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, Outcome, Role, SecretHash, Summary};
+use iris_types::{Timestamp, UserId};
+use iris_worker::account::{
+    AccountAnswer, AccountCall, AccountRefusal, LinkMaker, Outcome, Role, SecretHash, Summary,
+};
 use serde::Deserialize;
 
 use crate::api::problem::Problem;
@@ -18,6 +20,7 @@ pub(super) struct Admin<'a> {
     pub(super) user: UserId,
     pub(super) role: Role,
     secret: SecretHash,
+    access_at: Timestamp,
 }
 
 #[derive(Deserialize)]
@@ -28,16 +31,22 @@ struct TargetBody {
 impl<'a> Admin<'a> {
     /// Reads the caller's role from the account.
     pub(super) async fn check(service: &'a Service, request: &'a Request) -> Result<Self, Problem> {
-        let Caller { user, secret, role, fresh_for_ms } = sessions::caller(service, request).await?;
+        let Caller { user, secret, role, fresh_for_ms, access_at } =
+            sessions::caller(service, request).await?;
         match (role, fresh_for_ms) {
             (Role::Standard, _) => Err(Problem::NotAllowed),
             (_, 0) => Err(Problem::NotFresh),
-            _ => Ok(Self { service, request, user, role, secret }),
+            _ => Ok(Self { service, request, user, role, secret, access_at }),
         }
     }
 
     pub(super) fn require_owner(&self) -> Result<(), Problem> {
         if self.role == Role::Owner { Ok(()) } else { Err(Problem::OwnersOnly) }
+    }
+
+    /// Returns the caller as the maker of a link.
+    pub(super) fn as_maker(&self) -> LinkMaker {
+        LinkMaker { user: self.user.clone(), access_at: self.access_at }
     }
 
     /// Returns the user in the field `target` of the body.

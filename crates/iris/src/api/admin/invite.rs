@@ -61,7 +61,7 @@ async fn create(admin: &Admin<'_>, user: &UserId, name: &str, role: Role) -> Res
         .parse()
         .map_err(|_| Problem::BadRequest("A name has 1 to 100 bytes and no control characters."))?;
     let secret = Secret::for_link().map_err(Problem::internal)?;
-    let call = AccountCall::Create { name, role, link: secret.hash() };
+    let call = AccountCall::Create { name, role, link: secret.hash(), maker: Some(admin.as_maker()) };
     admin.audited(Action::new("invite").about(user).detail(role.name()), admin.call(user, call)).await?;
     management::list(admin, user).await?;
     Ok(secret.link_of(user))

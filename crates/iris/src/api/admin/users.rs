@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use super::guard::Admin;
 use crate::api::problem::Problem;
 use crate::api::request::{self, ok};
+use crate::api::sign_in::check_link_maker;
 use crate::management;
 
 #[derive(Deserialize)]
@@ -30,7 +31,7 @@ pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let has_more = names.len() > CONSOLE_USERS_MAX;
     names.truncate(CONSOLE_USERS_MAX);
     let mut users = Vec::new();
-    for (user, summary) in names.iter().zip(join_all(names.iter().map(|user| admin.summary(user))).await) {
+    for (user, summary) in names.iter().zip(join_all(names.iter().map(|user| summary(admin, user))).await) {
         match summary {
             Ok(summary) => users.push(user_json(user, &summary)),
             Err(Problem::NoAccount | Problem::Erased) => {}
@@ -44,10 +45,21 @@ pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
 
 pub(super) async fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let target = admin.target()?;
-    let summary = admin.summary(&target).await?;
+    let summary = summary(admin, &target).await?;
     let mut body = user_json(&target, &summary);
     body["devices"] = summary.devices.iter().map(device_json).collect();
     Ok(ok(&body))
+}
+
+/// Reads a user, without a link that has ended with the rights of its maker.
+async fn summary(admin: &Admin<'_>, user: &UserId) -> Result<Summary, Problem> {
+    let mut summary = admin.summary(user).await?;
+    if check_link_maker(admin.service, summary.link_maker.take(), summary.role).await
+        == Err(Problem::InvalidLink)
+    {
+        summary.link_expires_at = None;
+    }
+    Ok(summary)
 }
 
 /// Returns more than a page of matching users if there are so many, in ascending order. The user whose name is the text

@@ -1,10 +1,9 @@
 //! Decides calls that give, withdraw or read a role.
 
-use iris_types::ErrorCode;
-use iris_types::Refusal;
+use iris_types::{ErrorCode, Refusal, Timestamp};
 
 use super::{Decided, Deciding};
-use crate::account::{AccountAnswer, AccountRefusal, DisplayName, Role, SecretHash, Summary};
+use crate::account::{AccountAnswer, AccountRefusal, DisplayName, LinkMaker, Role, SecretHash, Summary};
 use crate::revocation::Revoked;
 
 impl Deciding<'_> {
@@ -13,6 +12,7 @@ impl Deciding<'_> {
         name: DisplayName,
         role: Role,
         link: SecretHash,
+        maker: Option<LinkMaker>,
         was_known: bool,
     ) -> Decided<()> {
         if self.account_of_link(link).is_ok() {
@@ -21,7 +21,7 @@ impl Deciding<'_> {
         if was_known {
             return Err(AccountRefusal::Exists);
         }
-        self.invite_with_role(Some(name), role, link)
+        self.invite_with_role(Some(name), role, link, maker)
     }
 
     pub(super) fn invite_with_role(
@@ -29,8 +29,9 @@ impl Deciding<'_> {
         name: Option<DisplayName>,
         role: Role,
         link: SecretHash,
+        maker: Option<LinkMaker>,
     ) -> Decided<()> {
-        self.invite(name, link)?;
+        self.invite(name, link, maker)?;
         if self.active_account()?.role == role { Ok(()) } else { self.store_role(role) }
     }
 
@@ -61,7 +62,16 @@ impl Deciding<'_> {
 
     pub(super) fn rights(&mut self, secret: SecretHash) -> Decided<AccountAnswer> {
         let fresh_for_ms = self.live_session(secret)?.fresh_for_ms(self.now);
-        Ok(AccountAnswer::Rights { role: self.active_account()?.role, fresh_for_ms })
+        let account = self.active_account()?;
+        Ok(AccountAnswer::Rights { role: account.role, fresh_for_ms, access_at: account.access_at() })
+    }
+
+    pub(super) fn check_link_maker(&mut self, access_at: Timestamp, opened: Role) -> Decided<()> {
+        let maker = self.active_account().map_err(|_| AccountRefusal::InvalidLink)?;
+        // A restore removes credentials that were replaced after the backup, and leaves their date.
+        let has_same_access = maker.access_at() == access_at && !maker.credentials.is_empty();
+        let has_role = maker.role >= opened.max(Role::Administrator);
+        if has_same_access && has_role { Ok(()) } else { Err(AccountRefusal::InvalidLink) }
     }
 
     pub(super) fn summary(&self) -> Decided<AccountAnswer> {

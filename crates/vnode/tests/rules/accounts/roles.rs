@@ -60,7 +60,7 @@ impl Anna {
 #[test]
 fn only_owners_act_on_owners_and_make_them() {
     let calls = [
-        AccountCall::Recover { link: CODE },
+        AccountCall::Recover { link: CODE, maker: None },
         AccountCall::Suspend,
         AccountCall::Resume,
         AccountCall::SetRole { role: Role::Standard },
@@ -91,7 +91,7 @@ fn call_inside_a_call_has_no_further_one() {
 
 #[test]
 fn invitation_of_an_administrator_opens_nothing_that_exists() {
-    let create = |role, link| AccountCall::Create { name: "Anna".parse().unwrap(), role, link };
+    let create = |role, link| AccountCall::Create { name: "Anna".parse().unwrap(), role, link, maker: None };
     let by_administrator = |call| on_behalf(Role::Administrator, None, call);
     let mut anna = Anna { rows: BTreeMap::new(), ..Anna::new() };
     assert_eq!(anna.call(by_administrator(create(Role::Owner, LINK))), Err(AccountRefusal::OwnersOnly));
