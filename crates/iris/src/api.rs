@@ -30,7 +30,7 @@ use iris_edge::{
     AddressKey, ApiHandler, ApiLimits, ApiReply, Clock as _, CoreLink, FailureHandler, SystemClock,
 };
 use iris_protocol::http::{ApiRequest, ApiResponse};
-use iris_types::limits::API_REQUESTS_MAX;
+use iris_types::limits::{API_REQUESTS_MAX, OVERVIEW_SAMPLE_MS};
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
@@ -42,6 +42,7 @@ use self::problem::Problem;
 use self::request::Request;
 use self::service::Service;
 use crate::credentials::Credentials;
+use crate::overview::Overview;
 
 /// Interval at which the number of refused sign-ins is logged.
 const SUMMARY: Duration = Duration::from_secs(60);
@@ -55,6 +56,7 @@ pub(crate) fn start(
     credentials: Arc<Credentials>,
     configured: crate::config::Limits,
     has_notifications: bool,
+    overview: Overview,
     on_failure: FailureHandler,
 ) -> Result<(ApiHandler, Api)> {
     let service = Arc::new(Service {
@@ -65,6 +67,7 @@ pub(crate) fn start(
         configured,
         organisation: Default::default(),
         has_notifications,
+        overview,
         clock: SystemClock::new(),
         directory: Default::default(),
         refused: 0.into(),
@@ -87,10 +90,12 @@ pub(crate) fn start(
 
 async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_failure: FailureHandler) {
     let (mut working, mut summaries) = (JoinSet::new(), tokio::time::interval(SUMMARY));
+    let mut samples = tokio::time::interval(Duration::from_millis(OVERVIEW_SAMPLE_MS));
     loop {
         tokio::select! {
             biased;
             () = service.calls.answer_registration() => {}
+            _ = samples.tick() => service.overview.sample(),
             _ = summaries.tick() => match service.refused.swap(0, Ordering::Relaxed) {
                 0 => {}
                 count => tracing::info!("refused sign-ins in the last minute: {count}"),

@@ -3,6 +3,7 @@
 
 mod check;
 mod directory;
+mod requests;
 mod restore;
 mod revocations;
 mod schedule;
@@ -33,6 +34,7 @@ use crate::storage::{REPAIR, Storage};
 use directory::BackupDirectory;
 use since::Since;
 
+pub(crate) use requests::BackupRequests;
 pub(crate) use restore::{check_restored, restore};
 pub(crate) use revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};
 pub(crate) use schedule::start_schedule;

@@ -21,8 +21,8 @@ use serde::Deserialize;
 use crate::admin::create_account;
 use crate::cli::{Dev, ServerSelection};
 use crate::config::{
-    Admin, Config, Limits, Notifications, Postgres, Proxies, Role, Server, Storage, Tls, Tokens, Users, Web,
-    Worker,
+    Admin, Backup, Config, Limits, Notifications, Postgres, Proxies, Role, Server, Storage, Tls, Tokens,
+    Users, Web, Worker,
 };
 use crate::server::{self, Serving};
 
@@ -38,6 +38,7 @@ struct Overrides {
     limits: Option<Limits>,
     worker: Worker,
     notifications: Notifications,
+    backup: Option<Backup>,
     /// PostgreSQL database in which to store the data. `None` keeps them in the data directory.
     postgres: Option<Postgres>,
 }
@@ -107,6 +108,7 @@ fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
     };
     let mut config = default_configuration(files, arguments.listen, arguments.web_listen());
     config.server.event_loops = overrides.event_loops;
+    config.backup = overrides.backup;
     config.storage.reserve_bytes = overrides.reserve_bytes;
     config.notifications = overrides.notifications;
     (config.users, config.worker) = (overrides.users, overrides.worker);

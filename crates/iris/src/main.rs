@@ -31,6 +31,7 @@ mod memory;
 mod metrics;
 mod notifications;
 mod organisation;
+mod overview;
 mod owner;
 mod ownerless;
 mod renewal;

@@ -116,7 +116,7 @@ async fn serve(
     let mut links = node.map(|node| node.link(parts, inboxes.queues())).transpose()?.unwrap_or_default();
 
     let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
-    let health = Health {
+    let health = Arc::new(Health {
         status: Arc::clone(&status),
         credentials: Arc::clone(&credentials),
         links: links.edge.clone(),
@@ -124,14 +124,13 @@ async fn serve(
         edge: Arc::clone(&edge),
         notifications,
         files: storage.as_ref().and_then(Storage::local).cloned(),
-    };
-    let admin_address = operators::serve(config, health, data, &recorder).await?;
+    });
+    let admin_address = operators::serve(config, Health::clone(&health), data, &recorder).await?;
     drop(turn);
     if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
         return Ok(());
     }
-    let start =
-        |link| edge::start(config, plain, (&credentials, connections_max), inboxes, (link, on_failure));
+    let start = |link| edge::start(config, plain, (&health, connections_max), inboxes, (link, on_failure));
     let started = link_to_cores(core, &links).filter(|_| config.role.has_edge()).map(start).transpose()?;
     let (edge, api) = started.map(|(started, api)| (edge.get_or_init(|| started), api)).unzip();
     let addresses = Serving::of(config, edge, &links, admin_address);

@@ -5,7 +5,7 @@ use std::sync::PoisonError;
 
 use iris_store_postgres::Replication;
 
-use crate::backup::BackupState;
+use crate::backup::{BackupRequests, BackupState};
 
 /// State of a running server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,11 +41,17 @@ pub(crate) struct Status {
     replication: Mutex<Option<Replication>>,
     /// State of the scheduled backups. `None` if there is no schedule.
     backups: Mutex<Option<BackupState>>,
+    pub(crate) backup_requests: BackupRequests,
 }
 
 impl Status {
-    pub(crate) const fn new() -> Self {
-        Self { phase: Mutex::new(Phase::Starting), replication: Mutex::new(None), backups: Mutex::new(None) }
+    pub(crate) fn new() -> Self {
+        Self {
+            phase: Mutex::new(Phase::Starting),
+            replication: Mutex::new(None),
+            backups: Mutex::new(None),
+            backup_requests: BackupRequests::default(),
+        }
     }
 
     pub(crate) fn backups(&self) -> Option<BackupState> {

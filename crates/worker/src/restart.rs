@@ -47,8 +47,12 @@ impl Worker {
         (self.cx.read_only, self.cx.drain_requested) = (old.cx.read_only, old.cx.drain_requested);
         self.cx.presence_queries = old.cx.presence_queries.emptied();
         self.cx.referring_pages = old.cx.referring_pages.emptied();
-        self.cx.statistics =
-            Statistics { sessions: 0, restarts: old.cx.statistics.restarts + 1, ..old.cx.statistics };
+        self.cx.statistics = Statistics {
+            sessions: 0,
+            users_online: 0,
+            restarts: old.cx.statistics.restarts + 1,
+            ..old.cx.statistics
+        };
         (self.cx.defects, self.cx.block_cache) = (old.cx.defects, old.cx.block_cache);
         self.cx.relays = Relays::after(old.cx.relays.last);
         match old.membership {

@@ -57,6 +57,8 @@ pub struct Statistics {
     pub state_bytes: u64,
     /// Logged-in connections of this worker's users (gauge).
     pub sessions: u64,
+    /// Users of this worker with at least one such connection (gauge).
+    pub users_online: u64,
     /// Requests that wait until rows are read, or until earlier requests of their conversation are decided (gauge).
     pub waiting: u64,
     /// Bytes of memory that the indexes of all runs take (gauge). Each vnode's share is measured only when its set of

@@ -6,6 +6,7 @@ mod change_user;
 mod groups;
 mod guard;
 mod invite;
+mod overview;
 mod settings;
 mod users;
 
@@ -25,6 +26,8 @@ pub(super) async fn respond(
 ) -> Result<ApiResponse, Problem> {
     let admin = Admin::check(service, request).await?;
     match path {
+        "overview" => overview::read(&admin),
+        "back-up" => overview::back_up(&admin).await,
         "users" => users::list(&admin).await,
         "user" => users::read(&admin).await,
         "invite" => invite::invite(&admin).await,

@@ -55,6 +55,8 @@ pub(super) enum Problem {
     TooManyPasskeys,
     #[error("This is your only way to sign in. Add a password or another passkey first.")]
     LastCredential,
+    #[error("A backup was made on request less than 15 minutes ago. Each new one displaces an old one.")]
+    BackupTooSoon,
     #[error("There is no such group.")]
     NoGroup,
     #[error("This group has an owner, who decides about it.")]
@@ -138,6 +140,7 @@ impl Problem {
             Self::DeviceExists => (CONFLICT, "device_exists"),
             Self::TooManyPasskeys => (CONFLICT, "too_many_passkeys"),
             Self::LastCredential => (CONFLICT, "last_credential"),
+            Self::BackupTooSoon => (CONFLICT, "backup_too_soon"),
             Self::Refused(Refusal { code, .. }) => {
                 let status = match code {
                     ErrorCode::RateLimited => (429, "Too Many Requests"),

@@ -9,6 +9,7 @@ use super::calls::Calls;
 use super::directory::Directory;
 use super::passwords::Hasher;
 use crate::credentials::Credentials;
+use crate::overview::Overview;
 
 pub(super) struct Service {
     pub(super) calls: Calls,
@@ -21,6 +22,7 @@ pub(super) struct Service {
     pub(super) configured: crate::config::Limits,
     /// Name of the organisation, as it was a moment ago.
     pub(super) organisation: std::sync::Mutex<Option<String>>,
+    pub(super) overview: Overview,
     pub(super) clock: SystemClock,
     /// Searches wait at this lock while one of them reads the directory.
     pub(super) directory: tokio::sync::Mutex<Directory>,

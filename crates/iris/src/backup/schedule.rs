@@ -51,6 +51,7 @@ struct Timer {
 impl Schedule {
     fn run(mut self) {
         yield_to_clients();
+        self.status.backup_requests.serve();
         let clock = SystemClock::new();
         let now = || clock.now().monotonic;
         let state = self.publish();
@@ -63,10 +64,15 @@ impl Schedule {
             checks.due = checks.due.max(now().plus_millis(checks.every_ms.min(BACKUP_MS_MAX)));
         }
         while self.status.phase() != Phase::Draining {
-            let began = now();
-            if began >= backups.due {
+            let (began, is_requested) = (now(), self.status.backup_requests.is_pending());
+            if is_requested || began >= backups.due {
                 let is_done = self.back_up();
                 backups.finish(is_done, began, now());
+                if is_requested {
+                    // The console shows the result as soon as the request has ended.
+                    self.publish();
+                    self.status.backup_requests.finish(is_done.then(wall));
+                }
             }
             let (has_backup, began) = (self.publish().newest.is_some(), now());
             if has_backup && began >= checks.due && self.status.phase() != Phase::Draining {
@@ -75,7 +81,10 @@ impl Schedule {
                 self.publish();
             }
             let next = if has_backup { backups.due.min(checks.due) } else { backups.due };
-            std::thread::park_timeout(Duration::from_millis(next.millis_since(now()).min(BACKUP_LOOK_MS)));
+            // A wait inside a check may have used up the wake-up of a request.
+            let pause_ms =
+                if self.status.backup_requests.is_pending() { 0 } else { next.millis_since(now()) };
+            std::thread::park_timeout(Duration::from_millis(pause_ms.min(BACKUP_LOOK_MS)));
         }
     }
 

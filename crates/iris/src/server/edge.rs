@@ -12,8 +12,9 @@ use iris_protocol::{DrainHint, Versions};
 
 use crate::api::{self, Answers};
 use crate::config::Config;
-use crate::credentials::Credentials;
 use crate::dev::PlainWeb;
+use crate::health::Health;
+use crate::overview::Overview;
 
 /// Time that a stopping server waits for its clients to disconnect.
 const DRAIN_GRACE: Duration = Duration::from_secs(5);
@@ -58,20 +59,21 @@ fn web_listeners(config: &Config, plain: Option<&PlainWeb>) -> Vec<WebListener> 
 pub(super) fn start(
     config: &Config,
     plain: Option<&PlainWeb>,
-    (credentials, connections_max): (&Arc<Credentials>, usize),
+    (health, connections_max): (&Arc<Health>, usize),
     inboxes: Inboxes,
     (core, on_failure): (Arc<dyn CoreLink>, FailureHandler),
 ) -> Result<(Edge, api::Api)> {
     let versions = config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));
     let protocol = iris_protocol::server::ServerConfig { versions: Versions(versions), ..Default::default() };
-    let (tls, credentials) =
-        (credentials.tls().context("an edge needs the section [tls]")?, Arc::clone(credentials));
+    let credentials = Arc::clone(&health.credentials);
+    let tls = credentials.tls().context("an edge needs the section [tls]")?;
     let accept_unbound = config.tokens.accept_unbound;
     let (api, running_api) = api::start(
         (Arc::clone(&core), inboxes.api),
         Arc::clone(&credentials),
         config.limits,
         config.notifications.enabled,
+        Overview::new(health, config.cluster.as_ref().map(|cluster| cluster.node.clone())),
         Arc::clone(&on_failure),
     )?;
     let edge = EdgeConfig {

@@ -172,6 +172,12 @@ fn console_manages_users_through_edges_apart_and_every_change_is_in_the_audit_lo
     });
     let owner = one.join("owner", "owner");
     let mut bot = cluster.chat("bot", &[&cluster.edges[0]]);
+    // An edge tells nothing that it cannot know, and takes no request for a backup.
+    let overview = other.post(&owner, "admin/overview", json!({})).unwrap();
+    assert!(["users_online", "disk", "backups"].iter().all(|key| overview[key].is_null()), "{overview}");
+    assert!(overview["cluster"]["node"].is_string() && overview["devices_online"] == 0, "{overview}");
+    assert!(!overview["problems"].to_string().contains("backups"), "{overview}");
+    assert_eq!(other.post(&owner, "admin/back-up", json!({})), refused("bad_request"));
     let names = ["Ben Weber", "Owner", "Bot", "李明"].map(|name| json!({"name": name}));
     let invited = other.post(&owner, "admin/invite", json!({"people": names})).unwrap()["people"].clone();
     assert_eq!([1, 2, 3].map(|index| &invited[index]["code"]), ["exists", "exists", "bad_request"]);

@@ -6,6 +6,13 @@ pub const BACKUP_RETRY_MS: u64 = 60_000;
 /// Milliseconds after which the server reads its backup directory again, to notice backups and checks that an operator
 /// has made.
 pub const BACKUP_LOOK_MS: u64 = 60_000;
+/// Milliseconds after a backup that an administrator has asked for, before the console can ask for another.
+pub const BACKUP_REQUEST_PAUSE_MS: u64 = 15 * 60_000;
+
+/// Milliseconds between two readings of the message counter, from which the console's figure for the last minute comes.
+pub const OVERVIEW_SAMPLE_MS: u64 = 5_000;
+/// The console warns when the free space of the disk is less than this multiple of its reserve.
+pub const DISK_WARNING_RESERVES: u64 = 2;
 
 /// Milliseconds after which a failed renewal of the certificate is tried again. The time doubles with each failure. So
 /// there are five attempts in the first hour, which is the number of failures that Let's Encrypt allows.

@@ -49,6 +49,7 @@ pub(crate) fn count_sessions(vnodes: &mut Vnodes, cx: &mut Context, before: usiz
         _ => {}
     }
     cx.statistics.sessions = (cx.statistics.sessions + after as u64).saturating_sub(before as u64);
+    cx.statistics.users_online = vnodes.eviction.live_users as u64;
 }
 
 /// Evicts all conversations that no work needs, even recently used ones, so that an idle worker frees its memory.

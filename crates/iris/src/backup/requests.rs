@@ -1,0 +1,74 @@
+//! Requests of administrators for a backup ahead of the schedule.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::thread::Thread;
+
+use iris_types::Timestamp;
+use iris_types::limits::BACKUP_REQUEST_PAUSE_MS;
+
+/// The way from the console to the thread that makes backups.
+///
+/// A server keeps a fixed number of backups, so each new one displaces an old one. Requests are spaced, because an
+/// administrator could otherwise remove all older backups within minutes.
+#[derive(Debug, Default)]
+pub(crate) struct BackupRequests(Mutex<State>);
+
+#[derive(Debug, Default)]
+struct State {
+    schedule: Option<Thread>,
+    is_pending: bool,
+    /// Time at which the last requested backup has succeeded.
+    done_at: Option<Timestamp>,
+}
+
+impl BackupRequests {
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Asks for a backup. A request that is pending already serves this one, too. Returns `false` if the last requested
+    /// backup is too recent.
+    pub(crate) fn request(&self, now: Timestamp) -> bool {
+        let mut state = self.state();
+        // A time in the future means that the clock was set back.
+        if state.done_at.is_some_and(|at| at <= now && now.millis_since(at) < BACKUP_REQUEST_PAUSE_MS) {
+            return false;
+        }
+        state.is_pending = true;
+        state.schedule.iter().for_each(Thread::unpark);
+        true
+    }
+
+    /// Returns `true` from a request until its backup has succeeded or failed.
+    pub(crate) fn is_pending(&self) -> bool {
+        self.state().is_pending
+    }
+
+    /// Makes requests wake the calling thread.
+    pub(super) fn serve(&self) {
+        self.state().schedule = Some(std::thread::current());
+    }
+
+    /// Ends the pending request. `done_at` is `None` if its backup has failed.
+    pub(super) fn finish(&self, done_at: Option<Timestamp>) {
+        let mut state = self.state();
+        (state.is_pending, state.done_at) = (false, done_at);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_backup_that_has_succeeded_delays_the_next_request() {
+        let requests = BackupRequests::default();
+        requests.finish(None);
+        assert!(requests.request(Timestamp(5)));
+        requests.finish(Some(Timestamp(10)));
+        assert!(!requests.request(Timestamp(9 + BACKUP_REQUEST_PAUSE_MS)));
+        assert!(!requests.is_pending());
+        assert!(requests.request(Timestamp(10 + BACKUP_REQUEST_PAUSE_MS)));
+        assert!(requests.is_pending());
+    }
+}
