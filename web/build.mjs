@@ -23,7 +23,7 @@ for (const file of ['iris_client_web.js', 'iris_client_web.d.ts', 'iris_client_w
 
 await build({
   absWorkingDir: here,
-  entryPoints: { iris: 'app/src/main.tsx', ticker: 'sdk/src/ticker.ts' },
+  entryPoints: { iris: 'app/src/main.tsx', console: 'app/src/console/main.tsx', ticker: 'sdk/src/ticker.ts' },
   outdir: join(app, 'assets'),
   bundle: true,
   minify: true,
@@ -37,7 +37,7 @@ await build({
 });
 await build({
   absWorkingDir: here,
-  entryPoints: { iris: 'app/src/style/iris.css' },
+  entryPoints: { iris: 'app/src/style/iris.css', console: 'app/src/style/console.css' },
   outdir: join(app, 'assets'),
   bundle: true,
   minify: true,
@@ -45,7 +45,7 @@ await build({
   charset: 'utf8',
 });
 cpSync(join(wasm, 'iris_client_web_bg.wasm'), join(app, 'assets/iris_client_web_bg.wasm'));
-cpSync(join(here, 'app/public/index.html'), join(app, 'index.html'));
+for (const file of ['index.html', 'console.html']) cpSync(join(here, 'app/public', file), join(app, file));
 for (const file of ['icon.svg', 'iris.webmanifest']) cpSync(join(here, 'app/public', file), join(app, 'assets', file));
 
 for (const size of ['192', '512', 'maskable']) cpSync(join(here, `app/public/icon-${size}.png`), join(app, `assets/icon-${size}.png`));

@@ -1,47 +1,10 @@
 // Accounts in a real browser, with the keyboard alone: links, passwords, passkeys, sessions, and the search for colleagues.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AXE, faults } from './axe.mjs';
+import { addAuthenticator } from './browser.mjs';
 import { FIELD, waitForText, waitForTicks } from './pages.mjs';
-import { LIMIT, browser, server } from './world.mjs';
-
-const PASSWORD = 'green tea at five';
-const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true };
-
-/** Opens a page in a new browser profile. An exception in the page fails the test. */
-async function visit(t, url, options) {
-  const profile = await browser.profile(options);
-  await profile.addInitScript(AXE);
-  const [page, errors] = [await profile.newPage(), []];
-  page.on('pageerror', (error) => errors.push(error.message));
-  t.after(() => profile.close().then(() => assert.deepEqual(errors, [])));
-  await page.goto(url);
-  return page;
-}
-
-/** Presses Tab until the element has the focus, then types, and presses Enter. */
-async function enter(page, selector, text = '') {
-  const element = page.locator(selector).first();
-  await element.waitFor();
-  for (let presses = 0; !(await element.evaluate((one) => one === document.activeElement)); presses += 1) {
-    assert.ok(presses < 40, `the keyboard does not reach ${selector}`);
-    await page.keyboard.press('Tab');
-  }
-  if (text !== '') await page.keyboard.press('Control+a');
-  await page.keyboard.type(text);
-  await page.keyboard.press('Enter');
-}
-
-async function join(t, user, name) {
-  const page = await visit(t, await server.admin('invite', '--user', user, '--name', name));
-  await enter(page, '[name=password]', PASSWORD);
-  await page.waitForSelector('.sidebar');
-  return page;
-}
-
-async function assertAccessible(page, name) {
-  assert.equal((await faults(page, name)).join('\n'), '');
-}
+import { PASSWORD, PHONE, assertAccessible, enter, join, visit } from './people.mjs';
+import { LIMIT, server } from './world.mjs';
 
 async function signOut(page) {
   await enter(page, '[aria-label="Settings"]');
@@ -110,10 +73,7 @@ test('an open page replaces its expired token by itself', LIMIT, async (t) => {
 
 test('a passkey is made with a link, signs in again, and ends with a recovery', LIMIT, async (t) => {
   const page = await visit(t, await server.admin('invite', '--user', 'dora'));
-  const protocol = await page.context().newCDPSession(page);
-  await protocol.send('WebAuthn.enable');
-  const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
-  await protocol.send('WebAuthn.addVirtualAuthenticator', { options });
+  await addAuthenticator(page);
   await enter(page, 'button:has-text("Use a passkey")');
   await signOut(page);
   const sent = page.waitForRequest('**/api/v1/sign-in/passkey');
@@ -134,7 +94,7 @@ test('a passkey is made with a link, signs in again, and ends with a recovery', 
 test('a suspended person is out at once, and a browser that was revoked while closed deletes its messages', LIMIT, async (t) => {
   const page = await join(t, 'emil', 'Emil');
   await enter(page, '[aria-label="Settings"]');
-  await enter(page, 'button:has-text("Devices")');
+  await enter(page, 'button:text-is("Devices")');
   await enter(page, 'button:has-text("Add a device")');
   await page.waitForSelector('text=within 10 minutes');
   await assertAccessible(page, 'code');

@@ -23,3 +23,11 @@ export function launch(directory) {
 export function link(origin, user, token) {
   return `${origin}/#user=${encodeURIComponent(user)}&token=${encodeURIComponent(token)}`;
 }
+
+/** Gives a page a device for passkeys, on which the fingerprint is always right. */
+export async function addAuthenticator(page) {
+  const protocol = await page.context().newCDPSession(page);
+  await protocol.send('WebAuthn.enable');
+  const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
+  await protocol.send('WebAuthn.addVirtualAuthenticator', { options });
+}

@@ -9,7 +9,10 @@ const DESKTOP = { width: 1200, height: 760 };
 const PHONE = { width: 390, height: 780 };
 
 mkdirSync(OUT, { recursive: true });
-const server = await Server.start();
+const server = await Server.start((directory) => {
+  mkdirSync(`${directory}/backups`);
+  return `[backup]\ndirectory = "${directory}/backups"`;
+});
 const browser = await launch();
 
 async function open(user, options = {}) {
@@ -94,6 +97,14 @@ await phone.emulateMedia({ colorScheme: 'dark' });
 await openChat(phone, 'bob');
 await phone.locator('.message .ticks-read').first().waitFor();
 await picture(phone, 'phone-chat-dark');
+
+const owner = await (await browser.newContext({ viewport: DESKTOP, deviceScaleFactor: 1.5, reducedMotion: 'reduce' })).newPage();
+await owner.goto(await server.admin('invite', '--user', 'anna', '--name', 'Anna Schmidt', '--role', 'owner'));
+await owner.fill('[name=password]', 'green tea at five');
+await owner.click('text=Use this password');
+await owner.click('a:has-text("Console")');
+await owner.waitForSelector('text=Iris is running');
+await picture(owner, 'console-light');
 
 await browser.close();
 await server.stop();

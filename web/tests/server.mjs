@@ -1,7 +1,7 @@
 // The real server, started by the tests in a directory of its own.
 import { execFile, spawn } from 'node:child_process';
 import { createHmac, randomUUID } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, rmSync, watch } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -18,8 +18,13 @@ export class Server {
   /** Further arguments of `iris dev`. */
   more = [];
 
-  static async start() {
+  /** `overrides` returns settings as TOML, given the server's directory. */
+  static async start(overrides) {
     const server = new Server();
+    if (overrides) {
+      server.more = ['--overrides', join(server.directory, 'overrides.toml')];
+      writeFileSync(server.more[1], overrides(server.directory));
+    }
     await server.start();
     return server;
   }
@@ -62,8 +67,13 @@ export class Server {
   }
 
   /** Runs `iris admin`, and returns what it prints. */
-  async admin(...words) {
-    const { stdout } = await promisify(execFile)(BINARY, ['admin', ...words, '--dir', this.directory]);
+  admin(...words) {
+    return this.command('admin', ...words);
+  }
+
+  /** Runs a command of `iris` for this server, and returns what it prints. */
+  async command(...words) {
+    const { stdout } = await promisify(execFile)(BINARY, [...words, '--dir', this.directory]);
     return stdout.trim();
   }
 

@@ -34,6 +34,7 @@ const BROWSER_TESTS: &[&str] = &[
     "history.browser",
     "notifications.browser",
     "accounts.browser",
+    "console.browser",
 ];
 
 /// Builds the SDK and the web client. With `check`, builds them into a temporary directory and compares them with the

@@ -1,9 +1,10 @@
 /** The page: signs in, starts the client, shows the chats. */
 
-import { effect, signal } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import { render } from 'preact';
 import { recallSessions } from './model/account.js';
 import { App } from './model/app.js';
+import { labelDevice } from './model/device.js';
 import { Profile, StorageMissing, type Session } from './model/profile.js';
 import { chooseUser, hasLink, signIn, takeAccountLink } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
@@ -13,6 +14,7 @@ import { Dialogs } from './ui/dialogs.js';
 import { Logo } from './ui/icons.js';
 import { leaveKeysToInputMethods } from './ui/keys.js';
 import { Panels } from './ui/panels.js';
+import { Reauthentication } from './ui/reauthentication.js';
 import { Failed, SignIn, SignedOut, Stopped, StorageNotice } from './ui/screens.js';
 import { Sidebar } from './ui/sidebar.js';
 import { followTheme } from './ui/theme.js';
@@ -54,6 +56,7 @@ function Page({ app }: { app: App }) {
       {open ? <Conversation app={app} chat={open} /> : <NoConversation app={app} />}
       <Panels app={app} />
       <Dialogs app={app} />
+      <Reauthentication />
       {hasNoStorage && <StorageNotice app={app} />}
       {app.dialog.value === 'none' && <Voice />}
     </main>
@@ -69,6 +72,9 @@ async function start(session: Session, profile: Profile): Promise<void> {
     const name = app.open.value?.name.value;
     document.title = `${unread.value > 0 ? `(${unread.value}) ` : ''}${name === undefined ? 'Iris' : `${name} · Iris`}`;
   });
+  const isLive = computed(() => app.state.value.status === 'live');
+  // After a failure the next connection tries again.
+  if (session.isAccount) effect(() => void (isLive.value && labelDevice(app.iris).catch(() => undefined)));
   addEventListener('keydown', (event) => {
     if (event.key === 'Escape' && !document.querySelector('dialog[open]')) app.closeTop();
     if (event.key === 'k' && (event.ctrlKey || event.metaKey)) {
@@ -87,7 +93,7 @@ async function main(): Promise<void> {
   // Another link opened in this tab signs in anew.
   addEventListener('hashchange', () => hasLink() && location.reload());
   const profile = await Profile.open();
-  const signedIn = (session: Session) => void start(session, profile).catch(failed);
+  const signedIn = (session: Session) => start(session, profile).catch(failed);
   const link = takeAccountLink();
   if (link !== undefined) {
     root.value = <Welcome link={link} profile={profile} signedIn={signedIn} />;

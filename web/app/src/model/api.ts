@@ -1,6 +1,6 @@
 /** Requests to the server's HTTP API. The secret of a session is in a cookie, which this page cannot read. */
 
-import { explainCode } from './errors.js';
+import { explain, explainCode } from './errors.js';
 
 /** A refusal of the API, or a failure to reach it. Its message is a sentence for people. */
 export class ApiError extends Error {
@@ -10,6 +10,11 @@ export class ApiError extends Error {
   ) {
     super(message);
   }
+}
+
+/** Returns a sentence for anything thrown. */
+export function sentenceOf(error: unknown): string {
+  return error instanceof ApiError ? error.message : explain(error);
 }
 
 /** The answer to a sign-in or a renewal. */

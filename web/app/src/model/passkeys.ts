@@ -10,13 +10,15 @@ export function hasPasskeys(): boolean {
   return 'PublicKeyCredential' in globalThis && !/^[\d.]+$|^\[/.test(location.hostname);
 }
 
-export async function createPasskey(user: string, name: string): Promise<object> {
+/** Makes a passkey. A device that has one of the ids in `existing` refuses, because it would replace that one. */
+export async function createPasskey(user: string, name: string, existing: readonly string[] = []): Promise<object> {
   const publicKey: PublicKeyCredentialCreationOptions = {
     challenge: await challenge(),
     rp: { name: 'Iris' },
     // The id comes back with each signature, and leads the server to the account.
     user: { id: new TextEncoder().encode(user), name: user, displayName: name },
     pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: 'public-key', alg })),
+    excludeCredentials: existing.map(descriptor),
     authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' },
   };
   const { id, response } = await ceremony<AuthenticatorAttestationResponse>(navigator.credentials.create({ publicKey }));
@@ -29,9 +31,9 @@ export async function createPasskey(user: string, name: string): Promise<object>
   };
 }
 
-/** Lets the person choose a passkey. Returns its user and its signature. */
-export async function signWithPasskey(): Promise<{ user: string; passkey: object }> {
-  const publicKey: PublicKeyCredentialRequestOptions = { challenge: await challenge(), userVerification: 'required' };
+/** Lets the person choose one of the passkeys with these ids, or any if there are none. Returns its user and its signature. */
+export async function signWithPasskey(ids: readonly string[] = []): Promise<{ user: string; passkey: object }> {
+  const publicKey: PublicKeyCredentialRequestOptions = { challenge: await challenge(), allowCredentials: ids.map(descriptor), userVerification: 'required' };
   const { id, response } = await ceremony<AuthenticatorAssertionResponse>(navigator.credentials.get({ publicKey }));
   const passkey = {
     id,
@@ -50,7 +52,14 @@ async function ceremony<T>(asked: Promise<Credential | null>): Promise<{ id: str
 }
 
 async function challenge(): Promise<Uint8Array<ArrayBuffer>> {
-  const { challenge: text } = await post<{ challenge: string }>('passkey-challenge', {});
+  return decode((await post<{ challenge: string }>('passkey-challenge', {})).challenge);
+}
+
+function descriptor(id: string): PublicKeyCredentialDescriptor {
+  return { type: 'public-key', id: decode(id) };
+}
+
+function decode(text: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
 }
 

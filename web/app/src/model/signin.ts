@@ -17,8 +17,12 @@ export async function signIn(profile: Profile): Promise<Session | undefined> {
     const former = await profile.session(user);
     return former?.isAccount ? former : profile.signIn(user, given.token, device);
   }
-  const user = sessionStorage.getItem(TAB_USER);
+  const user = chosenUser();
   return user === null ? undefined : profile.session(user);
+}
+
+export function chosenUser(): string | null {
+  return sessionStorage.getItem(TAB_USER);
 }
 
 export function chooseUser(user: string): void {

@@ -1,17 +1,18 @@
 /** The pages on which people sign in: with a link for the first time, and later with a passkey or a password. */
 
-import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { signInWith } from '../model/account.js';
 import { ApiError, post } from '../model/api.js';
-import { explain } from '../model/errors.js';
 import { createPasskey, hasPasskeys, signWithPasskey } from '../model/passkeys.js';
 import type { Profile, Session } from '../model/profile.js';
+import { postFresh } from '../model/reauthentication.js';
+import { Form, useAttempts } from './forms.js';
 import { Logo } from './icons.js';
 
 interface Props {
   profile: Profile;
-  signedIn: (session: Session) => void;
+  /** The form stays busy until this has ended. */
+  signedIn: (session: Session) => void | Promise<void>;
 }
 
 interface LinkOwner {
@@ -20,56 +21,29 @@ interface LinkOwner {
   recovery: boolean;
 }
 
-/** Runs one attempt to sign in at a time, and keeps the reason of its failure. */
-function useAttempt(signedIn: Props['signedIn']) {
-  const [isBusy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
-  const attempt = (work: () => Promise<Session>) => {
-    if (isBusy) return;
-    setBusy(true);
-    setProblem('');
-    work().then(signedIn, (error: unknown) => {
-      setBusy(false);
-      setProblem(error instanceof ApiError ? error.message : explain(error));
-    });
-  };
-  return { isBusy, problem, attempt };
-}
-
-function Form(props: { isBusy: boolean; problem: string; submit: (value: (name: string) => string) => void; children: ComponentChildren }) {
-  return (
-    <form
-      class="screen-form"
-      aria-busy={props.isBusy}
-      onSubmit={(event) => {
-        event.preventDefault();
-        const fields = new FormData(event.currentTarget);
-        props.submit((name) => String(fields.get(name) ?? ''));
-      }}
-    >
-      {props.children}
-      <p class="hint is-wrong" role="alert">
-        {props.problem}
-      </p>
-    </form>
-  );
+/** Returns the name of the organisation. It is `null` if there is none, and until the server has answered. */
+export function useOrganisation(): string | null {
+  const [name, setName] = useState<string | null>(null);
+  // Signing in works without the name.
+  useEffect(() => void post<{ name: string | null }>('organisation', {}).then((answer) => setName(answer.name), () => undefined), []);
+  return name;
 }
 
 /** `user` is filled in if it is known who was here. */
 export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: string }) {
-  const { isBusy, problem, attempt } = useAttempt(signedIn);
+  const attempts = useAttempts();
   const withPasskey = async () => {
     const { user: owner, passkey } = await signWithPasskey();
-    return signInWith(profile, owner, 'passkey', { passkey });
+    return signInWith(profile, owner, 'passkey', { passkey }).then(signedIn);
   };
   return (
     <Form
-      isBusy={isBusy}
-      problem={problem}
-      submit={(value) => attempt(() => signInWith(profile, value('user').trim(), 'password', { password: value('password') }))}
+      class="screen-form"
+      attempts={attempts}
+      submit={(value) => signInWith(profile, value('user').trim(), 'password', { password: value('password') }).then(signedIn)}
     >
       {hasPasskeys() && (
-        <button type="button" class="button" onClick={() => attempt(withPasskey)}>
+        <button type="button" class="button" onClick={() => attempts.attempt(withPasskey)}>
           Sign in with a passkey
         </button>
       )}
@@ -116,20 +90,21 @@ function Unopened({ error, again }: { error: ApiError; again: () => void }) {
 
 function Choice({ link, owner, profile, signedIn }: Props & { link: string; owner: LinkOwner }) {
   const { user, name, recovery } = owner;
-  const { isBusy, problem, attempt } = useAttempt(signedIn);
-  const use = (proof: object) => signInWith(profile, user, 'link', { link, ...proof });
+  const attempts = useAttempts();
+  const organisation = useOrganisation();
+  const use = (proof: object) => signInWith(profile, user, 'link', { link, ...proof }).then(signedIn);
   return (
     <>
       <h1>{recovery ? `Welcome back, ${name}` : `Welcome, ${name}`}</h1>
       <p>
         {recovery
           ? 'Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.'
-          : 'Choose how you sign in. You then stay signed in on this device.'}
+          : `Choose how you sign in${organisation === null ? '' : ` to ${organisation}`}. You then stay signed in on this device.`}
       </p>
-      <Form isBusy={isBusy} problem={problem} submit={(value) => attempt(() => use({ password: value('password') }))}>
+      <Form class="screen-form" attempts={attempts} submit={(value) => use({ password: value('password') })}>
         {hasPasskeys() && (
           <>
-            <button type="button" class="button" onClick={() => attempt(async () => use({ passkey: await createPasskey(user, name) }))}>
+            <button type="button" class="button" onClick={() => attempts.attempt(async () => use({ passkey: await createPasskey(user, name) }))}>
               Use a passkey
             </button>
             <p class="hint">Your fingerprint, face or screen lock, with nothing to remember. Or choose a password:</p>
@@ -156,7 +131,7 @@ export function AddDevice({ user }: { user: string }) {
   const [result, setResult] = useState<{ code: string } | ApiError>();
   return (
     <>
-      <button type="button" class="row-button" onClick={() => void post<{ code: string }>('device-code', { user }).then(setResult, setResult)}>
+      <button type="button" class="row-button" onClick={() => void postFresh<{ code: string }>(user, 'device-code').then(setResult, setResult)}>
         Add a device
       </button>
       <p class="hint" role="status">

@@ -6,6 +6,7 @@ import type { App } from '../model/app.js';
 import { displayName } from '../model/directory.js';
 import { fullTime, shortTime } from '../model/format.js';
 import { AddDevice } from './account.js';
+import { Credentials } from './credentials.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
 import { PersonName } from './names.js';
@@ -106,6 +107,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
           </label>
         </section>
       )}
+      {app.session.isAccount && <Credentials user={app.user} />}
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
         <Icon name="devices" /> Devices
       </button>

@@ -76,7 +76,8 @@ export function SidePanel(props: { title: string; close: () => void; children: C
       tabIndex={-1}
       aria-label={props.title}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape') return;
+        // A dialog inside the panel closes first.
+        if (event.key !== 'Escape' || panel.current?.querySelector('dialog[open]')) return;
         event.stopPropagation();
         props.close();
       }}

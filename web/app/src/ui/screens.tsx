@@ -5,7 +5,7 @@ import type { App } from '../model/app.js';
 import { explainCode } from '../model/errors.js';
 import type { Profile, Session } from '../model/profile.js';
 import { forgetUser } from '../model/signin.js';
-import { SignInForm } from './account.js';
+import { SignInForm, useOrganisation } from './account.js';
 import { Icon, Logo } from './icons.js';
 import { Avatar } from './parts.js';
 
@@ -17,10 +17,12 @@ interface SignInProps {
 }
 
 export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
+  const organisation = useOrganisation();
   return (
     <main class="screen">
       <Logo size={64} />
       <h1>Welcome to Iris</h1>
+      {organisation !== null && <p>Sign in to {organisation}.</p>}
       {users.length > 0 && (
         <>
           <p>Go on as</p>

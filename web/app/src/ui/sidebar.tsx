@@ -8,6 +8,7 @@ import { displayName } from '../model/directory.js';
 import { isLost } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
+import { ConsoleLink, InviteLink } from './administration.js';
 import { Icon, Logo, Ticks } from './icons.js';
 import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
@@ -58,6 +59,7 @@ export function Sidebar({ app }: { app: App }) {
           {app.showArchived.value ? 'All chats' : 'Archived'}
         </button>
       )}
+      <ConsoleLink app={app} />
     </nav>
   );
 }
@@ -174,6 +176,7 @@ function Nothing({ app }: { app: App }) {
   return (
     <div class="list-empty">
       <p>{app.showArchived.value ? 'No archived chats.' : 'No chats yet.'}</p>
+      {!app.showArchived.value && <InviteLink />}
       {!app.showArchived.value && (
         <button type="button" class="button" onClick={() => (app.dialog.value = 'newChat')}>
           Start a chat

@@ -1,0 +1,109 @@
+/** The console for owners and administrators. It is a page of its own, which opens no connection and sees no message. */
+
+import { signal } from '@preact/signals';
+import { render } from 'preact';
+import { sentenceOf } from '../model/api.js';
+import { openDirectory } from '../model/directory.js';
+import { Icon, Logo } from '../ui/icons.js';
+import { Reauthentication } from '../ui/reauthentication.js';
+import { followTheme } from '../ui/theme.js';
+import { Voice } from '../ui/voice.js';
+import { Audit } from './audit.js';
+import { Groups } from './groups.js';
+import { Invite } from './invite.js';
+import { Limits } from './limits.js';
+import { Overview } from './overview.js';
+import { findUser, me } from './server.js';
+import { UserPage } from './user.js';
+import { Users } from './users.js';
+import { ROLES } from './words.js';
+
+const SECTIONS = [
+  { name: 'overview', title: 'Overview', icon: 'pulse' },
+  { name: 'users', title: 'Users', icon: 'person' },
+  { name: 'groups', title: 'Groups', icon: 'people' },
+  { name: 'limits', title: 'Limits', icon: 'settings' },
+  { name: 'audit', title: 'Audit log', icon: 'list' },
+];
+
+/** The fragment of the address: the name of a page, and sometimes a slash and a user name. */
+const place = signal(location.hash);
+
+function Console() {
+  const [name = '', user = ''] = place.value.slice(1).split('/');
+  const current = name === 'invite' ? 'users' : name || 'overview';
+  return (
+    <div class="console">
+      <header class="console-head">
+        <Logo />
+        <strong>Console</strong>
+        <a class="link" href="/">
+          <Icon name="back" size={16} /> Chats
+        </a>
+      </header>
+      <nav aria-label="Console">
+        {SECTIONS.map((section) => (
+          <a key={section.name} href={`#${section.name}`} aria-current={section.name === current ? 'page' : undefined}>
+            <Icon name={section.icon} /> {section.title}
+          </a>
+        ))}
+        <small>
+          {me.user} · {ROLES[me.role]}
+        </small>
+      </nav>
+      <main>
+        <div key={place.value} class="stack">
+          <Page name={name} user={user} />
+        </div>
+        <Reauthentication />
+        <Voice />
+      </main>
+    </div>
+  );
+}
+
+function Page({ name, user }: { name: string; user: string }) {
+  switch (name) {
+    case 'users':
+      return user === '' ? <Users /> : <UserPage target={user} />;
+    case 'invite':
+      return <Invite />;
+    case 'groups':
+      return <Groups />;
+    case 'limits':
+      return <Limits />;
+    case 'audit':
+      return <Audit target={user} />;
+    default:
+      return <Overview />;
+  }
+}
+
+function Closed({ title, text }: { title: string; text: string }) {
+  return (
+    <main class="screen">
+      <Logo size={64} />
+      <h1>{title}</h1>
+      <p>{text}</p>
+      <a class="button" href="/">
+        Go to the chats
+      </a>
+    </main>
+  );
+}
+
+async function open() {
+  if (!(await findUser())) return <Closed title="Sign in first" text="The console needs the account of an owner or administrator." />;
+  if (me.role === 'standard') return <Closed title="This page is for administrators" text={`An owner can give ${me.user} that role.`} />;
+  openDirectory(me.user);
+  return <Console />;
+}
+
+followTheme();
+addEventListener('hashchange', () => {
+  place.value = location.hash;
+  document.querySelector('main')?.scrollTo(0, 0);
+});
+void open()
+  .catch((error: unknown) => <Closed title="The console cannot start" text={sentenceOf(error)} />)
+  .then((page) => render(page, document.getElementById('app') ?? document.body));

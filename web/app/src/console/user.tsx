@@ -1,0 +1,272 @@
+/** One account: its devices, and all that can be done with it. Each change is confirmed with its consequences. */
+
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Role } from '../model/reauthentication.js';
+import { say } from '../model/voice.js';
+import { FormDialog } from '../ui/forms.js';
+import { Icon } from '../ui/icons.js';
+import { Avatar } from '../ui/parts.js';
+import { Loaded, useAnswer } from './loading.js';
+import { Confirm, Heading, LinkField, copy, type Confirmation } from './parts.js';
+import { addressOf, ask, me, type User } from './server.js';
+import { Tags, aboutPresence } from './users.js';
+import { ROLES, ago, count, dateAndTime, duration } from './words.js';
+
+interface Device {
+  device: string;
+  label: string | null;
+  online: boolean;
+  last_login_at: number | null;
+  session: { created_at: number; used_at: number } | null;
+}
+
+interface Link {
+  link: string;
+  expires_in_s: number;
+}
+
+type Account = User & { devices: Device[] };
+
+/** The account that is shown, and the ways to change it. */
+interface Context {
+  account: Account;
+  confirm: (confirmation: Confirmation) => void;
+  /** Returns work that sends a request about the account, says `done`, and shows the new state. */
+  change: (path: string, done: string, body?: object) => () => Promise<void>;
+}
+
+const RIGHTS: Record<Role, string> = {
+  standard: 'A standard user chats, and cannot open the console.',
+  administrator: 'An administrator uses the console, and can take over every account but those of owners with a recovery link.',
+  owner: 'An owner can do everything in the console, also erase accounts and take your own role away. An open link of this account ends.',
+};
+
+export function UserPage({ target }: { target: string }) {
+  const answer = useAnswer(() => ask<Account>('user', { target }));
+  const [confirmation, confirm] = useState<Confirmation>();
+  const [link, setLink] = useState<Link>();
+  const change: Context['change'] = (path, done, body) => async () => {
+    await ask(path, { target, ...body });
+    await answer.reload();
+    say(done);
+  };
+  const makeLink = async () => {
+    setLink(await ask<Link>('recover', { target }));
+    await answer.reload();
+  };
+  return (
+    <>
+      <a class="link" href="#users">
+        <Icon name="back" size={16} /> Users
+      </a>
+      <Heading title={answer.value?.name ?? target} />
+      <Loaded answer={answer}>
+        {(account) => {
+          const context = { account, confirm, change };
+          const isProtected = account.role === 'owner' && me.role !== 'owner';
+          return (
+            <>
+              <Card account={account} />
+              <Devices {...context} isProtected={isProtected} />
+              <h2 class="section-title">Access</h2>
+              {isProtected && <p class="card empty">Only an owner can change the account of an owner.</p>}
+              {target === me.user && <p class="card empty">Nobody changes their own role or suspends themselves, so an owner always remains.</p>}
+              {!isProtected && target !== me.user && <Access {...context} makeLink={makeLink} />}
+            </>
+          );
+        }}
+      </Loaded>
+      {confirmation && <Confirm {...confirmation} close={() => confirm(undefined)} />}
+      {link && !confirmation && <NewLink {...link} close={() => setLink(undefined)} />}
+    </>
+  );
+}
+
+function Card({ account }: { account: Account }) {
+  const { user, name, online, password, passkeys, link_expires_at } = account;
+  const methods = [...(password ? ['a password'] : []), ...(passkeys > 0 ? [count(passkeys, 'passkey')] : [])];
+  return (
+    <div class="card row">
+      <Avatar name={name} size="l" online={online} />
+      <div class="row-text">
+        <strong>
+          {user} · {aboutPresence(account)}
+        </strong>
+        <p>
+          {methods.length > 0 ? `Signs in with ${methods.join(' or ')}.` : 'Has not chosen a password or passkey yet.'}
+          {link_expires_at !== null && ` A link is open until ${dateAndTime(link_expires_at)}.`}
+        </p>
+        <a class="link" href={`#audit/${user}`}>
+          Changes of this account
+        </a>
+      </div>
+      <Tags user={account} />
+    </div>
+  );
+}
+
+function Devices({ account: { name, devices }, confirm, change, isProtected }: Context & { isProtected: boolean }) {
+  const revoke = ({ device, label }: Device) =>
+    confirm({
+      title: `Sign out ${label ?? device}?`,
+      text: `This device is signed out for ever, and a browser deletes its messages when it next connects. ${name} stays signed in on the others.`,
+      verb: 'Sign out this device',
+      work: change('revoke-device', 'The device is signed out', { device }),
+    });
+  const signOut = () =>
+    confirm({
+      title: `Sign ${name} out everywhere?`,
+      text: 'All sessions and tokens end at once. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.',
+      verb: 'Sign out everywhere',
+      work: change('sign-out', 'All devices are signed out'),
+    });
+  return (
+    <>
+      <h2 class="section-title">Devices</h2>
+      {devices.length === 0 && <p class="card empty">{name} has no device.</p>}
+      {devices.length > 0 && (
+        <ul class="card rows">
+          {devices.map((device) => (
+            <Action key={device.device} title={device.label ?? device.device} text={aboutDevice(device)}>
+              {!isProtected && (
+                <button type="button" class="button button-quiet" aria-label={`Sign out ${device.label ?? device.device}`} onClick={() => revoke(device)}>
+                  Sign out
+                </button>
+              )}
+            </Action>
+          ))}
+          {!isProtected && (
+            <Action title="All devices" text="For a lost device that a stranger may have used.">
+              <Button label="Sign out everywhere" onClick={signOut} />
+            </Action>
+          )}
+        </ul>
+      )}
+    </>
+  );
+}
+
+function aboutDevice({ online, last_login_at, session }: Device): string {
+  const seen = online ? 'Connected.' : last_login_at ? `Last connected ${ago(last_login_at)}.` : 'Never connected.';
+  return `${seen} ${session ? `Signed in since ${dateAndTime(session.created_at)}.` : 'It has no session.'}`;
+}
+
+function Access(props: Context & { makeLink: () => Promise<void> }) {
+  const { account, confirm, change, makeLink } = props;
+  const { name, state } = account;
+  if (state === 'suspended') return <Suspended {...props} />;
+  const isInvited = state === 'invited';
+  const recover = () =>
+    confirm({
+      title: `Make a link for ${name}?`,
+      text: `Whoever has the link gets this account and all its messages. ${isInvited ? 'The former link ends.' : 'Using it replaces the password and the passkeys, and signs out all devices.'}`,
+      verb: 'Make the link',
+      isHarmless: true,
+      work: makeLink,
+    });
+  const suspend = () =>
+    confirm({
+      title: `Suspend ${name}?`,
+      text: `${name} is signed out everywhere at once, cannot sign in, leaves all groups and is no longer found. The messages stay. You can undo this, but groups have to add ${name} anew.`,
+      verb: 'Suspend',
+      work: change('suspend', `${name} is suspended`),
+    });
+  return (
+    <ul class="card rows">
+      <Roles {...props} />
+      <Action title={isInvited ? 'Invitation' : 'Recovery'} text={isInvited ? 'For a link that is lost or has expired.' : 'For somebody who cannot sign in any more.'}>
+        <Button label={isInvited ? 'Make a new link' : 'Make a recovery link'} onClick={recover} />
+      </Action>
+      <Action title="Suspension" text="For somebody who leaves.">
+        <Button label="Suspend" isDanger onClick={suspend} />
+      </Action>
+    </ul>
+  );
+}
+
+function Roles({ account: { name, role }, confirm, change }: Context) {
+  const offered = (['standard', 'administrator', 'owner'] as const).filter((one) => one !== role && (one !== 'owner' || me.role === 'owner'));
+  const give = (wanted: Role) =>
+    confirm({
+      title: `Make ${name} ${ROLES[wanted].toLowerCase()}?`,
+      text: `${RIGHTS[wanted]} The change applies at once.`,
+      verb: 'Change the role',
+      isHarmless: true,
+      work: change('role', 'The role is changed', { role: wanted }),
+    });
+  return (
+    <Action title="Role" text={`${ROLES[role]}.`}>
+      {offered.map((one) => (
+        <Button key={one} label={`Make ${ROLES[one].toLowerCase()}`} onClick={() => give(one)} />
+      ))}
+    </Action>
+  );
+}
+
+function Suspended({ account: { user, name }, confirm, change }: Context) {
+  const resume = () =>
+    confirm({
+      title: `Let ${name} in again?`,
+      text: `The password and the passkeys work again, and the direct chats are there. Groups have to add ${name} anew.`,
+      verb: 'Resume',
+      isHarmless: true,
+      work: change('resume', `${name} can sign in again`),
+    });
+  const erase = () =>
+    confirm({
+      title: `Erase ${name}?`,
+      text: 'This cannot be undone. Name, password, passkeys, devices and inbox are deleted. Others keep the messages, from “Former colleague”. The user name is never given out again.',
+      verb: 'Erase for ever',
+      word: user,
+      work: async () => {
+        await ask('users/erase', { target: user });
+        location.replace('#users');
+        say(`${name} is erased`);
+      },
+    });
+  return (
+    <ul class="card rows">
+      <Action title="Suspension" text={`${name} cannot sign in.`}>
+        <Button label="Resume" onClick={resume} />
+      </Action>
+      <Action title="Erasure" text="An owner can erase an account 30 days after its suspension.">
+        {me.role === 'owner' && <Button label="Erase" isDanger onClick={erase} />}
+      </Action>
+    </ul>
+  );
+}
+
+function NewLink({ link, expires_in_s, close }: Link & { close: () => void }) {
+  return (
+    <FormDialog title="The link is made" close={close}>
+      <div class="form">
+        <p>It works once, within {duration(expires_in_s)}, and is not shown again. Send it in a way that only its person reads.</p>
+        <LinkField label="Link" address={addressOf(link)} />
+        <button type="button" class="button" autofocus onClick={() => copy(addressOf(link))}>
+          <Icon name="copy" size={18} /> Copy the link
+        </button>
+      </div>
+    </FormDialog>
+  );
+}
+
+function Action({ title, text, children }: { title: string; text: string; children: ComponentChildren }) {
+  return (
+    <li class="row">
+      <div class="row-text">
+        <strong>{title}</strong>
+        <p>{text}</p>
+      </div>
+      <div class="row-actions">{children}</div>
+    </li>
+  );
+}
+
+function Button({ label, isDanger, onClick }: { label: string; isDanger?: boolean; onClick: () => void }) {
+  return (
+    <button type="button" class={`button button-quiet${isDanger ? ' is-danger' : ''}`} onClick={onClick}>
+      {label}
+    </button>
+  );
+}

@@ -1,0 +1,80 @@
+/** The list of all accounts, and the search in it. */
+
+import { useEffect, useState } from 'preact/hooks';
+import { Icon } from '../ui/icons.js';
+import { Avatar } from '../ui/parts.js';
+import { Loaded, useList } from './loading.js';
+import { Heading, WorkButton } from './parts.js';
+import { ask, type User } from './server.js';
+import { ROLES, ago } from './words.js';
+
+/** Pause in typing after which the server is asked. */
+const PAUSE_MS = 200;
+
+const STATES: Record<User['state'], string> = { invited: 'Invited', active: 'Active', suspended: 'Suspended' };
+
+export function Users() {
+  const [typed, setTyped] = useState('');
+  const [text, setText] = useState('');
+  useEffect(() => {
+    const timer = setTimeout(() => setText(typed.trim()), PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  const list = useList(async (after) => {
+    const { users, next } = await ask<{ users: User[]; next: string | null }>('users', { text: text || undefined, after });
+    return { items: users, next };
+  }, text);
+  return (
+    <>
+      <Heading title="Users">
+        <a class="button" href="#invite">
+          <Icon name="plus" size={18} /> Invite people
+        </a>
+      </Heading>
+      <label class="search">
+        <Icon name="search" size={17} />
+        <input type="search" placeholder="Search" aria-label="Search users" autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />
+      </label>
+      <Loaded answer={list}>
+        {({ items, next }) => (
+          <>
+            {items.length > 0 && <ul class="card rows">{items.map((user) => <UserRow key={user.user} user={user} />)}</ul>}
+            {items.length === 0 && <p class="card empty" role="status">Nobody here has such a name.</p>}
+            {next !== null && <WorkButton work={list.more}>Show more</WorkButton>}
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function UserRow({ user }: { user: User }) {
+  return (
+    <li>
+      <a class="row" href={`#users/${user.user}`}>
+        <Avatar name={user.name} size="s" online={user.online} />
+        <span class="row-text">
+          <strong>{user.name}</strong>
+          <small>
+            {user.user} · {aboutPresence(user)}
+          </small>
+        </span>
+        <Tags user={user} />
+      </a>
+    </li>
+  );
+}
+
+export function Tags({ user: { role, state } }: { user: User }) {
+  return (
+    <span class="tags">
+      {role !== 'standard' && <span class="tag tag-role">{ROLES[role]}</span>}
+      <span class={`tag tag-${state}`}>{STATES[state]}</span>
+    </span>
+  );
+}
+
+export function aboutPresence({ online, last_seen_at }: User): string {
+  if (online) return 'online';
+  return last_seen_at === null ? 'never seen' : `last seen ${ago(last_seen_at)}`;
+}

@@ -1,0 +1,74 @@
+/** Forms that send one request at a time, and say why it has failed. */
+
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { sentenceOf } from '../model/api.js';
+import { Dialog } from './parts.js';
+
+export interface Attempts {
+  isBusy: boolean;
+  /** The reason for which the last attempt has failed. */
+  problem: string;
+  attempt: (work: () => Promise<unknown>) => void;
+}
+
+/** Runs one attempt at a time, and keeps the reason of its failure. */
+export function useAttempts(): Attempts {
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState('');
+  const attempt = (work: () => Promise<unknown>) => {
+    if (isBusy) return;
+    setBusy(true);
+    setProblem('');
+    void work()
+      .catch((error: unknown) => setProblem(sentenceOf(error)))
+      .finally(() => setBusy(false));
+  };
+  return { isBusy, problem, attempt };
+}
+
+interface FormProps {
+  attempts: Attempts;
+  /** `value` returns the text of the field with a name. */
+  submit: (value: (name: string) => string) => Promise<unknown>;
+  class?: string;
+  children: ComponentChildren;
+}
+
+export function Form({ attempts, submit, class: name = 'form', children }: FormProps) {
+  return (
+    <form
+      class={name}
+      aria-busy={attempts.isBusy}
+      onSubmit={(event) => {
+        event.preventDefault();
+        const fields = new FormData(event.currentTarget);
+        attempts.attempt(() => submit((field) => String(fields.get(field) ?? '')));
+      }}
+    >
+      {children}
+      <Problem text={attempts.problem} />
+    </form>
+  );
+}
+
+/** Is in the page also while it is empty, so that screen readers tell what appears in it. */
+export function Problem({ text }: { text: string }) {
+  return (
+    <p class="hint is-wrong" role="alert">
+      {text}
+    </p>
+  );
+}
+
+/** A dialog that gives the focus back also when its work closes it. If the element is gone, the page's heading gets it. */
+export function FormDialog(props: { title: string; close: () => void; children: ComponentChildren }) {
+  const [before] = useState(document.activeElement);
+  useEffect(() => () => queueMicrotask(() => focus(before)), []);
+  return <Dialog {...props} />;
+}
+
+function focus(element: Element | null): void {
+  const target = element?.isConnected && element !== document.body ? element : document.querySelector('h1');
+  if (target instanceof HTMLElement) target.focus();
+}

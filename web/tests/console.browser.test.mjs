@@ -1,0 +1,277 @@
+// The console in a real browser, with the keyboard alone, and with axe on every page and dialog.
+import assert from 'node:assert/strict';
+import { mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { test } from 'node:test';
+import { addAuthenticator, link } from './browser.mjs';
+import { FIELD, waitForTicks } from './pages.mjs';
+import { PASSWORD, PHONE, assertAccessible, enter, join, visit } from './people.mjs';
+import { Server } from './server.mjs';
+import { LIMIT, server } from './world.mjs';
+
+const button = (name) => `main button:has-text("${name}")`;
+const inDialog = (name) => `dialog[open] button:has-text("${name}")`;
+
+async function open(page, place, heading) {
+  await page.goto(new URL(`/console.html#${place}`, page.url()).href);
+  await page.waitForSelector(`h1:has-text("${heading}")`);
+}
+
+/** Presses a button, then the one with `verb` in the dialog that it opens, and waits for the text `done`. */
+async function confirm(page, name, verb, done) {
+  await enter(page, button(name));
+  await enter(page, inDialog(verb));
+  await page.waitForSelector(`text=${done}`);
+}
+
+/** Sends a request from the page, and returns the answer. */
+function post(page, path, body) {
+  const send = ([url, text]) => fetch(url, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: text }).then((answer) => answer.json());
+  return page.evaluate(send, [`/api/v1/${path}`, JSON.stringify(body)]);
+}
+
+/** Signs another browser in with a code from `page`. Such a session has given no password. */
+async function withCode(t, page, user, device, options) {
+  const { code } = await post(page, 'device-code', { user });
+  const other = await visit(t, new URL('/', page.url()).href, options);
+  await other.waitForSelector('text=Welcome to Iris');
+  await post(other, 'sign-in/code', { user, device, code });
+  await other.reload();
+  await other.waitForSelector('.sidebar');
+  return other;
+}
+
+/** Signs in after all tokens were revoked. For a few seconds the server refuses that, and says for how long. */
+async function signInAgain(page) {
+  const [answer] = await Promise.all([page.waitForResponse('**/api/v1/sign-in/*'), enter(page, '[name=password]', PASSWORD)]);
+  if (answer.status() === 503) {
+    await page.waitForTimeout((await answer.json()).retry_after_ms);
+    await enter(page, '[name=password]', PASSWORD);
+  }
+  await page.waitForSelector('.sidebar');
+}
+
+async function saved(page, name) {
+  const [download] = await Promise.all([page.waitForEvent('download'), enter(page, button(name))]);
+  return readFileSync(await download.path(), 'utf8').trim().split('\r\n');
+}
+
+test('a new owner is led to invite people, whose links work, and who get no console', LIMIT, async (t) => {
+  const page = await join(t, 'olga', 'Olga Berg', '--role', 'owner');
+  await page.waitForSelector('a:has-text("Invite people")');
+  await assertAccessible(page, 'chats of a new owner');
+  await enter(page, 'a:has-text("Invite people")');
+  const many = Array.from({ length: 52 }, (_, at) => `Worker ${at}`);
+  await page.fill('textarea', ['José Müller', '', '=Ina (ina)', 'Olga Other (olga)', 'José Müller', ...many].join('\n'));
+  await enter(page, button('Make the links'));
+  await page.waitForSelector('text=54 links are made');
+  assert.equal(await page.inputValue('textarea'), 'Olga Other (olga)\nJosé Müller', 'only the refused lines are left');
+  await page.waitForSelector('[role=alert]:has-text("The user name olga is taken")');
+  const address = await page.inputValue('[aria-label="Link for José Müller"]');
+  const rows = await saved(page, 'Save as CSV');
+  assert.equal(rows[1], `"José Müller","jose.muller","${address}"`);
+  assert.match(rows[2], /^"'=Ina","ina",/, 'a name is no formula');
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.keyboard.press('Shift+Tab');
+  await enter(page, button('Copy all'));
+  await page.waitForSelector('text=Copied');
+  assert.ok((await page.evaluate(() => navigator.clipboard.readText())).startsWith(`José Müller\tjose.muller\t${address}\n`));
+
+  await open(page, 'users', 'Users');
+  await enter(page, '[aria-label="Search users"]', 'work');
+  await page.waitForSelector('li:first-child > a.row:has-text("Worker 0")');
+  await page.click(button('Show more'));
+  await page.waitForFunction(() => document.querySelectorAll('a.row').length === 52);
+
+  const jose = await visit(t, address);
+  const asked = jose.waitForResponse('**/api/v1/account');
+  await enter(jose, '[name=password]', PASSWORD);
+  await asked;
+  await jose.waitForSelector('text=No chats yet');
+  assert.equal(await jose.locator('a[href*=console]').count(), 0);
+  assert.ok(!(await jose.evaluate(() => performance.getEntries().some(({ name }) => name.includes('console')))));
+  await open(jose, '', 'This page is for administrators');
+  await assertAccessible(jose, 'no role');
+  for (const path of ['overview', 'back-up']) assert.equal((await post(jose, `admin/${path}`, { user: 'jose.muller' })).code, 'not_allowed');
+  await (await visit(t, jose.url())).waitForSelector('text=Sign in first');
+});
+
+test('a lost device, a role, a recovery and a leaver, and the audit log has them all', LIMIT, async (t) => {
+  const [page, paul] = [await join(t, 'oskar', 'Oskar', '--role', 'owner'), await join(t, 'paul', 'Paul Lenz')];
+  const phone = await withCode(t, paul, 'paul', 'phone', { userAgent: 'Mozilla/5.0 (Android 16; Mobile; rv:150.0) Gecko/150.0 Firefox/150.0' });
+  const hasLabel = async () => (await post(page, 'admin/user', { user: 'oskar', target: 'paul' })).devices.some(({ label }) => label === 'Firefox on Android');
+  while (!(await hasLabel())) await page.evaluate(() => new Promise(requestAnimationFrame));
+  await enter(page, 'a:has-text("Console")');
+  await enter(page, 'nav a:has-text("Users")');
+  await enter(page, '[aria-label="Search users"]', 'len');
+  await page.waitForFunction(() => document.querySelectorAll('a.row').length === 1);
+  await enter(page, 'a.row:has-text("Paul Lenz")');
+  await enter(page, '[aria-label="Sign out Firefox on Android"]');
+  await page.waitForSelector('dialog[open]');
+  await assertAccessible(page, 'confirmation');
+  await enter(page, inDialog('Cancel'));
+  await page.waitForSelector('[aria-label="Sign out Firefox on Android"]:focus');
+  await page.keyboard.press('Enter');
+  await enter(page, inDialog('Sign out this device'));
+  await phone.waitForSelector('text=This browser was signed out');
+
+  await confirm(page, 'Make administrator', 'Change the role', 'The role is changed');
+  await open(paul, 'users/oskar', 'Oskar');
+  await paul.waitForSelector('text=Only an owner can change');
+  assert.equal(await paul.locator('main button').count(), 0);
+  await confirm(page, 'Sign out everywhere', 'Sign out everywhere', 'All devices are signed out');
+  await enter(paul, 'nav a:has-text("Overview")');
+  await paul.waitForSelector('[role=alert]:has-text("The session has ended")');
+  await assertAccessible(paul, 'refusal');
+
+  await confirm(page, 'Make a recovery link', 'Make the link', 'The link is made');
+  await assertAccessible(page, 'recovery link');
+  await paul.goto(await page.inputValue('[aria-label="Link"]'));
+  await paul.waitForSelector('text=Welcome back, Paul Lenz');
+  await assertAccessible(paul, 'recovery');
+  await signInAgain(paul);
+  await page.keyboard.press('Escape');
+  await confirm(page, 'Suspend', 'Suspend', 'Paul Lenz is suspended');
+  await paul.waitForSelector('text=You were signed out');
+  await enter(page, button('Erase'));
+  await enter(page, '[name=word]', 'paul');
+  await page.waitForSelector('dialog [role=alert]:has-text("30 days")');
+  await assertAccessible(page, 'erasure');
+  await page.keyboard.press('Escape');
+  await confirm(page, 'Resume', 'Resume', 'Paul Lenz can sign in again');
+  await signInAgain(paul);
+
+  await enter(page, 'a:has-text("Changes of this account")');
+  await page.waitForSelector('td:has-text("A command")');
+  await enter(page, '[name=actor]', 'oskar');
+  await page.waitForSelector('td:has-text("A command")', { state: 'detached' });
+  const actions = (await saved(page, 'Save as CSV')).slice(1).map((row) => row.split(',').slice(3, 5).join(' ').replaceAll('"', ''));
+  assert.deepEqual(actions, ['resume', 'erase', 'suspend', 'recover', 'sign-out', 'role', 'revoke-device'].map((action) => `${action} paul`));
+  assert.equal(await page.locator('tbody tr').count(), actions.length);
+});
+
+test('a session without a recent proof is asked for the password or a passkey', LIMIT, async (t) => {
+  const first = await join(t, 'rita', 'Rita', '--role', 'administrator');
+  const page = await withCode(t, first, 'rita', 'second');
+  await enter(page, 'a:has-text("Console")');
+  await enter(page, 'dialog [name=password]', 'not her password');
+  await page.waitForSelector('dialog [role=alert]:has-text("wrong")');
+  await assertAccessible(page, 'proof');
+  await page.keyboard.press('Escape');
+  await enter(page, button('Try again'));
+  await enter(page, 'dialog [name=password]', PASSWORD);
+  await page.waitForSelector('text=Iris is running');
+
+  const third = await withCode(t, first, 'rita', 'third');
+  await addAuthenticator(third);
+  await enter(third, '[aria-label="Settings"]');
+  await enter(third, button('Add a passkey'));
+  await enter(third, 'dialog [name=password]', PASSWORD);
+  await third.waitForSelector('text=Passkey 1');
+  await enter(third, button('Change the password'));
+  await third.waitForSelector('dialog[open]');
+  await assertAccessible(third, 'new password');
+  await enter(third, 'dialog [name=password]', 'black coffee at nine');
+  await first.waitForSelector('text=You were signed out');
+  await enter(first, '[name=password]', 'black coffee at nine');
+  await first.waitForSelector('.sidebar');
+
+  // The browser with the passkey gets a session that has given no proof.
+  const { code } = await post(first, 'device-code', { user: 'rita' });
+  await post(third, 'sign-in/code', { user: 'rita', device: 'fourth', code });
+  await enter(third, 'button:text-is("Devices")');
+  await enter(third, button('Add a device'));
+  await enter(third, inDialog('Confirm with a passkey'));
+  await third.waitForSelector('text=within 10 minutes');
+  await enter(third, '[aria-label="Settings"]');
+  await enter(third, '[aria-label="Remove passkey 1"]');
+  await enter(third, inDialog('Remove the passkey'));
+  await third.waitForSelector('text=Passkey 1', { state: 'detached' });
+});
+
+test('the overview counts, names a problem with its remedy, and backs up on request', LIMIT, async (t) => {
+  const own = await Server.start((directory) => `[backup]\ndirectory = "${directory}/backups"`);
+  t.after(() => own.stop());
+  const chat = await visit(t, await own.admin('invite', '--user', 'sven', '--role', 'owner'));
+  await enter(chat, '[name=password]', PASSWORD);
+  await enter(chat, '[aria-label="New chat"]');
+  await enter(chat, '[aria-label="Name of a person"]', 'sven');
+  for (const text of ['one', 'two']) await enter(chat, FIELD, text);
+  await waitForTicks(chat, 'sent', 2);
+  await (await withCode(t, chat, 'sven', 'phone')).waitForSelector('.chat-row');
+  const page = await chat.context().newPage();
+  await page.goto(new URL('/console.html', chat.url()).href);
+  for (const text of ['1 person is online', '2 devices are connected', '2 messages in the last minute']) await page.waitForSelector(`li:has-text("${text}")`);
+  await page.waitForSelector('.problem:has-text("The last backup has failed: there is no directory"):has(code:text("iris doctor"))');
+  mkdirSync(`${own.directory}/backups`);
+  await enter(page, button('Back up now'));
+  await page.waitForSelector('text=The last one was made just now');
+  assert.equal(await page.locator('.problem:has-text("backup")').count(), 0);
+  await enter(page, button('Back up now'));
+  await page.waitForSelector('[role=alert]:has-text("15 minutes")');
+  assert.equal(readdirSync(`${own.directory}/backups`).filter((name) => /^\d{4}-/.test(name)).length, 1);
+});
+
+test('a limit is changed, and set back to its default', LIMIT, async (t) => {
+  const page = await join(t, 'tara', 'Tara', '--role', 'administrator');
+  const limit = async () => (await post(page, 'admin/settings', { user: 'tara' })).limits.find(({ key }) => key === 'group_members');
+  await open(page, 'limits', 'Limits');
+  await enter(page, '[name=group_members]', '7');
+  await page.waitForSelector('text=Saved');
+  assert.equal((await limit()).value, 7);
+  await page.reload();
+  assert.equal(await page.inputValue('[name=group_members]'), '7');
+  await page.fill('[name=group_members]', '');
+  await enter(page, '[name=name]', 'Example Org');
+  await page.waitForSelector('text=Saved');
+  assert.equal((await limit()).is_set, false);
+  await (await visit(t, new URL('/', page.url()).href)).waitForSelector('text=Sign in to Example Org');
+  await (await visit(t, await server.admin('invite', '--user', 'tim'))).waitForSelector('text=Choose how you sign in to Example Org');
+});
+
+test('a group whose suspended owner a restore has brought back gets another', LIMIT, async (t) => {
+  const own = await Server.start();
+  t.after(() => own.stop());
+  const [page, bob] = [await visit(t, await own.admin('invite', '--user', 'uta', '--role', 'owner')), await visit(t, link(own.origin, 'bob', await own.token('bob')))];
+  await enter(page, '[name=password]', PASSWORD);
+  await enter(bob, '[aria-label="New chat"]');
+  await enter(bob, inDialog('New group'));
+  for (const user of ['alice', 'uta']) await enter(bob, '[aria-label="Add people"]', user);
+  await enter(bob, '[aria-label="Name of the group"]', 'Chess');
+  await page.waitForSelector('.chat-row:has-text("Chess")');
+  await own.command('backup', '--to', `${own.directory}/backups`);
+  await own.admin('suspend', '--user', 'bob');
+  await own.kill();
+  rmSync(`${own.directory}/data`, { recursive: true });
+  await own.command('restore', `${own.directory}/backups`);
+  await own.start();
+
+  await open(page, 'groups', 'Groups without an owner');
+  await page.waitForSelector('text=3 members. Its owner, bob, cannot sign in.');
+  await assertAccessible(page, 'groups');
+  await enter(page, button('Choose an owner'));
+  await page.waitForSelector('select');
+  await assertAccessible(page, 'new owner');
+  await page.locator('select').press('ArrowDown');
+  await enter(page, inDialog('Make owner'));
+  await page.waitForSelector('text=Every group has an owner');
+  await page.waitForSelector('h1:focus');
+  assert.match(await own.admin('audit', '--action', 'group-owner'), /done +group-owner uta .* by uta /);
+});
+
+for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
+  test(`no page of the console has a fault that axe finds, or is wider than the screen: ${device}`, LIMIT, async (t) => {
+    const page = await visit(t, await server.admin('invite', '--user', device, '--role', 'owner'), options);
+    await enter(page, '[name=password]', PASSWORD);
+    await enter(page, 'a:has-text("Invite people")');
+    await page.fill('textarea', `Maximiliane Wolkenstein-Rodenegg on a ${device}`);
+    await enter(page, button('Make the links'));
+    await page.waitForSelector('table');
+    const pages = { invite: 'table', overview: '.problem', users: 'a.row', 'users/alice': 'text=Suspension', groups: '.empty', limits: 'form', audit: 'table' };
+    for (const [place, content] of Object.entries(pages)) {
+      await open(page, place, '');
+      await page.waitForSelector(content);
+      await assertAccessible(page, `${device}, ${place}`);
+      assert.ok(await page.$eval('main', (main) => main.scrollWidth <= main.clientWidth), place);
+    }
+  });
+}
