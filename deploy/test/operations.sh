@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs every block of commands in docs/operations.md on fresh Debian systems, and checks what the page promises.
+# Follows the README to a first chat, runs every block of commands in docs/operations.md on fresh Debian systems, and checks
+# what the page promises.
 # `cargo xtask operations` calls it as root: operations.sh PACKAGE SYSTEM, where SYSTEM is a Debian root as a tar file.
 set -euo pipefail
 package=$1 system=$2 here=$(dirname "$(realpath "$0")")
@@ -45,7 +46,23 @@ fails() { ! "$@"; }
 
 start_authority
 new_machine
-documented 'Install 1'
+
+# The browsers trust the stand-in for Let's Encrypt as they would trust the real one.
+mkdir -p home/.pki/nssdb
+certutil -d sql:home/.pki/nssdb -N --empty-password
+certutil -d sql:home/.pki/nssdb -A -t C,, -n pebble -i pebble.pem
+awk '/^## / { section = $0 } /^```$/ { inside = 0 } inside { print } /^```sh$/ { inside = section == "## Install it" }' \
+    "$here/../../README.md" | diff - 'blocks/Install 1'
+echo "--- the README, from the package to a first chat"
+start=$EPOCHREALTIME
+tell() { awk -v start="$start" -v now="$EPOCHREALTIME" '{ printf "%6.1f s  %-14s %s\n", now - start, "Anna, server", $0 }'; }
+while read -r command; do
+    tell <<<"\$ $command"
+    inside "$command" >output 2>&1 || { cat output; exit 1; }
+    sed -n '/^Next: \|^ok /,$p' output | grep . | sed 's/\(#link=[^:]*:\).*/\1…/' | tell
+done <'blocks/Install 1'
+touch 'done/Install 1'
+HOME=$PWD/home node "$here/../../web/tests/first-chat.mjs" "$(grep -o 'https://.*#link=.*' output)" "$start"
 grep -q 'ok       certificate' output
 serves_browsers
 [[ -z $(inside 'systemd-analyze verify iris.service 2>&1') ]]
@@ -56,27 +73,31 @@ history >/dev/null
 send 'before the backup'
 
 documented 'Let people in 1'
-printf '{"link": "%s", "device": "laptop", "password": "green tea at five"}' "$(sed -n 's/.*#link=//p' output)" >machine/srv/join.json
+printf '{"link": "%s", "device": "old-phone", "password": "green tea at five"}' "$(sed -n 's/.*#link=//p' output)" >machine/srv/join.json
 inside "curl --silent --fail --json @join.json https://$NAME/api/v1/sign-in/link" |
-    sed -n 's/.*"token":"\([^"]*\)".*/\1/p' >machine/srv/laptop.token
-laptop="echo '{\"devices\": {}}' | iris chat --json --as alice --device laptop --server $NAME:443 \
-    --ca /etc/ssl/certs/ca-certificates.crt --token-file laptop.token --state laptop"
-inside "$laptop" | grep -c '"devices"' >/dev/null
+    sed -n 's/.*"token":"\([^"]*\)".*/\1/p' >machine/srv/lost.token
+old_phone="echo '{\"devices\": {}}' | iris chat --json --as alice --device old-phone --server $NAME:443 \
+    --ca /etc/ssl/certs/ca-certificates.crt --token-file lost.token --state lost"
+inside "$old_phone" | grep -c '"devices"' >/dev/null
 documented 'Let people in 2'
 
 documented 'Back up 1'
 eventually logged 'a server starts with it'
 documented 'Back up 2'
 documented 'Install 2'
-documented 'Lock out 1'
-documented 'Lock out 2'
+documented 'Lost phone 1'
+documented 'Lost phone 2'
+grep -q '#link=alice:' output
+documented 'Leaver 1'
+grep -q 'groups left: 1' output
+documented 'Leaver 2'
 send 'after the backup'
 documented 'Restore 1'
 rm -r machine/srv/*-phone
 history >output
 grep -q 'before the backup' output
 fails grep -q 'after the backup' output
-{ inside "$laptop" 2>&1 || true; } | grep -c revoked >/dev/null
+{ inside "$old_phone" 2>&1 || true; } | grep -c revoked >/dev/null
 
 # The next package has the same program, so the data are marked as those of an earlier version.
 dpkg-deb --raw-extract "$package" next

@@ -80,7 +80,8 @@ enum Task {
     Screenshots,
     /// Build the Debian package, with a release build.
     Package(Binary),
-    /// As root: install the package on fresh Debian systems under systemd, and run every command of `docs/operations.md`.
+    /// As root: install the package on fresh Debian systems under systemd, follow the README to a first chat, and run
+    /// every command of `docs/operations.md`.
     Operations(Binary),
 }
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 
 use crate::outcome::Outcome;
-use crate::{build, prerequisites, process};
+use crate::{build, prerequisites, process, web};
 
 /// Programs that build the package, each with an argument that shows if it is installed, and its Debian package.
 const BUILDING: &[(&str, &str, &str)] =
@@ -22,6 +22,11 @@ const TRYING: &[(&str, &str, &str)] = &[
     ("pgrep", "--version", "procps"),
     ("curl", "--version", "curl"),
     ("openssl", "version", "openssl"),
+    ("node", "--version", "nodejs"),
+    ("npm", "--version", "npm"),
+    ("chromium", "--version", "chromium"),
+    // It makes the browser trust the stand-in for Let's Encrypt.
+    ("ls", "/usr/bin/certutil", "libnss3-tools"),
 ];
 /// Files and directories of the repository, and their places in the package.
 const CONTENTS: &[(&str, &str)] = &[
@@ -40,6 +45,10 @@ const CONTENTS: &[(&str, &str)] = &[
 /// Succeeds if this user can create the namespaces and the control group in which systemd runs.
 const PROBE: &str = "unshare --mount --net --pid --cgroup --fork true \
                      && test -w \"$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)\"";
+/// Level of gzip for the package.
+const COMPRESSION: &str = "-z6";
+/// The same for the package of the test, whose program is large and which is used once.
+const TEST_COMPRESSION: &str = "-z1";
 const LIMIT: Duration = Duration::from_secs(900);
 
 /// Builds the package with `binary`, or else with a release build, and prints its path.
@@ -49,11 +58,20 @@ pub(crate) fn run(root: &Path, binary: Option<&Path>) -> Result<Outcome> {
     }
     let binary =
         binary.map_or_else(|| build::shipped_program(root, "iris"), |binary| Ok(binary.to_owned()))?;
-    println!("{}", write(root, &binary, &process::target_directory(root).join("package"))?.display());
+    println!(
+        "{}",
+        write(root, &binary, &process::target_directory(root).join("package"), COMPRESSION)?.display()
+    );
     Ok(Outcome::PASSED)
 }
 
-/// Runs the commands of `docs/operations.md` with a package of `binary`, or else of a build without optimisation.
+/// Runs [`operations`] as a step of the tests.
+pub(crate) fn try_out(root: &Path) -> Result<Outcome> {
+    operations(root, None)
+}
+
+/// Follows the README to a first chat, and runs the commands of `docs/operations.md`. Uses a package of `binary`, or else of
+/// a build without optimisation.
 pub(crate) fn operations(root: &Path, binary: Option<&Path>) -> Result<Outcome> {
     if !Command::new("sh").args(["-c", PROBE]).stderr(Stdio::null()).status()?.success() {
         let missing =
@@ -64,7 +82,11 @@ pub(crate) fn operations(root: &Path, binary: Option<&Path>) -> Result<Outcome> 
         return Ok(skipped);
     }
     let binary = binary.map_or_else(|| build::program(root, "iris"), |binary| Ok(binary.to_owned()))?;
-    let package = write(root, &binary, &process::target_directory(root).join("package-test"))?;
+    let package =
+        write(root, &binary, &process::target_directory(root).join("package-test"), TEST_COMPRESSION)?;
+    if web::packages(root)?.is_failed() {
+        return Ok(Outcome::FAILED);
+    }
     let mut script = Command::new(root.join("deploy/test/operations.sh"));
     script.arg(package).arg(debian_system(root)?);
     process::run(script, LIMIT)
@@ -84,7 +106,7 @@ fn debian_system(root: &Path) -> Result<PathBuf> {
 }
 
 /// Writes the package as the only file of `directory`, and returns its path.
-fn write(root: &Path, binary: &Path, directory: &Path) -> Result<PathBuf> {
+fn write(root: &Path, binary: &Path, directory: &Path, compression: &str) -> Result<PathBuf> {
     if directory.exists() {
         fs::remove_dir_all(directory)?;
     }
@@ -115,7 +137,7 @@ fn write(root: &Path, binary: &Path, directory: &Path) -> Result<PathBuf> {
     let package = directory.join(format!("iris_{version}_{architecture}.deb"));
     output(
         Command::new("dpkg-deb")
-            .args(["--build", "--root-owner-group", "-Zgzip", "-z6"])
+            .args(["--build", "--root-owner-group", "-Zgzip", compression])
             .arg(&tree)
             .arg(&package),
     )?;

@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use crate::build::{FAST, PRODUCT};
 use crate::outcome::Outcome;
 use crate::prerequisites::{self, WASM_TARGET};
-use crate::{build, chaos, dependencies, fuzz, process, python, seeds, soak, tidy, tools, web};
+use crate::{build, chaos, dependencies, fuzz, package, process, python, seeds, soak, tidy, tools, web};
 
 /// Work that a step of the tests does.
 enum Work {
@@ -69,6 +69,7 @@ const WAITING: &[Step] = &[
     Step { name: "faults in a cluster", when: Full, minutes_max: 10, work: Own(chaos::briefly) },
     Step { name: "typescript client", when: Full, minutes_max: 15, work: Own(web::sdk) },
     Step { name: "browser", when: Full, minutes_max: 15, work: Own(web::browser) },
+    Step { name: "package on a fresh system", when: Full, minutes_max: 15, work: Own(package::try_out) },
 ];
 
 /// Steps that only compute. They run at the same time as [`WAITING`], with a lower priority.
@@ -85,8 +86,8 @@ const COMPUTING: &[Step] = &[
 ];
 
 /// Checks that are separate commands and not steps: benchmarks with limits, because a busy machine must not make the tests
-/// fail, and the trial of the package, because it downloads a whole system.
-pub(crate) const COMMANDS: &[&str] = &["figures", "operations"];
+/// fail.
+pub(crate) const COMMANDS: &[&str] = &["figures"];
 
 /// Time limit for all steps together. On a quiet machine with two cores they take at most 20 minutes.
 const ALL_LIMIT: Duration = Duration::from_secs(3_600);
