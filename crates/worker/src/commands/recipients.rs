@@ -8,7 +8,6 @@ use iris_types::request::{Answer, RequestId};
 use iris_types::{ChangeGroup, ErrorCode, GroupChange, Refusal, UserId};
 use iris_vnode::{Author, Conversation, Side, recipients};
 
-use crate::admission::send_quota::consume_quota;
 use crate::commands::{Caller, ConversationCommand, LookupResult, QueuedCommand};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
@@ -80,13 +79,9 @@ fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
     }
     let (refusal, unanswered, is_confirmed) = (check.refusal, check.unanswered, !check.has_unreadable);
     front.recipients = Some(check);
-    let (caller, author) = (front.caller.user.clone(), front.author.clone());
+    let author = front.author.clone();
     match refusal {
-        Some(ErrorCode::UnknownUser) => {
-            // Otherwise a user could have any number of other users loaded.
-            consume_quota(vnodes, cx, &caller, 0);
-            LookupResult::Known(true)
-        }
+        Some(ErrorCode::UnknownUser) => LookupResult::Known(true),
         Some(code) => LookupResult::Failed(code),
         None if unanswered > 0 => LookupResult::Waiting,
         None => {
@@ -104,7 +99,10 @@ pub(crate) fn answer_check(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef,
         return cx.defect("a check of a recipient who is not loaded");
     };
     let (answer, after) = if recipients::is_reachable(state) {
-        (Answer::Done, state.devices_last_change)
+        // This answer removes the mark of a suspension, which a new owner of the vnode may have decided. A full disk would
+        // commit no proof.
+        let needs_proof = cx.is_member && !cx.is_full;
+        (Answer::Done, if needs_proof { cx.prove_ownership() } else { state.devices_last_change })
     } else {
         // The refusal is final, so it must not come from a worker that has lost the vnode without noticing.
         (

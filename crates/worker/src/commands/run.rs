@@ -2,13 +2,13 @@
 
 use iris_tables::TableError;
 use iris_types::limits::CRITICAL_READS_MAX;
-use iris_types::{ErrorCode, Refusal, Timestamp, UserId};
+use iris_types::{ErrorCode, Refusal, Seq, Timestamp, UserId};
 use iris_vnode::ChunkNumber;
 use iris_vnode::send_message::DedupLookup;
 
 use crate::admission::overload::BUSY_RETRY_MS;
 use crate::admission::room::{has_room, row_bytes_of_next};
-use crate::admission::send_quota::{QuotaDecision, permit};
+use crate::admission::send_quota::{QuotaDecision, consume_quota, permit};
 use crate::commands::enqueue::{decode_accepted, find_accepted, find_previous, is_own_message, load_members};
 use crate::commands::queue::{refuse_queue, take_front, take_queued};
 use crate::commands::recipients::{find_unknown_user, mark_suspended};
@@ -69,10 +69,18 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
         let Some(pending) = take_front(vnodes, cx, slot) else {
             return cx.defect("a decision about a command that is not queued");
         };
+        let checked =
+            pending.recipients.is_some().then(|| (pending.caller.user.clone(), vnodes.last_seq(slot)));
         match readiness {
             Readiness::Ready(lookups) => run_conversation_command(vnodes, cx, slot, pending, lookups),
             Readiness::Refused(refusal) => cx.refuse(&pending.caller, refusal, ChunkNumber::default()),
             Readiness::Waiting => return,
+        }
+        // A check of recipients loads users and holds up the queue, so it counts even if no message comes of it.
+        if let Some((caller, last)) = checked
+            && vnodes.last_seq(slot) == last
+        {
+            consume_quota(vnodes, cx, &caller, 0);
         }
     }
 }
@@ -284,6 +292,10 @@ impl Vnodes {
         if let Some(front) = self.conversations.get_mut(slot).and_then(|state| state.queue.front_mut()) {
             front.pinned = Some(slots);
         }
+    }
+
+    fn last_seq(&self, slot: ConversationRef) -> Option<Seq> {
+        Some(self.conversations.get(slot)?.conversation.as_ref()?.last)
     }
 
     fn is_front_ended(&self, slot: ConversationRef) -> bool {

@@ -83,7 +83,8 @@ impl Context {
         }
     }
 
-    /// Sends the answer to a request for receipts, a command about groups or the check of a recipient back to the worker that has passed the request on.
+    /// Sends the answer to a request for receipts, a command about groups or the check of a recipient back to the worker that
+    /// has asked.
     pub(crate) fn answer_relayed(&mut self, ReplyTo { worker, number }: ReplyTo, answer: Answer) {
         let answer = match answer {
             Answer::Receipts(page) => Ok(page),

@@ -4,7 +4,10 @@ use iris_types::limits::{RECIPIENT_CHECKS_MAX, RELAY_MS_MAX};
 use iris_types::request::{Request, SendMessage};
 use iris_types::{ErrorCode, Policy};
 use iris_vnode::account::{AccountCall, SecretHash};
-use iris_worker::{AdminAnswer, AdminCommand, GroupCommand, WorkerLimits};
+use iris_worker::{
+    AdminAnswer, AdminCommand, Ephemeral, GroupCommand, Input, Rate, ReplyTo, StopReason, WorkerIndex,
+    WorkerLimits, WorkerMessage,
+};
 
 use crate::world::*;
 
@@ -112,4 +115,37 @@ fn recipient_who_cannot_be_asked_causes_no_final_refusal() {
     let request = world.begin(&anna, send);
     world.seconds_until(|world| world.answer(request).is_some());
     assert_eq!(refused(world.answer(request).unwrap()), Some(ErrorCode::Unavailable));
+}
+
+/// The former owner does not know of the suspension. Its answer would remove the mark from the conversation for good.
+#[test]
+fn former_owner_confirms_no_recipient() {
+    let mut world = World::cluster(3, WorkerLimits::default());
+    let ben = world.user_of(1, 'b');
+    invite(&mut world, &ben);
+    world.members.frozen.insert(1);
+    world.seconds_until(|world| !world.owners().contains(&None));
+    account(&mut world, &ben, AccountCall::Suspend);
+    world.hold = vec!["heartbeat"];
+    world.members.frozen.clear();
+    let reply_to = ReplyTo { worker: WorkerIndex(0), number: 1 };
+    let question = Ephemeral::CheckRecipient { reply_to, user: user(&ben) };
+    world.tell(1, Input::FromWorker(WorkerMessage::Ephemeral(question)));
+    world.run();
+    assert_eq!(world.stops, [StopReason::Sealed]);
+}
+
+#[test]
+fn every_check_counts_once_against_the_send_quota() {
+    let messages = Rate { per_minute: 1, burst: 3 };
+    let limits = WorkerLimits { messages, refuses_unknown_users: true, ..WorkerLimits::default() };
+    let mut world = World::new(1, limits);
+    ["ben", "carla"].iter().for_each(|name| invite(&mut world, name));
+    let group = world.group("anna", Policy::ADMINS_ADD, &["ben"]);
+    let results = ["nobody", "ben", "ben"].map(|to| send(&mut world, "anna", to));
+    assert_eq!(results, [UNKNOWN, Ok(1), Err(ErrorCode::RateLimited)]);
+    for code in [ErrorCode::NotAllowed, ErrorCode::NotAllowed, ErrorCode::NotAllowed, ErrorCode::RateLimited]
+    {
+        assert_eq!(refused(world.change("ben", group, "add carla")), Some(code));
+    }
 }
