@@ -81,6 +81,9 @@ pub(crate) fn operations(root: &Path, binary: Option<&Path>) -> Result<Outcome> 
     if let skipped @ Outcome::Skipped(_) = prerequisites::install_programs(&[BUILDING, TRYING].concat()) {
         return Ok(skipped);
     }
+    let Some(system) = debian_system(root)? else {
+        return Ok(Outcome::Skipped("a minimal Debian 12, which mmdebstrap could not download".to_owned()));
+    };
     let binary = binary.map_or_else(|| build::program(root, "iris"), |binary| Ok(binary.to_owned()))?;
     let package =
         write(root, &binary, &process::target_directory(root).join("package-test"), TEST_COMPRESSION)?;
@@ -88,21 +91,24 @@ pub(crate) fn operations(root: &Path, binary: Option<&Path>) -> Result<Outcome> 
         return Ok(Outcome::FAILED);
     }
     let mut script = Command::new(root.join("deploy/test/operations.sh"));
-    script.arg(package).arg(debian_system(root)?);
+    script.arg(package).arg(system);
     process::run(script, LIMIT)
 }
 
-/// Returns a tar file with a minimal Debian system, which is downloaded once.
-fn debian_system(root: &Path) -> Result<PathBuf> {
+/// Returns a tar file with a minimal Debian system, which is downloaded once. Returns `None` if that fails.
+fn debian_system(root: &Path) -> Result<Option<PathBuf>> {
     let file = process::target_directory(root).join("debian-12.tar");
     if !file.exists() {
         let (unfinished, mut command) =
             (file.with_file_name("debian-unfinished.tar"), Command::new("mmdebstrap"));
         command.args(["--quiet", "--variant=minbase", "--include=systemd,ca-certificates,curl", "bookworm"]);
-        output(command.arg(&unfinished).arg("http://deb.debian.org/debian"))?;
+        command.arg(&unfinished).arg("http://deb.debian.org/debian");
+        if process::run(command, LIMIT)?.is_failed() {
+            return Ok(None);
+        }
         fs::rename(unfinished, &file)?;
     }
-    Ok(file)
+    Ok(Some(file))
 }
 
 /// Writes the package as the only file of `directory`, and returns its path.
