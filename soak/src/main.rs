@@ -11,6 +11,9 @@ mod crash;
 mod document;
 mod fill;
 mod filler;
+// The load generator shares the processors with the server, so it gets the faster allocator of `iris bench`.
+#[path = "../../crates/iris/src/memory.rs"]
+mod memory;
 mod options;
 mod recorder;
 
