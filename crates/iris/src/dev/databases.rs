@@ -24,6 +24,7 @@ shared_buffers = 512MB
 max_wal_size = 8GB
 wal_init_zero = off
 autovacuum_naptime = 10s
+autovacuum_vacuum_cost_delay = 20ms
 checkpoint_timeout = 15min
 wal_keep_size = 1GB
 wal_retrieve_retry_interval = 200ms
