@@ -73,8 +73,17 @@ impl BackupState {
         if let Some(failure) = &self.failure {
             return Some(format!("the last backup has failed: {failure}"));
         }
-        let late = self.newest.filter(|newest| is_overdue(*newest, self.every, now))?;
-        Some(format!("the newest backup is overdue: it is from {}", date(late)))
+        let newest = self.newest?;
+        // Names of backups never go back. So all later ones are dated in the future too, and none would look overdue.
+        if newest.millis_since(now) > BACKUP_MS_MAX {
+            return Some(format!(
+                "the newest backup is dated in the future, {}, so its age is unknown: \
+                 set the clock, or move the backups with such dates out of their directory",
+                date(newest)
+            ));
+        }
+        is_overdue(newest, self.every, now)
+            .then(|| format!("the newest backup is overdue: it is from {}", date(newest)))
     }
 
     /// Describes why the last check gives no confidence. Returns `None` if it does, or if the first one is still to come.
@@ -112,5 +121,15 @@ mod tests {
             (state.backup_problem(now).is_some(), state.check_problem(now).is_some())
         };
         assert_eq!([1_000, 1_001, 2_001].map(overdue), [(false, false), (true, false), (true, true)]);
+    }
+
+    #[test]
+    fn backup_from_the_future_is_a_problem() {
+        let is_problem = |ahead_ms| {
+            let (every, newest) = (Duration::from_secs(1), Some(Timestamp(ahead_ms)));
+            let state = BackupState { every, check_every: every, newest, check: None, failure: None };
+            state.backup_problem(Timestamp(0)).is_some()
+        };
+        assert_eq!([BACKUP_MS_MAX, BACKUP_MS_MAX + 1].map(is_problem), [false, true]);
     }
 }
