@@ -91,6 +91,8 @@ pub struct Options {
     pub durabilities: bool,
     /// `true` if all direct conversations are critical.
     pub critical_directs: bool,
+    /// `true` if a first message, or an addition to a group, is refused until its recipient has logged in.
+    pub refuses_unknown: bool,
 }
 
 impl Options {
@@ -152,6 +154,7 @@ impl Options {
             message_reads_max: [2, 1_000, 1_000][random.usize(..3)],
             durabilities: apart.u8(..3) == 0,
             critical_directs: apart.u8(..5) == 0,
+            refuses_unknown: apart.u8(..3) == 0,
         };
         if random.u8(..3) == 0 {
             options.into_cluster(&mut random)

@@ -118,6 +118,7 @@ impl Server {
             acknowledge_interval_ms: options.acknowledge_interval_ms,
             expiry_caution_ms: EXPIRY_CAUTION_MS,
             critical_direct_conversations: options.critical_directs,
+            refuses_unknown_users: options.refuses_unknown,
             pacing: if options.is_cluster() { SMALL_PACING } else { Pacing::FILES },
             ..WorkerLimits::default()
         };
