@@ -205,8 +205,8 @@ fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> 
          Or chat from two more terminals:\n\n\
          \x20   {me} chat --as alice --to bob --dir {folder}\n\
          \x20   {me} chat --as bob --to alice --dir {folder}\n\n\
-         Or make an account that signs in with a passkey or a password:\n\n\
-         \x20   {me} admin invite --user dave --dir {folder}\n\n\
+         Or sign in with a passkey or a password, as an owner who has the console:\n\n\
+         \x20   {me} admin invite --user dave --role owner --dir {folder}\n\n\
          Kill this server at any moment and start it again: the chat goes on. Ctrl-C stops it cleanly.",
         serving.admin_address,
         me = own_name(),
