@@ -55,7 +55,7 @@ pub(super) enum Problem {
     TooManyPasskeys,
     #[error("This is your only way to sign in. Add a password or another passkey first.")]
     LastCredential,
-    #[error("A backup was made on request less than 15 minutes ago. Each new one displaces an old one.")]
+    #[error("A backup was made on request less than 15 minutes ago.")]
     BackupTooSoon,
     #[error("There is no such group.")]
     NoGroup,

@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::{hexadecimal, random, write_private};
@@ -98,6 +99,17 @@ impl BackupDirectory {
     /// Returns the time of the newest backup that lacks no data, or `None` if there is none.
     pub(crate) fn newest_whole(&self) -> Result<Option<Timestamp>> {
         Ok(self.names(true)?.iter().rfind(|name| !name.ends_with(INCOMPLETE)).and_then(|name| time_of(name)))
+    }
+
+    /// Returns the number of backups to keep after the next one, for a schedule that makes one `every` so often and keeps
+    /// `keep`. It is greater if there are further backups in the time that these cover, so that they displace no old ones.
+    pub(crate) fn number_to_keep(&self, keep: u32, every: Duration, now: Timestamp) -> Result<u32> {
+        let covered_ms = u64::try_from(every.saturating_mul(keep.saturating_sub(1)).as_millis());
+        let covered = now.minus_millis(covered_ms.unwrap_or(u64::MAX))..=now;
+        let names = self.names(true)?;
+        let times = names.iter().filter(|name| !name.ends_with(INCOMPLETE)).filter_map(|name| time_of(name));
+        let recent = times.filter(|time| covered.contains(time)).count();
+        Ok(u32::try_from(recent + 1).unwrap_or(u32::MAX).max(keep))
     }
 
     /// Returns the name for a new backup: the time `now` as text. If the clock was set back, uses a time just after the
@@ -311,6 +323,21 @@ mod tests {
         assert!(second > first);
         assert_eq!(backups.prune(1, &key()).unwrap(), 1);
         assert_eq!(backups.names(true).unwrap(), [second]);
+    }
+
+    #[test]
+    fn backups_between_the_scheduled_ones_do_not_push_out_old_ones() {
+        let folder = tempfile::tempdir().unwrap();
+        let backups = BackupDirectory::make(folder.path()).unwrap();
+        let to_keep = |now| backups.number_to_keep(3, Duration::from_secs(10), Timestamp(now)).unwrap();
+        for at in [10_000, 20_000, 30_000] {
+            add(&backups, at, true);
+        }
+        assert_eq!(to_keep(40_000), 3);
+        for at in [31_000, 32_000] {
+            add(&backups, at, true);
+        }
+        assert_eq!([5_000, 40_000, 50_000, 60_000].map(to_keep), [3, 5, 4, 3]);
     }
 
     #[test]

@@ -8,8 +8,7 @@ use iris_types::limits::BACKUP_REQUEST_PAUSE_MS;
 
 /// The way from the console to the thread that makes backups.
 ///
-/// A server keeps a fixed number of backups, so each new one displaces an old one. Requests are spaced, because an
-/// administrator could otherwise remove all older backups within minutes.
+/// Requests are spaced, because an administrator could otherwise fill the disk with backups.
 #[derive(Debug, Default)]
 pub(crate) struct BackupRequests(Mutex<State>);
 

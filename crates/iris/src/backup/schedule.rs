@@ -11,6 +11,7 @@ use iris_edge::{Clock, SystemClock};
 use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS};
 use iris_types::{Monotonic, Timestamp};
 
+use super::directory::BackupDirectory;
 use super::state::Check;
 use super::{BackupState, Source, check, yield_to_clients};
 use crate::clock::wall;
@@ -90,7 +91,7 @@ impl Schedule {
 
     /// Makes a backup and logs the result. Returns `true` if it has succeeded.
     fn back_up(&mut self) -> bool {
-        let back_up = |config::Backup { directory, keep, .. }: &config::Backup| {
+        let back_up = |config::Backup { directory, keep, every, .. }: &config::Backup| {
             if !directory.is_dir() {
                 bail!(
                     "there is no directory {}\n  mount its disk, or make it for the user of the server",
@@ -99,7 +100,11 @@ impl Schedule {
             }
             // While the newest backup is damaged, an old one may be the last good one.
             let is_damaged = Check::read(directory).is_some_and(|check| !check.is_good);
-            self.source.back_up(directory, (!is_damaged).then_some(*keep))
+            // If the directory cannot be read, the backup says why.
+            let keep = BackupDirectory::open(directory)
+                .and_then(|backups| backups.number_to_keep(*keep, *every, wall()))
+                .unwrap_or(*keep);
+            self.source.back_up(directory, (!is_damaged).then_some(keep))
         };
         self.failure = match back_up(&self.backup) {
             Ok(summary) => {
