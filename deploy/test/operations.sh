@@ -62,7 +62,7 @@ while read -r command; do
     sed -n '/^Next: \|^ok /,$p' output | grep . | sed 's/\(#link=[^:]*:\).*/\1…/' | tell
 done <'blocks/Install 1'
 touch 'done/Install 1'
-HOME=$PWD/home node "$here/../../web/tests/first-chat.mjs" "$(grep -o 'https://.*#link=.*' output)" "$start"
+HOME=$PWD/home no_proxy=$NAME node "$here/../../web/tests/first-chat.mjs" "$(grep -o 'https://.*#link=.*' output)" "$start"
 grep -q 'ok       certificate' output
 serves_browsers
 [[ -z $(inside 'systemd-analyze verify iris.service 2>&1') ]]
