@@ -5,8 +5,12 @@ export function csv(rows: readonly (readonly string[])[]): string {
 }
 
 /** A spreadsheet would run a cell that begins like a formula, and people choose the names. */
+export function withoutFormula(text: string): string {
+  return text.replace(/^[=+\-@\t\r]/, "'$&");
+}
+
 function cell(text: string): string {
-  return `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
+  return `"${withoutFormula(text).replaceAll('"', '""')}"`;
 }
 
 /** Lets the browser save a table. The mark at its beginning tells spreadsheets that it is UTF-8. */

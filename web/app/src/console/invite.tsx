@@ -6,7 +6,7 @@ import { say } from '../model/voice.js';
 import { Form, useAttempts } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { IconButton } from '../ui/parts.js';
-import { download } from './csv.js';
+import { download, withoutFormula } from './csv.js';
 import { Heading, LinkField, copy } from './parts.js';
 import { addressOf, ask } from './server.js';
 import { count, duration } from './words.js';
@@ -80,7 +80,7 @@ function Links() {
           <p>Send each one in a way that only its person reads. It works once, within {duration(lifeS.value)}, and is not shown again.</p>
         </div>
         <div class="row-actions">
-          <button type="button" class="button button-quiet" onClick={() => copy(rows.map((row) => row.join('\t')).join('\n'))}>
+          <button type="button" class="button button-quiet" onClick={() => copy(rows.map((row) => row.map(withoutFormula).join('\t')).join('\n'))}>
             <Icon name="copy" size={18} /> Copy all
           </button>
           <button type="button" class="button button-quiet" onClick={() => download('iris-invitations.csv', [['name', 'user', 'link'], ...rows])}>

@@ -4,6 +4,7 @@ import { signal } from '@preact/signals';
 import { render } from 'preact';
 import { sentenceOf } from '../model/api.js';
 import { openDirectory } from '../model/directory.js';
+import { question } from '../model/reauthentication.js';
 import { Icon, Logo } from '../ui/icons.js';
 import { Reauthentication } from '../ui/reauthentication.js';
 import { followTheme } from '../ui/theme.js';
@@ -101,6 +102,8 @@ async function open() {
 
 followTheme();
 addEventListener('hashchange', () => {
+  // A change that waits for the password belongs to the page that was left.
+  question.value?.answer(false);
   place.value = location.hash;
   document.querySelector('main')?.scrollTo(0, 0);
 });
