@@ -17,6 +17,7 @@ pub mod durability;
 pub mod error;
 pub mod group;
 pub mod inbox;
+pub mod keys;
 pub mod limits;
 pub mod message;
 pub mod placement;

@@ -83,12 +83,35 @@ impl BodyKind {
     pub const CHANGE: Self = Self(0);
     /// UTF-8 text.
     pub const TEXT: Self = Self(1);
+    /// An end-to-end encrypted message. An application that gets this kind shows "Waiting for this message".
+    pub const ENCRYPTED: Self = Self(2);
+    /// A decrypted message with content that this version cannot show.
+    pub const UNSUPPORTED: Self = Self(251);
+    /// A message that a client does not show, because it is forged, or is plain text in an encrypted conversation.
+    pub const REJECTED: Self = Self(252);
+    /// A decrypted text from a device that has left its user's device list since. A thief may be the author.
+    pub const DOUBTFUL_TEXT: Self = Self(253);
+    /// A decrypted text that a device of its author has signed.
+    pub const DECRYPTED_TEXT: Self = Self(254);
     /// Placeholder kind in a preview of the conversation list. It says that the server has lost the conversation's last
     /// message. No real message has this kind.
     pub const UNREADABLE: Self = Self(255);
+
+    /// Returns `true` for the kinds that are UTF-8 text.
+    #[must_use]
+    pub const fn is_text(self) -> bool {
+        matches!(self, Self::TEXT | Self::DOUBTFUL_TEXT | Self::DECRYPTED_TEXT)
+    }
+
+    /// Returns `true` for the kinds from 240 on, which no message has on the wire. A client must not take them from a
+    /// server, which could otherwise pass off its own text as a decrypted one.
+    #[must_use]
+    pub const fn is_local(self) -> bool {
+        self.0 >= 240
+    }
 }
 
-/// Kind and content of a message. The content has 1 to 32,768 bytes. For kind [`BodyKind::TEXT`] it is valid UTF-8.
+/// Kind and content of a message. The content has 1 to 32,768 bytes. For the kinds of text it is valid UTF-8.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Body {
     kind: BodyKind,
@@ -118,7 +141,7 @@ impl Body {
         if bytes.len() > BODY_BYTES_MAX {
             return Err(InvalidBody::TooLong(bytes.len()));
         }
-        if kind == BodyKind::TEXT
+        if kind.is_text()
             && let Err(error) = std::str::from_utf8(&bytes)
         {
             return Err(InvalidBody::NotUtf8 { at: error.valid_up_to() });
@@ -145,8 +168,10 @@ impl Body {
     #[must_use]
     pub fn preview(&self) -> Bytes {
         match self.kind {
-            BodyKind::CHANGE | BodyKind::TEXT if self.bytes.len() <= PREVIEW_BYTES_MAX => self.bytes.clone(),
-            BodyKind::TEXT => {
+            kind if (kind == BodyKind::CHANGE || kind.is_text()) && self.bytes.len() <= PREVIEW_BYTES_MAX => {
+                self.bytes.clone()
+            }
+            kind if kind.is_text() => {
                 let text = self.as_text().unwrap_or_default();
                 self.bytes.slice(..text.floor_char_boundary(PREVIEW_BYTES_MAX))
             }
@@ -169,7 +194,7 @@ impl Body {
     /// Returns the text, or `None` for other kinds of bodies.
     #[must_use]
     pub fn as_text(&self) -> Option<&str> {
-        if self.kind == BodyKind::TEXT { std::str::from_utf8(&self.bytes).ok() } else { None }
+        if self.kind.is_text() { std::str::from_utf8(&self.bytes).ok() } else { None }
     }
 }
 

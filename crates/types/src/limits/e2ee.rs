@@ -44,3 +44,29 @@ pub const SIGNED_SECRETS_MAX: usize = 8;
 
 /// Maximum number of secrets of a user's key backup. Each lost device adds one, and readers of a record try them all.
 pub const KEY_BACKUP_SECRETS_MAX: usize = 256;
+/// Maximum size in bytes of a record of a key backup. Ours have 60.
+pub const KEY_BACKUP_RECORD_BYTES_MAX: usize = 128;
+/// Maximum number of records of a key backup in one request or answer, so that they fit one frame.
+pub const KEY_BACKUP_PAGE_MAX: usize = 256;
+
+/// Size in bytes of a part of a key event. A part fits one frame together with the other fields of its request.
+pub const KEY_EVENT_PART_BYTES: usize = 48 * 1_024;
+/// Maximum number of bytes of each key event that a page of the key log contains. The key events of a direct conversation
+/// fit, so they need no second request.
+pub const KEY_EVENT_HEAD_BYTES_MAX: usize = 8 * 1_024;
+/// Maximum number of users whose inboxes get a notice of one key event.
+pub const KEY_EVENT_NOTIFIED_MAX: usize = 8;
+/// Maximum number of requests about keys that a connection may have in flight. It bounds the memory for their answers.
+pub const KEY_REQUESTS_IN_FLIGHT_MAX: usize = 32;
+
+/// Maximum size in bytes of an entry of a device list. Ours have under 450.
+pub const DEVICE_LIST_ENTRY_BYTES_MAX: usize = 1_024;
+/// Maximum size in bytes of a signed prekey. Ours have under 1,800.
+pub const SIGNED_PREKEY_BYTES_MAX: usize = 4 * 1_024;
+
+/// Maximum size in bytes of the name of a shared value. A prefix and the name of a user or device fit.
+pub const SHARED_VALUE_NAME_BYTES_MAX: usize = 96;
+/// Maximum size in bytes of a shared value. A copy of all secrets of a key backup fits.
+pub const SHARED_VALUE_BYTES_MAX: usize = 32 * 1_024;
+/// Maximum number of a user's shared values: a few for each device.
+pub const SHARED_VALUES_MAX: usize = 128;
