@@ -63,6 +63,24 @@ pub const KEY_REQUESTS_IN_FLIGHT_MAX: usize = 32;
 pub const DEVICE_LIST_ENTRY_BYTES_MAX: usize = 1_024;
 /// Maximum size in bytes of a signed prekey. Ours have under 1,800.
 pub const SIGNED_PREKEY_BYTES_MAX: usize = 4 * 1_024;
+/// Maximum number of entries in a page of a device list, so that the page fits one frame.
+pub const DEVICE_LIST_PAGE_MAX: usize = 40;
+/// Milliseconds without a login after which a device is idle, and its prekeys are not given out (30 days).
+pub const DEVICE_IDLE_MS: u64 = 30 * 24 * 3_600_000;
+/// Milliseconds for which the claim of a one-time prekey counts towards the two limits below (a day).
+pub const PREKEY_CLAIM_COUNTED_MS: u64 = 24 * 3_600_000;
+/// Maximum number of one-time prekeys of a device that one user gets in a day, so that nobody can use them all up.
+pub const PREKEY_CLAIMS_PER_USER_MAX: usize = 3;
+/// Maximum number of one-time prekeys of a device that all users together get in a day. It bounds the row of the claims.
+pub const PREKEY_CLAIMS_MAX: usize = 512;
+/// KiB of keys that a user may store at once. Each request counts one more. A first login needs about 100.
+pub const KEY_WRITES_BURST_KIB: u32 = 2_048;
+/// KiB of keys that a user may store per minute. It bounds the growth of the key backup and the device list.
+pub const KEY_WRITES_KIB_PER_MINUTE: u32 = 256;
+/// Number of waiting requests about one user's keys at which those of other users are refused with `busy`.
+pub const KEY_REQUESTS_WAITING_MAX: usize = 1_024;
+/// Maximum number of rows of an erased user's keys that one commit removes.
+pub const KEY_ROWS_ERASED_MAX: usize = 2_048;
 
 /// Maximum size in bytes of the name of a shared value. A prefix and the name of a user or device fit.
 pub const SHARED_VALUE_NAME_BYTES_MAX: usize = 96;
