@@ -33,11 +33,13 @@ impl Label {
     pub(crate) const BACKUP_COPY: Self = Self("iris key backup copy 1");
     pub(crate) const BACKUP_ID: Self = Self("iris key backup id 1");
     pub(crate) const BACKUP_RECORD: Self = Self("iris key backup record 1");
+    pub(crate) const BACKUP_VALUE: Self = Self("iris key backup value 1");
     pub(crate) const CREDENTIAL: Self = Self("iris device credential 1");
     pub(crate) const LIST_ENTRY: Self = Self("iris device list entry 1");
     pub(crate) const MESSAGE: Self = Self("iris message 1");
     pub(crate) const MESSAGE_SALT: Self = Self("iris message salt 1");
     pub(crate) const NEXT_SENDER_KEY: Self = Self("iris next sender key 1");
+    pub(crate) const RANDOM: Self = Self("iris random 1");
     pub(crate) const RECOVERY_SIGNATURE_KEY: Self = Self("iris recovery signature key 1");
     pub(crate) const RECOVERY_X_WING_KEY: Self = Self("iris recovery x-wing key 1");
     pub(crate) const SAFETY_NUMBER: Self = Self("iris safety number 1");
@@ -67,6 +69,11 @@ impl Random {
     #[must_use]
     pub fn from_seed(seed: &[u8; 32]) -> Self {
         Self(Secret::new(seed))
+    }
+
+    /// Adds 32 bytes of the operating system's generator. A thief of the earlier state knows nothing of the later output.
+    pub fn mix(&mut self, entropy: &[u8; 32]) {
+        self.0 = derive(&self.0, Label::RANDOM, &[entropy]);
     }
 
     /// Returns a stream of ChaCha20 for one operation. The stream's first 32 bytes have replaced the state.

@@ -170,8 +170,21 @@ impl DeviceList {
         self.recovery.is_some()
     }
 
+    /// Returns `true` if the list names a recovery key, and `x_wing_key` is that key's [`RecoveryKey::x_wing_key`].
+    #[must_use]
+    pub fn is_recovery_x_wing_key(&self, x_wing_key: &[u8]) -> bool {
+        self.recovery_x_wing_hash() == Some(sha256(x_wing_key))
+    }
+
+    /// Returns the change and the signer of each entry, the oldest first. The signer `None` is the recovery key.
+    pub fn changes(&self) -> impl DoubleEndedIterator<Item = (ListChange, Option<DeviceId>)> {
+        let entries = self.entries.iter().filter_map(|bytes| Entry::decode(bytes).ok());
+        entries.map(|entry| (entry.change, entry.signer))
+    }
+
     /// Returns `true` if the device is or was in the list with this key.
-    pub(crate) fn has_had(&self, member: &Member) -> bool {
+    #[must_use]
+    pub fn has_had(&self, member: &Member) -> bool {
         self.keys.iter().any(|listed| listed.member == *member)
     }
 
@@ -188,7 +201,7 @@ impl DeviceList {
         self.hash(number).map(prefix)
     }
 
-    pub(crate) fn recovery_x_wing_hash(&self) -> Option<[u8; 32]> {
+    fn recovery_x_wing_hash(&self) -> Option<[u8; 32]> {
         self.recovery.map(|(_, hash)| hash)
     }
 

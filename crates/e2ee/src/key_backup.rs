@@ -3,6 +3,7 @@
 //! ```text
 //! record: random value 12 · encrypted root key 32 · tag 16
 //! copy:   X-Wing ciphertext 1,120 · encrypted secrets, 32 each, the oldest first · tag 16
+//! value:  random value 12 · encrypted bytes · tag 16
 //! ```
 //!
 //! Anybody can encrypt a copy to a device. So the device list names the hash of the current secrets. Otherwise a server
@@ -12,7 +13,7 @@ use iris_types::limits::KEY_BACKUP_SECRETS_MAX;
 use iris_types::{ConversationId, KeyEventNumber, UserId};
 
 use crate::codec::{Malformed, Reader, Stored, Writer};
-use crate::crypto::{Label, NONCE_BYTES, Random, SingleUseKey, XWingKey, hash, sha256};
+use crate::crypto::{Label, NONCE_BYTES, Random, SingleUseKey, XWingKey, hash};
 use crate::device_list::DeviceList;
 use crate::device_list_entry::ListChange;
 use crate::prekey::Prekey;
@@ -58,6 +59,42 @@ impl KeyBackup {
         let mut next = self.clone();
         next.secrets.push(random.secret());
         Ok(next)
+    }
+
+    /// Returns the number of secrets.
+    #[must_use]
+    pub const fn secret_count(&self) -> usize {
+        self.secrets.len()
+    }
+
+    /// Returns `true` if this backup has all secrets of `other`.
+    #[must_use]
+    pub fn includes(&self, other: &Self) -> bool {
+        other.secrets.iter().all(|secret| self.has(secret))
+    }
+
+    /// Returns the backup with the secrets of `other` as its oldest ones. Two devices have different secrets if one has
+    /// added a secret while it did not have the newest.
+    pub fn merged(&self, other: &Self) -> Result<Self, KeyBackupError> {
+        let missing = other.secrets.iter().filter(|secret| !self.has(secret));
+        let secrets: Vec<Secret> = missing.chain(&self.secrets).cloned().collect();
+        let fits = secrets.len() <= KEY_BACKUP_SECRETS_MAX;
+        fits.then(|| Self { user: self.user.clone(), secrets }).ok_or(KeyBackupError::Full)
+    }
+
+    /// Encrypts a value for the devices that have the newest secret, and binds it to `context`.
+    #[must_use]
+    pub fn encrypt_value(&self, context: &[u8], value: &[u8], random: &mut Random) -> Vec<u8> {
+        let unique: [u8; NONCE_BYTES] = random.array();
+        let encrypted = self.value_key(&unique).map(|key| key.encrypt(context, value));
+        [unique.as_slice(), &encrypted.unwrap_or_default()].concat()
+    }
+
+    /// Decrypts a value. Older secrets are not tried, because a lost device knows them.
+    #[must_use]
+    pub fn decrypt_value(&self, context: &[u8], bytes: &[u8]) -> Option<SecretBytes> {
+        let (unique, encrypted) = bytes.split_at_checked(NONCE_BYTES)?;
+        self.value_key(unique)?.decrypt(context, encrypted)
     }
 
     /// Returns the change by which the device list names these secrets.
@@ -120,7 +157,7 @@ impl KeyBackup {
         x_wing_key: &[u8],
         random: &mut Random,
     ) -> Result<Vec<u8>, KeyBackupError> {
-        let is_listed = list.recovery_x_wing_hash() == Some(sha256(x_wing_key));
+        let is_listed = list.is_recovery_x_wing_key(x_wing_key);
         self.copy(list, XWingKey::from_bytes(x_wing_key).as_ref().filter(|_| is_listed), random)
     }
 
@@ -161,6 +198,14 @@ impl KeyBackup {
     #[must_use]
     pub fn is_current(&self, list: &DeviceList) -> bool {
         *list.user() == self.user && list.key_backup() == Some(self.id())
+    }
+
+    fn has(&self, secret: &Secret) -> bool {
+        self.secrets.iter().any(|own| own.bytes() == secret.bytes())
+    }
+
+    fn value_key(&self, unique: &[u8]) -> Option<SingleUseKey> {
+        Some(SingleUseKey::derive(self.secrets.last()?, Label::BACKUP_VALUE, unique))
     }
 
     fn id(&self) -> [u8; 32] {

@@ -43,7 +43,7 @@ mod transcript;
 mod update_path;
 
 pub use approval_code::ApprovalCode;
-pub use codec::Malformed;
+pub use codec::{Malformed, Reader, Stored, Writer};
 pub use crypto::{PublicKey, Random};
 pub use device_key::{Credential, DeviceKey, Member};
 pub use device_list::{AppendError, DeviceList, DeviceLists, IdentityHash, Signer};

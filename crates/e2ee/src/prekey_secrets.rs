@@ -11,7 +11,7 @@ use mls_rs_core::key_package::KeyPackageData;
 
 use crate::cipher_suite::Suite;
 use crate::codec::{Malformed, Reader, Stored, Writer};
-use crate::crypto::{Label, Random, XWingKey};
+use crate::crypto::{Label, Random, XWingKey, prefix, sha256};
 use crate::device_key::DeviceKey;
 use crate::mls::{self, MlsFailure};
 use crate::prekey;
@@ -53,6 +53,12 @@ impl PrekeySecrets {
     #[must_use]
     pub fn signed_prekey(&self) -> &[u8] {
         &self.signed_prekey
+    }
+
+    /// Returns the beginning of the SHA-256 of the signed prekey, by which the server tells which one it has.
+    #[must_use]
+    pub fn signed_prekey_hash(&self) -> [u8; 8] {
+        prefix(&sha256(&self.signed_prekey))
     }
 
     /// Replaces the signed prekey after a week, and deletes the secrets of those that were replaced long ago. Returns

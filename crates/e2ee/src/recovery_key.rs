@@ -3,9 +3,10 @@
 use zeroize::Zeroizing;
 
 use crate::base32;
+use crate::codec::{Malformed, Reader, Stored, Writer};
 use crate::crypto::{Label, Random, SignatureKey, XWingKey, derive, sha256};
 use crate::device_list_entry::ListChange;
-use crate::secret::Secret;
+use crate::secret::{Secret, SecretBytes};
 
 const CHARACTERS: usize = 52;
 
@@ -15,7 +16,7 @@ const CHARACTERS: usize = 52;
 #[error("a recovery key has {CHARACTERS} letters and digits: check what was typed")]
 pub struct InvalidRecoveryKey;
 
-/// Key that signs entries of the device list and decrypts a copy of the key backup's secrets. No device stores it.
+/// Key that signs entries of the device list and decrypts a copy of the key backup's secrets. No device keeps it.
 #[derive(Clone, Debug)]
 pub struct RecoveryKey(Secret);
 
@@ -23,6 +24,12 @@ impl RecoveryKey {
     #[must_use]
     pub fn generate(random: &mut Random) -> Self {
         Self(random.secret())
+    }
+
+    /// Returns the key that consists of these random bytes.
+    #[must_use]
+    pub fn from_bytes(bytes: &[u8; 32]) -> Self {
+        Self(Secret::new(bytes))
     }
 
     pub fn parse(text: &str) -> Result<Self, InvalidRecoveryKey> {
@@ -53,6 +60,20 @@ impl RecoveryKey {
         XWingKey::of(&self.x_wing_secret()).to_bytes()
     }
 
+    /// Returns the key for the store of the device that has made it, which keeps it until the user has seen it.
+    #[must_use]
+    pub fn to_stored(&self) -> SecretBytes {
+        Writer::stored(Stored::RECOVERY_KEY, |writer| {
+            writer.bytes(self.0.bytes());
+        })
+    }
+
+    pub fn from_stored(bytes: &[u8]) -> Result<Self, Malformed> {
+        let mut reader = Reader::stored(bytes, Stored::RECOVERY_KEY)?;
+        let key = Self(reader.secret()?);
+        reader.end().map(|()| key)
+    }
+
     pub(crate) fn signature_key(&self) -> SignatureKey {
         SignatureKey::new(&derive(&self.0, Label::RECOVERY_SIGNATURE_KEY, &[]))
     }
@@ -61,3 +82,12 @@ impl RecoveryKey {
         derive(&self.0, Label::RECOVERY_X_WING_KEY, &[])
     }
 }
+
+/// Compares the public keys, so that the time taken tells nothing about the secrets.
+impl PartialEq for RecoveryKey {
+    fn eq(&self, other: &Self) -> bool {
+        self.signature_key().public() == other.signature_key().public()
+    }
+}
+
+impl Eq for RecoveryKey {}

@@ -38,7 +38,8 @@ impl fmt::Debug for Secret {
 }
 
 /// Bytes that contain keys or a message's content. A client has to encrypt them before it stores them.
-#[derive(Clone)]
+/// Comparing them does not take constant time.
+#[derive(Clone, PartialEq, Eq)]
 pub struct SecretBytes(Zeroizing<Vec<u8>>);
 
 impl From<Vec<u8>> for SecretBytes {

@@ -9,9 +9,10 @@
 
 use iris_types::{ConversationId, KeyEventNumber};
 
+use crate::codec::{Malformed, Reader, Stored, Writer};
 use crate::crypto::{Label, SIGNATURE_BYTES, SingleUseKey, derive, prefix};
 use crate::message::{self, DecryptError, Decrypted, Header, Incoming};
-use crate::secret::Secret;
+use crate::secret::{Secret, SecretBytes};
 
 /// Public value from which key and nonce of a message are derived, together with the sender key.
 pub(crate) type Salt = [u8; 12];
@@ -49,6 +50,20 @@ impl RootKey {
         }
         let key = self.sender_key(header.leaf).at(header.generation).ok_or(DecryptError::KeyDeleted)?;
         message::decrypt(&key, self.conversation, header, incoming).map(|(message, _)| message)
+    }
+
+    /// Returns the key for a client's store, where it stays only until the key backup has it.
+    #[must_use]
+    pub fn to_stored(&self) -> SecretBytes {
+        Writer::stored(Stored::ROOT_KEY, |writer| {
+            writer.bytes(&self.conversation.0).u64(self.key_event.0).bytes(self.secret.bytes());
+        })
+    }
+
+    pub fn from_stored(bytes: &[u8]) -> Result<Self, Malformed> {
+        let mut reader = Reader::stored(bytes, Stored::ROOT_KEY)?;
+        let key = Self::new(reader.conversation()?, reader.key_event()?, reader.secret()?);
+        reader.end().map(|()| key)
     }
 
     pub(crate) const fn secret(&self) -> &Secret {
