@@ -23,6 +23,7 @@ from typing import Any
 from iris_frames import (
     DIRECTIONS,
     KINDS,
+    LAYOUTS,
     NAME,
     PAYLOAD_BYTES_MAX,
     TEXT,
@@ -379,7 +380,7 @@ def equal(what: str, got: object, wanted: object) -> None:
 
 def revive(value: dict[str, Any]) -> Any:
     """Bodies and the items of a batch as the codec has them."""
-    if "kind" in value:
+    if "kind" in value and value.keys() & {"hex", "text"}:
         data = bytes.fromhex(value["hex"]) if "hex" in value else value["text"].encode()
         return Body(value["kind"], data)
     entry = value.keys() & {*KINDS.values(), "LaterEntry"}
@@ -391,6 +392,8 @@ def vectors(path: str) -> None:
     file = json.loads(Path(path).read_text(), object_hook=revive)
     for each in file["frames"] + file["extended"]:
         name, fields, data = each["frame"], each["fields"], bytes.fromhex(each["bytes"])
+        if name not in LAYOUTS or "KeyNotice" in str(fields):
+            continue  # this client does not encrypt, and has no frames about keys
         if each["from"] == "server":
             fields.pop("opcode", None)  # a tagged field
             equal(f"decode {name}", (decode(data).name, decode(data)), (name, fields))

@@ -82,7 +82,9 @@ ERROR_TABLE = """
     209 unknown_device 210 wrong_device 300 invalid_body 301 id_conflict 302 id_too_old 303 id_in_future
     304 out_of_order 305 invalid_id 306 expired 400 cursor_ahead 401 not_member 402 group_full
     403 not_allowed 404 unknown_member 405 not_accepted 406 unknown_conversation
-    407 invalid_group 412 unknown_user 413 cursor_invalid 500 busy 501 storage_full 502 data_corrupt
+    407 invalid_group 408 keys_changed 409 encryption_required 411 device_list_changed
+    412 unknown_user 413 cursor_invalid 414 too_many_keys 415 parts_missing
+    500 busy 501 storage_full 502 data_corrupt
     503 draining 504 unavailable 505 rate_limited 506 not_replicated
 """
 ERRORS = {int(code): name for code, name in re.findall(r"(\d+) (\w+)", ERROR_TABLE)}

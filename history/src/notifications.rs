@@ -12,6 +12,7 @@ pub enum Notification {
     GroupReceipt { group: Conversation, seq: u64, delivered: u32, read: u32, members: u32 },
     State { conversation: Conversation, read: u64, unread: u64, flags: u8 },
     Settings(PrivacySettings),
+    Keys,
 }
 
 /// Privacy settings of a user.

@@ -103,6 +103,7 @@ impl Recording {
                 last_seen: settings.last_seen.number(),
                 typing: settings.typing,
             }),
+            InboxItem::Keys(_) => Notification::Keys,
         })
     }
 

@@ -3,9 +3,9 @@
 use bytes::Bytes;
 use iris_types::{Body, BodyKind};
 
-/// Kind byte of the bodies of benchmark messages. It is not the kind for text, so the server does not inspect the
+/// Kind byte of the bodies of benchmark messages. It has no meaning, so the server does not inspect the
 /// bodies.
-const KIND: BodyKind = BodyKind(2);
+const KIND: BodyKind = BodyKind(9);
 
 /// The first 16 bytes of a benchmark message's body, from which the receiver computes the latency and detects lost or
 /// reordered messages. The rest of the body is padding.

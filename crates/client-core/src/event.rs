@@ -131,15 +131,17 @@ impl ClientEvent {
         }
     }
 
-    /// Returns the event that tells the application about an inbox entry.
-    pub(crate) fn of_item(offset: Offset, item: InboxItem) -> Self {
-        match item {
+    /// Returns the event that tells the application about an inbox entry. `None` for a key notice, which applications
+    /// never see.
+    pub(crate) fn of_item(offset: Offset, item: InboxItem) -> Option<Self> {
+        Some(match item {
             InboxItem::Message(message) => Self::Message { offset, message },
             InboxItem::Receipt(receipt) => Self::Receipt { offset, receipt },
             InboxItem::GroupReceipt(receipt) => Self::GroupReceipt { offset, receipt },
             InboxItem::State(state) => Self::State { offset, state },
             InboxItem::Settings(settings, at) => Self::SettingsChanged { offset, settings, at },
-        }
+            InboxItem::Keys(_) => return None,
+        })
     }
 
     /// Returns the value to pass to [`crate::ClientCore::handled`] once the application has processed the event. `None`

@@ -92,12 +92,16 @@ impl Inbox {
     /// Delivers again, at startup, the stored entries that the application had not processed before the last stop.
     pub(crate) fn redeliver(&mut self, undelivered: Vec<UndeliveredEntry>, outputs: &mut TurnOutputs) {
         for entry in undelivered {
-            self.unprocessed.push_back(entry.offset());
-            outputs.event(match entry {
+            let offset = entry.offset();
+            let event = match entry {
                 UndeliveredEntry::Item { offset, item } => ClientEvent::of_item(offset, item),
-                UndeliveredEntry::Gap { first, last } => ClientEvent::Gap { first, last },
-                UndeliveredEntry::ServerRestored { at } => ClientEvent::ServerRestored { offset: at },
-            });
+                UndeliveredEntry::Gap { first, last } => Some(ClientEvent::Gap { first, last }),
+                UndeliveredEntry::ServerRestored { at } => Some(ClientEvent::ServerRestored { offset: at }),
+            };
+            if let Some(event) = event {
+                self.unprocessed.push_back(offset);
+                outputs.event(event);
+            }
         }
     }
 
@@ -350,9 +354,11 @@ impl Inbox {
             InboxItem::Message(message) => message.body.bytes().len(),
             _ => SMALL_ENTRY_BYTES,
         };
+        // A key notice only moves the cursor.
+        let Some(event) = ClientEvent::of_item(offset, item.clone()) else { return };
         self.unprocessed.push_back(offset);
-        outputs.store(StoreOperation::PutReceived { offset, item: item.clone() });
-        outputs.then(AfterStored::Event(ClientEvent::of_item(offset, item)));
+        outputs.store(StoreOperation::PutReceived { offset, item });
+        outputs.then(AfterStored::Event(event));
     }
 
     /// Converts an offset of the server to the offset in the local database.

@@ -119,6 +119,7 @@ fn check_request(request: &Request) -> Result<(), QueryError> {
         Request::SetFlags(set) if set.mask == Flags::default() || !Flags::SETTABLE.has(set.mask) => {
             Err(QueryError::Flags)
         }
+        Request::Keys(_) => Err(QueryError::NotPlain),
         request if is_plain(request.properties().answer) => Ok(()),
         _ => Err(QueryError::NotPlain),
     }
@@ -134,6 +135,7 @@ const fn is_plain(answer: AnswerKind) -> bool {
         | AnswerKind::Settings
         | AnswerKind::Presence => true,
         AnswerKind::None
+        | AnswerKind::Keys(_)
         | AnswerKind::Sent
         | AnswerKind::SentOrDone
         | AnswerKind::InboxPage

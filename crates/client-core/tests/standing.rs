@@ -400,7 +400,7 @@ fn plain_request_gets_one_answer_and_others_are_refused() {
     ];
     for request in Request::samples() {
         let asked = world.devices[alice].core.ask(request.clone());
-        if !plain.contains(&request.properties().answer) {
+        if !plain.contains(&request.properties().answer) || matches!(request, Request::Keys(_)) {
             assert_eq!(asked, Err(QueryError::NotPlain), "{request:?}");
             continue;
         }

@@ -128,6 +128,8 @@ impl EventCodec {
             InboxItem::GroupReceipt(receipt) => Event::GroupReceipt(receipt.into()),
             InboxItem::State(state) => Event::Conversation(state.into()),
             InboxItem::Settings(settings, at) => settings_event(*settings, Some(*at)),
+            // The client core consumes key notices, and passes none on.
+            InboxItem::Keys(_) => Event::Synced {},
         }
     }
 

@@ -23,6 +23,10 @@ mod command;
 #[allow(clippy::unwrap_used, clippy::indexing_slicing)]
 #[path = "../../protocol/tests/vectors/items.rs"]
 mod items;
+#[cfg(feature = "vectors")]
+#[allow(clippy::unwrap_used, clippy::indexing_slicing)]
+#[path = "../../protocol/tests/vectors/key_fields.rs"]
+mod key_fields;
 mod machine;
 mod output;
 mod rows;

@@ -21,7 +21,7 @@ use crate::wire::{DecodeError, Reader, put_u16};
 ///
 /// ```text
 /// 0  1  16: GroupDelivery, 17: Receipt, 18: GroupReceipt, 19: ConversationState, 20: SettingsEntry,
-///       23: QueuedSent, 24: QueuedRefused
+///       21: KeyNotice, 23: QueuedSent, 24: QueuedRefused
 /// 1  2  length of the rest
 /// 3     that frame's fields, beginning with the offset of an entry; tagged fields
 /// ```

@@ -1,12 +1,13 @@
 //! Kinds of inbox entries, and their encoding: as frames of their own, and as items of a Batch.
 //!
 //! Layouts: messages and OwnSent in [`crate::read_inbox`], receipts in [`crate::read_receipts`], the state of a
-//! conversation in [`crate::set_flags`], settings in [`crate::settings`].
+//! conversation in [`crate::set_flags`], settings in [`crate::settings`], key notices in [`crate::keys::key_log`].
 
 use bytes::Bytes;
 use iris_types::{BodyKind, ConversationTitle, DeviceId, InboxEntry, InboxItem, InboxMessage, Offset};
 
 use crate::frame::{opcode, put_frame};
+use crate::keys::key_log::{notice_len, put_notice, read_notice};
 use crate::queued::{QueuedRefused, QueuedSent};
 use crate::read_inbox::{OWN_BYTES, OwnSent, message_len, put_message, put_own, read_message};
 use crate::read_receipts::{
@@ -27,6 +28,7 @@ pub(crate) enum EntryKind {
     GroupReceipt,
     ConversationState,
     Settings,
+    KeyNotice,
     QueuedSent,
     QueuedRefused,
 }
@@ -42,6 +44,7 @@ impl EntryKind {
             opcode::GROUP_RECEIPT => Self::GroupReceipt,
             opcode::CONVERSATION_STATE => Self::ConversationState,
             opcode::SETTINGS_ENTRY => Self::Settings,
+            opcode::KEY_NOTICE => Self::KeyNotice,
             opcode::QUEUED_SENT => Self::QueuedSent,
             opcode::QUEUED_REFUSED => Self::QueuedRefused,
             _ => return None,
@@ -57,6 +60,7 @@ impl EntryKind {
             Self::GroupReceipt => opcode::GROUP_RECEIPT,
             Self::ConversationState => opcode::CONVERSATION_STATE,
             Self::Settings => opcode::SETTINGS_ENTRY,
+            Self::KeyNotice => opcode::KEY_NOTICE,
             Self::QueuedSent => opcode::QUEUED_SENT,
             Self::QueuedRefused => opcode::QUEUED_REFUSED,
         }
@@ -73,6 +77,7 @@ impl EntryKind {
             Self::GroupReceipt => 18,
             Self::ConversationState => 19,
             Self::Settings => 20,
+            Self::KeyNotice => 21,
             Self::QueuedSent => 23,
             Self::QueuedRefused => 24,
         }
@@ -87,6 +92,7 @@ impl EntryKind {
             18 => Self::GroupReceipt,
             19 => Self::ConversationState,
             20 => Self::Settings,
+            21 => Self::KeyNotice,
             23 => Self::QueuedSent,
             24 => Self::QueuedRefused,
             _ => return None,
@@ -101,6 +107,7 @@ impl EntryKind {
             InboxItem::GroupReceipt(_) => Self::GroupReceipt,
             InboxItem::State(_) => Self::ConversationState,
             InboxItem::Settings(..) => Self::Settings,
+            InboxItem::Keys(_) => Self::KeyNotice,
         }
     }
 }
@@ -184,6 +191,7 @@ impl Entry {
             EntryKind::GroupReceipt => InboxItem::GroupReceipt(read_group_receipt(reader)?),
             EntryKind::ConversationState => InboxItem::State(read_state(reader)?),
             EntryKind::Settings => InboxItem::Settings(read_settings(reader)?, reader.timestamp()?),
+            EntryKind::KeyNotice => InboxItem::Keys(read_notice(reader)?),
             EntryKind::QueuedSent => return QueuedSent::read(offset, reader).map(Self::QueuedSent),
             EntryKind::QueuedRefused => return QueuedRefused::read(offset, reader).map(Self::QueuedRefused),
         };
@@ -280,6 +288,7 @@ impl<'a> EntryEncoder<'a> {
                 InboxItem::GroupReceipt(_) => GROUP_RECEIPT_BYTES,
                 InboxItem::State(_) => STATE_BYTES,
                 InboxItem::Settings(..) => SETTINGS_ENTRY_BYTES,
+                InboxItem::Keys(notice) => notice_len(notice),
             },
         }
     }
@@ -309,6 +318,7 @@ impl<'a> EntryEncoder<'a> {
                 InboxItem::GroupReceipt(receipt) => put_group_receipt(out, *offset, receipt),
                 InboxItem::State(state) => put_state(out, *offset, state),
                 InboxItem::Settings(settings, at) => put_settings_entry(out, *offset, *settings, *at),
+                InboxItem::Keys(notice) => put_notice(out, *offset, notice),
             },
         }
     }

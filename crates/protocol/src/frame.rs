@@ -3,6 +3,9 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+pub mod opcode;
+
+use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::limits::FRAME_PAYLOAD_BYTES_MAX;
 use iris_types::request::{Answer, Request, RequestId};
 use iris_types::{Cursor, Presence, Typing};
@@ -12,6 +15,7 @@ use crate::batch::BatchItem;
 use crate::drain::{Closed, Drain};
 use crate::entry::Entry;
 use crate::hello::{ClientHello, ServerHello};
+use crate::keys::user_keys::ReadSharedValues;
 use crate::payload::Payload;
 use crate::ping::{Ping, Pong};
 use crate::presence::ReadPresence;
@@ -25,93 +29,6 @@ use crate::{acknowledge, batch, presence, read_inbox, send_message, typing};
 
 /// Bytes of the header of a frame: opcode (1 byte) and length of the payload (2 bytes, big-endian).
 pub const HEADER_BYTES: usize = 3;
-
-/// Opcodes: the first byte of a frame, which tells its kind. Clients send those below 0x80, servers the others. An
-/// opcode never gets another meaning.
-pub mod opcode {
-    pub const CLIENT_HELLO: u8 = 0x01;
-    pub const AUTHENTICATE: u8 = 0x02;
-    pub const SYNC: u8 = 0x03;
-    pub const ACKNOWLEDGE: u8 = 0x04;
-    pub const SEND_MESSAGE: u8 = 0x05;
-    pub const READ_HISTORY: u8 = 0x06;
-    pub const LIST_CONVERSATIONS: u8 = 0x07;
-    pub const PING: u8 = 0x08;
-    pub const LIST_DEVICES: u8 = 0x09;
-    pub const RENAME_DEVICE: u8 = 0x0a;
-    pub const REVOKE_DEVICE: u8 = 0x0b;
-    pub const CREATE_GROUP: u8 = 0x0c;
-    pub const CHANGE_GROUP: u8 = 0x0d;
-    pub const READ_GROUP: u8 = 0x0e;
-    pub const READ_ROSTER: u8 = 0x0f;
-    pub const MARK_READ: u8 = 0x10;
-    pub const READ_RECEIPTS: u8 = 0x11;
-    pub const SET_FLAGS: u8 = 0x12;
-    pub const BLOCK_USER: u8 = 0x13;
-    pub const READ_SETTINGS: u8 = 0x14;
-    pub const CHANGE_SETTINGS: u8 = 0x15;
-    pub const WATCH: u8 = 0x16;
-    pub const READ_PRESENCE: u8 = 0x17;
-    pub const TYPING: u8 = 0x18;
-    /// Opcode of a frame in which a client sends several messages. Exists from protocol version 2 on.
-    pub const SEND_BATCH: u8 = 0x20;
-
-    pub const SERVER_HELLO: u8 = 0x81;
-    pub const READY: u8 = 0x82;
-    pub const REFUSED: u8 = 0x83;
-    pub const SENT: u8 = 0x84;
-    pub const DELIVERY: u8 = 0x85;
-    pub const OWN_SENT: u8 = 0x86;
-    pub const GAP: u8 = 0x87;
-    pub const PAGE_END: u8 = 0x88;
-    pub const SYNC_NEEDED: u8 = 0x89;
-    pub const HISTORY_ENTRY: u8 = 0x8a;
-    pub const HISTORY_END: u8 = 0x8b;
-    pub const CONVERSATIONS: u8 = 0x8c;
-    pub const PONG: u8 = 0x8d;
-    pub const DRAIN: u8 = 0x8e;
-    pub const CLOSED: u8 = 0x8f;
-    pub const DEVICES: u8 = 0x90;
-    pub const DONE: u8 = 0x91;
-    pub const GROUP_DELIVERY: u8 = 0x92;
-    pub const RECEIPT: u8 = 0x93;
-    pub const GROUP_RECEIPT: u8 = 0x94;
-    pub const CONVERSATION_STATE: u8 = 0x95;
-    pub const SETTINGS_ENTRY: u8 = 0x96;
-    pub const GROUP: u8 = 0x97;
-    pub const ROSTER: u8 = 0x98;
-    pub const RECEIPTS: u8 = 0x99;
-    pub const SETTINGS: u8 = 0x9a;
-    pub const PRESENCES: u8 = 0x9b;
-    pub const PRESENCE: u8 = 0x9c;
-    pub const TYPING_NOTICE: u8 = 0x9d;
-    pub const ACCEPTED: u8 = 0x9e;
-    pub const QUEUED: u8 = 0x9f;
-    /// Opcode of a frame in which the server sends several inbox entries and Sent answers. Exists from protocol version
-    /// 2 on.
-    pub const BATCH: u8 = 0xa0;
-    /// Opcode of a frame in which the server sends several messages of a page of history. Exists from protocol version
-    /// 2 on.
-    pub const HISTORY_BATCH: u8 = 0xa1;
-    pub const QUEUED_SENT: u8 = 0xb3;
-    pub const QUEUED_REFUSED: u8 = 0xb4;
-    /// Opcodes for kinds of entries that later versions may add. Such frames begin with the entry's offset, so that
-    /// older clients can count and acknowledge entries that they do not understand.
-    pub const LATER_ENTRIES: std::ops::RangeInclusive<u8> = 0xb0..=0xbf;
-
-    /// Returns `true` if `opcode` is that of a known frame from server to client.
-    #[must_use]
-    pub const fn is_of_server(opcode: u8) -> bool {
-        matches!(opcode, SERVER_HELLO..=HISTORY_BATCH | QUEUED_SENT | QUEUED_REFUSED)
-    }
-
-    /// Returns `false` if `opcode` is that of a batch frame and the protocol `version` is below 2, which introduced
-    /// them. Returns `true` otherwise, also for unknown opcodes.
-    #[must_use]
-    pub const fn is_in_version(opcode: u8, version: u8) -> bool {
-        version >= 2 || !matches!(opcode, SEND_BATCH | BATCH | HISTORY_BATCH)
-    }
-}
 
 /// A frame that a client sends.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -183,6 +100,7 @@ pub(crate) fn encode_request(id: RequestId, request: &Request, out: &mut Vec<u8>
         Request::Watch(users) => put(opcode::WATCH, id, users, out),
         Request::ReadPresence(users) => put(opcode::READ_PRESENCE, id, users, out),
         Request::Typing { target, on } => typing::encode(target, *on, out),
+        Request::Keys(request) => encode_key_request(id, request, out),
     }
 }
 
@@ -201,6 +119,7 @@ pub(crate) fn encode_answer(id: RequestId, answer: &Answer, out: &mut Vec<u8>) {
         Answer::Receipts(page) => put(opcode::RECEIPTS, id, page, out),
         Answer::Settings(settings) => put(opcode::SETTINGS, id, settings, out),
         Answer::Presence(items) => put(opcode::PRESENCES, id, items, out),
+        Answer::Keys(answer) => encode_key_answer(id, answer, out),
         Answer::Attached(_) | Answer::InboxPage(_) | Answer::HistoryPage(_) | Answer::Refused { .. } => {}
     }
 }
@@ -271,7 +190,7 @@ fn decode_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, Request), De
             Ok(typing) => Ok((ACKNOWLEDGE_REQUEST, typing)),
             Err(code) => Err(refused(ACKNOWLEDGE_REQUEST, code)),
         },
-        unknown => Err(DecodeError::UnknownOpcode(unknown)),
+        opcode => decode_key_request(opcode, payload).map(|(id, request)| (id, Request::Keys(request))),
     }
 }
 
@@ -349,6 +268,70 @@ fn decode_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, Answer), Deco
         opcode::RECEIPTS => read(payload, Answer::Receipts),
         opcode::SETTINGS => read(payload, Answer::Settings),
         opcode::PRESENCES => read(payload, Answer::Presence),
+        opcode => decode_key_answer(opcode, payload).map(|(id, answer)| (id, Answer::Keys(answer))),
+    }
+}
+
+fn encode_key_request(id: RequestId, request: &KeyRequest, out: &mut Vec<u8>) {
+    match request {
+        KeyRequest::PutKeyEvent(fields) => put(opcode::PUT_KEY_EVENT, id, fields, out),
+        KeyRequest::PutKeyEventPart(fields) => put(opcode::PUT_KEY_EVENT_PART, id, fields, out),
+        KeyRequest::ReadKeyEvent(fields) => put(opcode::READ_KEY_EVENT, id, fields, out),
+        KeyRequest::AppendDeviceList(fields) => put(opcode::APPEND_DEVICE_LIST, id, fields, out),
+        KeyRequest::ReadDeviceList(fields) => put(opcode::READ_DEVICE_LIST, id, fields, out),
+        KeyRequest::PutPrekeys(fields) => put(opcode::PUT_PREKEYS, id, fields, out),
+        KeyRequest::ClaimPrekeys(fields) => put(opcode::CLAIM_PREKEYS, id, fields, out),
+        KeyRequest::PutKeyBackup(fields) => put(opcode::PUT_KEY_BACKUP, id, fields, out),
+        KeyRequest::ReadKeyBackup(fields) => put(opcode::READ_KEY_BACKUP, id, fields, out),
+        KeyRequest::ReadKeyLog(fields) => put(opcode::READ_KEY_LOG, id, fields, out),
+        KeyRequest::PutSharedValue(fields) => put(opcode::PUT_SHARED_VALUE, id, fields, out),
+        KeyRequest::ReadSharedValues { after } => {
+            put(opcode::READ_SHARED_VALUES, id, &ReadSharedValues(after.clone()), out)
+        }
+    }
+}
+
+fn decode_key_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, KeyRequest), DecodeError> {
+    match opcode {
+        opcode::PUT_KEY_EVENT => read(payload, KeyRequest::PutKeyEvent),
+        opcode::PUT_KEY_EVENT_PART => read(payload, KeyRequest::PutKeyEventPart),
+        opcode::READ_KEY_EVENT => read(payload, KeyRequest::ReadKeyEvent),
+        opcode::APPEND_DEVICE_LIST => read(payload, KeyRequest::AppendDeviceList),
+        opcode::READ_DEVICE_LIST => read(payload, KeyRequest::ReadDeviceList),
+        opcode::PUT_PREKEYS => read(payload, KeyRequest::PutPrekeys),
+        opcode::CLAIM_PREKEYS => read(payload, KeyRequest::ClaimPrekeys),
+        opcode::PUT_KEY_BACKUP => read(payload, KeyRequest::PutKeyBackup),
+        opcode::READ_KEY_BACKUP => read(payload, KeyRequest::ReadKeyBackup),
+        opcode::READ_KEY_LOG => read(payload, KeyRequest::ReadKeyLog),
+        opcode::PUT_SHARED_VALUE => read(payload, KeyRequest::PutSharedValue),
+        opcode::READ_SHARED_VALUES => {
+            read(payload, |ReadSharedValues(after)| KeyRequest::ReadSharedValues { after })
+        }
+        unknown => Err(DecodeError::UnknownOpcode(unknown)),
+    }
+}
+
+fn encode_key_answer(id: RequestId, answer: &KeyAnswer, out: &mut Vec<u8>) {
+    match answer {
+        KeyAnswer::KeyEventBytes(fields) => put(opcode::KEY_EVENT_BYTES, id, fields, out),
+        KeyAnswer::DeviceList(fields) => put(opcode::DEVICE_LIST, id, fields, out),
+        KeyAnswer::Prekeys(fields) => put(opcode::PREKEYS, id, fields, out),
+        KeyAnswer::KeyBackup(fields) => put(opcode::KEY_BACKUP, id, fields, out),
+        KeyAnswer::KeyLog(fields) => put(opcode::KEY_LOG, id, fields, out),
+        KeyAnswer::PrekeyCount(fields) => put(opcode::PREKEY_COUNT, id, fields, out),
+        KeyAnswer::SharedValues(fields) => put(opcode::SHARED_VALUES, id, fields, out),
+    }
+}
+
+fn decode_key_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, KeyAnswer), DecodeError> {
+    match opcode {
+        opcode::KEY_EVENT_BYTES => read(payload, KeyAnswer::KeyEventBytes),
+        opcode::DEVICE_LIST => read(payload, KeyAnswer::DeviceList),
+        opcode::PREKEYS => read(payload, KeyAnswer::Prekeys),
+        opcode::KEY_BACKUP => read(payload, KeyAnswer::KeyBackup),
+        opcode::KEY_LOG => read(payload, KeyAnswer::KeyLog),
+        opcode::PREKEY_COUNT => read(payload, KeyAnswer::PrekeyCount),
+        opcode::SHARED_VALUES => read(payload, KeyAnswer::SharedValues),
         unknown => Err(DecodeError::UnknownOpcode(unknown)),
     }
 }

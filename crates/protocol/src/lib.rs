@@ -24,6 +24,7 @@ pub mod frame;
 mod framing;
 pub mod hello;
 pub mod http;
+pub mod keys;
 pub mod list_conversations;
 pub mod list_devices;
 pub mod mark_read;

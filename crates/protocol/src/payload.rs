@@ -31,3 +31,8 @@ impl Payload for () {
         Ok(Ok(()))
     }
 }
+
+/// Returns `fields` if they keep their bounds. Otherwise the request is refused with `bad_frame`.
+pub(crate) fn bounded<T>(is_in_bounds: bool, fields: T) -> Result<T, ErrorCode> {
+    if is_in_bounds { Ok(fields) } else { Err(ErrorCode::BadFrame) }
+}

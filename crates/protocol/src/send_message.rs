@@ -25,7 +25,7 @@ const GUARANTEED: u8 = 2;
 /// 20     1  1 when a predecessor follows, else 0
 /// 21     16 the predecessor's message id, p = 16 or 0 bytes
 /// 21+p   t  target: length of the recipient's name (1), recipient; or a byte 0, group (16)
-/// 21+p+t 1  kind of the body; 1 is text; 0 is refused, because only the server writes bodies of this kind
+/// 21+p+t 1  kind of the body; 1 is text, 2 encrypted; 0, which only the server writes, and local kinds are refused
 /// 22+p+t 2  length of the body, b
 /// 24+p+t b  body
 ///           tagged fields: 1 = durability (1 byte): 1 best effort, 2 guaranteed
@@ -61,7 +61,7 @@ fn check(
 ) -> Result<SendMessage, ErrorCode> {
     let (id, previous) = (message_id(id)?, previous.map(message_id).transpose()?);
     let to = to.check()?;
-    if kind == BodyKind::CHANGE {
+    if kind == BodyKind::CHANGE || kind.is_local() {
         return Err(ErrorCode::InvalidBody);
     }
     Ok(SendMessage {
@@ -288,7 +288,11 @@ mod tests {
         check(&payload(0x71, &[b'b'; 65], 1, b"hi"), ErrorCode::InvalidName);
         check(&payload(0x71, b"bob", 1, b""), ErrorCode::InvalidBody);
         check(&payload(0x71, b"bob", 1, b"h\xff"), ErrorCode::InvalidBody);
-        check(&payload(0x71, b"bob", 2, &[0; 32_769]), ErrorCode::InvalidBody);
+        check(&payload(0x71, b"bob", 9, &[0; 32_769]), ErrorCode::InvalidBody);
+        check(&payload(0x71, b"bob", 2, &[0; 36_865]), ErrorCode::InvalidBody);
+        check(&payload(0x71, b"bob", 240, b"hi"), ErrorCode::InvalidBody);
+        check(&payload(0x71, b"bob", 254, b"hi"), ErrorCode::InvalidBody);
+        assert!(decode(&payload(0x71, b"bob", 2, &[0; 36_864])).is_ok());
         check(&payload(0x71, b"bob", 0, &[4]), ErrorCode::InvalidBody);
         assert!(decode(&payload(0x71, b"bob", 2, b"h\xff")).is_ok());
     }

@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use iris_types::request::RequestId;
 use iris_types::{
-    Body, BodyKind, ConversationId, ConversationTitle, ErrorCode, GroupTitle, MessageId, Offset, Seq, Target,
-    Timestamp, UserId,
+    Body, BodyKind, ConversationId, ConversationTitle, ErrorCode, GroupTitle, KeyEventNumber, MessageId,
+    Offset, Seq, Target, Timestamp, UserId,
 };
 
 /// Reason why a payload cannot be decoded.
@@ -145,6 +145,15 @@ impl<'a> Reader<'a> {
         self.bytes(usize::from(length))
     }
 
+    /// Reads a byte string with a 2-byte length prefix, and returns a copy of it.
+    pub(crate) fn copied(&mut self) -> Result<Bytes, DecodeError> {
+        self.long().map(Bytes::copy_from_slice)
+    }
+
+    pub(crate) fn key_event(&mut self) -> Result<KeyEventNumber, DecodeError> {
+        self.u64().map(KeyEventNumber)
+    }
+
     /// Reads the target of a request: the name of a user, or a byte 0 and the id of a group.
     pub(crate) fn target(&mut self) -> Result<RawTarget<'a>, DecodeError> {
         match self.name()? {
@@ -264,6 +273,12 @@ pub fn put_name(out: &mut Vec<u8>, name: &[u8]) {
 pub(crate) fn put_long(out: &mut Vec<u8>, bytes: &[u8]) {
     put_u16(out, bytes.len() as u16);
     out.extend_from_slice(bytes);
+}
+
+/// Appends the number of `items` (2 bytes), and each item with `put`.
+pub(crate) fn put_list<T>(out: &mut Vec<u8>, items: &[T], mut put: impl FnMut(&mut Vec<u8>, &T)) {
+    put_u16(out, items.len() as u16);
+    items.iter().for_each(|item| put(out, item));
 }
 
 pub(crate) fn put_target(out: &mut Vec<u8>, target: &Target) {

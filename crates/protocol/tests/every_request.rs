@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, ServerConfig, ServerEvent};
 use iris_protocol::{ClientFrame, Versions};
+use iris_types::keys::KeyAnswerKind;
 use iris_types::request::{AnswerKind, Cost, Request, RequestId};
 use scripted::Pair;
 
@@ -97,5 +98,12 @@ const fn documented_answer(kind: AnswerKind) -> &'static str {
         AnswerKind::Receipts => "Receipts or",
         AnswerKind::Settings => "Settings or",
         AnswerKind::Presence => "Presences or",
+        AnswerKind::Keys(KeyAnswerKind::KeyEventBytes) => "KeyEventBytes or",
+        AnswerKind::Keys(KeyAnswerKind::DeviceList) => "DeviceList or",
+        AnswerKind::Keys(KeyAnswerKind::Prekeys) => "Prekeys or",
+        AnswerKind::Keys(KeyAnswerKind::KeyBackup) => "KeyBackup or",
+        AnswerKind::Keys(KeyAnswerKind::KeyLog) => "KeyLog or",
+        AnswerKind::Keys(KeyAnswerKind::PrekeyCount) => "PrekeyCount or",
+        AnswerKind::Keys(KeyAnswerKind::SharedValues) => "SharedValues or",
     }
 }

@@ -250,14 +250,14 @@ fn later_batch(kind: u8, offset: u64) -> Vec<u8> {
 #[test]
 fn unknown_entry_counts_like_any_other() {
     let mut pair = live(Versions::ONLY_2);
-    for bytes in [later_frame(1), later_batch(21, 2), later_batch(255, 3)] {
+    for bytes in [later_frame(1), later_batch(31, 2), later_batch(255, 3)] {
         pair.client.receive(&bytes, pair.now, &mut pair.events);
     }
     assert_eq!((pair.given(), pair.texts()), (vec![1, 2, 3], vec!["(later)".to_owned(); 3]));
     pair.client.acknowledge(Offset(3));
     assert!(pair.client.is_ready());
     // Its offset has to be the next one, as for any entry.
-    for bytes in [later_frame(5), later_batch(21, 5)] {
+    for bytes in [later_frame(5), later_batch(31, 5)] {
         let mut pair = live(Versions::ONLY_2);
         pair.client.receive(&bytes, pair.now, &mut pair.events);
         assert_eq!(closed(&pair), Some((ErrorCode::WrongState, false)));

@@ -23,6 +23,10 @@ pub enum Table {
     Conversations,
     /// Pending work that survives a restart: forwards to other vnodes, and receipts to be sent.
     Pending,
+    /// Key logs, by conversation and number. They do not expire, because a device may need any key event.
+    KeyEvents,
+    /// Records of the users' key backups, by user, conversation and key event.
+    KeyBackup,
     /// Conversation lists of users: for each conversation its last message, and the user's read marker and flags.
     ConversationLists,
 }
@@ -36,13 +40,15 @@ pub struct Window(pub u32);
 
 impl Table {
     /// All tables, in the order of their stored numbers.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 9] = [
         Self::Messages,
         Self::Inbox,
         Self::MessageIds,
         Self::Users,
         Self::Conversations,
         Self::Pending,
+        Self::KeyEvents,
+        Self::KeyBackup,
         Self::ConversationLists,
     ];
 
@@ -56,6 +62,8 @@ impl Table {
             4 => Some(Self::Users),
             5 => Some(Self::Conversations),
             7 => Some(Self::Pending),
+            9 => Some(Self::KeyEvents),
+            10 => Some(Self::KeyBackup),
             12 => Some(Self::ConversationLists),
             _ => None,
         }
@@ -71,6 +79,8 @@ impl Table {
             Self::Users => 4,
             Self::Conversations => 5,
             Self::Pending => 7,
+            Self::KeyEvents => 9,
+            Self::KeyBackup => 10,
             Self::ConversationLists => 12,
         }
     }
@@ -85,7 +95,10 @@ impl Table {
     /// In other tables each key is written once.
     #[must_use]
     pub const fn is_replaced(self) -> bool {
-        matches!(self, Self::Users | Self::Conversations | Self::Pending | Self::ConversationLists)
+        matches!(
+            self,
+            Self::Users | Self::Conversations | Self::Pending | Self::KeyBackup | Self::ConversationLists
+        )
     }
 
     /// Returns `true` if a row of this table with this value is a tombstone, which marks its key as removed.
@@ -102,9 +115,11 @@ impl Table {
 
     const fn window_days(self) -> Option<u32> {
         match self {
-            Self::Messages => Some(30),
+            Self::Messages | Self::KeyEvents => Some(30),
             Self::Inbox | Self::MessageIds => Some(1),
-            Self::Users | Self::Conversations | Self::Pending | Self::ConversationLists => None,
+            Self::Users | Self::Conversations | Self::Pending | Self::KeyBackup | Self::ConversationLists => {
+                None
+            }
         }
     }
 
@@ -115,7 +130,9 @@ impl Table {
             Self::MessageIds | Self::Users | Self::Conversations | Self::ConversationLists => {
                 POINT_BLOCK_BYTES
             }
-            Self::Messages | Self::Inbox | Self::Pending => SCAN_BLOCK_BYTES,
+            Self::Messages | Self::Inbox | Self::Pending | Self::KeyEvents | Self::KeyBackup => {
+                SCAN_BLOCK_BYTES
+            }
         }
     }
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::keys::{KeyAnswer, KeyAnswerKind};
 use crate::{
     ConversationId, ConversationSummary, DeviceSummary, Durability, Fingerprint, GroupSummary, HistoryEntry,
     InboxEntry, MessageId, Offset, Presence, ReceiptPage, Refusal, RosterPage, Seq, Settings, Timestamp,
@@ -32,6 +33,7 @@ pub enum Answer {
     Settings(Settings),
     /// Presence of the requested users, in the same order.
     Presence(Vec<Presence>),
+    Keys(KeyAnswer),
     /// The request or login was refused. `server_time` is the server's current time, with which a client can correct a
     /// wrong clock.
     Refused {
@@ -60,6 +62,7 @@ pub enum AnswerKind {
     Receipts,
     Settings,
     Presence,
+    Keys(KeyAnswerKind),
 }
 
 impl AnswerKind {
@@ -80,6 +83,7 @@ impl AnswerKind {
             Self::Receipts => matches!(answer, Answer::Receipts(_)),
             Self::Settings => matches!(answer, Answer::Settings(_)),
             Self::Presence => matches!(answer, Answer::Presence(_)),
+            Self::Keys(kind) => matches!(answer, Answer::Keys(keys) if keys.kind() as u8 == kind as u8),
         }
     }
 }

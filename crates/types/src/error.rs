@@ -76,7 +76,8 @@ catalogue! {
     209 UnknownDevice "unknown_device" final,
     /// The token is for another device. Log in with the name in its claim `dev`, or get a token for this device.
     210 WrongDevice "wrong_device" final,
-    /// The message's body is empty, too long, or text that is not UTF-8.
+    /// The message's body is empty, too long, text that is not UTF-8, or of a kind that clients cannot send. Or the bytes
+    /// of a key event do not have its hash.
     300 InvalidBody "invalid_body" final,
     /// The sender has used the message id before in this conversation, with another body.
     301 IdConflict "id_conflict" final,
@@ -109,11 +110,22 @@ catalogue! {
     406 UnknownConversation "unknown_conversation" final,
     /// The title, description or policy of a group is not valid.
     407 InvalidGroup "invalid_group" final,
+    /// The key log of the conversation does not end with the key event that the request names, or the conversation has no
+    /// MLS group. The client has to read the key log, and make its message or key event again.
+    408 KeysChanged "keys_changed" retry,
+    /// The message is not encrypted, but the conversation or the server takes only encrypted ones.
+    409 EncryptionRequired "encryption_required" final,
+    /// The device list does not end with the entry that the request names. The client has to read it, and make a new entry.
+    411 DeviceListChanged "device_list_changed" final,
     /// The recipient, or a user who is to be added to a group, does not exist, is suspended or was erased.
     412 UnknownUser "unknown_user" final,
     /// The entry at the device's cursor is not the one that the device has, or does not exist, because the server was
     /// restored to an earlier state. The client has to delete its cursor and conversations, and sync again.
     413 CursorInvalid "cursor_invalid" final,
+    /// The user has the maximum number of entries of the device list, prekeys, records of the key backup or shared values.
+    414 TooManyKeys "too_many_keys" final,
+    /// The server does not have all parts of the key event. The client has to send the parts and the key event again.
+    415 PartsMissing "parts_missing" retry,
     /// The server has too many waiting requests.
     500 Busy "busy" retry,
     /// The server's disk is nearly full. Reads still work.

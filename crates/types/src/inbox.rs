@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 
+use crate::keys::KeyNotice;
 use crate::{
     Body, BodyKind, ConversationId, ConversationTitle, DeviceId, GroupReceipt, MessageId, Offset, Receipt,
     Seq, Settings, Timestamp, UserId,
@@ -62,6 +63,7 @@ pub enum InboxItem<B = Body> {
     State(ConversationState),
     /// The user's new privacy settings after one of the user's devices has changed them, and the time of the change.
     Settings(Settings, Timestamp),
+    Keys(KeyNotice),
 }
 
 impl<B> InboxItem<B> {
@@ -83,6 +85,7 @@ impl<B> InboxItem<B> {
             Self::GroupReceipt(receipt) => receipt.at,
             Self::State(state) => state.at,
             Self::Settings(_, at) => *at,
+            Self::Keys(notice) => notice.at,
         }
     }
 
@@ -95,6 +98,7 @@ impl<B> InboxItem<B> {
             Self::GroupReceipt(receipt) => InboxItem::GroupReceipt(receipt),
             Self::State(state) => InboxItem::State(state),
             Self::Settings(settings, at) => InboxItem::Settings(settings, at),
+            Self::Keys(notice) => InboxItem::Keys(notice),
         })
     }
 }

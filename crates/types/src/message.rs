@@ -4,8 +4,8 @@ use std::fmt;
 
 use bytes::Bytes;
 
-use crate::Timestamp;
-use crate::limits::{BODY_BYTES_MAX, PREVIEW_BYTES_MAX};
+use crate::limits::{BODY_BYTES_MAX, ENCRYPTED_BODY_BYTES_MAX, PREVIEW_BYTES_MAX};
+use crate::{KeyEventNumber, Timestamp};
 
 /// Id of a message: a UUID version 7 (RFC 9562 section 5.7). The sender's device creates it for the first attempt and
 /// keeps it for all retries.
@@ -109,9 +109,15 @@ impl BodyKind {
     pub const fn is_local(self) -> bool {
         self.0 >= 240
     }
+
+    /// Returns the maximum size in bytes of a body of this kind.
+    #[must_use]
+    pub const fn bytes_max(self) -> usize {
+        if matches!(self, Self::ENCRYPTED) { ENCRYPTED_BODY_BYTES_MAX } else { BODY_BYTES_MAX }
+    }
 }
 
-/// Kind and content of a message. The content has 1 to 32,768 bytes. For the kinds of text it is valid UTF-8.
+/// Kind and content of a message. The content has 1 to [`BodyKind::bytes_max`] bytes. For the kinds of text it is valid UTF-8.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Body {
     kind: BodyKind,
@@ -138,7 +144,7 @@ impl Body {
         if bytes.is_empty() {
             return Err(InvalidBody::Empty);
         }
-        if bytes.len() > BODY_BYTES_MAX {
+        if bytes.len() > BODY_BYTES_MAX && bytes.len() > kind.bytes_max() {
             return Err(InvalidBody::TooLong(bytes.len()));
         }
         if kind.is_text()
@@ -162,6 +168,14 @@ impl Body {
     #[must_use]
     pub const fn bytes(&self) -> &Bytes {
         &self.bytes
+    }
+
+    /// Returns the key event that an encrypted body names in its first 8 bytes. `None` for other kinds, and if the body
+    /// is shorter.
+    #[must_use]
+    pub fn key_event(&self) -> Option<KeyEventNumber> {
+        let number = self.bytes.first_chunk().filter(|_| self.kind == BodyKind::ENCRYPTED)?;
+        Some(KeyEventNumber(u64::from_be_bytes(*number)))
     }
 
     /// Returns the beginning of the message for the conversation list, as [`crate::Preview::text`] describes it.
@@ -228,6 +242,8 @@ mod tests {
         assert_eq!(body(9, &[0; BODY_BYTES_MAX + 1]), Err(InvalidBody::TooLong(BODY_BYTES_MAX + 1)));
         assert_eq!(body(1, b"ab\xff"), Err(InvalidBody::NotUtf8 { at: 2 }));
         assert!(body(2, b"ab\xff").is_ok());
+        assert!(body(2, &[0; ENCRYPTED_BODY_BYTES_MAX]).is_ok());
+        assert!(body(2, &[0; ENCRYPTED_BODY_BYTES_MAX + 1]).is_err());
     }
 
     #[test]

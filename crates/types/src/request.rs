@@ -6,6 +6,7 @@
 use bytes::Bytes;
 
 pub use crate::answer::{Answer, AnswerKind, Attached, ConversationPage, HistoryPage, InboxPage, Sent};
+use crate::keys::KeyRequest;
 use crate::limits::{NAME_BYTES_MAX, NONCE_BYTES};
 use crate::placement::VnodeCount;
 use crate::{
@@ -113,6 +114,8 @@ pub enum Request {
         target: Target,
         on: bool,
     },
+    /// A request about the keys of end-to-end encryption.
+    Keys(KeyRequest),
 }
 
 impl Request {
@@ -142,6 +145,7 @@ impl Request {
             Self::Watch(_) => "watch",
             Self::ReadPresence(_) => "read_presence",
             Self::Typing { .. } => "typing",
+            Self::Keys(keys) => keys.name(),
         }
     }
 
@@ -157,6 +161,7 @@ impl Request {
             Self::ReadGroup { group } => vnodes.of_group(*group),
             Self::ReadRoster(read) => vnodes.of_group(read.group),
             Self::BlockUser(block) => vnodes.of_direct(user, &block.user),
+            Self::Keys(keys) => keys.home(user, vnodes),
             Self::ReadInbox { .. }
             | Self::Acknowledge { .. }
             | Self::ListConversations(_)
@@ -197,6 +202,7 @@ impl Request {
             Self::Watch(_) => (AnswerKind::Done, Page, Read),
             Self::ReadPresence(_) => (AnswerKind::Presence, Page, Read),
             Self::Typing { .. } => (AnswerKind::None, Small, Read),
+            Self::Keys(keys) => return keys.properties(),
             Self::RenameDevice(_)
             | Self::RevokeDevice(_)
             | Self::MarkRead(_)
@@ -213,6 +219,7 @@ impl Request {
     pub fn heap_bytes(&self) -> usize {
         match self {
             Self::SendMessage(send) => send.body.bytes().len(),
+            Self::Keys(keys) => keys.heap_bytes(),
             Self::CreateGroup(create) => create.members.len() * (size_of::<UserId>() + NAME_BYTES_MAX),
             Self::Watch(watched) | Self::ReadPresence(watched) => {
                 watched.len() * (size_of::<PresenceTarget>() + NAME_BYTES_MAX)
@@ -278,11 +285,20 @@ impl Request {
             Self::ReadPresence(watched),
             Self::Typing { target, on: true },
         ]
+        .into_iter()
+        .chain(KeyRequest::samples().into_iter().map(Self::Keys))
+        .collect()
+    }
+}
+
+impl From<KeyRequest> for Request {
+    fn from(request: KeyRequest) -> Self {
+        Self::Keys(request)
     }
 }
 
 /// Unwraps a value that [`Request::samples`] has built from a valid constant. Panics if the constant is not valid.
-fn valid<T, E: std::fmt::Display>(value: Result<T, E>) -> T {
+pub(crate) fn valid<T, E: std::fmt::Display>(value: Result<T, E>) -> T {
     value.unwrap_or_else(|error| unreachable!("a constant breaks a rule: {error}"))
 }
 
@@ -303,6 +319,9 @@ pub enum Cost {
     Small,
     /// The server reads a page of rows. A connection may have only a few such requests in flight.
     Page,
+    /// The request is about keys. It or its answer can fill a frame. These requests have a limit of their own, so that
+    /// a device that sets up many conversations can still read pages.
+    Keys,
 }
 
 /// Kind of access to stored data that a request needs: reading only, or also writing.

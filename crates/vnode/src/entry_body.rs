@@ -5,7 +5,6 @@
 //! Layout of a copy: kind 1, length, bytes. Of a reference: kind 1, 0, length. No body is empty.
 
 use bytes::BufMut;
-use iris_types::limits::BODY_BYTES_MAX;
 use iris_types::{Body, BodyKind, InboxItem, InboxMessage};
 
 use crate::codec::{Malformed, Reader, put_body, put_varint};
@@ -93,7 +92,7 @@ impl EntryBody {
             return Body::new(kind, bytes).map(Self::Copy).map_err(|_| reader.malformed());
         }
         let length = reader.count()?;
-        if length == 0 || length as usize > BODY_BYTES_MAX {
+        if length == 0 || length as usize > kind.bytes_max() {
             return Err(reader.malformed());
         }
         Ok(Self::Reference(BodyReference { kind, length, at_hand: None }))
@@ -104,7 +103,7 @@ impl BodyReference {
     /// Returns a reference to `body` that does not keep the body in memory.
     #[must_use]
     pub fn to(body: &Body) -> Self {
-        // A body has at most 32,768 bytes.
+        // A body fits a frame.
         let length = u32::try_from(body.bytes().len()).unwrap_or(u32::MAX);
         Self { kind: body.kind(), length, at_hand: None }
     }

@@ -10,11 +10,13 @@
 //! 4. group receipt: group 16, seq, delivered, read, members, markers of all members: delivered, read; at
 //! 5. conversation state: conversation 16, read, unread, flags 1, at
 //! 6. settings: read receipts 1, last seen 1, typing 1, at
+//! 7. key notice: at, key event (0: none), and if there is one: other user, or a zero byte and group 16
 
 use bytes::{BufMut, Bytes};
+use iris_types::keys::KeyNotice;
 use iris_types::{
-    ConversationState, ConversationTitle, DeviceId, Flags, GroupReceipt, InboxItem, Receipt, ReceiptMarkers,
-    UserId,
+    ConversationState, ConversationTitle, DeviceId, Flags, GroupReceipt, InboxItem, KeyEventNumber, Receipt,
+    ReceiptMarkers, Target, UserId,
 };
 
 use crate::codec::{Malformed, Reader, put_date, put_name, put_sent_at, put_varint};
@@ -72,6 +74,7 @@ pub fn put(bytes: &mut Vec<u8>, item: &StoredItem) {
             put_settings(bytes, *settings);
             put_date(bytes, *at);
         }
+        InboxItem::Keys(notice) => put_key_notice(bytes, notice),
     }
 }
 
@@ -129,6 +132,7 @@ pub fn decode(value: Bytes, owner: &UserId) -> Result<StoredItem, Malformed> {
             at: reader.date()?,
         }),
         6 => InboxItem::Settings(read_settings(&mut reader)?, reader.date()?),
+        7 => InboxItem::Keys(read_key_notice(&mut reader)?),
         _ => return Err(Malformed(LAYOUT)),
     };
     reader.end()?;
@@ -163,6 +167,32 @@ fn read_message(mut reader: Reader, owner: Option<&UserId>) -> Result<StoredMess
     let body = EntryBody::read(&mut reader)?;
     reader.end()?;
     Ok(StoredMessage { conversation, seq, id, from, with, origin, sent_at, body })
+}
+
+fn put_key_notice(bytes: &mut Vec<u8>, notice: &KeyNotice) {
+    bytes.put_u8(7);
+    put_date(bytes, notice.at);
+    let Some((target, number)) = &notice.key_event else { return put_varint(bytes, 0) };
+    put_varint(bytes, number.0);
+    match target {
+        Target::User(user) => put_name(bytes, user.as_bytes()),
+        Target::Group(group) => {
+            bytes.put_u8(0);
+            bytes.put_slice(&group.0);
+        }
+    }
+}
+
+fn read_key_notice(reader: &mut Reader) -> Result<KeyNotice, Malformed> {
+    let (at, number) = (reader.date()?, KeyEventNumber(reader.varint()?));
+    if number == KeyEventNumber::ZERO {
+        return Ok(KeyNotice { key_event: None, at });
+    }
+    let target = match reader.optional_user()? {
+        Some(user) => Target::User(user),
+        None => Target::Group(reader.conversation()?),
+    };
+    Ok(KeyNotice { key_event: Some((target, number)), at })
 }
 
 pub(crate) fn put_marks(bytes: &mut impl BufMut, marks: ReceiptMarkers) {

@@ -239,7 +239,8 @@ fn run_user_request(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller
         | Request::ChangeGroup(_)
         | Request::ReadGroup { .. }
         | Request::ReadRoster(_)
-        | Request::BlockUser(_) => {
+        | Request::BlockUser(_)
+        | Request::Keys(_) => {
             cx.refuse(&caller, ErrorCode::WrongState, ChunkNumber::default());
         }
     }

@@ -46,6 +46,7 @@ use crate::relays::state::Relays;
 use crate::requests::attach::detach;
 use crate::requests::block_user::block_user;
 use crate::requests::change_group::{change_group, create_group};
+use crate::requests::keys::key_request;
 use crate::requests::read_group::read_group;
 use crate::requests::read_history::read_history;
 use crate::requests::read_roster::read_roster;
@@ -465,6 +466,7 @@ fn request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, request: Reque
         Request::ReadGroup { group } => read_group(vnodes, cx, caller, group),
         Request::ReadRoster(read) => read_roster(vnodes, cx, caller, read),
         Request::BlockUser(block) => block_user(vnodes, cx, caller, block),
+        Request::Keys(request) => key_request(cx, &caller, &request),
         request => {
             let user = caller.user.clone();
             user_command(vnodes, cx, &user, UserCommand::Request { caller, request });

@@ -135,7 +135,7 @@ fn last_notifications(index: &Index<'_>, end: usize) -> LastNotification {
                 let last = received.counts.entry((owner, group)).or_default();
                 *last = (*last).max((offset, [delivered, read], seq));
             }
-            Notification::State { .. } | Notification::Settings(_) => {}
+            Notification::State { .. } | Notification::Settings(_) | Notification::Keys => {}
         }
     }
     received

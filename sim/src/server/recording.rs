@@ -70,6 +70,7 @@ impl World {
             | Answer::Receipts(_)
             | Answer::Settings(_)
             | Answer::Presence(_)
+            | Answer::Keys(_)
             | Answer::Refused { .. } => {}
         }
     }

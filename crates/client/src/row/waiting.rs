@@ -115,6 +115,8 @@ fn put_item(row: &mut Vec<u8>, item: &InboxItem) {
             row.push(u8::from(settings.typing));
             row.extend(at.0.to_be_bytes());
         }
+        // The client core consumes key notices, and stores none.
+        InboxItem::Keys(_) => {}
     }
 }
 

@@ -139,6 +139,7 @@ fn inbox(server: &mut Server, name: &str, seen: &mut String) {
                 InboxItem::GroupReceipt(receipt) => format!("receipts of {} members", receipt.delivered),
                 InboxItem::State(state) => format!("{} unread, flags {}", state.unread, state.flags.bits()),
                 InboxItem::Settings(..) => "settings".to_owned(),
+                InboxItem::Keys(_) => "keys".to_owned(),
             };
             writeln!(seen, "  inbox {}: {item}", entry.offset).unwrap();
         }

@@ -53,10 +53,10 @@ fn settle(connection: &mut ServerConnection, id: RequestId) {
         return;
     }
     connection.in_flight = connection.in_flight.saturating_sub(1);
-    if let Some(at) = connection.pages_in_flight.iter().position(|page| *page == id) {
-        connection.pages_in_flight.swap_remove(at);
-        if connection.pages_in_flight.is_empty() {
-            connection.pages_in_flight = Vec::new();
+    if let Some(at) = connection.costly_in_flight.iter().position(|(costly, _)| *costly == id) {
+        connection.costly_in_flight.swap_remove(at);
+        if connection.costly_in_flight.is_empty() {
+            connection.costly_in_flight = Vec::new();
         }
     }
 }

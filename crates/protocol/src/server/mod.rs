@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_types::limits::{LOGIN_MS_MAX, NONCE_BYTES, OUTPUT_BYTES_MAX, PARTIAL_FRAME_MS_MAX};
-use iris_types::request::{Answer, Attached, Request, RequestId};
+use iris_types::request::{Answer, Attached, Cost, Request, RequestId};
 use iris_types::{DeviceId, ErrorCode, InboxEntry, Monotonic, Offset, Presence, Refusal, Timestamp, Typing};
 
 use self::notices::{DeferredPresences, TypingRateLimit};
@@ -79,9 +79,9 @@ pub struct ServerConnection {
     flow: PushFlow,
     /// Number of requests from the client that wait for an answer.
     in_flight: u32,
-    /// Ids of the unanswered requests that read a page of rows, for example of history. They are expensive, so they
-    /// have a lower limit of their own, besides counting in `in_flight`.
-    pages_in_flight: Vec<RequestId>,
+    /// Ids of the unanswered requests that read a page of rows or are about keys. They are expensive, so each of these
+    /// costs has a lower limit of its own, besides counting in `in_flight`.
+    costly_in_flight: Vec<(RequestId, Cost)>,
     deferred: DeferredPresences,
     typing: TypingRateLimit,
 }
@@ -116,7 +116,7 @@ impl ServerConnection {
             output: Output::default(),
             flow: PushFlow::new(),
             in_flight: 0,
-            pages_in_flight: Vec::new(),
+            costly_in_flight: Vec::new(),
             deferred: DeferredPresences::default(),
             typing: TypingRateLimit::default(),
         }
@@ -319,7 +319,7 @@ impl ServerConnection {
             + self.partial.heap_bytes()
             + self.flow.heap_bytes()
             + self.deferred.heap_bytes()
-            + self.pages_in_flight.capacity() * size_of::<RequestId>()
+            + self.costly_in_flight.capacity() * size_of::<(RequestId, Cost)>()
     }
 
     fn forget_presences(&mut self) {

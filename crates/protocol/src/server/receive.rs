@@ -1,8 +1,8 @@
 //! Processes frames from the client, and checks that the state of the connection allows them.
 
 use iris_types::limits::{
-    BUSY_RETRY_AFTER_MS, FRAME_PAYLOAD_BYTES_MAX, LOGIN_PAYLOAD_BYTES_MAX, OUTPUT_BYTES_MAX,
-    PAGE_REQUESTS_IN_FLIGHT_MAX,
+    BUSY_RETRY_AFTER_MS, FRAME_PAYLOAD_BYTES_MAX, KEY_REQUESTS_IN_FLIGHT_MAX, LOGIN_PAYLOAD_BYTES_MAX,
+    OUTPUT_BYTES_MAX, PAGE_REQUESTS_IN_FLIGHT_MAX,
 };
 use iris_types::request::{Cost, CursorCheck, Request, RequestId};
 use iris_types::{ErrorCode, Monotonic, Offset, Refusal};
@@ -145,13 +145,19 @@ impl FrameHandler<'_> {
 
     /// Passes a request on to the core. Refuses it if too many requests wait for their answers.
     fn submit(&mut self, connection: &mut ServerConnection, id: RequestId, request: Request) {
-        let is_page = request.properties().cost == Cost::Page;
-        if is_page && connection.pages_in_flight.len() >= PAGE_REQUESTS_IN_FLIGHT_MAX {
+        let cost = request.properties().cost;
+        let in_flight_max = match cost {
+            Cost::Small => None,
+            Cost::Page => Some(PAGE_REQUESTS_IN_FLIGHT_MAX),
+            Cost::Keys => Some(KEY_REQUESTS_IN_FLIGHT_MAX),
+        };
+        let in_flight = || connection.costly_in_flight.iter().filter(|(_, other)| *other == cost).count();
+        if in_flight_max.is_some_and(|most| in_flight() >= most) {
             return refuse(connection, id, Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS));
         }
         if has_room(connection, id) {
-            if is_page {
-                connection.pages_in_flight.push(id);
+            if in_flight_max.is_some() {
+                connection.costly_in_flight.push((id, cost));
             }
             connection.in_flight += 1;
             self.events.push(ServerEvent::Request { id, request });

@@ -398,6 +398,7 @@ fn shown(entry: &Entry) -> String {
         InboxItem::GroupReceipt(_) => "(group receipt)".to_owned(),
         InboxItem::State(_) => "(state)".to_owned(),
         InboxItem::Settings(..) => "(settings)".to_owned(),
+        InboxItem::Keys(_) => "(keys)".to_owned(),
     }
 }
 

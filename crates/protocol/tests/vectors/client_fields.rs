@@ -126,6 +126,7 @@ fn request_to_json(request: &Request) -> (&'static str, Value) {
         Request::Watch(users) => ("Watch", json!({"items": watched_to_json(users)})),
         Request::ReadPresence(users) => ("ReadPresence", json!({"items": watched_to_json(users)})),
         Request::Typing { target, on } => ("Typing", json!({"target": target_to_json(target), "on": on})),
+        Request::Keys(request) => crate::key_fields::request_to_json(request),
     }
 }
 
@@ -224,7 +225,7 @@ fn request_from_json(name: &str, fields: &Fields<'_>) -> Request {
         "Watch" => Request::Watch(watched_from_json(fields)),
         "ReadPresence" => Request::ReadPresence(watched_from_json(fields)),
         "Typing" => Request::Typing { target: fields.target("target"), on: fields.flag("on") },
-        other => panic!("frame {other}"),
+        other => Request::Keys(crate::key_fields::request_from_json(other, fields)),
     }
 }
 

@@ -240,6 +240,7 @@ pub(crate) fn client() -> Vec<ClientFrame> {
     .into_iter()
     .chain(group_frames::client())
     .chain(sends_with_durability())
+    .chain(crate::key_frames::client())
     .collect()
 }
 
@@ -394,6 +395,7 @@ pub(crate) fn server() -> Vec<ServerFrame> {
     .into_iter()
     .chain(group_frames::server())
     .chain(other_results_of_sends())
+    .chain(crate::key_frames::server())
     .collect()
 }
 

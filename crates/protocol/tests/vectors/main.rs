@@ -10,6 +10,8 @@ mod client_fields;
 mod frames;
 mod group_frames;
 mod items;
+mod key_fields;
+mod key_frames;
 mod server_fields;
 
 use std::collections::BTreeSet;

@@ -190,6 +190,7 @@ fn answer_to_json(answer: &Answer) -> (&'static str, Value) {
         Answer::Presence(items) => {
             ("Presences", json!({"items": items.iter().map(presence_to_json).collect::<Vec<_>>()}))
         }
+        Answer::Keys(answer) => crate::key_fields::answer_to_json(answer),
         Answer::Attached(_) | Answer::InboxPage(_) | Answer::HistoryPage(_) | Answer::Refused { .. } => {
             panic!("{answer:?} is not one frame")
         }
@@ -226,7 +227,8 @@ pub(crate) fn server_from_json(name: &str, fields: &Value) -> ServerFrame {
             opcode: fields.0["opcode"].as_u64().map(|opcode| opcode as u8),
         }),
         "Sent" | "Accepted" | "Queued" | "Conversations" | "Devices" | "Done" | "Group" | "Roster"
-        | "Receipts" | "Settings" | "Presences" => {
+        | "Receipts" | "Settings" | "Presences" | "KeyLog" | "KeyEventBytes" | "DeviceList"
+        | "PrekeyCount" | "Prekeys" | "KeyBackup" | "SharedValues" => {
             ServerFrame::Answer(fields.request(), answer_from_json(name, &fields))
         }
         "Gap" => ServerFrame::Gap(Gap { first: fields.offset("first"), last: fields.offset("last") }),
@@ -318,7 +320,7 @@ fn answer_from_json(name: &str, fields: &Fields<'_>) -> Answer {
         }),
         "Settings" => Answer::Settings(fields.settings()),
         "Presences" => Answer::Presence(fields.list("items").map(|item| presence_from_json(&item)).collect()),
-        other => panic!("answer {other}"),
+        other => Answer::Keys(crate::key_fields::answer_from_json(other, fields)),
     }
 }
 

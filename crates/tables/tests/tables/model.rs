@@ -40,9 +40,13 @@ fn tables_behave_like_a_map() {
 /// Returns the time window with this index, counted from the first window of a table.
 fn window(table: Table, number: u32) -> Window {
     match table {
-        Table::Messages => Window(30 * number),
+        Table::Messages | Table::KeyEvents => Window(30 * number),
         Table::Inbox | Table::MessageIds => Window(number),
-        Table::Users | Table::Conversations | Table::Pending | Table::ConversationLists => Window(0),
+        Table::Users
+        | Table::Conversations
+        | Table::Pending
+        | Table::KeyBackup
+        | Table::ConversationLists => Window(0),
     }
 }
 
@@ -96,8 +100,8 @@ impl Model {
         let start = match table {
             // Message ids begin with their time.
             Table::MessageIds => window.start().0.to_be_bytes()[2..].to_vec(),
-            Table::Messages | Table::Conversations => vec![owner; 16],
-            Table::Inbox | Table::Users => vec![b'u', b'0' + owner, 0],
+            Table::Messages | Table::Conversations | Table::KeyEvents => vec![owner; 16],
+            Table::Inbox | Table::Users | Table::KeyBackup => vec![b'u', b'0' + owner, 0],
             Table::ConversationLists => [&[b'u', b'0' + owner % 2, 0][..], &[owner; 16]].concat(),
             Table::Pending => Vec::new(),
         };

@@ -1,5 +1,8 @@
 //! Limits of end-to-end encryption.
 
+/// Maximum size in bytes of an encrypted body. Content of [`super::BODY_BYTES_MAX`] bytes fits, with its padding, header
+/// and signature.
+pub const ENCRYPTED_BODY_BYTES_MAX: usize = 36 * 1_024;
 /// Maximum size in bytes of a key event. The creation of an MLS group with [`MLS_GROUP_DEVICES_MAX`] devices fits.
 pub const KEY_EVENT_BYTES_MAX: usize = 4 * 1_024 * 1_024;
 /// Maximum number of devices in an MLS group. Each member stores and checks the keys of all.
@@ -51,6 +54,26 @@ pub const KEY_BACKUP_PAGE_MAX: usize = 256;
 
 /// Size in bytes of a part of a key event. A part fits one frame together with the other fields of its request.
 pub const KEY_EVENT_PART_BYTES: usize = 48 * 1_024;
+/// Maximum number of parts that are sent before a key event.
+pub const KEY_EVENT_PARTS_MAX: usize = (KEY_EVENT_BYTES_MAX - 1) / KEY_EVENT_PART_BYTES;
+/// Milliseconds for which the server keeps the parts of a key event after the latest of them has arrived.
+pub const KEY_EVENT_PARTS_KEPT_MS: u64 = 60_000;
+/// Maximum size in bytes of the parts of one user's key events that a worker keeps in memory: two of the largest. Above
+/// it, the parts of the user's oldest key event are dropped.
+pub const KEY_EVENT_PARTS_PER_USER_BYTES_MAX: usize = 2 * KEY_EVENT_BYTES_MAX;
+/// Maximum size in bytes of all parts of key events that a worker keeps in memory. Further ones are refused with `busy`.
+pub const KEY_EVENT_PARTS_BYTES_MAX: usize = 16 * KEY_EVENT_BYTES_MAX;
+/// Number of key events that a user who has been idle may put at once. A new device puts one or two into each
+/// conversation.
+pub const KEY_EVENTS_BURST: u32 = 2_000;
+/// Key events that a user may put per minute after the burst.
+pub const KEY_EVENTS_PER_MINUTE: u32 = 300;
+/// KiB of key events that a user who has been idle may put at once: several of the largest.
+pub const KEY_EVENT_KIB_BURST: u32 = 32 * 1_024;
+/// KiB of key events that a user may put per minute after the burst: about as much as by the largest messages.
+pub const KEY_EVENT_KIB_PER_MINUTE: u32 = 4 * 1_024;
+/// Maximum number of users whose rate of key events a worker remembers.
+pub const KEY_EVENT_QUOTAS_MAX: usize = 65_536;
 /// Maximum number of bytes of each key event that a page of the key log contains. The key events of a direct conversation
 /// fit, so they need no second request.
 pub const KEY_EVENT_HEAD_BYTES_MAX: usize = 8 * 1_024;

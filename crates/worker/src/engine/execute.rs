@@ -265,7 +265,12 @@ fn build_vnode(vnode: &FlushVnode, names: &mut dyn FnMut() -> RunName) -> Vec<Bu
         Table::Inbox => !is_elided(key),
         Table::Pending => !is_confirmed(key, &vnode.stream_ends),
         Table::Users => !is_last_offset_elided(key),
-        Table::Messages | Table::MessageIds | Table::Conversations | Table::ConversationLists => true,
+        Table::Messages
+        | Table::MessageIds
+        | Table::Conversations
+        | Table::KeyEvents
+        | Table::KeyBackup
+        | Table::ConversationLists => true,
     };
     vnode.mem.build_runs_where(names, vnode.age, &mut keep)
 }

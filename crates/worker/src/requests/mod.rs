@@ -6,6 +6,7 @@ pub(crate) mod attach;
 pub(crate) mod block_user;
 pub(crate) mod change_group;
 pub(crate) mod directory;
+pub(crate) mod keys;
 pub(crate) mod leave_groups;
 pub(crate) mod list_conversations;
 pub(crate) mod list_devices;

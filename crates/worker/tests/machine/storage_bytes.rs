@@ -35,7 +35,7 @@ fn name(user: usize) -> String {
 fn encrypted(random: &mut Rng) -> Body {
     let length = if random.u8(0..3) == 0 { 353 } else { 225 };
     let bytes: Vec<u8> = std::iter::repeat_with(|| random.u8(..)).take(length).collect();
-    Body::new(BodyKind(2), bytes.into()).unwrap()
+    Body::new(BodyKind(9), bytes.into()).unwrap()
 }
 
 fn text(random: &mut Rng) -> Body {
@@ -156,7 +156,7 @@ fn bytes_of_a_message_to_500_members() {
     let mut random = Rng::with_seed(1);
     let mut body = |bytes| {
         let bytes: Vec<u8> = std::iter::repeat_with(|| random.u8(..)).take(bytes).collect();
-        Body::new(BodyKind(2), bytes.into()).unwrap()
+        Body::new(BodyKind(9), bytes.into()).unwrap()
     };
     let [large, usual] = [BODY_BYTES_MAX, 200].map(|bytes| measure_in_group(&body(bytes)));
     assert!(large[1] <= 100_000, "{large:?}");

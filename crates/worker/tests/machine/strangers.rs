@@ -34,6 +34,7 @@ fn shown(answer: Answer) -> String {
             let seen = all.iter().filter(|one| one.state != PresenceState::Hidden).count();
             format!("presence {seen}")
         }
+        Answer::Keys(keys) => format!("{:?}", keys.kind()),
         Answer::Refused { refusal, .. } => refusal.code.to_string(),
     }
 }
@@ -64,6 +65,7 @@ const fn expected(request: &Request) -> &'static str {
         Request::BlockUser(_) | Request::ChangeSettings(_) | Request::Watch(_) => "done",
         Request::ReadSettings => "settings",
         Request::ReadPresence(_) => "presence 0",
+        Request::Keys(_) => "unknown_opcode",
         // Never answered.
         Request::Typing { .. } => "",
     }

@@ -90,6 +90,7 @@ pub(crate) fn text_of(entry: &InboxEntry) -> String {
         InboxItem::Receipt(_) => "<receipt>".to_owned(),
         InboxItem::GroupReceipt(_) => "<group receipt>".to_owned(),
         InboxItem::State(_) => "<state>".to_owned(),
+        InboxItem::Keys(_) => "<keys>".to_owned(),
         InboxItem::Settings(..) => "<settings>".to_owned(),
     }
 }

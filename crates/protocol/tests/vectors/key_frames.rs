@@ -1,0 +1,44 @@
+//! The frames about keys in the vectors.
+
+use bytes::Bytes;
+use iris_protocol::batch::BatchItem;
+use iris_protocol::entry::Entry;
+use iris_protocol::{ClientFrame, ServerFrame};
+use iris_types::keys::{
+    ClaimedPrekey, KeyAnswer, KeyLogFrom, KeyNotice, KeyRequest, PrekeyCount, ReadDeviceList, ReadKeyLog,
+};
+use iris_types::request::{Answer, Request};
+use iris_types::{DeviceId, InboxEntry, InboxItem, KeyEventNumber, Offset, Timestamp};
+
+use crate::frames::{START, answer, group, request, user};
+
+pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
+    let from = KeyLogFrom::UpTo(KeyEventNumber(7));
+    let others = [
+        KeyRequest::ReadKeyLog(ReadKeyLog { target: group().into(), from, limit: 0 }),
+        KeyRequest::ReadDeviceList(ReadDeviceList { user: user("bob"), after: None }),
+    ];
+    (70..)
+        .zip(KeyRequest::samples().into_iter().chain(others))
+        .map(|(id, keys)| request(id, Request::Keys(keys)))
+}
+
+pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
+    let (device, signed) = (DeviceId::new("phone").unwrap(), Bytes::from_static(&[1]));
+    let others = [
+        KeyAnswer::PrekeyCount(PrekeyCount { next: 0, left: 0, signed: None }),
+        KeyAnswer::Prekeys(vec![ClaimedPrekey { device, signed, one_time: None }]),
+    ];
+    let answers = (70..).zip(KeyAnswer::samples().into_iter().chain(others));
+    let notices =
+        [(50, None), (51, Some(user("bob").into())), (52, Some(group().into()))].map(|(offset, target)| {
+            let key_event = target.map(|target| (target, KeyEventNumber(3)));
+            let item = InboxItem::Keys(KeyNotice { key_event, at: Timestamp(START) });
+            Entry::Whole(InboxEntry { offset: Offset(offset), item })
+        });
+    let batch = ServerFrame::Batch(notices.clone().map(BatchItem::Entry).to_vec());
+    answers
+        .map(|(id, keys)| answer(id, Answer::Keys(keys)))
+        .chain(notices.map(ServerFrame::Entry))
+        .chain([batch])
+}
