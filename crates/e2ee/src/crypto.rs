@@ -29,12 +29,14 @@ const FINGERPRINT_ROUNDS: usize = 5_200;
 pub(crate) struct Label(&'static str);
 
 impl Label {
+    pub(crate) const ADMISSIONS_PROOF: Self = Self("iris admissions proof 1");
     pub(crate) const APPROVAL_CODE: Self = Self("iris approval code 1");
     pub(crate) const BACKUP_COPY: Self = Self("iris key backup copy 1");
     pub(crate) const BACKUP_ID: Self = Self("iris key backup id 1");
     pub(crate) const BACKUP_RECORD: Self = Self("iris key backup record 1");
     pub(crate) const BACKUP_VALUE: Self = Self("iris key backup value 1");
     pub(crate) const CREDENTIAL: Self = Self("iris device credential 1");
+    pub(crate) const KEY_EVENT: Self = Self("iris key event 1");
     pub(crate) const LIST_ENTRY: Self = Self("iris device list entry 1");
     pub(crate) const MESSAGE: Self = Self("iris message 1");
     pub(crate) const MESSAGE_SALT: Self = Self("iris message salt 1");
@@ -44,6 +46,7 @@ impl Label {
     pub(crate) const RECOVERY_X_WING_KEY: Self = Self("iris recovery x-wing key 1");
     pub(crate) const SAFETY_NUMBER: Self = Self("iris safety number 1");
     pub(crate) const SENDER_KEY: Self = Self("iris sender key 1");
+    pub(crate) const SHARED_KEYS: Self = Self("iris shared keys 1");
     pub(crate) const SIGNED_PREKEY: Self = Self("iris signed prekey 1");
     pub(crate) const TRANSCRIPT: Self = Self("iris transcript 1");
     pub(crate) const WELCOME: Self = Self("iris welcome 1");
@@ -131,6 +134,11 @@ fn expand<const N: usize>(key: &Secret, label: Label, parts: &[&[u8]], output: &
 
 pub(crate) fn derive(key: &Secret, label: Label, parts: &[&[u8]]) -> Secret {
     Secret::with(|output| expand(key, label, parts, output))
+}
+
+/// Returns a public value that only a holder of the root key can compute for these bytes.
+pub(crate) fn proof(root: &Secret, bytes: &[u8]) -> [u8; 32] {
+    *derive(root, Label::ADMISSIONS_PROOF, &[bytes]).bytes()
 }
 
 /// Key and nonce of ChaCha20-Poly1305 for one plaintext. Both are derived from a secret and a value that is unique for it.

@@ -188,6 +188,32 @@ impl DeviceList {
         self.keys.iter().any(|listed| listed.member == *member)
     }
 
+    /// Returns the time that the entry has which added the device's key.
+    #[must_use]
+    pub fn listed_at(&self, member: &Member) -> Option<Timestamp> {
+        let since = self.keys.iter().find(|listed| listed.member == *member)?.since;
+        let entry = self.entries.get(usize::try_from(since.checked_sub(1)?).ok()?)?;
+        Entry::decode(entry).ok().map(|entry| entry.at)
+    }
+
+    /// Returns `true` if a key has entered the list after the entry `number`.
+    #[must_use]
+    pub fn has_added_after(&self, number: u32) -> bool {
+        self.keys.iter().any(|listed| listed.since > number)
+    }
+
+    /// Returns `true` if a key has left the list after the entry `number`.
+    #[must_use]
+    pub fn has_withdrawn_after(&self, number: u32) -> bool {
+        self.keys.iter().any(|listed| listed.withdrawn.is_some_and(|(at, _)| at > number))
+    }
+
+    /// Returns `true` if the entry `number` or an earlier one has withdrawn the device's key.
+    pub(crate) fn was_withdrawn_by(&self, member: &Member, number: u32) -> bool {
+        let is_withdrawn = |listed: &Listed| listed.withdrawn.is_some_and(|(at, _)| at <= number);
+        self.keys.iter().any(|listed| listed.member == *member && is_withdrawn(listed))
+    }
+
     /// Returns the key that a device had after the entry `number`, and the reason if it was withdrawn since.
     pub(crate) fn key_at(&self, device: &DeviceId, number: u32) -> Option<(PublicKey, Option<Withdrawal>)> {
         let was_valid =

@@ -12,9 +12,8 @@ use mls_rs::group::{CommitEffect, ExportedTree, GroupInfo, ReceivedMessage};
 use crate::cipher_suite::Suite;
 use crate::crypto::Label;
 use crate::device_key::{DeviceKey, Member};
-use crate::device_list::DeviceLists;
 use crate::mls::{self, AFTER_EXTENSION, Loaded, Members, MlsFailure};
-use crate::mls_group::{KeyEventError, MlsGroup, NewEpoch, Place, check_listed};
+use crate::mls_group::{KeyEventError, KnownDevices, MlsGroup, NewEpoch, Place, check_listed};
 use crate::prekey_secrets::PrekeySecrets;
 use crate::update_path;
 
@@ -50,7 +49,7 @@ impl MlsGroup {
         place: Place,
         (welcome, tree): (&[u8], &[u8]),
         (device, prekeys): (&DeviceKey, &PrekeySecrets),
-        lists: &DeviceLists,
+        lists: &impl KnownDevices,
     ) -> Result<Joined, KeyEventError> {
         let is_small = welcome.len() <= WELCOME_BYTES_MAX && tree.len() <= KEY_EVENT_BYTES_MAX;
         MlsFailure::unless(is_small, "the key event is too large")?;
@@ -86,7 +85,7 @@ impl MlsGroup {
         &self,
         number: KeyEventNumber,
         commit: &[u8],
-        lists: &DeviceLists,
+        lists: &impl KnownDevices,
     ) -> Result<Processed, KeyEventError> {
         if number <= self.key_event() {
             return Err(KeyEventError::Stale);

@@ -1,4 +1,5 @@
-//! The bytes of a key event that creates or re-keys an MLS group.
+//! The MLS content of a key event that creates or re-keys an MLS group. It follows the admissions, and all places here
+//! count from its beginning.
 //!
 //! ```text
 //! version 1 · length of the Commit 4 · length of the tree 4 · number of Welcomes 4

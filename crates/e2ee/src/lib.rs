@@ -9,6 +9,8 @@
 //! - [`DeviceKey`], [`DeviceList`]: a device's signature key, and the signed list of a user's devices.
 //! - [`PrekeySecrets`], [`Prekey`]: keys with which a device is added to an MLS group while it is offline.
 //! - [`MlsGroup`]: the devices of a conversation. Each key event makes a [`NewEpoch`] of it.
+//! - [`Admissions`], [`EpochHeader`]: the users who may be in an MLS group, and the signature under them.
+//! - [`KeysRequested`], [`KeysShared`]: a device asks for old root keys, and gets them.
 //! - [`KeyEpoch`]: encrypts and decrypts messages. [`RootKey`] decrypts the history.
 //! - [`KeyBackup`], [`RecoveryKey`]: root keys for a user's later devices.
 //! - [`SafetyNumber`], [`ApprovalCode`]: digits and letters that people compare.
@@ -17,6 +19,7 @@
 
 #![cfg_attr(not(test), deny(clippy::indexing_slicing, clippy::panic, clippy::unreachable))]
 
+mod admissions;
 mod approval_code;
 mod base32;
 mod cipher_suite;
@@ -25,10 +28,12 @@ mod crypto;
 mod device_key;
 mod device_list;
 mod device_list_entry;
+mod epoch_header;
 mod follow;
 mod key_backup;
 mod key_epoch;
 mod key_event;
+mod key_sharing;
 mod message;
 mod mls;
 mod mls_group;
@@ -42,19 +47,22 @@ mod sender_key;
 mod transcript;
 mod update_path;
 
+pub use admissions::{Admission, Admissions, ListMark};
 pub use approval_code::ApprovalCode;
 pub use codec::{Malformed, Reader, Stored, Writer};
 pub use crypto::{PublicKey, Random};
 pub use device_key::{Credential, DeviceKey, Member};
 pub use device_list::{AppendError, DeviceList, DeviceLists, IdentityHash, Signer};
 pub use device_list_entry::{ListChange, Withdrawal};
+pub use epoch_header::{EpochHeader, Slot};
 pub use follow::{Changes, Joined, Processed};
 pub use key_backup::{KeyBackup, KeyBackupError};
 pub use key_epoch::{EncryptError, KeyEpoch, Outgoing};
 pub use key_event::{KeyEventHash, KeyEventIndex};
+pub use key_sharing::{KeysRequested, KeysShared};
 pub use message::{Content, ContentKind, DecryptError, Decrypted, Header, Incoming, InvalidContent};
 pub use mls::MlsFailure;
-pub use mls_group::{Differences, KeyEventError, MlsGroup, NewEpoch, Place};
+pub use mls_group::{Differences, KeyEventError, KnownDevices, MlsGroup, NewEpoch, Place};
 pub use prekey::{Prekey, PrekeyError};
 pub use prekey_secrets::PrekeySecrets;
 pub use re_key::{Pending, Prepared, ReKeyError};

@@ -28,6 +28,18 @@ pub enum KeyEventError {
     Invalid(#[from] MlsFailure),
 }
 
+/// The device lists against which a key event is checked.
+pub trait KnownDevices {
+    /// Returns `true` if the device is or was in a device list of its user.
+    fn has_had(&self, device: &Member) -> bool;
+}
+
+impl KnownDevices for DeviceLists {
+    fn has_had(&self, device: &Member) -> bool {
+        self.get(&device.user).is_some_and(|list| list.has_had(device))
+    }
+}
+
 /// Place of a key event in a key log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Place {
@@ -160,9 +172,9 @@ pub(crate) fn read_state(mut reader: Reader<'_>) -> Result<Snapshot, Malformed> 
 /// some of them, they would be in different key epochs. [`MlsGroup::differences`] finds former devices.
 pub(crate) fn check_listed<'a>(
     devices: impl Iterator<Item = &'a Member>,
-    lists: &DeviceLists,
+    lists: &impl KnownDevices,
 ) -> Result<(), KeyEventError> {
-    let unknown = devices.filter(|device| !lists.get(&device.user).is_some_and(|list| list.has_had(device)));
+    let unknown = devices.filter(|device| !lists.has_had(device));
     let users: BTreeSet<UserId> = unknown.map(|device| device.user.clone()).collect();
     if users.is_empty() { Ok(()) } else { Err(KeyEventError::UnknownDevices(users.into_iter().collect())) }
 }

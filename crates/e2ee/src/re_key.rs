@@ -5,15 +5,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_types::keys::KeyEventKind;
 use iris_types::limits::{KEY_EVENT_BYTES_MAX, MLS_GROUP_DEVICES_MAX};
 use iris_types::{ConversationId, KeyEventNumber};
 use mls_rs::group::CommitOutput;
 use mls_rs::{Extension, MlsMessage};
 
+use crate::admissions::Admissions;
 use crate::cipher_suite::Suite;
 use crate::codec::{Malformed, Reader, Stored, Writer};
 use crate::crypto::{Label, PublicKey, Random};
 use crate::device_key::{DeviceKey, Member};
+use crate::epoch_header::{self, Slot};
 use crate::key_event::{self, KeyEventHash};
 use crate::mls::{AFTER_EXTENSION, Loaded, MlsFailure, Snapshot};
 use crate::mls_group::{KeyEventError, MlsGroup, NewEpoch, Place, read_state, write_state};
@@ -188,6 +191,23 @@ impl<'a> Plan<'a> {
         let encrypted =
             prekey.x_wing().encrypt(Label::WELCOME, &self.conversation.0, &welcome.to_bytes()?, random);
         Ok((prekey.member().key, encrypted))
+    }
+}
+
+impl Prepared {
+    /// Completes the key event: puts the signed admissions before its MLS content. `kind` is `CREATED` or `REKEYED`.
+    pub fn signed(
+        mut self,
+        kind: KeyEventKind,
+        device: &DeviceKey,
+        admissions: &Admissions,
+    ) -> Result<Self, ReKeyError> {
+        let Pending { conversation, after, root, .. } = &self.pending;
+        let number = after.next().ok_or(ReKeyError::Stale)?;
+        let slot = Slot { conversation: *conversation, number, kind, author: &device.member().user };
+        self.key_event = [epoch_header::encode(slot, device, root, admissions), self.key_event].concat();
+        self.pending.hash = KeyEventHash::of(&self.key_event);
+        if self.key_event.len() > KEY_EVENT_BYTES_MAX { Err(ReKeyError::TooLarge) } else { Ok(self) }
     }
 }
 

@@ -29,13 +29,19 @@ impl Transcript {
 
     /// Adds the next message, with its body as the server has delivered it.
     pub fn add(&mut self, seq: Seq, id: MessageId, author: &UserId, body: &[u8]) {
+        self.add_hashed(seq, id, author, &Self::body_hash(body));
+    }
+
+    /// Returns all that [`Self::add_hashed`] needs of a body.
+    #[must_use]
+    pub fn body_hash(body: &[u8]) -> [u8; 32] {
+        sha256(body)
+    }
+
+    /// Adds the next message, given the [`Self::body_hash`].
+    pub fn add_hashed(&mut self, seq: Seq, id: MessageId, author: &UserId, body_hash: &[u8; 32]) {
         let mut fields = Writer::default();
-        fields
-            .bytes(&self.hash)
-            .u64(seq.0)
-            .bytes(&id.to_bytes())
-            .name(author.as_bytes())
-            .bytes(&sha256(body));
+        fields.bytes(&self.hash).u64(seq.0).bytes(&id.to_bytes()).name(author.as_bytes()).bytes(body_hash);
         *self = Self { seq, hash: hash(Label::TRANSCRIPT, &[fields.written()]) };
     }
 

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod admissions;
 mod costs;
 mod device_list;
 mod key_agreement;
