@@ -32,7 +32,7 @@ fn whole_prefix(table: Table, key: &[u8]) -> Option<&[u8]> {
     let length = match table {
         Table::Pending => return None,
         Table::Messages | Table::MessageIds | Table::Conversations | Table::KeyEvents => ID_BYTES,
-        Table::Users | Table::Inbox | Table::KeyBackup => name_bytes(key)?,
+        Table::Users | Table::Inbox | Table::UserKeys => name_bytes(key)?,
         Table::ConversationLists => name_bytes(key)? + ID_BYTES,
     };
     key.get(..length)

@@ -25,8 +25,8 @@ pub enum Table {
     Pending,
     /// Key logs, by conversation and number. They do not expire, because a device may need any key event.
     KeyEvents,
-    /// Records of the users' key backups, by user, conversation and key event.
-    KeyBackup,
+    /// Device lists, prekeys, key backups and shared values, by user. No login and no message needs them.
+    UserKeys,
     /// Conversation lists of users: for each conversation its last message, and the user's read marker and flags.
     ConversationLists,
 }
@@ -48,7 +48,7 @@ impl Table {
         Self::Conversations,
         Self::Pending,
         Self::KeyEvents,
-        Self::KeyBackup,
+        Self::UserKeys,
         Self::ConversationLists,
     ];
 
@@ -63,7 +63,7 @@ impl Table {
             5 => Some(Self::Conversations),
             7 => Some(Self::Pending),
             9 => Some(Self::KeyEvents),
-            10 => Some(Self::KeyBackup),
+            10 => Some(Self::UserKeys),
             12 => Some(Self::ConversationLists),
             _ => None,
         }
@@ -80,7 +80,7 @@ impl Table {
             Self::Conversations => 5,
             Self::Pending => 7,
             Self::KeyEvents => 9,
-            Self::KeyBackup => 10,
+            Self::UserKeys => 10,
             Self::ConversationLists => 12,
         }
     }
@@ -97,7 +97,7 @@ impl Table {
     pub const fn is_replaced(self) -> bool {
         matches!(
             self,
-            Self::Users | Self::Conversations | Self::Pending | Self::KeyBackup | Self::ConversationLists
+            Self::Users | Self::Conversations | Self::Pending | Self::UserKeys | Self::ConversationLists
         )
     }
 
@@ -110,14 +110,17 @@ impl Table {
     /// Returns `true` if the table's keys are usually looked up one by one, instead of being read in ranges. A memory
     /// table keeps a hash table of the keys of such a table.
     pub(crate) const fn is_looked_up(self) -> bool {
-        matches!(self, Self::MessageIds | Self::Users | Self::Conversations | Self::ConversationLists)
+        matches!(
+            self,
+            Self::MessageIds | Self::Users | Self::Conversations | Self::UserKeys | Self::ConversationLists
+        )
     }
 
     const fn window_days(self) -> Option<u32> {
         match self {
             Self::Messages | Self::KeyEvents => Some(30),
             Self::Inbox | Self::MessageIds => Some(1),
-            Self::Users | Self::Conversations | Self::Pending | Self::KeyBackup | Self::ConversationLists => {
+            Self::Users | Self::Conversations | Self::Pending | Self::UserKeys | Self::ConversationLists => {
                 None
             }
         }
@@ -127,12 +130,12 @@ impl Table {
     /// own.
     pub(crate) const fn block_bytes(self) -> usize {
         match self {
-            Self::MessageIds | Self::Users | Self::Conversations | Self::ConversationLists => {
-                POINT_BLOCK_BYTES
-            }
-            Self::Messages | Self::Inbox | Self::Pending | Self::KeyEvents | Self::KeyBackup => {
-                SCAN_BLOCK_BYTES
-            }
+            Self::MessageIds
+            | Self::Users
+            | Self::Conversations
+            | Self::UserKeys
+            | Self::ConversationLists => POINT_BLOCK_BYTES,
+            Self::Messages | Self::Inbox | Self::Pending | Self::KeyEvents => SCAN_BLOCK_BYTES,
         }
     }
 

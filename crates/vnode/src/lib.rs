@@ -7,7 +7,8 @@
 //!
 //! One file per action: [`send_message`], [`create_group`], [`change_group`], [`deliver`], [`attach`],
 //! [`acknowledge`], [`read_inbox`], [`read_history`], [`read_group`], [`read_roster`], [`read_receipts`],
-//! [`block_user`], [`list_conversations`], [`list_devices`], [`rename_device`], [`revoke_device`], [`revoke_tokens`].
+//! [`block_user`], [`list_conversations`], [`list_devices`], [`rename_device`], [`revoke_device`], [`revoke_tokens`],
+//! [`user_keys`].
 //! State: [`Conversation`], [`Group`], [`UserState`], [`UserConversation`], [`Devices`], [`RevokedDevices`],
 //! [`account`], [`streams`], [`stream_ends`]. Committed data: [`events`], and the [`rows`] that follow from them.
 
@@ -50,6 +51,7 @@ pub mod streams;
 pub mod times;
 pub mod token_bucket;
 pub mod user_conversation;
+pub mod user_keys;
 pub mod user_state;
 
 pub use codec::Malformed;

@@ -4,6 +4,7 @@ use iris_types::request::TokenInfo;
 use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings};
 
 use crate::account::Account;
+use crate::user_keys::UserKeys;
 use crate::{ChunkNumber, Devices, RevokedDevices, Times};
 
 /// In-memory state of a user, on which logins and requests are decided: offsets of the inbox, devices, revocations and
@@ -29,6 +30,8 @@ pub struct UserState {
     pub revoked: Option<Box<RevokedDevices>>,
     /// The user's account. `None` if the user only gets tokens from a back-end.
     pub account: Option<Box<Account>>,
+    /// Counters of the user's keys. `None` if the user has stored none.
+    pub keys: Option<Box<UserKeys>>,
     pub settings: Settings,
     /// Number of the chunk with the latest event that changed this user. Answers that depend on the current state are
     /// sent only after that chunk is committed.
@@ -122,6 +125,11 @@ impl UserState {
     pub fn bytes(&self) -> usize {
         let devices = self.devices.as_ref().map_or(0, |devices| devices.bytes());
         let account = self.account.as_ref().map_or(0, |account| account.bytes());
-        size_of::<Self>() + devices + account + self.revoked.as_ref().map_or(0, |revoked| revoked.bytes())
+        let keys = self.keys.as_ref().map_or(0, |keys| keys.bytes());
+        size_of::<Self>()
+            + devices
+            + account
+            + keys
+            + self.revoked.as_ref().map_or(0, |revoked| revoked.bytes())
     }
 }

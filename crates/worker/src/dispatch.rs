@@ -47,6 +47,7 @@ use crate::requests::revoke_device::revoke_device;
 use crate::requests::set_flags::set_flags;
 use crate::requests::settings::{change_settings, read_settings};
 use crate::requests::typing::{show_typing, typing, typing_in};
+use crate::requests::user_keys::{key_rows_read, user_key_request};
 
 /// Handles a login that an edge has verified: loads the user if necessary, then decides the login. Refuses it at once
 /// if the worker is starting, draining or busy.
@@ -197,6 +198,10 @@ pub(crate) fn run_user_command(vnodes: &mut Vnodes, cx: &mut Context, slot: User
             run_registration(vnodes, cx, slot, session, registration);
         }
         UserCommand::Admin { id, command } => run_admin(vnodes, cx, slot, id, command),
+        // The user need not be the caller, so the check of the caller's device is left to the decision.
+        UserCommand::Request { caller, request: Request::Keys(request) } => {
+            user_key_request(vnodes, cx, slot, caller, request)
+        }
         UserCommand::Request { caller, request } => run_user_request(vnodes, cx, slot, caller, request),
         UserCommand::AskPresence(request) => ask_presence(vnodes, cx, slot, request),
         UserCommand::ShowPresence(watch) => show_presence(vnodes, cx, slot, watch),
@@ -271,6 +276,7 @@ pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPur
             LoadPurpose::Directory { id, listing, memory, .. } => {
                 directory_read(cx, id, &listing, memory, result)
             }
+            LoadPurpose::Keys { slot, read } => key_rows_read(vnodes, cx, slot, read, result),
             LoadPurpose::Page(page) => page_read(vnodes, cx, *page, result),
         }
     }

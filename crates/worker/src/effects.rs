@@ -18,6 +18,7 @@ use crate::presence::watch::reevaluate_presence;
 use crate::requests::acknowledge::note_pushed;
 use crate::requests::attach::{add_session, connection_count_changed};
 use crate::requests::revoke_device::end_device;
+use crate::requests::user_keys::resume_key_requests;
 use crate::tasks::Effect;
 
 pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) {
@@ -36,6 +37,7 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
         Effect::Close { session, code } => cx.push_output(Output::Close { session, code }),
         Effect::CloseDeviceConnection { user, device } => end_device(vnodes, cx, &user, &device),
         Effect::Admin { id, answer } => cx.answer_admin(id, answer),
+        Effect::ResumeKeyRequests(slot) => resume_key_requests(vnodes, cx, slot),
         Effect::Forwarded { source, destination, position } => {
             forward_committed(vnodes, cx, source, destination, position);
         }

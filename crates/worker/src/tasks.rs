@@ -72,6 +72,8 @@ pub(crate) enum Effect {
         id: AdminId,
         answer: AdminAnswer,
     },
+    /// Continues with the requests about the keys of this user, which have waited for the commit of earlier ones.
+    ResumeKeyRequests(UserRef),
     /// Marks a forward as committed, so that its source may send it.
     Forwarded {
         source: VnodeId,

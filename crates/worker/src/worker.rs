@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::vec::Drain;
 
 use iris_store::StoreError;
+use iris_types::keys::KeySubject;
 use iris_types::request::Request;
 use iris_types::{Epoch, ErrorCode, Monotonic, Timestamp, VnodeId};
 
@@ -466,6 +467,10 @@ fn request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, request: Reque
         Request::ReadGroup { group } => read_group(vnodes, cx, caller, group),
         Request::ReadRoster(read) => read_roster(vnodes, cx, caller, read),
         Request::BlockUser(block) => block_user(vnodes, cx, caller, block),
+        // The keys of a user are in the user's vnode, whoever asks for them.
+        Request::Keys(ref keys) if let KeySubject::User(owner) = keys.subject(&caller.user) => {
+            user_command(vnodes, cx, &owner.clone(), UserCommand::Request { caller, request });
+        }
         Request::Keys(request) => key_request(cx, &caller, &request),
         request => {
             let user = caller.user.clone();

@@ -21,7 +21,7 @@ use super::events::some_events;
 /// Length of the key in an input. The value follows it.
 const KEY_BYTES: usize = 24;
 /// Number of kinds of rows that the fuzz target knows.
-const KINDS: u8 = 22;
+const KINDS: u8 = 23;
 
 pub(crate) fn run(input: &[u8]) {
     let Some((kind, rest)) = input.split_first() else { return };
@@ -62,6 +62,7 @@ fn read(kind: u8, key: &[u8], value: Bytes) -> Result<(), Malformed> {
         21 => again(AccountAnswer::decode(&value)?, AccountAnswer::encode, |value| {
             AccountAnswer::decode(&value)
         }),
+        22 => iris_vnode::user_keys::UserKeys::decode(value).map(drop),
         _ => read_lists(key, &value),
     }
 }

@@ -42,11 +42,9 @@ fn window(table: Table, number: u32) -> Window {
     match table {
         Table::Messages | Table::KeyEvents => Window(30 * number),
         Table::Inbox | Table::MessageIds => Window(number),
-        Table::Users
-        | Table::Conversations
-        | Table::Pending
-        | Table::KeyBackup
-        | Table::ConversationLists => Window(0),
+        Table::Users | Table::Conversations | Table::Pending | Table::UserKeys | Table::ConversationLists => {
+            Window(0)
+        }
     }
 }
 
@@ -101,7 +99,7 @@ impl Model {
             // Message ids begin with their time.
             Table::MessageIds => window.start().0.to_be_bytes()[2..].to_vec(),
             Table::Messages | Table::Conversations | Table::KeyEvents => vec![owner; 16],
-            Table::Inbox | Table::Users | Table::KeyBackup => vec![b'u', b'0' + owner, 0],
+            Table::Inbox | Table::Users | Table::UserKeys => vec![b'u', b'0' + owner, 0],
             Table::ConversationLists => [&[b'u', b'0' + owner % 2, 0][..], &[owner; 16]].concat(),
             Table::Pending => Vec::new(),
         };

@@ -8,7 +8,8 @@ use crate::events::{Event, SkippedEvent};
 use crate::{ChunkNumber, RevokedDevices, UserState, attach, deliver, settings};
 
 /// Removes the user's display name, role, credentials, sessions, devices, settings and inbox entries. Returns the events,
-/// which have to be committed in one chunk. `at` is the date of the erasure.
+/// which have to be committed in one chunk. `at` is the date of the erasure. The caller has to remove the rows of the
+/// user's keys afterwards, with [`crate::user_keys::erase_rows`].
 pub(crate) fn erase(
     state: &mut UserState,
     user: &UserId,
@@ -24,6 +25,7 @@ pub(crate) fn erase(
         events
             .push(Event::RevokedDevices { user: user.clone(), revoked: RevokedDevices::default().encode() });
     }
+    events.extend(state.keys.as_mut().map(|keys| keys.erase(user, chunk)));
     let skipped = deliver::next_offset(state, chunk).map(|up_to| SkippedEvent { user: user.clone(), up_to });
     events.extend(skipped.map(Event::Skipped));
     events

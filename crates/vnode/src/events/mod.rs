@@ -31,6 +31,8 @@
 //! 21. entry of the user directory: user, row of [`crate::account::DirectoryEntry`]
 //! 22. entry of the audit log: its id 16, [`crate::account::AuditEntry`]
 //! 23. setting of the organisation: name and value, each behind its length
+//! 26. counters of a user's keys: user, [`crate::user_keys::UserKeys`]
+//! 27. row of the table UserKeys: key behind its length, value
 //!
 //! Most events of a chunk follow from a message. They name the last message of the chunk instead of repeating it:
 //!
@@ -107,6 +109,16 @@ pub enum Event {
     Account {
         user: UserId,
         account: Bytes,
+    },
+    /// New counters of a user's keys. `keys` is an encoded `UserKeys`.
+    UserKeys {
+        user: UserId,
+        keys: Bytes,
+    },
+    /// New row of the table UserKeys. An empty value removes it.
+    KeyRow {
+        key: Bytes,
+        value: Bytes,
     },
     /// New entry of the user directory. `name` is an encoded `DisplayName`.
     Listed {
@@ -277,6 +289,7 @@ impl Event {
                 event.entries.len() * (ENTRY_ROWS_BYTES + event.message.body.stored_bytes())
             }
             Self::Forward { forward, .. } => OVERHEAD_BYTES + forward.len(),
+            Self::KeyRow { value, .. } => OVERHEAD_BYTES + value.len(),
             _ => OVERHEAD_BYTES,
         }
     }
@@ -325,6 +338,8 @@ impl Event {
             Self::Account { user, account } => {
                 rows.put(Table::Users, none, &rows::account_key(user), account)
             }
+            Self::UserKeys { user, keys } => rows.put(Table::Users, none, &rows::keys_key(user), keys),
+            Self::KeyRow { key, value } => rows.put(Table::UserKeys, none, key, value),
             Self::Listed { user, name } => rows.put(Table::Users, none, &DirectoryEntry::key(user), name),
             Self::Audited { id, entry } => rows.put(Table::Users, none, &id.key(), entry),
             Self::Setting(setting) => rows.put(Table::Users, none, &setting.key(), &setting.value),

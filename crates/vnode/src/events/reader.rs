@@ -118,6 +118,8 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         kind::CURSORS => Event::Cursors { user: fields.user()?, cursors: fields.rest() },
         kind::REVOKED_DEVICES => Event::RevokedDevices { user: fields.user()?, revoked: fields.rest() },
         kind::ACCOUNT => Event::Account { user: fields.user()?, account: fields.rest() },
+        kind::USER_KEYS => Event::UserKeys { user: fields.user()?, keys: fields.rest() },
+        kind::KEY_ROW => Event::KeyRow { key: fields.sized()?, value: fields.rest() },
         kind::LISTED => Event::Listed { user: fields.user()?, name: fields.rest() },
         kind::AUDITED => Event::Audited { id: Field::read(&mut fields)?, entry: fields.rest() },
         kind::SETTING => {

@@ -10,7 +10,7 @@ use iris_types::{
 
 use super::{Authorship, EntryEvent, Event, GroupEntriesEvent, MessageEvent, kind};
 use crate::account::Field as _;
-use crate::codec::{put_body, put_name, put_sent_at, put_varint};
+use crate::codec::{put_body, put_name, put_sent_at, put_sized, put_varint};
 use crate::conversation::Side;
 use crate::entry_body::{EntryBody, StoredMessage};
 use crate::{item, rows};
@@ -156,6 +156,8 @@ impl ChunkWriter {
             Event::Cursors { user, cursors } => put_named(bytes, user, cursors, kind::CURSORS),
             Event::RevokedDevices { user, revoked } => put_named(bytes, user, revoked, kind::REVOKED_DEVICES),
             Event::Account { user, account } => put_named(bytes, user, account, kind::ACCOUNT),
+            Event::UserKeys { user, keys } => put_named(bytes, user, keys, kind::USER_KEYS),
+            Event::KeyRow { key, value } => put_key_row(bytes, key, value),
             Event::Listed { user, name } => put_named(bytes, user, name, kind::LISTED),
             Event::Audited { id, entry } => {
                 bytes.put_u128(id.0);
@@ -351,6 +353,12 @@ fn put_named(bytes: &mut Vec<u8>, user: &UserId, row: &[u8], kind: u8) -> u8 {
     put_name(bytes, user.as_bytes());
     bytes.put_slice(row);
     kind
+}
+
+fn put_key_row(bytes: &mut Vec<u8>, key: &[u8], value: &[u8]) -> u8 {
+    put_sized(bytes, key);
+    bytes.put_slice(value);
+    kind::KEY_ROW
 }
 
 fn put_source(bytes: &mut Vec<u8>, from: Option<(VnodeId, Position)>) {

@@ -16,6 +16,8 @@
 //! | Users         | user, 0, 5                              | [`crate::devices::Cursors`] |
 //! | Users         | user, 0, 6                              | [`crate::settings`]; none if the user changed nothing |
 //! | Users         | user, 0, 9                              | [`crate::RevokedDevices`]; most users have none |
+//! | Users         | user, 0, 10                             | [`crate::user_keys::UserKeys`]; none before the user stores keys |
+//! | UserKeys      | user, 0, part 1, and so on              | see `user_keys/rows.rs` |
 //! | Conversations | conversation 16, 1                      | last seq, lower name, higher name; of a group: last seq, 0 |
 //! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, flags 1 (1: blocks, 2: was suspended) |
 //! | Conversations | conversation 16, 3                      | [`crate::group::GroupInfo`] |

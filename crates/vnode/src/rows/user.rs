@@ -10,10 +10,11 @@ use crate::account::Account;
 use crate::codec::{Malformed, Reader, put_varint};
 use crate::devices::Cursors;
 use crate::page::Row;
+use crate::user_keys::UserKeys;
 use crate::{Devices, RevokedDevices, UserState, settings};
 
 /// Maximum number of rows that store the state of one user, which [`read_user`] decodes.
-pub const USER_ROWS_MAX: usize = 7; // layout
+pub const USER_ROWS_MAX: usize = 8; // layout
 
 /// Lowest number that is reserved for future kinds of a user's rows which a login does not need. The key of a user's
 /// row ends with the number of its kind (`UserPart`), and a login reads only the kinds below this number.
@@ -29,6 +30,7 @@ pub(super) enum UserPart {
     Cursors = 5,
     Settings = 6,
     RevokedDevices = 9,
+    Keys = 10,
 }
 
 impl UserPart {
@@ -41,6 +43,7 @@ impl UserPart {
             5 => Some(Self::Cursors),
             6 => Some(Self::Settings),
             9 => Some(Self::RevokedDevices),
+            10 => Some(Self::Keys),
             _ => None,
         }
     }
@@ -58,6 +61,7 @@ pub fn user_keys(user: &UserId) -> [Bytes; USER_ROWS_MAX] {
         user_key(name, UserPart::Cursors),
         user_key(name, UserPart::Settings),
         user_key(name, UserPart::RevokedDevices),
+        user_key(name, UserPart::Keys),
     ]
 }
 
@@ -81,7 +85,7 @@ pub fn user_range(user: &UserId) -> Range<Bytes> {
 pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
     let (mut last, mut trimmed) = (Offset::ZERO, Offset::ZERO);
     let (mut devices, mut cursors, mut settings, mut revoked) = (None, None, None, None);
-    let mut account = None;
+    let (mut account, mut keys) = (None, None);
     for (key, value) in rows {
         let part = split_user_key(&key).and_then(|(_, part)| match part {
             [part] => UserPart::from_number(*part),
@@ -95,6 +99,7 @@ pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
             Some(UserPart::Cursors) => cursors = Some(Cursors::decode(value)?),
             Some(UserPart::Settings) => settings = Some(settings::decode(value)?),
             Some(UserPart::RevokedDevices) => revoked = Some(Box::new(RevokedDevices::decode(value)?)),
+            Some(UserPart::Keys) => keys = Some(Box::new(UserKeys::decode(value)?)),
             None => return Err(Malformed("key of a user's state")),
         }
     }
@@ -105,7 +110,7 @@ pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
         None => return Err(Malformed("devices without cursors")),
     };
     let settings = settings.unwrap_or_default();
-    Ok(UserState { revoked, account, settings, ..UserState::new(last, trimmed, devices) })
+    Ok(UserState { revoked, account, keys, settings, ..UserState::new(last, trimmed, devices) })
 }
 
 #[must_use]
@@ -140,6 +145,11 @@ pub fn cursors_key(user: &UserId) -> Bytes {
 #[must_use]
 pub fn revoked_devices_key(user: &UserId) -> Bytes {
     user_key(user.as_bytes(), UserPart::RevokedDevices)
+}
+
+#[must_use]
+pub fn keys_key(user: &UserId) -> Bytes {
+    user_key(user.as_bytes(), UserPart::Keys)
 }
 
 #[must_use]

@@ -219,6 +219,7 @@ pub(crate) fn direct_events() -> Vec<Event> {
         Event::Cursors { user: user("a"), cursors: devices().encode_cursors() },
         Event::RevokedDevices { user: user("a"), revoked: revoked().encode() },
         Event::Account { user: user("a"), account: sample_account().encode() },
+        Event::UserKeys { user: user("a"), keys: crate::user_keys::sample_counters() },
         Event::Listed { user: user("a"), name: sample_account().name.encode() },
         audited(),
         Event::Setting(iris_vnode::account::Setting { name: "name".into(), value: "Org".into() }),
@@ -313,6 +314,12 @@ fn stored_layouts_are_unchanged() {
             include_str!("group_rows.txt"),
             include_str!("group_chunk.txt"),
             ("group_rows.txt", "group_chunk.txt"),
+        ),
+        (
+            crate::user_keys::sample_events(),
+            include_str!("user_keys_rows.txt"),
+            include_str!("user_keys_chunk.txt"),
+            ("user_keys_rows.txt", "user_keys_chunk.txt"),
         ),
     ];
     for (events, expected_rows, expected_chunk, names) in cases {

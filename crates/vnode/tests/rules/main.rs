@@ -19,6 +19,7 @@ mod runs;
 mod sends;
 mod states;
 mod streams;
+mod user_keys;
 
 use bytes::Bytes;
 use iris_types::{Body, BodyKind, DeviceId, MessageId, Timestamp, UserId};

@@ -84,6 +84,7 @@ fn state_of_a_user_is_one_range() {
     assert_eq!((state.last, state.trimmed, state.settings), (Offset(6), Offset(20), SETTINGS));
     assert_eq!((state.devices, state.revoked), (Some(Box::new(devices())), Some(Box::new(revoked()))));
     assert_eq!(state.account, Some(Box::new(crate::accounts::sample_account())));
+    assert_eq!(state.keys.map(|keys| keys.encode()), Some(crate::user_keys::sample_counters()));
     for unknown in [&b"a\0\x07"[..], b"a\0\x02\0", b"a\0", b"\0\x02", b"a\0\x40"] {
         let row = (Bytes::copy_from_slice(unknown), rows[0].1.clone());
         assert!(rows::read_user(vec![row]).is_err(), "{unknown:?}");

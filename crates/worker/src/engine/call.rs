@@ -253,6 +253,8 @@ pub(crate) enum ReadWhat {
     MessageWithId { id: MessageId, conversation: ConversationId },
     /// Reads one message of a conversation.
     Message(MessageKey),
+    /// Looks up single keys. The result has one item for each.
+    Keys { table: Table, keys: Vec<Bytes> },
     Range {
         table: Table,
         from: Bytes,

@@ -171,6 +171,11 @@ impl Cell {
 }
 
 impl Generation {
+    /// Returns the generation in which a vnode has got `epoch`.
+    pub(crate) const fn of(epoch: Epoch) -> Self {
+        Self((epoch.0 >> COUNT_BITS) as u16)
+    }
+
     /// Returns `epoch` with its upper 16 bits replaced by this generation. The lower bits, which count the vnode's
     /// owners, stay.
     const fn with_count_of(self, epoch: Epoch) -> Epoch {

@@ -184,6 +184,11 @@ fn load(read: &Read, blocks: &dyn Blocks, pages_of_all_runs: &mut u64) -> Result
             let key = rows::message_key(*conversation, *seq);
             runs.get(Table::Messages, &key, blocks).map(|message| ReadResult::Keys(vec![message]))
         }
+        ReadWhat::Keys { table, keys } => keys
+            .iter()
+            .map(|key| runs.get(*table, key, blocks))
+            .collect::<Result<_, _>>()
+            .map(ReadResult::Keys),
         ReadWhat::Range { table, from, to, direction, limit, is_dense: false } => {
             runs.scan(*table, from, to, *direction, *limit, blocks).map(ReadResult::Rows)
         }
@@ -269,7 +274,7 @@ fn build_vnode(vnode: &FlushVnode, names: &mut dyn FnMut() -> RunName) -> Vec<Bu
         | Table::MessageIds
         | Table::Conversations
         | Table::KeyEvents
-        | Table::KeyBackup
+        | Table::UserKeys
         | Table::ConversationLists => true,
     };
     vnode.mem.build_runs_where(names, vnode.age, &mut keep)

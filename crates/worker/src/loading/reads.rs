@@ -66,7 +66,10 @@ fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
 /// the conversation whose history is requested. Such reads run on other threads than the reads for decisions.
 fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
     match purpose {
-        LoadPurpose::Page(_) | LoadPurpose::Message { .. } | LoadPurpose::Directory { .. } => true,
+        LoadPurpose::Page(_)
+        | LoadPurpose::Message { .. }
+        | LoadPurpose::Directory { .. }
+        | LoadPurpose::Keys { .. } => true,
         LoadPurpose::Conversation { slot, .. } => {
             let next = vnodes.conversations.get(*slot).and_then(|state| state.queue.front());
             next.is_some_and(|next| matches!(next.command, ConversationCommand::ReadHistory(_)))

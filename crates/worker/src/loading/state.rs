@@ -12,6 +12,7 @@ use iris_vnode::{ChunkNumber, read_history, read_inbox};
 use crate::admin::AdminId;
 use crate::commands::Caller;
 use crate::engine::call::Read;
+use crate::memory::key_queues::KeyRead;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::references::state::Asker;
 
@@ -74,6 +75,11 @@ pub(crate) enum LoadPurpose {
         asker: Asker,
         vnode: VnodeId,
         message: MessageKey,
+    },
+    /// The read gets rows for the first command in the queue of a user's keys.
+    Keys {
+        slot: UserRef,
+        read: KeyRead,
     },
     Page(Box<Page>),
     /// The read gets a page of the user directory or of the audit log, for the call `id`.

@@ -1,6 +1,6 @@
 //! Eviction of users and conversations that were not used lately and have no uncommitted changes.
 
-use iris_vnode::Map;
+use iris_vnode::{Map, recipients};
 
 use crate::context::Context;
 use crate::memory::conversations::CONVERSATION_BYTES;
@@ -21,6 +21,9 @@ const STEPS_PER_EXCESS: usize = 4; // layout
 ///
 /// Users who are online do not count, because they cannot be evicted: many of them would leave no room for conversations.
 pub(crate) fn evict(vnodes: &mut Vnodes, cx: &mut Context) {
+    while let Some(slot) = vnodes.eviction.unknown_users.pop() {
+        evict_unused(vnodes, cx, slot);
+    }
     let (users, conversations) = vnodes.evictable_bytes();
     let excess = (users + conversations).saturating_sub(cx.config.limits.state_cache_bytes);
     if excess == 0 {
@@ -70,13 +73,19 @@ pub(crate) fn forget_conversations(vnodes: &mut Vnodes, cx: &mut Context) {
 fn examine_user(vnodes: &mut Vnodes, cx: &mut Context) {
     let slot = vnodes.users.next(vnodes.eviction.user);
     vnodes.eviction.user = slot;
+    evict_unused(vnodes, cx, slot);
+}
+
+/// Evicts a user whom nothing needs and whose flag `used` is not set. If only the flag is in the way, clears it.
+fn evict_unused(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let (committed, mono, rate) = (cx.log.committed, cx.mono, cx.config.limits.messages);
     let Some(user) = vnodes.users.get_mut(slot) else { return }; // The slot is free.
     user.watchers.retain(|_, lease| lease.until > mono);
     let is_needed = user.is_needed(committed)
         || user.is_renewal_scheduled
         || user.is_watched()
-        || !user.send_quota.is_full(rate, mono);
+        || !user.send_quota.is_full(rate, mono)
+        || user.state.iter().flat_map(|state| &state.keys).any(|keys| keys.has_recent_writes(mono));
     if !is_needed && !std::mem::take(&mut user.used) {
         remove_user(vnodes, cx, slot);
     }
@@ -124,6 +133,17 @@ pub(crate) fn evict_conversation(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
 }
 
 impl Vnodes {
+    /// Lets the end of the turn evict the user in `slot` if that user does not exist, so that questions about invented
+    /// names do not displace other users.
+    pub(crate) fn evict_if_unknown(&mut self, slot: UserRef) {
+        if let Some(user) = self.users.get_mut(slot)
+            && user.state.as_ref().is_some_and(|state| !recipients::exists(state))
+        {
+            user.used = false;
+            self.eviction.unknown_users.push(slot);
+        }
+    }
+
     /// Returns the estimated bytes of memory that eviction could free: those of all users without sessions, and those
     /// of all conversations.
     fn evictable_bytes(&self) -> (usize, usize) {

@@ -3,6 +3,7 @@
 pub(crate) mod conversations;
 pub(crate) mod direct_ids;
 pub(crate) mod eviction;
+pub(crate) mod key_queues;
 pub(crate) mod refs;
 pub(crate) mod slab;
 pub(crate) mod user_conversation_reads;

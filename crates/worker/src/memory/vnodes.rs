@@ -1,7 +1,7 @@
 //! Vnodes of a worker. Totals over all vnodes are kept up to date, so that no turn has to visit each vnode.
 
 use std::cell::Cell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use iris_tables::Table;
 use iris_types::request::ConnectionId;
@@ -11,6 +11,7 @@ use iris_vnode::{Map, Nonces, UserState, rows};
 use crate::engine::members::ServedVnodes;
 use crate::memory::conversations::CachedConversation;
 use crate::memory::direct_ids::DirectIds;
+use crate::memory::key_queues::KeyQueue;
 use crate::memory::refs::{ConversationKey, ConversationKind, ConversationRef, UserKind, UserRef};
 use crate::memory::slab::{Ref, Slab};
 use crate::memory::users::CachedUser;
@@ -26,12 +27,14 @@ pub(crate) struct EvictionClock {
     pub(super) live_users: usize,
     /// Estimated bytes of memory that the rosters of all cached groups take.
     pub(super) roster_bytes: usize,
+    /// Users who do not exist, and were loaded in this turn for a question about their keys.
+    pub(super) unknown_users: Vec<UserRef>,
 }
 
 impl Default for EvictionClock {
     fn default() -> Self {
         let (user, conversation) = (Ref::NONE, Ref::NONE);
-        Self { user, conversation, live_users: 0, roster_bytes: 0 }
+        Self { user, conversation, live_users: 0, roster_bytes: 0, unknown_users: Vec::new() }
     }
 }
 
@@ -63,6 +66,8 @@ pub(crate) struct Vnodes {
     pub(crate) user_index: Map<UserId, UserRef>,
     pub(crate) conversations: Slab<ConversationKind, CachedConversation>,
     pub(crate) conversation_index: Map<ConversationKey, ConversationRef>,
+    /// Queues of the users for whom work on keys waits.
+    pub(crate) key_queues: BTreeMap<UserRef, KeyQueue>,
     pub(crate) direct_ids: DirectIds,
     pub(crate) nonces: Nonces,
     /// Connections whose login or registration is not finished. The value is `true` while the connection is open, and
@@ -155,6 +160,7 @@ impl Vnodes {
             user_index: Map::default(),
             conversations: Slab::default(),
             conversation_index: Map::default(),
+            key_queues: BTreeMap::new(),
             direct_ids: DirectIds::default(),
             nonces: Nonces::default(),
             attaching: Map::default(),

@@ -15,6 +15,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::requests::directory::{Listing, read_listing, write_row};
 use crate::requests::notifications::select_audience;
 use crate::requests::revoke::run_admin;
+use crate::requests::user_keys::{erase_keys, remove_prekeys};
 use crate::tasks::Effect;
 
 const NOT_LOADED: &str = "an account call for a user who is not loaded";
@@ -80,6 +81,7 @@ fn decide_call(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, id: AdminId
     let Some((vnode, user, connections, state)) = loaded else { return cx.defect(NOT_LOADED) };
     let is_connected = |device: &_| connections.iter().any(|connection| connection.device == *device);
     let situation = Situation { user: &user, times, chunk, is_full: cx.is_full, is_connected: &is_connected };
+    let is_erasure = matches!(call, AccountCall::Erase { .. });
     let Decision { answer, changes, removed } = account::decide(state, call, situation);
     // A member that has lost the vnode without noticing must not grant a token, confirm a role or a sign-out, or end a session
     // that it does not know. A full disk would commit no proof, and must not keep users from reading.
@@ -97,10 +99,16 @@ fn decide_call(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, id: AdminId
     };
     commit_changes(vnodes, cx, slot, changes, chunk);
     if let Some(device) = removed {
+        remove_prekeys(vnodes, cx, slot, &device, chunk);
         vnodes.look_at_cursors(vnode, slot);
         cx.after_commit(chunk, Effect::CloseDeviceConnection { user, device });
     }
-    cx.after_commit(after, Effect::Admin { id, answer: AdminAnswer::Account(Box::new(answer)) });
+    let has_erased = is_erasure && matches!(answer, AccountAnswer::Done { .. });
+    let answer = AdminAnswer::Account(Box::new(answer));
+    if has_erased {
+        return erase_keys(vnodes, cx, slot, id, answer);
+    }
+    cx.after_commit(after, Effect::Admin { id, answer });
 }
 
 /// Ends the sessions that `ends` selects among those of the user in `slot`. `chunk` is the open chunk.

@@ -16,6 +16,7 @@ use crate::output::Output;
 use crate::presence::watch::notify_watchers;
 use crate::receipts::recent_entries::RecentEntries;
 use crate::requests::account::end_sessions;
+use crate::requests::user_keys::remove_prekeys;
 use crate::tasks::Effect;
 
 pub(crate) fn detach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionId, user: &UserId) {
@@ -150,6 +151,7 @@ pub(crate) fn run_attach(
             // The list of devices was full.
             if let Some(removed) = accepted.removed {
                 end_sessions(vnodes, cx, slot, chunk, |session| session.device == removed);
+                remove_prekeys(vnodes, cx, slot, &removed, chunk);
                 vnodes.look_at_cursors(vnode, slot);
                 let (user, added) = (user.clone(), device.clone());
                 cx.push_output(Output::DeviceRemoved { user, removed, added });

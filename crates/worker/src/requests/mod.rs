@@ -26,3 +26,4 @@ pub(crate) mod send_message;
 pub(crate) mod set_flags;
 pub(crate) mod settings;
 pub(crate) mod typing;
+pub(crate) mod user_keys;

@@ -13,6 +13,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::requests::account::{commit_events, end_sessions, run_account_call};
 use crate::requests::list_devices::devices_of;
 use crate::requests::revoke_device::{Report, commit_revocation, end_revoked};
+use crate::requests::user_keys::{erase_keys, remove_prekeys};
 use crate::tasks::Effect;
 
 pub(crate) fn run_admin(
@@ -51,11 +52,15 @@ pub(crate) fn run_admin(
             commit_events(vnodes, cx, (vnode, slot), events);
             vnodes.look_at_cursors(vnode, slot);
             if let Revoked::Device(device) = &revocation.revoked {
+                remove_prekeys(vnodes, cx, slot, device, chunk);
                 end_revoked(cx, &revocation.user, device, None, chunk);
             } else {
                 cx.after_commit(chunk, Effect::Revoke { user: revocation.user.clone(), except: None });
             }
             end_sessions(vnodes, cx, slot, chunk, |session| revocation.ends(session, times.now));
+            if revocation.revoked == Revoked::Erased {
+                return erase_keys(vnodes, cx, slot, id, AdminAnswer::Done);
+            }
             // The revocation may have added no event.
             let chunk = cx.prove_ownership();
             return cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });

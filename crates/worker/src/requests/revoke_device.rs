@@ -15,6 +15,7 @@ use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::output::Output;
 use crate::requests::attach::connection_count_changed;
+use crate::requests::user_keys::remove_prekeys;
 use crate::tasks::Effect;
 
 pub(crate) fn revoke_device(
@@ -73,13 +74,17 @@ pub(crate) fn commit_revocation(
     let ended = account::end_sessions(state, &name, (times.now, chunk), |session| session.device == *device);
     let after = state.devices_last_change;
     let revoked = Revoked::Device(device.clone());
-    let is_reported = events.is_some() || report == Report::Always;
+    let is_new = events.is_some();
+    let is_reported = is_new || report == Report::Always;
     let revocation = is_reported.then(|| Box::new(Revocation { user: name, at: times.now, revoked }));
     for event in events.into_iter().flatten().chain(ended.events) {
         let is_left_out = matches!(event, Event::RevokedDevices { .. });
         if !(is_left_out && is_planted(Bug::RevocationNotStored)) {
             commit(vnodes, cx, vnode, event, None);
         }
+    }
+    if is_new {
+        remove_prekeys(vnodes, cx, slot, device, chunk);
     }
     if let Some(revocation) = revocation {
         cx.after_commit(after, Effect::Revoked(revocation));

@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use iris_types::keys::KeyRequest;
 use iris_types::request::{
     Answer, BlockUser, CursorCheck, HistoryFrom, ListConversations, MarkRead, ReadHistory, ReadReceipts,
     ReadRoster, RenameDevice, Request, RevokeDevice, SendMessage, SetFlags,
@@ -65,6 +66,13 @@ const fn expected(request: &Request) -> &'static str {
         Request::BlockUser(_) | Request::ChangeSettings(_) | Request::Watch(_) => "done",
         Request::ReadSettings => "settings",
         Request::ReadPresence(_) => "presence 0",
+        Request::Keys(KeyRequest::AppendDeviceList(_)) => "device_list_changed",
+        Request::Keys(KeyRequest::PutKeyBackup(_) | KeyRequest::PutSharedValue(_)) => "done",
+        Request::Keys(KeyRequest::ReadDeviceList(_)) => "DeviceList",
+        Request::Keys(KeyRequest::PutPrekeys(_)) => "PrekeyCount",
+        Request::Keys(KeyRequest::ClaimPrekeys(_)) => "Prekeys",
+        Request::Keys(KeyRequest::ReadKeyBackup(_)) => "KeyBackup",
+        Request::Keys(KeyRequest::ReadSharedValues { .. }) => "SharedValues",
         Request::Keys(_) => "unknown_opcode",
         // Never answered.
         Request::Typing { .. } => "",
@@ -134,6 +142,7 @@ fn requests(
         let watched = || vec![PresenceTarget { user: user("a"), group }];
         requests.extend([Request::Watch(watched()), Request::ReadPresence(watched())]);
     }
+    requests.extend(KeyRequest::samples().into_iter().map(Request::Keys));
     requests
 }
 

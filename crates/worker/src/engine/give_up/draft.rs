@@ -38,6 +38,8 @@ pub struct Loss {
     /// Users whose inbox has a gap after the repair, because entries may be lost. Their devices learn of it at their
     /// next sync.
     pub gaps: BTreeSet<UserId>,
+    /// Users whose device list, key backup and shared values may lack parts. Their prekeys count as used up.
+    pub keys: BTreeSet<UserId>,
     /// Pairs of users whose direct conversation has lost rows. Their receipts, and whether one has blocked the other,
     /// may have gone back to an older state.
     pub direct: BTreeSet<[UserId; 2]>,

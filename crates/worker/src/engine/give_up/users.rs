@@ -1,10 +1,11 @@
 //! Corrects users whose state or inbox has lost rows.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use iris_store::StoreError;
 use iris_tables::{MemTable, Table, Window};
 use iris_types::{Offset, UserId, VnodeId};
+use iris_vnode::user_keys::{self, UserKeys};
 use iris_vnode::{UserState, rows};
 
 use super::draft::{Draft, malformed};
@@ -14,9 +15,11 @@ use super::draft::{Draft, malformed};
 const SKIPPED_OFFSETS: u64 = 1 << 32;
 
 pub(super) fn correct(draft: &mut Draft<'_>) -> Result<(), StoreError> {
-    for vnode in &draft.with_loss(Table::Users) | &draft.with_loss(Table::Inbox) {
+    let tables = [Table::Users, Table::Inbox, Table::UserKeys];
+    for vnode in tables.iter().flat_map(|table| draft.with_loss(*table)).collect::<BTreeSet<_>>() {
         let mut corrected = MemTable::new();
         for (user, in_inbox) in known_users(draft, vnode)? {
+            correct_keys(draft, vnode, &user, &mut corrected)?;
             if draft.is_concerned(vnode, Table::Users, &rows::user_range(&user))? {
                 correct_state(draft, vnode, &user, in_inbox, &mut corrected)?;
                 draft.loss.users.insert(user.clone());
@@ -80,6 +83,26 @@ fn correct_state(
     put(corrected, &devices_key, &devices.encode());
     put(corrected, &cursors_key, &devices.encode_cursors());
     put_gap(corrected, user, Offset(known.0.saturating_add(SKIPPED_OFFSETS)));
+    Ok(())
+}
+
+/// Withdraws the prekeys of a user whose keys may have lost rows. Their counters may have gone back to prekeys that were
+/// given out, or may name rows that are lost.
+fn correct_keys(
+    draft: &mut Draft<'_>,
+    vnode: VnodeId,
+    user: &UserId,
+    corrected: &mut MemTable,
+) -> Result<(), StoreError> {
+    let is_concerned = draft.is_concerned(vnode, Table::Users, &rows::user_range(user))?
+        || draft.is_concerned(vnode, Table::UserKeys, &user_keys::all_keys(user))?;
+    let key = rows::keys_key(user);
+    if is_concerned && let Some(value) = draft.get(vnode, Table::Users, &key)? {
+        let mut keys = UserKeys::decode(value).map_err(malformed)?;
+        keys.withdraw_prekeys();
+        put(corrected, &key, &keys.encode());
+        draft.loss.keys.insert(user.clone());
+    }
     Ok(())
 }
 

@@ -1,0 +1,65 @@
+//! Appends to a user's device list, and reads it.
+
+use bytes::Bytes;
+use iris_types::ErrorCode;
+use iris_types::keys::{AppendDeviceList, DeviceListPage, KeyAnswer, ReadDeviceList};
+use iris_types::limits::{DEVICE_LIST_ENTRIES_MAX, DEVICE_LIST_PAGE_MAX};
+
+use super::rows::{self, KeyRows};
+use super::{Decision, Situation, Undecided, admit_write, prekeys};
+use crate::{UserState, recipients};
+
+/// Stands for an entry that an operator has given up. Clients skip it as invalid, and can still begin a new identity.
+const LOST_ENTRY: Bytes = Bytes::from_static(&[0]);
+
+pub(super) fn append(
+    state: &mut UserState,
+    append: &AppendDeviceList,
+    rows: &KeyRows,
+    situation: Situation<'_>,
+) -> Result<Decision, Undecided> {
+    let (user, (identity, last)) = (situation.user, positions(state));
+    if append.after != last {
+        let is_repeated = append.after < last
+            && rows.stored(&rows::entry_key(user, append.after + 1))?.as_ref() == Some(&append.entry);
+        return if is_repeated { Ok(Decision::default()) } else { Err(ErrorCode::DeviceListChanged.into()) };
+    }
+    if last == 0 && !append.begins_identity {
+        return Err(ErrorCode::NotAllowed.into());
+    }
+    let has_room = ((last - identity) as usize) < DEVICE_LIST_ENTRIES_MAX - 1;
+    let position = last.checked_add(1).filter(|_| has_room || append.begins_identity);
+    let position = position.ok_or(ErrorCode::TooManyKeys)?;
+    let keys = admit_write(state, append.entry.len(), situation)?;
+    keys.last = position;
+    if append.begins_identity {
+        keys.identity = position;
+    }
+    let events = vec![rows::store(rows::entry_key(user, position), &append.entry), keys.event(user)];
+    Ok(Decision { answer: None, events, notifies: true })
+}
+
+pub(super) fn read(
+    state: &UserState,
+    read: &ReadDeviceList,
+    rows: &KeyRows,
+    situation: Situation<'_>,
+) -> Result<Decision, Undecided> {
+    let (identity, last) = positions(state);
+    let after = read.after.unwrap_or(identity.saturating_sub(1)).min(last);
+    let keys =
+        (after..last).take(DEVICE_LIST_PAGE_MAX).map(|before| rows::entry_key(situation.user, before + 1));
+    rows.require(keys.clone())?;
+    let entries = keys
+        .map(|key| rows.stored(&key).map(|entry| entry.unwrap_or(LOST_ENTRY)))
+        .collect::<Result<_, _>>()?;
+    let active = prekeys::active(state, situation.now).map(|prekeys| prekeys.device.clone()).collect();
+    let is_known = !situation.refuses_unknown || recipients::is_reachable(state);
+    let page = DeviceListPage { identity, last, after, entries, active, is_known };
+    Ok(Decision::answer(KeyAnswer::DeviceList(page)))
+}
+
+/// Returns the positions of the current identity's first entry and of the last entry.
+fn positions(state: &UserState) -> (u32, u32) {
+    state.keys.as_ref().map_or((0, 0), |keys| (keys.identity, keys.last))
+}

@@ -1,0 +1,127 @@
+//! The part of a user's keys that is loaded with the user: counters, and no keys.
+//!
+//! Layout of the row: position of the current identity's first entry; last position; number of devices, each: name,
+//! generation 2, number of the first one-time prekey that is left, next number, signed prekey (0 if there is none,
+//! otherwise 1 and 8 bytes of its hash).
+
+use std::ops::Range;
+
+use bytes::{BufMut, Bytes};
+use iris_types::{DeviceId, Monotonic, UserId};
+
+use crate::ChunkNumber;
+use crate::codec::{Malformed, Reader, put_name, put_varint};
+use crate::events::Event;
+use crate::token_bucket::TokenBucket;
+
+/// End of a user's device list, and the counters of the prekeys of each device.
+#[derive(Clone, Debug, Default)]
+pub struct UserKeys {
+    /// Position of the first entry of the current identity, 0 if there is no device list.
+    pub(super) identity: u32,
+    /// Position of the last entry of the device list, 0 if there is none.
+    pub(super) last: u32,
+    /// Devices that have stored prekeys, in the order in which they began. One that was removed but not revoked may log in
+    /// again and repeat a request, so it keeps its counter.
+    pub(super) devices: Vec<DevicePrekeys>,
+    /// Number of the chunk with the latest event that changed this state, or a row of the user in the table UserKeys.
+    pub last_change: ChunkNumber,
+    /// Rate limit of the user's writes. Not stored.
+    pub(super) writes: TokenBucket,
+}
+
+/// Counters of the prekeys of one device.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct DevicePrekeys {
+    pub(super) device: DeviceId,
+    /// Generation of the cell in which the one-time prekeys were stored.
+    pub(super) generation: u16,
+    /// Numbers of the stored one-time prekeys. Neither end ever goes down, so no number is given out twice.
+    pub(super) one_time: Range<u32>,
+    /// The first bytes of the hash of the signed prekey.
+    pub(super) signed: Option<[u8; 8]>,
+}
+
+impl UserKeys {
+    #[must_use]
+    pub const fn has_device_list(&self) -> bool {
+        self.last > 0
+    }
+
+    /// Returns `true` if the rate limit still counts writes of the user. An eviction of the user would forget them.
+    #[must_use]
+    pub fn has_recent_writes(&self, mono: Monotonic) -> bool {
+        !self.writes.is_full(super::WRITES, mono)
+    }
+
+    /// Treats all prekeys as used up, because rows are lost. The devices then store new ones.
+    pub fn withdraw_prekeys(&mut self) {
+        for prekeys in &mut self.devices {
+            (prekeys.one_time.start, prekeys.signed) = (prekeys.one_time.end, None);
+        }
+    }
+
+    /// Forgets the devices of an erased user, and returns the event that stores it. [`super::erase_rows`] removes their
+    /// rows.
+    pub(crate) fn erase(&mut self, user: &UserId, chunk: ChunkNumber) -> Event {
+        (self.devices, self.last_change) = (Vec::new(), chunk);
+        self.event(user)
+    }
+
+    pub(super) fn event(&self, user: &UserId) -> Event {
+        Event::UserKeys { user: user.clone(), keys: self.encode() }
+    }
+
+    pub(super) fn prekeys(&self, device: &DeviceId) -> Option<&DevicePrekeys> {
+        self.devices.iter().find(|prekeys| prekeys.device == *device)
+    }
+
+    #[must_use]
+    pub fn encode(&self) -> Bytes {
+        let mut bytes = Vec::with_capacity(16 + self.devices.len() * 32);
+        put_varint(&mut bytes, self.identity.into());
+        put_varint(&mut bytes, self.last.into());
+        put_varint(&mut bytes, self.devices.len() as u64);
+        for prekeys in &self.devices {
+            put_name(&mut bytes, prekeys.device.as_bytes());
+            bytes.put_u16(prekeys.generation);
+            put_varint(&mut bytes, prekeys.one_time.start.into());
+            put_varint(&mut bytes, prekeys.one_time.end.into());
+            bytes.put_u8(prekeys.signed.is_some().into());
+            bytes.extend(prekeys.signed.iter().flatten());
+        }
+        Bytes::from(bytes)
+    }
+
+    /// Reads the row.
+    ///
+    /// # Errors
+    /// [`Malformed`].
+    pub fn decode(bytes: Bytes) -> Result<Self, Malformed> {
+        let mut reader = Reader::new(bytes, "keys row");
+        let (identity, last) = (reader.count()?, reader.count()?);
+        let mut devices = Vec::new();
+        for _ in 0..reader.count()? {
+            let (device, generation) = (reader.device()?, reader.u16()?);
+            let one_time = reader.count()?..reader.count()?;
+            let signed = reader.flag()?.then(|| reader.array()).transpose()?;
+            devices.push(DevicePrekeys { device, generation, one_time, signed });
+        }
+        reader.end()?;
+        let is_valid = |prekeys: &DevicePrekeys| {
+            let left = prekeys.one_time.end.checked_sub(prekeys.one_time.start);
+            left.is_some_and(|left| u16::try_from(left).is_ok())
+        };
+        if identity > last || !devices.iter().all(is_valid) {
+            return Err(reader.malformed());
+        }
+        devices.shrink_to_fit();
+        Ok(Self { identity, last, devices, ..Self::default() })
+    }
+
+    /// Returns the approximate memory that the state takes, in bytes.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        size_of::<Self>() + self.devices.len() * size_of::<DevicePrekeys>()
+    }
+}
