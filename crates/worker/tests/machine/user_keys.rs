@@ -14,7 +14,7 @@ use iris_types::limits::{
 };
 use iris_types::request::{Answer, Request, RevokeDevice};
 use iris_types::{ConversationId, ErrorCode, KeyEventNumber, Timestamp};
-use iris_vnode::account::AccountCall;
+use iris_vnode::account::{AccountCall, Credential, NewSession, PasswordHash, SecretHash};
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_worker::{
     AdminCommand, Cell, ClusterId, Generation, GiveUp, Input, StopReason, WorkerIndex, WorkerLimits,
@@ -112,6 +112,10 @@ fn set_up(world: &mut World, name: &str) {
     world.attach(name);
     let requests = [append(0, "first"), put(0..10), back_up(1..2, "root"), share("name", "value")];
     assert_eq!(requests.map(|request| ask(world, name, request)), ["done", "10 left", "done", "done"]);
+}
+
+fn call(world: &mut World, call: AccountCall) {
+    world.revoke(AdminCommand::Account { user: user("anna"), call: Box::new(call) });
 }
 
 fn with_anna(workers: u16, limits: WorkerLimits) -> World {
@@ -281,6 +285,22 @@ fn evicted_device_has_no_prekeys_when_it_returns() {
 }
 
 #[test]
+fn device_that_signs_out_loses_its_prekeys() {
+    let mut world = with_anna(1, WorkerLimits::default());
+    let (link, secret) = (SecretHash([1; 32]), SecretHash([2; 32]));
+    let credential =
+        Credential::Password(PasswordHash { memory_kib: 8, passes: 1, salt: [1; 16], hash: [3; 32] });
+    let session = NewSession { device: device("d"), secret, token: [4; 16] };
+    call(&mut world, AccountCall::Invite { name: "Anna".parse().ok(), link });
+    call(&mut world, AccountCall::UseLink { link, credential, session });
+    assert_eq!(ask(&mut world, "anna", put(0..10)), "10 left");
+    call(&mut world, AccountCall::SignOut { secret });
+    world.tell_user("anna", Input::Detach { session: crate::words::session("anna"), user: user("anna") });
+    world.attach("anna");
+    assert_eq!(ask(&mut world, "anna", put(0..10)), "0 left");
+}
+
+#[test]
 fn questions_about_invented_names_leave_nothing_behind() {
     let mut world = with_anna(2, WorkerLimits { refuses_unknown_users: true, ..WorkerLimits::default() });
     world.pass(1);
@@ -313,9 +333,6 @@ fn others_cannot_fill_the_queue_of_a_user() {
 
 #[test]
 fn erasure_removes_all_keys_but_the_device_list_and_its_repetition_finishes_it() {
-    let erase = |world: &mut World, call| {
-        world.revoke(AdminCommand::Account { user: user("anna"), call: Box::new(call) })
-    };
     let repeat = |world: &mut World| {
         let (at, revoked) = (Timestamp(world.now), Revoked::Erased);
         world.revoke(AdminCommand::Repeat(Revocation { user: user("anna"), at, revoked }));
@@ -329,9 +346,9 @@ fn erasure_removes_all_keys_but_the_device_list_and_its_repetition_finishes_it()
             );
         }
         world.settle();
-        erase(&mut world, AccountCall::Suspend);
+        call(&mut world, AccountCall::Suspend);
         (world.hold, world.admin) = (vec!["append"], Vec::new());
-        erase(&mut world, AccountCall::Erase { is_urgent: true });
+        call(&mut world, AccountCall::Erase { is_urgent: true });
         (0..2).for_each(|_| world.finish_held(0));
         world.hold.clear();
         world.restart_without_cache();
@@ -339,7 +356,7 @@ fn erasure_removes_all_keys_but_the_device_list_and_its_repetition_finishes_it()
         if is_repeated_after_restore {
             repeat(&mut world)
         } else {
-            erase(&mut world, AccountCall::Erase { is_urgent: true })
+            call(&mut world, AccountCall::Erase { is_urgent: true })
         }
         assert_eq!(world.admin.len(), 1);
         for step in STEPS {
