@@ -4,7 +4,8 @@
 use std::fmt::Debug;
 
 use bytes::Bytes;
-use iris_types::{Seq, UserId};
+use iris_types::keys::{ClaimPrekeys, KeyRequest};
+use iris_types::{DeviceId, Monotonic, Seq, Timestamp, UserId};
 use iris_vnode::account::{Account, AccountAnswer, AccountCall};
 use iris_vnode::codec::Reader;
 use iris_vnode::devices::Cursors;
@@ -12,8 +13,10 @@ use iris_vnode::group::{GroupInfo, Member};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::rows::{ConversationListRow, PendingWork};
 use iris_vnode::stream_ends::StreamEnds;
+use iris_vnode::user_keys::{self, KeyRows, NeededKeyRows, Situation, Undecided, UserKeys};
 use iris_vnode::{
-    Devices, Event, Forward, Malformed, RevokedDevices, UserConversation, item, rows, settings,
+    ChunkNumber, Devices, Event, Forward, Malformed, RevokedDevices, UserConversation, UserState, item, rows,
+    settings,
 };
 
 use super::events::some_events;
@@ -62,7 +65,7 @@ fn read(kind: u8, key: &[u8], value: Bytes) -> Result<(), Malformed> {
         21 => again(AccountAnswer::decode(&value)?, AccountAnswer::encode, |value| {
             AccountAnswer::decode(&value)
         }),
-        22 => iris_vnode::user_keys::UserKeys::decode(value).map(drop),
+        22 => read_keys(&owner, key, &value),
         _ => read_lists(key, &value),
     }
 }
@@ -98,6 +101,42 @@ fn read_line(value: Bytes) -> Result<(), Malformed> {
     assert!(line.read >= read && line.unread(Seq(u64::MAX)) <= unread, "a mark makes more unread");
     line.add_own_message(Seq(u64::MAX));
     Ok(())
+}
+
+/// Decodes the value as the counters of a user's keys. Then decides requests for which it is the value of every row.
+fn read_keys(owner: &UserId, key: &[u8], value: &Bytes) -> Result<(), Malformed> {
+    let Ok(device) = DeviceId::new("d") else { return Ok(()) };
+    // One device `d` with the prekeys 0 to 4 and a signed one, and a device list of three entries.
+    let keys = UserKeys::decode(Bytes::from_static(b"\x01\x03\x01\x01d\0\0\0\x05\x01hashhash"));
+    let devices = Devices::decode(Bytes::from_static(b"\0\0\0\0\0\0\x01\x01d\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0"));
+    assert!(keys.is_ok() && devices.is_ok(), "the examples do not have the current layouts");
+    let mut state =
+        UserState { keys: Some(keys?.into()), devices: Some(devices?.into()), ..UserState::default() };
+    let situation = Situation {
+        user: owner,
+        caller: (owner, &device),
+        now: Timestamp(1),
+        mono: Monotonic(1),
+        generation: 0,
+        chunk: ChunkNumber(1),
+        refuses_unknown: true,
+        write_refusal: None,
+    };
+    let claim = ClaimPrekeys { user: owner.clone(), devices: vec![device.clone()], wants_one_time: true };
+    for request in [KeyRequest::ClaimPrekeys(claim)].into_iter().chain(KeyRequest::samples()) {
+        let mut rows = KeyRows::default();
+        while let Err(Undecided::Needs(needed)) = user_keys::decide(&mut state, &request, &rows, situation) {
+            match needed {
+                NeededKeyRows::Keys(keys) => {
+                    keys.into_iter().for_each(|key| rows.add(key, Some(value.clone())))
+                }
+                NeededKeyRows::Range { .. } => {
+                    rows.add_range(vec![(Bytes::copy_from_slice(key), value.clone())])
+                }
+            }
+        }
+    }
+    UserKeys::decode(value.clone()).map(drop)
 }
 
 /// Decodes pieces of the value as rows of groups and of conversation lists.

@@ -84,7 +84,11 @@ fn read_names(rows: &KeyRows, user: &UserId) -> Result<Names, Undecided> {
     let mut names = Names::new();
     if let Some(value) = rows.value(&rows::shared_names_key(user))? {
         let mut reader = Reader::new(value, "names of shared values");
-        for _ in 0..reader.count()? {
+        let count = reader.count()?;
+        if count as usize > SHARED_VALUES_MAX {
+            return Err(reader.malformed().into());
+        }
+        for _ in 0..count {
             names.insert(reader.sized()?, reader.count()?);
         }
         reader.end()?;
