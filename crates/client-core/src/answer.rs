@@ -79,7 +79,7 @@ impl ClientCore {
             ConnectionEvent::LoginRefused { refusal, server_time } => {
                 self.refused_login(refusal, server_time, now)
             }
-            ConnectionEvent::Sent { request, sent } => return self.sent(request, sent),
+            ConnectionEvent::Sent { request, sent } => return self.sent(request, sent, now),
             ConnectionEvent::Refused { request, refusal, server_time } => {
                 self.refused(request, refusal, server_time, now)
             }
@@ -112,6 +112,7 @@ impl ClientCore {
         self.inbox.connected(Cursor { offset: attached.cursor, fingerprint: attached.fingerprint });
         self.outbox.resume();
         self.outputs.event(ClientEvent::Ready);
+        self.encryption_logged_in(attached, now);
     }
 
     fn refused_login(&mut self, refusal: Refusal, server_time: Timestamp, now: Now) {
@@ -157,6 +158,8 @@ impl ClientCore {
         for entry in &entries {
             if let Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. }) = entry {
                 self.typing_users.message_received(message.conversation, &message.from, &mut self.outputs);
+            } else if let Entry::Whole(InboxEntry { item: InboxItem::Keys(notice), .. }) = entry {
+                self.key_notice(notice, now);
             }
         }
         let own = self.inbox.take(gap, entries, &mut self.conversations, &mut self.outputs)?;
@@ -187,17 +190,19 @@ impl ClientCore {
                 self.read_marks.done(&target, now.monotonic, &mut self.outputs);
             }
             (Some(RequestPurpose::Watch(number)), Answer::Done) => self.watch.done(number, &mut self.outputs),
+            (Some(RequestPurpose::Keys(ticket)), answer) => self.key_answered(ticket, Ok(answer), now),
             _ => {}
         }
     }
 
-    fn sent(&mut self, request: RequestId, sent: Sent) -> Result<(), MissingEntries> {
+    fn sent(&mut self, request: RequestId, sent: Sent, now: Now) -> Result<(), MissingEntries> {
         let Sent { id, offset, .. } = sent;
         match self.requests.answered(request) {
             Some(RequestPurpose::Send(number)) => self.settle_sent(number, &sent),
             Some(RequestPurpose::Query(query)) => {
                 self.queries.answered(query, Answer::Sent(sent), &self.config.user, &mut self.outputs);
             }
+            Some(RequestPurpose::Keys(ticket)) => self.key_answered(ticket, Ok(Answer::Sent(sent)), now),
             _ => {}
         }
         offset.map_or(Ok(()), |offset| self.inbox.take_own_entry(offset, id, &mut self.outputs))
@@ -265,6 +270,7 @@ impl ClientCore {
                 self.watch.refused_for_now(number, retry);
             }
             Some(RequestPurpose::Watch(number)) => self.watch.refused(number, refusal, &mut self.outputs),
+            Some(RequestPurpose::Keys(ticket)) => self.key_answered(ticket, Err(refusal), now),
             None if self.inbox.is_sync(request) => self.refused_sync(refusal, now),
             // The server does not know the acknowledged entry. The sync on the next connection finds out if the server
             // was restored.
@@ -337,6 +343,7 @@ impl ClientCore {
         let is_restored = matches!(refusal.code, ErrorCode::CursorInvalid | ErrorCode::CursorAhead);
         if is_restored && self.inbox.start_over(&mut self.outputs) {
             self.outbox.repeat_queued(&mut self.outputs);
+            self.encryption_server_restored(now);
             return self.read_marks.clear(refusal, &mut self.outputs);
         }
         if !refusal.code.is_retryable() {
@@ -346,7 +353,7 @@ impl ClientCore {
         self.inbox.sync_refused(retry);
     }
 
-    fn retry(&mut self, refusal: Refusal, now: Now) -> RetryDelay {
+    pub(crate) fn retry(&mut self, refusal: Refusal, now: Now) -> RetryDelay {
         // A sync is also repeated after a final refusal, whose reason lasts until an operator acts.
         let cap_ms = if refusal.code.is_retryable() { REQUEST_RETRY_CAP_MS } else { RETRY_CAP_MS };
         RetryDelay::draw(now.monotonic, refusal.retry_after_ms, cap_ms, &mut self.random)

@@ -4,11 +4,12 @@ use bytes::Bytes;
 use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientConfig, ClientConnection};
 use iris_types::limits::NONCE_BYTES;
-use iris_types::request::{Request, Sent};
+use iris_types::request::{Request, RevokeDevice, Sent};
 use iris_types::{ConversationId, MessageId, Monotonic, Offset, Target};
 
 use crate::clock::ServerClock;
 use crate::conversations::Conversations;
+use crate::encryption::Encryption;
 use crate::inbox::Inbox;
 use crate::link::Link;
 use crate::outbox::Outbox;
@@ -19,9 +20,9 @@ use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::typing::TypingUsers;
 use crate::watch::Watch;
 use crate::{
-    ClientEvent, Config, ConversationsQuery, HandledUpTo, HistoryQuery, MessageNumber, NewMessage, Now,
-    Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Restored, SendError, StoreOperation,
-    StoreToken,
+    ClientEvent, Config, ConversationsQuery, EncryptionQuery, HandledUpTo, HistoryQuery, MessageNumber,
+    NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Restored, SendError,
+    StoreOperation, StoreToken,
 };
 
 /// State machine of a client: one device of one user. It manages the connection, the sync, the outbox, queries and
@@ -45,6 +46,8 @@ pub struct ClientCore {
     pub(crate) watch: Watch,
     pub(crate) typing_users: TypingUsers,
     pub(crate) outputs: TurnOutputs,
+    /// `None` in a client that does not encrypt.
+    pub(crate) encryption: Option<Box<Encryption>>,
     /// Send window of this connection: the maximum number of sent messages without an answer. It is the smaller of the
     /// client's setting and the server's limit.
     pub(crate) window: usize,
@@ -52,7 +55,7 @@ pub struct ClientCore {
 
 impl ClientCore {
     /// Creates the state machine from the content of the device's database. `seed` has to be random, and new at each
-    /// start, because nonces and message ids depend on it.
+    /// start, because nonces and message ids depend on it. This client does not encrypt: see [`Self::with_encryption`].
     #[must_use]
     pub fn new(config: Config, restored: Restored, seed: u64) -> Self {
         let mut outputs = TurnOutputs::default();
@@ -75,6 +78,7 @@ impl ClientCore {
             watch: Watch::default(),
             typing_users: TypingUsers::default(),
             outputs,
+            encryption: None,
         }
     }
 
@@ -172,6 +176,10 @@ impl ClientCore {
                 self.watch.set(items, number)?;
                 number
             }
+            Query::Request(Request::RevokeDevice(RevokeDevice { device })) if self.encryption.is_some() => {
+                self.ask_encryption(EncryptionQuery::RemoveDevice { device, is_lost: false })?
+            }
+            Query::Encryption(query) => self.ask_encryption(query)?,
             query => self.queries.ask(query)?,
         };
         Ok(number)
@@ -216,6 +224,11 @@ impl ClientCore {
             HandledUpTo::Entries(up_to) => self.inbox.handled(up_to, &mut self.outputs),
             HandledUpTo::Send(number) => self.outbox.outcome_handled(number, &mut self.outputs),
             HandledUpTo::Query(number) => self.queries.part_handled(number),
+            HandledUpTo::Decrypted(number) => {
+                if let Some(encryption) = &mut self.encryption {
+                    encryption.decrypted_handled(number, &mut self.outputs);
+                }
+            }
         }
     }
 
@@ -253,13 +266,14 @@ impl ClientCore {
             self.queries.deadline(),
             self.read_marks.deadline().filter(|_| self.inbox.is_accepted()),
             self.watch.deadline(),
-            self.inbox.deadline(),
+            self.inbox.deadline().filter(|_| self.may_sync()),
         ];
         let retry = retries.into_iter().flatten().min().filter(|_| asks);
         let answer = self.requests.deadline().filter(|_| self.link.is_open());
         let acknowledgement = self.inbox.acknowledge_at().filter(|_| self.link.is_ready());
         let typing = self.typing_users.deadline();
-        [self.link.deadline(), answer, retry, acknowledgement, typing].into_iter().flatten().min()
+        let keys = self.encryption.as_ref().and_then(|encryption| encryption.deadline(asks));
+        [self.link.deadline(), answer, retry, acknowledgement, typing, keys].into_iter().flatten().min()
     }
 
     /// Returns the number of messages in the outbox: the server has neither committed them nor refused them for good.
@@ -276,6 +290,7 @@ impl ClientCore {
             && self.read_marks.is_empty()
             && self.watch.is_idle()
             && self.outputs.is_empty()
+            && self.encryption.as_ref().is_none_or(|encryption| encryption.is_idle())
     }
 
     /// Returns `true` while the device is logged in.
@@ -311,6 +326,13 @@ impl ClientCore {
         self.read_marks.connection_lost();
         self.watch.connection_lost();
         self.typing_users.connection_lost(&mut self.outputs);
+        if let Some(encryption) = &mut self.encryption {
+            encryption.connection_lost();
+        }
+    }
+
+    pub(crate) fn may_sync(&self) -> bool {
+        self.encryption.as_ref().is_none_or(|encryption| encryption.may_sync())
     }
 
     fn run_after_stored(&mut self, after: AfterStored) {

@@ -7,7 +7,7 @@ use iris_types::{
     Refusal, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
 };
 
-use crate::{MessageNumber, SettledMessage, StoreOperation, StoreToken};
+use crate::{DecryptedNumber, EncryptionEvent, MessageNumber, SettledMessage, StoreOperation, StoreToken};
 
 /// Work for the driver. The driver has to carry out the outputs in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,6 +99,8 @@ pub enum ClientEvent {
     /// Another user has started or stopped typing. A server under load may drop such notices. If a notice is not
     /// renewed in time, the client itself reports that the user has stopped.
     Typing(Typing),
+    /// An event about end-to-end encryption. Only a client that encrypts has them.
+    Encryption(EncryptionEvent),
     /// A query has failed: the server has refused it for good, and the client does not retry it.
     QueryFailed { query: QueryNumber, refusal: Refusal },
     /// The server has refused the login or a sync, or has closed the connection, with this reason. The client tries
@@ -127,6 +129,7 @@ impl ClientEvent {
             | Self::Settings { query, .. }
             | Self::Presences { query, .. }
             | Self::QueryFailed { query, .. } => Some(*query),
+            Self::Encryption(event) => event.answers(),
             _ => None,
         }
     }
@@ -159,6 +162,9 @@ impl ClientEvent {
             }
             Self::Settled(settled) => Some(HandledUpTo::Send(settled.number)),
             Self::HistoryPage { query, .. } => Some(HandledUpTo::Query(*query)),
+            Self::Encryption(EncryptionEvent::Decrypted { number, .. }) => {
+                Some(HandledUpTo::Decrypted(*number))
+            }
             _ => None,
         }
     }
@@ -174,6 +180,8 @@ pub enum HandledUpTo {
     Send(MessageNumber),
     /// The latest [`ClientEvent::HistoryPage`] of this query. The client then requests the next page.
     Query(QueryNumber),
+    /// The event [`EncryptionEvent::Decrypted`] with this number.
+    Decrypted(DecryptedNumber),
 }
 
 /// Reason why `ClientCore::send` rejected a message. The message was not added to the outbox.

@@ -145,6 +145,11 @@ impl Inbox {
         self.is_accepted
     }
 
+    /// Returns `true` if the device has received less than `acknowledged`, which is an offset of the server.
+    pub(crate) fn is_behind(&self, acknowledged: Offset) -> bool {
+        self.received < self.local(acknowledged)
+    }
+
     pub(crate) fn need_sync(&mut self) {
         self.sync = Sync::Needed;
     }

@@ -8,6 +8,7 @@
 //! - [`Output`]: work for the driver. [`ClientEvent`]: events for the application.
 //! - [`StoreOperation`]: changes of the local database. [`Restored`]: its content at the next start.
 //! - [`MemoryDatabase`]: a local database in memory.
+//! - [`ClientCore::with_encryption`], [`EncryptionQuery`], [`EncryptionEvent`]: end-to-end encryption.
 //!
 //! # Guarantees
 //!
@@ -25,7 +26,7 @@
 //!
 //! Start reading at `core.rs`. The other parts are `pump.rs` (requests), `answer.rs` (answers), `link.rs` (login and
 //! reconnect), `outbox.rs` (messages to be sent), `inbox.rs` (received entries), `query.rs`, `pending_query.rs` and
-//! `history.rs` (queries), `read_mark.rs`, `watch.rs` and `typing.rs`.
+//! `history.rs` (queries), `read_mark.rs`, `watch.rs`, `typing.rs` and `encryption/`.
 
 mod answer;
 mod backoff;
@@ -34,6 +35,8 @@ mod config;
 mod conversations;
 mod core;
 mod defect;
+#[allow(dead_code, unused_imports, unreachable_code, reason = "conversations do not use the keys yet")]
+mod encryption;
 mod event;
 mod history;
 mod inbox;
@@ -53,7 +56,12 @@ mod watch;
 
 pub use config::{Config, Now};
 pub use core::ClientCore;
+pub use encryption::api::{
+    Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
+    EncryptionFailure, EncryptionQuery, EncryptionStatus, IdentityChanges, OwnDevice, Trust, WaitReason,
+};
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
+pub use iris_e2ee::{InvalidRecoveryKey, RecoveryKey, SecretBytes};
 pub use memory::MemoryDatabase;
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
 pub use storage::{

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use iris_e2ee::SecretBytes;
 use iris_types::{Body, ConversationId, Cursor, InboxItem, MessageId, Offset, Seq, Target};
 
 use crate::{
@@ -24,6 +25,7 @@ pub struct MemoryDatabase {
     undelivered: BTreeMap<Offset, UndeliveredEntry>,
     targets: BTreeMap<ConversationId, Target>,
     read_marks: BTreeMap<Target, Seq>,
+    keys: BTreeMap<String, SecretBytes>,
     messages: BTreeMap<(ConversationId, Seq), Body>,
     /// Ids of the messages received since the server was last restored from a backup. A restore moves them to `former`.
     received: BTreeSet<MessageId>,
@@ -94,6 +96,7 @@ impl MemoryDatabase {
             undelivered: self.undelivered.values().cloned().collect(),
             targets: self.targets.iter().map(|(of, target)| (*of, target.clone())).collect(),
             read_marks: self.read_marks.iter().map(|(target, seq)| (target.clone(), *seq)).collect(),
+            keys: self.keys.iter().map(|(name, bytes)| (name.clone(), bytes.clone())).collect(),
         }
     }
 
@@ -146,6 +149,11 @@ impl MemoryDatabase {
             }
             StoreOperation::PutReadMark { target, up_to } => drop(self.read_marks.insert(target, up_to)),
             StoreOperation::DropReadMark(target) => drop(self.read_marks.remove(&target)),
+            StoreOperation::PutKeys { name, bytes: Some(bytes) } => drop(self.keys.insert(name, bytes)),
+            StoreOperation::PutKeys { name, bytes: None } => drop(self.keys.remove(&name)),
+            StoreOperation::PutDecrypted(message) => {
+                self.messages.insert((message.conversation, message.seq), message.body);
+            }
         }
         None
     }

@@ -121,7 +121,7 @@ impl PendingQueries {
         if self.queries.len() >= QUERIES_MAX {
             return Err(QueryError::TooMany);
         }
-        Ok(self.insert(QueryKind::of(query)))
+        Ok(self.insert(QueryKind::of(query).ok_or(QueryError::NoEncryption)?))
     }
 
     /// Starts a history search for a message that the server may have committed. Such searches are not subject to
@@ -349,9 +349,10 @@ fn extend<T>(items: &mut Vec<T>, page: Vec<T>, limit: u64, more: bool) -> Option
 }
 
 impl QueryKind {
-    fn of(query: Query) -> Self {
+    /// Returns `None` for a query about encryption, which is not a request to the server.
+    fn of(query: Query) -> Option<Self> {
         let all = |limit: Option<std::num::NonZeroU64>| limit.map_or(u64::MAX, std::num::NonZeroU64::get);
-        match query {
+        Some(match query {
             Query::History(query) => {
                 let plan = Plan::new(&query);
                 Self::History { with: query.with, plan, count: 0 }
@@ -377,7 +378,8 @@ impl QueryKind {
                 Self::IdempotentChange { id: None, change: IdempotentChange::Change(group, change) }
             }
             Query::Request(request) => Self::Plain(request),
-        }
+            Query::Encryption(_) => return None,
+        })
     }
 
     fn request(&mut self, new_message_id: &mut impl FnMut() -> MessageId) -> Request {

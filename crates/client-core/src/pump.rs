@@ -11,18 +11,21 @@ use crate::{ClientCore, Now};
 impl ClientCore {
     /// Sends all requests, messages and acknowledgements that are due.
     pub(crate) fn pump(&mut self, now: Now) {
+        if self.encryption.is_some() {
+            self.pump_encryption(now);
+        }
         if !self.link.is_draining() {
             self.pump_queries(now);
             self.pump_subscriptions(now);
             self.pump_sends(now);
         }
-        let is_draining = self.link.is_draining();
+        let (is_draining, may_sync) = (self.link.is_draining(), self.may_sync());
         let Some(connection) = self.link.ready() else { return }; // Nothing can be sent before the next login.
         let is_sending = is_draining || connection.pending_output_bytes() > 0;
         if let Some(up_to) = self.inbox.acknowledgement(now.monotonic, is_sending) {
             connection.acknowledge(up_to);
         }
-        if let Some(after) = self.inbox.sync_due(now.monotonic) {
+        if let Some(after) = self.inbox.sync_due(now.monotonic).filter(|_| may_sync) {
             let request = self.requests.fresh();
             connection.sync(request, after);
             self.inbox.sync_requested(request);

@@ -8,6 +8,8 @@ use iris_types::{
     ConversationId, Flags, GroupChange, GroupDescription, GroupTitle, Policy, Seq, Target, UserId,
 };
 
+use crate::EncryptionQuery;
+
 /// A query for [`crate::ClientCore::ask`]. Each query ends with one event that carries its query number. That is the
 /// event documented on the variant, or [`crate::ClientEvent::QueryFailed`] if the server refuses the query.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +40,14 @@ pub enum Query {
     Roster(RosterQuery),
     /// Requests the members who have received and read a message. Ends with [`crate::ClientEvent::Receipts`].
     Receipts { target: Target, seq: Seq },
+    /// A query about end-to-end encryption.
+    Encryption(EncryptionQuery),
+}
+
+impl From<EncryptionQuery> for Query {
+    fn from(query: EncryptionQuery) -> Self {
+        Self::Encryption(query)
+    }
 }
 
 impl From<Request> for Query {
@@ -97,6 +107,8 @@ pub enum QueryError {
     Flags,
     #[error("this request has its own kind of query or its own method")]
     NotPlain,
+    #[error("this client does not encrypt")]
+    NoEncryption,
 }
 
 impl Query {

@@ -6,6 +6,7 @@ use iris_types::limits::ANSWER_MS_MAX;
 use iris_types::request::RequestId;
 use iris_types::{Monotonic, Target};
 
+use crate::encryption::Ticket;
 use crate::watch::ListNumber;
 use crate::{MessageNumber, QueryNumber};
 
@@ -16,6 +17,7 @@ pub(crate) enum RequestPurpose {
     Query(QueryNumber),
     ReadMark(Target),
     Watch(ListNumber),
+    Keys(Ticket),
 }
 
 /// Requests that wait for their answers on the current connection.

@@ -1,8 +1,10 @@
 //! Content of a device's local database.
 
 use bytes::Bytes;
+use iris_e2ee::SecretBytes;
 use iris_types::{
-    Body, ConversationId, Cursor, Durability, InboxItem, MessageId, Offset, Refusal, Seq, Target, Timestamp,
+    Body, ConversationId, Cursor, Durability, InboxItem, InboxMessage, MessageId, Offset, Refusal, Seq,
+    Target, Timestamp,
 };
 
 /// Number of an [`crate::Output::Store`], for [`crate::ClientCore::stored`]. Later outputs have greater numbers.
@@ -121,12 +123,17 @@ pub enum StoreOperation {
     SetCursor(Cursor),
     /// Adds the notice that the server was restored from a backup. It has the offset `at`, which also becomes
     /// [`Restored::base`]. Removes all messages and read markers, but keeps entries that the application has not
-    /// processed, the ids of received messages, the outbox, results of messages, and the targets of conversations.
+    /// processed, the ids of received messages, the outbox, results of messages, keys, and the targets of conversations.
     StartOver { at: Offset },
     /// Adds a read marker that the server has not confirmed. It replaces an earlier one for the same conversation.
     PutReadMark { target: Target, up_to: Seq },
     /// Removes a read marker, because the server has confirmed or refused it.
     DropReadMark(Target),
+    /// Stores a value about keys, or deletes it if `bytes` is `None`. The name is ASCII. The value can contain secret keys
+    /// and texts of messages, so no older version of it may stay readable.
+    PutKeys { name: String, bytes: Option<SecretBytes> },
+    /// Puts a message into its conversation, in the place of the one with the same `seq` that could not be decrypted.
+    PutDecrypted(InboxMessage),
 }
 
 /// A stored inbox entry or notice that the application has not processed.
@@ -178,4 +185,6 @@ pub struct Restored {
     pub targets: Vec<(ConversationId, Target)>,
     /// Read markers that the server has not confirmed.
     pub read_marks: Vec<(Target, Seq)>,
+    /// All values of [`StoreOperation::PutKeys`] with their names, in any order.
+    pub keys: Vec<(String, SecretBytes)>,
 }

@@ -65,6 +65,15 @@ impl TurnOutputs {
             && self.shown.is_none()
     }
 
+    /// Returns the token of the store that contains the newest change, or will contain it at the end of this turn.
+    pub(crate) fn newest_token(&self) -> StoreToken {
+        StoreToken(self.last_token.0 + u64::from(!self.operations.is_empty()))
+    }
+
+    pub(crate) fn is_durable(&self, token: StoreToken) -> bool {
+        self.stores.front().map_or(token <= self.last_token, |(oldest, _)| token < *oldest)
+    }
+
     /// Removes and returns the steps that were waiting for the `Output::Store`s up to `token`, which are now durable.
     pub(crate) fn stored(&mut self, token: StoreToken) -> Vec<AfterStored> {
         let mut done = Vec::new();

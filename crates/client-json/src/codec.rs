@@ -46,7 +46,9 @@ impl EventCodec {
     #[must_use]
     pub fn events(&self, event: &ClientEvent) -> Vec<Event> {
         let event = match event {
-            ClientEvent::Stored { .. } | ClientEvent::Refused(_) => return Vec::new(),
+            ClientEvent::Stored { .. } | ClientEvent::Refused(_) | ClientEvent::Encryption(_) => {
+                return Vec::new();
+            }
             ClientEvent::HistoryPage { conversation, with, entries, .. } => {
                 return entries.iter().map(|entry| self.history_entry(*conversation, with, entry)).collect();
             }

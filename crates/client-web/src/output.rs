@@ -1,6 +1,6 @@
 //! Outputs of a turn as JSON.
 
-use iris_client_core::{ClientEvent, HandledUpTo, MessageNumber, Output, QueryNumber};
+use iris_client_core::{ClientEvent, DecryptedNumber, HandledUpTo, MessageNumber, Output, QueryNumber};
 use iris_client_json::{ErrorEvent, Event, EventCodec};
 use iris_types::Offset;
 use serde::{Deserialize, Serialize};
@@ -59,6 +59,7 @@ pub enum MarkJson {
     Entries { offset: u64 },
     Send { number: u64 },
     Query { number: u64 },
+    Decrypted { number: u64 },
 }
 
 impl OutputJson {
@@ -95,6 +96,7 @@ impl From<HandledUpTo> for MarkJson {
             HandledUpTo::Entries(offset) => Self::Entries { offset: offset.0 },
             HandledUpTo::Send(number) => Self::Send { number: number.0 },
             HandledUpTo::Query(number) => Self::Query { number: number.0 },
+            HandledUpTo::Decrypted(number) => Self::Decrypted { number: number.0 },
         }
     }
 }
@@ -105,6 +107,7 @@ impl From<MarkJson> for HandledUpTo {
             MarkJson::Entries { offset } => Self::Entries(Offset(offset)),
             MarkJson::Send { number } => Self::Send(MessageNumber(number)),
             MarkJson::Query { number } => Self::Query(QueryNumber(number)),
+            MarkJson::Decrypted { number } => Self::Decrypted(DecryptedNumber(number)),
         }
     }
 }

@@ -52,6 +52,8 @@ pub enum OperationRow {
     DropReadMark {
         target: With,
     },
+    /// Does not occur, because this driver does not start a client that encrypts.
+    Keys,
 }
 
 /// Result of a message that this device has sent, stored as the event `sent`, `accepted` or `error`.
@@ -108,6 +110,7 @@ impl OperationRow {
                 Self::PutReadMark { target: target.into(), up_to: up_to.0 }
             }
             StoreOperation::DropReadMark(target) => Self::DropReadMark { target: target.into() },
+            StoreOperation::PutKeys { .. } | StoreOperation::PutDecrypted(_) => Self::Keys,
         }
     }
 }
@@ -132,6 +135,7 @@ impl TryFrom<RestoredRows> for Restored {
             settled: settled.collect::<Result<_, _>>()?,
             undelivered: undelivered.collect::<Result<_, _>>()?,
             targets: targets.collect::<Result<_, InvalidRow>>()?,
+            keys: Vec::new(),
             read_marks: read_marks.collect::<Result<_, InvalidRow>>()?,
         })
     }

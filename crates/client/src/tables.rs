@@ -106,6 +106,8 @@ impl<'t> Tables<'t> {
                     None => drop(self.counters.remove("fingerprint")?),
                 }
             }
+            // This driver does not start a client that encrypts.
+            StoreOperation::PutKeys { .. } | StoreOperation::PutDecrypted(_) => {}
             StoreOperation::StartOver { at } => self.start_over(*at)?,
             StoreOperation::PutReadMark { target, up_to } => {
                 self.read_marks.insert(encode_target(target).as_slice(), up_to.0)?;

@@ -1,0 +1,82 @@
+//! The state of encryption of this device, of the user's other devices, of contacts and of conversations.
+
+use iris_types::{DeviceId, DeviceSummary, Seq, Target, UserId};
+
+/// Ability of this device to encrypt and decrypt. Unless it is `Ready`, messages wait in the outbox and at the server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EncryptionStatus {
+    /// The device has yet to read or to create the user's device list.
+    SettingUp,
+    /// The user has a device list without this device. The ways in are `code`, typed on one of the `approvers`, the
+    /// recovery key, and an identity reset.
+    WaitingForApproval {
+        code: String,
+        approvers: Vec<DeviceId>,
+        has_recovery_key: bool,
+    },
+    Ready {
+        has_recovery_key: bool,
+    },
+    /// The device was in the device list, and no longer is. It stays so until the user asks for approval, uses the
+    /// recovery key, or resets the identity. If `is_identity_reset` is set and the user has not reset it, somebody
+    /// else has the account, and only another reset is safe.
+    Removed {
+        is_identity_reset: bool,
+    },
+}
+
+/// One of the user's devices.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OwnDevice {
+    pub device: DeviceId,
+    pub state: DeviceState,
+    /// Label and logins, as the server tells them. `None` if the server has ended the device's session.
+    pub session: Option<DeviceSummary>,
+}
+
+/// Relation of one of the user's devices to the device list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DeviceState {
+    Approved,
+    AsksForApproval,
+    /// The device has signed in and does not ask for approval, for example because it does not encrypt.
+    WithoutKeys,
+}
+
+/// The keys of another user.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Contact {
+    pub user: UserId,
+    /// 12 groups of five digits, separated by spaces. Both users see the same.
+    pub safety_number: String,
+    pub trust: Trust,
+    pub devices: Vec<DeviceId>,
+}
+
+/// Certainty that a contact's device list is the right one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trust {
+    NotCompared,
+    /// The user has compared the safety number, on any device.
+    Compared,
+    /// The contact has a new identity that the user has not accepted. If `blocks_sending` is set, messages wait for that.
+    Changed {
+        blocks_sending: bool,
+    },
+}
+
+/// The state of encryption of a conversation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ConversationEncryption {
+    pub with: Target,
+    /// `seq` from which messages are encrypted. `None` if the conversation has no MLS group yet.
+    pub encrypted_from: Option<Seq>,
+    /// `true` if the user has chosen to write plain text here.
+    pub allows_plain_text: bool,
+    /// Members who have no device that can decrypt.
+    pub without_keys: Vec<UserId>,
+    /// Users in the server's roster whom no member has admitted. They get no keys.
+    pub not_admitted: Vec<UserId>,
+    /// Number of received messages that wait for their keys.
+    pub undecrypted: u64,
+}

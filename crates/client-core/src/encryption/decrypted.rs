@@ -1,0 +1,136 @@
+//! Events for messages that were decrypted late. They have no offset in the inbox, so they are stored among the keys until
+//! the application has processed them.
+//!
+//! ```text
+//! number 8 · conversation 16 · seq 8 · id 16 · from 1+n · is group 1 · user or title 4+n · origin 1+n · sent at 8
+//! · kind 1 · body 4+n
+//! ```
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+use iris_e2ee::{Malformed, Reader, SecretBytes, Stored, Writer};
+use iris_types::{
+    Body, BodyKind, ConversationTitle, DeviceId, GroupTitle, InboxMessage, MessageId, Seq, Timestamp, UserId,
+};
+
+use super::api::{DecryptedNumber, EncryptionEvent};
+use super::stored::StoredKeys;
+use crate::turn_outputs::{AfterStored, TurnOutputs};
+use crate::{ClientEvent, StoreOperation};
+
+const PREFIX: &str = "d/";
+const STORED: Stored = Stored::new(128, "stored event of a decrypted message");
+
+/// The numbers of the events that the application has not processed.
+#[derive(Debug, Default)]
+pub(crate) struct DecryptedEvents {
+    unprocessed: BTreeSet<DecryptedNumber>,
+    last: DecryptedNumber,
+}
+
+impl DecryptedEvents {
+    /// Delivers the stored events again.
+    pub(crate) fn restore(stored: &mut StoredKeys, outputs: &mut TurnOutputs) -> Self {
+        let mut events = Self::default();
+        for (number, message) in stored.take_all(PREFIX).iter().filter_map(|(_, bytes)| decode(bytes).ok()) {
+            events.unprocessed.insert(number);
+            events.last = events.last.max(number);
+            outputs.event(ClientEvent::Encryption(EncryptionEvent::Decrypted { number, message }));
+        }
+        events
+    }
+
+    pub(crate) fn report(&mut self, message: InboxMessage, outputs: &mut TurnOutputs) {
+        let number = DecryptedNumber(self.last.0 + 1);
+        self.last = number;
+        self.unprocessed.insert(number);
+        outputs.store(StoreOperation::PutKeys { name: name(number), bytes: Some(encode(number, &message)) });
+        outputs.store(StoreOperation::PutDecrypted(message.clone()));
+        let event = EncryptionEvent::Decrypted { number, message };
+        outputs.then(AfterStored::Event(ClientEvent::Encryption(event)));
+    }
+
+    pub(crate) fn handled(&mut self, number: DecryptedNumber, outputs: &mut TurnOutputs) {
+        if self.unprocessed.remove(&number) {
+            outputs.store(StoreOperation::PutKeys { name: name(number), bytes: None });
+        }
+    }
+}
+
+/// Returns a name that sorts as the number does.
+fn name(number: DecryptedNumber) -> String {
+    format!("{PREFIX}{:016x}", number.0)
+}
+
+fn encode(number: DecryptedNumber, message: &InboxMessage) -> SecretBytes {
+    let InboxMessage { conversation, seq, id, from, with, origin, sent_at, body } = message;
+    Writer::stored(STORED, |writer| {
+        writer.u64(number.0).bytes(&conversation.0).u64(seq.0).bytes(&id.to_bytes()).name(from.as_bytes());
+        match with {
+            ConversationTitle::User(user) => writer.u8(0).sized(user.as_bytes()),
+            ConversationTitle::Group(title) => writer.u8(1).sized(title.as_bytes()),
+        };
+        writer.name(origin.as_ref().map_or(&[], DeviceId::as_bytes));
+        writer.u64(sent_at.0).u8(body.kind().0).sized(body.bytes());
+    })
+}
+
+fn decode(bytes: &[u8]) -> Result<(DecryptedNumber, InboxMessage), Malformed> {
+    let mut reader = Reader::stored(bytes, STORED)?;
+    let malformed = reader.malformed();
+    let (number, conversation, seq) = (reader.u64()?, reader.conversation()?, Seq(reader.u64()?));
+    let (id, from) = (MessageId::from_bytes(*reader.array()?).map_err(|_| malformed)?, reader.user()?);
+    let with = match (reader.flag()?, reader.sized()?) {
+        (false, user) => ConversationTitle::User(UserId::from_bytes(user).map_err(|_| malformed)?),
+        (true, title) => ConversationTitle::Group(GroupTitle::from_bytes(title).map_err(|_| malformed)?),
+    };
+    let (origin, sent_at) = (DeviceId::from_bytes(reader.name()?).ok(), Timestamp(reader.u64()?));
+    let body = Body::new(BodyKind(reader.u8()?), Bytes::copy_from_slice(reader.sized()?));
+    let body = body.map_err(|_| malformed)?;
+    Ok((DecryptedNumber(number), InboxMessage { conversation, seq, id, from, with, origin, sent_at, body }))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used, reason = "the values of the test are valid")]
+mod tests {
+    use iris_types::ConversationId;
+
+    use super::*;
+    use crate::{MemoryDatabase, Output};
+
+    fn store(outputs: &mut TurnOutputs, database: &mut MemoryDatabase) {
+        outputs.finish();
+        for output in outputs.ready.drain(..) {
+            if let Output::Store { operations, .. } = output {
+                database.apply(operations);
+            }
+        }
+    }
+
+    #[test]
+    fn decrypted_message_is_delivered_after_each_restart_until_it_is_processed() {
+        let message = |seq| InboxMessage {
+            conversation: ConversationId([7; 16]),
+            seq: Seq(seq),
+            id: MessageId::from_parts(Timestamp(5), [1; 10]),
+            from: UserId::new("bob").unwrap(),
+            with: ConversationTitle::Group(GroupTitle::new("Team").unwrap()),
+            origin: None,
+            sent_at: Timestamp(9),
+            body: Body::new(BodyKind::DECRYPTED_TEXT, Bytes::from_static(b"late")).unwrap(),
+        };
+        let (mut events, mut outputs) = (DecryptedEvents::default(), TurnOutputs::default());
+        let mut database = MemoryDatabase::default();
+        (1..=20).for_each(|seq| events.report(message(seq), &mut outputs));
+        events.handled(DecryptedNumber(2), &mut outputs);
+        store(&mut outputs, &mut database);
+        assert_eq!(database.messages().len(), 20);
+
+        DecryptedEvents::restore(&mut StoredKeys::new(database.restored().keys), &mut outputs);
+        let event = |seq| EncryptionEvent::Decrypted { number: DecryptedNumber(seq), message: message(seq) };
+        let left =
+            (1..=20).filter(|seq| *seq != 2).map(|seq| Output::Event(ClientEvent::Encryption(event(seq))));
+        assert_eq!(outputs.ready, left.collect::<Vec<_>>());
+    }
+}

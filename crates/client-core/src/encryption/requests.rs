@@ -1,0 +1,167 @@
+//! Requests that the client makes for encryption. Each is repeated until it is answered or refused for good.
+//!
+//! A request that writes leaves only when all is durable that was stored up to its turn. So the server never has a public
+//! key or a key event whose secrets a crash could lose.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use iris_types::limits::KEY_REQUESTS_IN_FLIGHT_MAX;
+use iris_types::request::{Access, Request};
+use iris_types::{ErrorCode, Monotonic};
+
+use super::{conversations, users};
+use crate::StoreToken;
+use crate::backoff::RetryDelay;
+use crate::turn_outputs::TurnOutputs;
+
+/// Purpose of a request. At most one request has each tag, and its answer comes back with the tag.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Tag {
+    Users(users::Tag),
+    Conversations(conversations::Tag),
+}
+
+impl From<users::Tag> for Tag {
+    fn from(tag: users::Tag) -> Self {
+        Self::Users(tag)
+    }
+}
+
+impl From<conversations::Tag> for Tag {
+    fn from(tag: conversations::Tag) -> Self {
+        Self::Conversations(tag)
+    }
+}
+
+/// Number of a request. It tells a cancelled request from a later one with the same tag.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Ticket(u64);
+
+#[derive(Debug)]
+struct Asked {
+    tag: Tag,
+    request: Request,
+    refusals: u32,
+    /// `true` until a request of [`KeyRequests::ask_at`] is due.
+    is_planned: bool,
+}
+
+/// All unanswered requests. Their number is bounded by the callers, which have a few tags for each user and conversation.
+///
+/// The ticket of each is in one of the collections from `new` to `in_flight`. Tickets of cancelled requests are skipped.
+#[derive(Debug, Default)]
+pub(crate) struct KeyRequests {
+    asked: BTreeMap<Ticket, Asked>,
+    tickets: BTreeMap<Tag, Ticket>,
+    new: Vec<Ticket>,
+    storing: VecDeque<(StoreToken, Ticket)>,
+    timers: BTreeSet<(Monotonic, Ticket)>,
+    due: BTreeSet<Ticket>,
+    in_flight: BTreeSet<Ticket>,
+    last: Ticket,
+}
+
+/// Returns `true` if the same request can succeed later. After the other refusals the caller has to make a new one.
+pub(crate) const fn is_repeated_after(code: ErrorCode) -> bool {
+    code.is_retryable()
+        && !matches!(code, ErrorCode::KeysChanged | ErrorCode::PartsMissing | ErrorCode::IdInFuture)
+}
+
+impl KeyRequests {
+    /// Adds a request. Returns `false`, and does nothing, if one with this tag is not answered yet.
+    pub(crate) fn ask(&mut self, tag: impl Into<Tag>, request: impl Into<Request>) -> bool {
+        self.insert(tag.into(), request.into(), false).map(|ticket| self.new.push(ticket)).is_some()
+    }
+
+    /// Adds a request like [`Self::ask`], but for a later time. It does not keep the client from being idle until then.
+    pub(crate) fn ask_at(&mut self, tag: impl Into<Tag>, request: impl Into<Request>, at: Monotonic) -> bool {
+        self.insert(tag.into(), request.into(), true).is_some_and(|ticket| self.timers.insert((at, ticket)))
+    }
+
+    pub(crate) fn has(&self, tag: impl Into<Tag>) -> bool {
+        self.tickets.contains_key(&tag.into())
+    }
+
+    /// Drops a request and its answer. The server may have carried it out, or may still do so.
+    pub(crate) fn cancel(&mut self, tag: impl Into<Tag>) {
+        if let Some(ticket) = self.tickets.remove(&tag.into()) {
+            self.asked.remove(&ticket);
+            self.timers.retain(|(_, planned)| *planned != ticket);
+        }
+    }
+
+    pub(crate) fn cancel_if(&mut self, is_cancelled: impl Fn(&Tag) -> bool) {
+        let tags: Vec<Tag> = self.tickets.keys().filter(|tag| is_cancelled(tag)).cloned().collect();
+        tags.into_iter().for_each(|tag| self.cancel(tag));
+    }
+
+    pub(super) fn is_idle(&self) -> bool {
+        self.asked.values().all(|asked| asked.is_planned)
+    }
+
+    pub(super) fn deadline(&self) -> Option<Monotonic> {
+        self.timers.first().map(|(at, _)| *at)
+    }
+
+    pub(super) fn connection_lost(&mut self) {
+        self.due.append(&mut self.in_flight);
+    }
+
+    /// Ends a request and returns its tag. `None` if it was cancelled.
+    pub(super) fn answered(&mut self, ticket: Ticket) -> Option<Tag> {
+        self.in_flight.remove(&ticket);
+        let Asked { tag, .. } = self.asked.remove(&ticket)?;
+        self.tickets.remove(&tag);
+        Some(tag)
+    }
+
+    pub(super) fn refused_for_now(&mut self, ticket: Ticket, retry: RetryDelay) {
+        self.in_flight.remove(&ticket);
+        if let Some(asked) = self.asked.get_mut(&ticket) {
+            self.timers.insert((retry.at(asked.refusals), ticket));
+            asked.refusals = asked.refusals.saturating_add(1);
+        }
+    }
+
+    /// Calls `send` for the requests that may leave now, the oldest first.
+    pub(super) fn send_due(
+        &mut self,
+        now: Monotonic,
+        outputs: &TurnOutputs,
+        mut send: impl FnMut(Ticket, &Request),
+    ) {
+        while self.timers.first().is_some_and(|(at, _)| *at <= now) {
+            self.new.extend(self.timers.pop_first().map(|(_, ticket)| ticket));
+        }
+        for ticket in self.new.drain(..) {
+            let Some(asked) = self.asked.get_mut(&ticket) else { continue }; // The request was cancelled.
+            asked.is_planned = false;
+            if asked.request.properties().access == Access::Write {
+                self.storing.push_back((outputs.newest_token(), ticket));
+            } else {
+                self.due.insert(ticket);
+            }
+        }
+        while self.storing.front().is_some_and(|(token, _)| outputs.is_durable(*token)) {
+            self.due.extend(self.storing.pop_front().map(|(_, ticket)| ticket));
+        }
+        while self.in_flight.len() < KEY_REQUESTS_IN_FLIGHT_MAX
+            && let Some(ticket) = self.due.pop_first()
+        {
+            if let Some(asked) = self.asked.get(&ticket) {
+                self.in_flight.insert(ticket);
+                send(ticket, &asked.request);
+            }
+        }
+    }
+
+    fn insert(&mut self, tag: Tag, request: Request, is_planned: bool) -> Option<Ticket> {
+        if self.tickets.contains_key(&tag) {
+            return None;
+        }
+        self.last = Ticket(self.last.0 + 1);
+        self.tickets.insert(tag.clone(), self.last);
+        self.asked.insert(self.last, Asked { tag, request, refusals: 0, is_planned });
+        Some(self.last)
+    }
+}

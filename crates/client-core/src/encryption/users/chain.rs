@@ -1,0 +1,81 @@
+//! The entries that the server has of one user, read as a series of device lists.
+
+use iris_e2ee::{AppendError, DeviceList};
+use iris_types::UserId;
+use iris_types::limits::FORMER_IDENTITIES_MAX;
+
+/// A user's device lists, and the place at the server up to which they were read.
+///
+/// Anybody with the user's token can append anything. So an invalid entry takes a position and has no effect, and only a
+/// valid first entry begins an identity, whatever the server says.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Chain {
+    /// The oldest identity first. The last one is current.
+    pub(super) lists: Vec<DeviceList>,
+    pub(super) position: u32,
+    /// The entry at `position`. The next read begins with it, and so notices if the server's entries have changed.
+    pub(super) last: Vec<u8>,
+}
+
+/// Relation of the server's entries to the stored ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Relation {
+    /// The server has all entries of the stored list, and perhaps more.
+    Continues,
+    NewIdentity,
+    /// The server lacks entries of the stored list, or all of it.
+    Cut,
+    Forked,
+}
+
+impl Chain {
+    pub(super) fn push(&mut self, user: &UserId, entry: &[u8]) {
+        self.position = self.position.saturating_add(1);
+        self.last = entry.to_vec();
+        let appended = self.lists.last_mut().map(|list| list.append(entry));
+        if matches!(appended, None | Some(Err(AppendError::OtherIdentity)))
+            && let Ok(first) = DeviceList::first(user, entry)
+            // Otherwise a copy of an old first entry would bring back a list from before its removals.
+            && !has_identity(&self.lists, &first)
+        {
+            self.lists.push(first);
+            keep_newest(&mut self.lists, FORMER_IDENTITIES_MAX + 1);
+        }
+    }
+
+    pub(super) fn relation_to(&self, stored: Option<&DeviceList>, former: &[DeviceList]) -> Relation {
+        match (self.lists.last(), stored) {
+            (_, None) => Relation::Continues,
+            (None, Some(_)) => Relation::Cut,
+            (Some(read), Some(stored)) if read.identity() == stored.identity() => {
+                if read.entries().starts_with(stored.entries()) {
+                    Relation::Continues
+                } else if stored.entries().starts_with(read.entries()) {
+                    Relation::Cut
+                } else {
+                    Relation::Forked
+                }
+            }
+            (Some(read), Some(_)) if has_identity(former, read) => Relation::Cut,
+            (Some(_), Some(_)) => Relation::NewIdentity,
+        }
+    }
+}
+
+/// Adds `list` to the former lists of a user. It replaces one of the same identity only if it continues that.
+pub(super) fn add_former(former: &mut Vec<DeviceList>, list: DeviceList) {
+    match former.iter_mut().find(|known| known.identity() == list.identity()) {
+        Some(known) if list.entries().starts_with(known.entries()) => *known = list,
+        Some(_) => {}
+        None => former.push(list),
+    }
+    keep_newest(former, FORMER_IDENTITIES_MAX);
+}
+
+fn has_identity(lists: &[DeviceList], list: &DeviceList) -> bool {
+    lists.iter().any(|known| known.identity() == list.identity())
+}
+
+fn keep_newest(lists: &mut Vec<DeviceList>, count: usize) {
+    lists.drain(..lists.len().saturating_sub(count));
+}

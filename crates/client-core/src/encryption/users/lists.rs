@@ -1,0 +1,261 @@
+//! The device lists of all known users, including this device's. A stored list only grows. It is replaced only by a new
+//! identity, and the application is told of that.
+//!
+//! ```text
+//! user 1+n · position 4 · entry there 4+n · is changed 1 · count 4 · active devices 1+n · count 4 · lists 4+n
+//! ```
+
+use std::collections::BTreeMap;
+
+use iris_e2ee::{DeviceList, DeviceLists, Malformed, Reader, Stored, Writer};
+use iris_types::keys::{DeviceListPage, KeyAnswer, KeyRequest, ReadDeviceList};
+use iris_types::request::Answer;
+use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
+
+use super::chain::{Chain, Relation, add_former};
+use super::{Change, Moment, Tag, Users};
+use crate::encryption::Context;
+use crate::encryption::api::{Alarm, EncryptionEvent};
+use crate::encryption::stored::StoredKeys;
+
+const PREFIX: &str = "u/list/";
+const STORED: Stored = Stored::new(129, "stored device lists of a user");
+
+/// The current device list of each user, and all else that is known about it.
+#[derive(Debug, Default)]
+pub(super) struct Lists {
+    pub(super) current: DeviceLists,
+    pub(super) records: BTreeMap<UserId, Record>,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Record {
+    former: Vec<DeviceList>,
+    /// The fields of the same names in the [`Chain`] from which the lists were taken.
+    pub(super) position: u32,
+    last: Vec<u8>,
+    active: Vec<DeviceId>,
+    is_unknown: bool,
+    /// `true` if the user has a new identity that this device's user has not accepted.
+    pub(super) is_changed: bool,
+    /// The server's entries, if the last read has found them cut or forked.
+    pub(super) conflict: Option<(Relation, Chain)>,
+    /// The refusal of the last read.
+    pub(super) refusal: Option<Refusal>,
+    /// Beginning of the last read that has ended.
+    read_at: Option<Moment>,
+    reading: Option<Reading>,
+}
+
+#[derive(Debug)]
+struct Reading {
+    began: Moment,
+    chain: Chain,
+    /// `true` if the next page has to begin with the chain's last entry.
+    overlaps: bool,
+    /// `true` if somebody needs a read that begins later than this one.
+    is_outdated: bool,
+}
+
+impl Lists {
+    pub(super) fn restore(stored: &mut StoredKeys) -> Self {
+        let mut lists = Self::default();
+        for (user, mut record) in stored.take_all(PREFIX).iter().filter_map(|(_, bytes)| decode(bytes).ok()) {
+            lists.current.extend(record.former.pop().map(|list| (user.clone(), list)));
+            lists.records.insert(user, record);
+        }
+        lists
+    }
+
+    pub(super) fn store(&self, user: &UserId, cx: &mut Context<'_>) {
+        let (Some(record), Some(current)) = (self.records.get(user), self.current.get(user)) else {
+            return; // A user without a device list needs no row.
+        };
+        let bytes = Writer::stored(STORED, |writer| {
+            writer
+                .name(user.as_bytes())
+                .u32(record.position)
+                .sized(&record.last)
+                .u8(record.is_changed.into());
+            writer.count(record.active.len());
+            for device in &record.active {
+                writer.name(device.as_bytes());
+            }
+            writer.count(record.former.len() + 1);
+            for list in record.former.iter().chain([current]) {
+                writer.sized(&list.to_stored());
+            }
+        });
+        cx.put(format!("{PREFIX}{user}"), bytes);
+    }
+}
+
+/// Reads a record whose `former` ends with the current list.
+fn decode(bytes: &[u8]) -> Result<(UserId, Record), Malformed> {
+    let mut reader = Reader::stored(bytes, STORED)?;
+    let (user, position, last) = (reader.user()?, reader.u32()?, reader.sized()?.to_vec());
+    let is_changed = reader.flag()?;
+    let active = (0..reader.u32()?).map(|_| reader.device()).collect::<Result<_, _>>()?;
+    let former = (0..reader.u32()?).map(|_| DeviceList::from_stored(reader.sized()?));
+    let former = former.collect::<Result<_, _>>()?;
+    Ok((user, Record { former, position, last, active, is_changed, ..Record::default() }))
+}
+
+impl Users {
+    /// Returns the device lists of the users' current identities.
+    pub(crate) const fn lists(&self) -> &DeviceLists {
+        &self.lists.current
+    }
+
+    /// Returns the device lists from before the user's identity resets, the oldest first.
+    pub(crate) fn former_lists(&self, user: &UserId) -> &[DeviceList] {
+        self.lists.records.get(user).map_or(&[], |record| &record.former)
+    }
+
+    /// Returns the devices of which the server had prekeys at the last read. They need not be in the device list.
+    pub(crate) fn active(&self, user: &UserId) -> &[DeviceId] {
+        self.lists.records.get(user).map_or(&[], |record| &record.active)
+    }
+
+    /// Returns `false` if the server has said that it would refuse a message to the user with `unknown_user`.
+    pub(crate) fn is_known(&self, user: &UserId) -> bool {
+        self.lists.records.get(user).is_none_or(|record| !record.is_unknown)
+    }
+
+    /// Returns `true` if a read of the user's device list has begun after `since`, and has ended. Otherwise sees to such
+    /// a read, at whose end comes [`Change::DeviceList`].
+    pub(crate) fn read_since(&mut self, user: &UserId, since: Moment, cx: &mut Context<'_>) -> bool {
+        let record = self.lists.records.entry(user.clone()).or_default();
+        if record.read_at > Some(since) {
+            return true;
+        }
+        match &mut record.reading {
+            Some(reading) => reading.is_outdated |= reading.began <= since,
+            None => self.begin_read(user, cx),
+        }
+        false
+    }
+
+    pub(super) fn list_answered(
+        &mut self,
+        user: &UserId,
+        answer: Result<Answer, Refusal>,
+        cx: &mut Context<'_>,
+    ) {
+        let Some(record) = self.lists.records.get_mut(user) else { return }; // Every read has a record.
+        let Some(mut reading) = record.reading.take() else { return }; // And the record has the read.
+        let page = match answer {
+            Ok(Answer::Keys(KeyAnswer::DeviceList(page))) => Ok(page),
+            Ok(_) => Err(ErrorCode::BadFrame.into()),
+            Err(refusal) => Err(refusal),
+        };
+        if page.as_ref().is_ok_and(|page| !reading.take(user, page)) {
+            reading.ask(user, cx);
+            record.reading = Some(reading);
+            return;
+        }
+        record.read_at = Some(reading.began);
+        record.refusal = page.as_ref().err().copied();
+        if let Ok(page) = page {
+            self.adopt(user, reading.chain, page, cx);
+        }
+        self.changes.push_back(Change::DeviceList(user.clone()));
+        if reading.is_outdated {
+            self.begin_read(user, cx);
+        }
+    }
+
+    fn begin_read(&mut self, user: &UserId, cx: &mut Context<'_>) {
+        let record = self.lists.records.entry(user.clone()).or_default();
+        let lists = record.former.iter().chain(self.lists.current.get(user)).cloned().collect();
+        let chain = Chain { lists, position: record.position, last: record.last.clone() };
+        let reading =
+            Reading { began: self.moment.next(), overlaps: chain.position > 0, chain, is_outdated: false };
+        reading.ask(user, cx);
+        record.reading = Some(reading);
+    }
+
+    /// Takes the result of a read, unless it contradicts the stored list. `page` is the last one.
+    fn adopt(&mut self, user: &UserId, mut chain: Chain, page: DeviceListPage, cx: &mut Context<'_>) {
+        let record = self.lists.records.entry(user.clone()).or_default();
+        let relation = chain.relation_to(self.lists.current.get(user), &record.former);
+        record.is_unknown = !page.is_known;
+        let is_same =
+            record.active == page.active && (record.position, &record.last) == (chain.position, &chain.last);
+        record.active = page.active;
+        if matches!(relation, Relation::Cut | Relation::Forked) {
+            let is_new =
+                record.conflict.replace((relation, chain)).is_none_or(|(before, _)| before != relation);
+            match (relation, user.clone()) {
+                (Relation::Forked, user) if is_new => {
+                    cx.event(EncryptionEvent::Alarm(Alarm::DeviceListForked { user }))
+                }
+                // This device gives the server the entries of its own user again.
+                (_, user) if user == self.user => self.check_own_list(),
+                (_, user) if is_new => cx.event(EncryptionEvent::Alarm(Alarm::DeviceListCut { user })),
+                _ => {}
+            }
+            return;
+        }
+        record.conflict = None;
+        if is_same {
+            return;
+        }
+        (record.position, record.last) = (chain.position, chain.last);
+        let Some(list) = chain.lists.pop() else { return }; // The user has no device list.
+        let before = self.lists.current.insert(user.clone(), list);
+        let replaced = before.clone().filter(|_| relation == Relation::NewIdentity);
+        replaced.into_iter().chain(chain.lists).for_each(|list| add_former(&mut record.former, list));
+        if let Some(before) = before {
+            self.report_list_change(user, &before, cx);
+        }
+        self.lists.store(user, cx);
+    }
+
+    fn report_list_change(&mut self, user: &UserId, before: &DeviceList, cx: &mut Context<'_>) {
+        let Some(list) = self.lists.current.get(user) else { return }; // The caller has just stored it.
+        let only_in = |one: &DeviceList, other: &DeviceList| -> Vec<DeviceId> {
+            one.devices().filter(|member| !other.has(member)).map(|member| member.device.clone()).collect()
+        };
+        let (added, removed) = (only_in(list, before), only_in(before, list));
+        let has_other_devices = !added.is_empty() || !removed.is_empty();
+        if *user == self.user {
+            if list.entries() != before.entries() {
+                self.check_own_list();
+            }
+            if has_other_devices {
+                cx.event(EncryptionEvent::OwnDevicesChanged { added, removed });
+            }
+        } else if list.identity() != before.identity() {
+            self.identity_changed(user, cx);
+        } else if has_other_devices {
+            let (user, trust) = (user.clone(), self.trust(user));
+            cx.event(EncryptionEvent::ContactDevicesChanged { user, added, removed, trust });
+        }
+    }
+}
+
+impl Reading {
+    fn after(&self) -> u32 {
+        self.chain.position - u32::from(self.overlaps)
+    }
+
+    fn ask(&self, user: &UserId, cx: &mut Context<'_>) {
+        let read = ReadDeviceList { user: user.clone(), after: Some(self.after()) };
+        cx.requests.ask(Tag::DeviceList(user.clone()), KeyRequest::ReadDeviceList(read));
+    }
+
+    /// Takes a page. Returns `true` if the read has ended.
+    fn take(&mut self, user: &UserId, page: &DeviceListPage) -> bool {
+        let mut entries = page.entries.iter();
+        let fits = page.after == self.after()
+            && (!self.overlaps || entries.next().is_some_and(|entry| *entry == self.chain.last));
+        self.overlaps = false;
+        if !fits {
+            // The server has other entries than before. Only all of them show how they relate to the stored list.
+            return std::mem::take(&mut self.chain).position == 0;
+        }
+        entries.for_each(|entry| self.chain.push(user, entry));
+        page.entries.is_empty() || self.chain.position >= page.last
+    }
+}

@@ -1,0 +1,264 @@
+//! The ways of this device into its user's device list: as the first device, by approval, by the recovery key, and with a
+//! new key. It also notices that it is no longer there.
+
+use std::collections::BTreeSet;
+
+use iris_e2ee::{AppendError, ApprovalCode, Credential, DeviceKey, DeviceList, ListChange, Member, Signer};
+use iris_types::keys::KeyRequest;
+use iris_types::limits::{
+    APPROVAL_POLL_MS, APPROVAL_POLL_SLOW_MS, APPROVAL_POLLS_QUICK, BACKUP_SECRETS_POLL_MS,
+    BACKUP_SECRETS_POLLS_MAX,
+};
+use iris_types::{Monotonic, Offset};
+
+use super::check::View;
+use super::list_facts::ListFacts;
+use super::own_keys::Removal;
+use super::prekeys::Prekeys;
+use super::{Change, Users};
+use crate::encryption::Context;
+use crate::encryption::api::{EncryptionEvent, EncryptionFailure, EncryptionStatus};
+
+#[derive(Debug, Default)]
+pub(super) struct Membership {
+    /// The server's cursor for this device at the login.
+    pub(super) server_cursor: Offset,
+    /// `true` if the local database is older than the server's cursor. It was restored or copied, so its sender keys may
+    /// have been used, and another machine may have its key.
+    pub(super) must_renew: bool,
+    /// `true` once the server has this device's request for approval.
+    pub(super) has_asked: bool,
+    approval_polls: u32,
+    secrets_polls: u32,
+    /// Time since which the device is online and lacks the current secrets of the key backup.
+    pub(super) lacks_secrets_since: Option<Monotonic>,
+    /// Other devices whose requests for approval the application was told of.
+    pub(super) reported: BTreeSet<Member>,
+}
+
+impl Users {
+    pub(super) fn membership_logged_in(&mut self, cursor: Offset, is_behind: bool, cx: &mut Context<'_>) {
+        let state = &self.keys.state;
+        self.membership.server_cursor = cursor;
+        self.membership.must_renew |= state.is_listed && is_behind && cursor > state.explained_cursor;
+        self.membership.lacks_secrets_since = None;
+        if self.keys.device.is_none() && state.removed.is_none() {
+            self.make_key(cx);
+        }
+    }
+
+    /// Gives a device that is new or was removed a key, with which it then asks for approval.
+    pub(super) fn make_key(&mut self, cx: &mut Context<'_>) {
+        let key = DeviceKey::generate(self.user.clone(), self.device.clone(), cx.random);
+        self.use_key(key, cx);
+    }
+
+    /// Returns the key that is to replace the device's. A crash keeps it, because its entry may still arrive.
+    pub(super) fn next_key(&mut self, cx: &mut Context<'_>) -> DeviceKey {
+        self.keys.next_key.get().cloned().unwrap_or_else(|| {
+            let key = DeviceKey::generate(self.user.clone(), self.device.clone(), cx.random);
+            self.keys.next_key.replace(key.clone(), cx);
+            key
+        })
+    }
+
+    pub(super) fn current_status(&self) -> EncryptionStatus {
+        if let Some(removal) = self.keys.state.removed {
+            return EncryptionStatus::Removed { is_identity_reset: removal == Removal::ByIdentityReset };
+        }
+        let Some((key, list)) = self.keys.key().zip(self.own_list()) else {
+            return EncryptionStatus::SettingUp;
+        };
+        let is_unseen = self.keys.new_recovery_key.get().is_some_and(|key| ListFacts::of(list).names(key));
+        let has_recovery_key = list.has_recovery_key() && !is_unseen;
+        if self.keys.state.is_listed && !self.membership.must_renew {
+            EncryptionStatus::Ready { has_recovery_key }
+        } else if self.membership.has_asked {
+            let others =
+                list.devices().map(|member| member.device.clone()).filter(|other| *other != self.device);
+            let code = ApprovalCode::of(list.identity(), &key.credential()).to_string();
+            EncryptionStatus::WaitingForApproval { code, approvers: others.collect(), has_recovery_key }
+        } else {
+            EncryptionStatus::SettingUp
+        }
+    }
+
+    pub(super) fn report_status(&mut self, cx: &mut Context<'_>) {
+        let status = self.current_status();
+        if status != self.status {
+            self.status = status.clone();
+            cx.event(EncryptionEvent::Status(status));
+        }
+    }
+
+    /// Draws the consequences from the keys that the device list has.
+    pub(super) fn update_membership(&mut self, view: &View, cx: &mut Context<'_>) {
+        let has = |users: &Self, key: Option<&DeviceKey>| {
+            users.own_list().zip(key).is_some_and(|(list, key)| list.has(key.member()))
+        };
+        if has(self, self.keys.next_key.get())
+            && let Some(key) = self.keys.next_key.take(cx)
+        {
+            // The device has made this entry itself, so it keeps its secrets even if the entry begins an identity.
+            self.keys.state.identity = self.own_list().map(DeviceList::identity);
+            self.use_key(key, cx);
+        }
+        let Some((key, list)) = self.keys.key().zip(self.own_list()) else {
+            return; // The device is removed, or the user has no device list.
+        };
+        match (list.has(key.member()), self.keys.state.is_listed) {
+            (true, true) => self.announce_entries(cx),
+            (true, false) => self.become_listed(view, cx),
+            (false, _) if list.has_had(key.member()) => self.become_removed(Removal::ByEntry, cx),
+            (false, true) => self.become_removed(Removal::ByIdentityReset, cx),
+            (false, false) => {}
+        }
+    }
+
+    /// Returns the entry that brings a key of this device into the list, if the device can sign that itself.
+    pub(super) fn enter_list(&mut self, view: &View, cx: &mut Context<'_>) -> Option<KeyRequest> {
+        if self.own_list().is_none() {
+            // Whoever finds the device list has to find prekeys, too.
+            let key = self.keys.key().filter(|_| self.prekeys.has_signed)?;
+            return self.begin_identity(&DeviceList::create(key, cx.time));
+        }
+        if self.membership.must_renew {
+            return self.renew(cx);
+        }
+        if self.has_entry() {
+            return None;
+        }
+        let recovery_key = self.config.recovery_key.clone();
+        if let Some(Ok(entry)) = recovery_key.map(|key| self.recover(&key, view, cx)) {
+            return entry;
+        }
+        if self.keys.device.is_some() {
+            let is_quick = self.membership.approval_polls < APPROVAL_POLLS_QUICK;
+            self.membership.approval_polls += u32::from(is_quick);
+            self.check.plan(cx.now.plus_millis(if is_quick {
+                APPROVAL_POLL_MS
+            } else {
+                APPROVAL_POLL_SLOW_MS
+            }));
+        }
+        None
+    }
+
+    /// Returns `true` if the device list has this device's key.
+    pub(super) fn has_entry(&self) -> bool {
+        self.keys.key().zip(self.own_list()).is_some_and(|(key, list)| list.has(key.member()))
+    }
+
+    /// Returns the entry that adds a device, or gives it a new key if its name is in the list. If the list has too many
+    /// devices, returns the removal of one that has no session instead.
+    pub(super) fn add_device(
+        &self,
+        credential: Credential,
+        by: Signer<'_>,
+        view: &View,
+        cx: &Context<'_>,
+    ) -> Result<KeyRequest, EncryptionFailure> {
+        let list = self.own_list().ok_or(EncryptionFailure::DeviceListUnusable)?;
+        let is_listed = list.device(&credential.member().device).is_some();
+        let change = if is_listed { ListChange::Renew(credential) } else { ListChange::Add(credential) };
+        match self.append(change, by, cx.time) {
+            Err(AppendError::TooManyDevices) => {
+                let ended = list.devices().find(|member| !view.has_session(&member.device));
+                let device = ended.ok_or(EncryptionFailure::TooManyDevices)?.device.clone();
+                self.append(ListChange::Remove { device, is_lost: false }, by, cx.time)
+            }
+            entry => entry,
+        }
+        .map_err(|_| EncryptionFailure::DeviceListUnusable)
+    }
+
+    fn use_key(&mut self, key: DeviceKey, cx: &mut Context<'_>) {
+        if self.keys.state.is_listed {
+            self.changes.push_back(Change::DeviceKeyDropped);
+        }
+        self.keys.set_key(key, cx);
+        self.membership =
+            Membership { server_cursor: self.membership.server_cursor, ..Membership::default() };
+        self.prekeys = Prekeys::default();
+        cx.requests.cancel(super::Tag::Prekeys);
+    }
+
+    fn renew(&mut self, cx: &mut Context<'_>) -> Option<KeyRequest> {
+        let change = ListChange::Renew(self.next_key(cx).credential());
+        let entry = self.append(change, Signer::Device(self.keys.key()?), cx.time).ok();
+        if entry.is_none() {
+            // The list is full or forked. The old key is better than none, but the state that was made with it is not.
+            self.membership.must_renew = false;
+            self.keys.state.explained_cursor = self.membership.server_cursor;
+            self.keys.store_state(cx);
+            self.changes.extend([Change::DeviceKeyDropped, Change::Ready]);
+        }
+        entry
+    }
+
+    fn become_listed(&mut self, view: &View, cx: &mut Context<'_>) {
+        if !self.prekeys.has_signed {
+            return; // Nobody could add the device to an MLS group. The upload of its prekey leads to another check.
+        }
+        let lacks_secrets = view.facts.names_backup && self.current_backup().is_none();
+        if lacks_secrets && self.membership.secrets_polls < BACKUP_SECRETS_POLLS_MAX {
+            self.membership.secrets_polls += 1;
+            return self.check.plan(cx.now.plus_millis(BACKUP_SECRETS_POLL_MS));
+        }
+        let Some((identity, newest)) = self.own_list().map(|list| (list.identity(), list.newest())) else {
+            return; // The caller has found the key in the list.
+        };
+        self.enter_identity(cx);
+        let state = &mut self.keys.state;
+        (state.is_listed, state.identity, state.entries_seen) = (true, Some(identity), newest);
+        state.explained_cursor = self.membership.server_cursor;
+        state.seen_sessions.clear();
+        self.keys.store_state(cx);
+        self.membership.has_asked = false;
+        self.changes.extend([Change::Ready, Change::OwnDevices { must_announce: true }]);
+    }
+
+    /// Drops the secrets of another identity than the list's. Otherwise whoever has reset the identity would get them.
+    pub(super) fn enter_identity(&mut self, cx: &mut Context<'_>) {
+        let identity = self.own_list().map(DeviceList::identity);
+        if std::mem::replace(&mut self.keys.state.identity, identity) != identity {
+            self.keys.drop_backups(cx);
+            self.forget_root_keys(cx);
+            self.keys.store_state(cx);
+        }
+    }
+
+    fn become_removed(&mut self, removal: Removal, cx: &mut Context<'_>) {
+        if self.keys.state.removals.contains_key(&self.device) {
+            self.revoke_self(cx);
+        }
+        self.keys.drop_key(removal, cx);
+        // After a reset by a thief, the user resets again, and keeps the history.
+        if removal == Removal::ByEntry {
+            self.keys.drop_backups(cx);
+            self.forget_root_keys(cx);
+        }
+        self.membership =
+            Membership { server_cursor: self.membership.server_cursor, ..Membership::default() };
+        self.changes.push_back(Change::DeviceKeyDropped);
+    }
+
+    /// Tells the conversations of new entries. A new device announces itself, and a removal is announced by its signer.
+    fn announce_entries(&mut self, cx: &mut Context<'_>) {
+        let Some(list) = self.lists.current.get(&self.user) else { return }; // The device is in this list.
+        let seen = std::mem::replace(&mut self.keys.state.entries_seen, list.newest());
+        if seen == list.newest() {
+            return;
+        }
+        let duties = list.changes().skip(seen as usize).filter_map(|(change, signer)| match change {
+            // A device that signs out has no time for it, so all others do it.
+            ListChange::Remove { device, .. } => {
+                Some(signer.is_some_and(|by| by == self.device || by == device))
+            }
+            ListChange::Create(_) | ListChange::Add(_) | ListChange::Renew(_) => Some(false),
+            ListChange::RecoveryKey { .. } | ListChange::KeyBackup { .. } => None,
+        });
+        self.changes.extend(duties.max().map(|must_announce| Change::OwnDevices { must_announce }));
+        self.keys.store_state(cx);
+    }
+}

@@ -1,0 +1,253 @@
+//! Users and devices: this device's keys, the device lists of all users, and the key backup.
+//!
+//! No flow here remembers how far it has come. After each login, notice, query and own write, the device reads what the
+//! server has of its user, compares that with what should be there, and makes the first write that is missing. So a crash,
+//! a race with another device, an overwritten value and a restored server all take the same path. It is in `check.rs`.
+//!
+//! | file | subject |
+//! |---|---|
+//! | `chain.rs`, `lists.rs`, `trust.rs` | device lists of all users, and compared safety numbers |
+//! | `own_keys.rs`, `membership.rs`, `removal.rs` | this device's keys, and the ways into and out of the device list |
+//! | `backup_secrets.rs`, `recovery.rs`, `shared_values.rs` | the key backup's secrets, and their ways to other devices |
+//! | `prekeys.rs`, `root_keys.rs` | prekeys at the server, and records of the key backup |
+//! | `queries.rs` | queries of the application |
+
+mod backup_secrets;
+mod chain;
+mod check;
+mod list_facts;
+mod lists;
+mod membership;
+mod own_keys;
+mod prekeys;
+mod queries;
+mod recovery;
+mod removal;
+mod root_keys;
+mod shared_values;
+mod trust;
+
+use std::collections::VecDeque;
+
+use iris_e2ee::{DeviceKey, DeviceList, PrekeySecrets};
+use iris_types::request::Answer;
+use iris_types::{ConversationId, DeviceId, KeyEventNumber, Monotonic, Offset, Refusal, UserId};
+
+use self::check::Check;
+use self::lists::Lists;
+use self::membership::Membership;
+use self::own_keys::OwnKeys;
+use self::prekeys::Prekeys;
+use self::queries::Waiting;
+use self::removal::Removals;
+pub(crate) use self::root_keys::Lookup;
+use self::root_keys::RootKeys;
+use self::trust::Comparisons;
+use super::api::{EncryptionConfig, EncryptionStatus};
+use super::stored::StoredKeys;
+use super::{Context, requests};
+use crate::Config;
+
+/// Purpose of a request about a user's keys.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Tag {
+    DeviceList(UserId),
+    SharedValues,
+    Sessions,
+    /// One of the writes with which a check ends.
+    Write(usize),
+    Revoke(DeviceId),
+    Prekeys,
+    PutRootKeys,
+    ReadRootKeys(ConversationId, KeyEventNumber),
+}
+
+/// A point in the order of this client's reads. It tells if an answer is at least as new as some event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Moment(u64);
+
+impl Moment {
+    /// The start of the client.
+    pub(crate) const START: Self = Self(0);
+
+    /// Advances the count for a read that begins now, and returns the moment of that read.
+    const fn next(&mut self) -> Self {
+        self.0 += 1;
+        *self
+    }
+}
+
+/// A change to which conversations have to react. They do so in the transaction that stores it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Change {
+    /// [`Users::own`] has become `Some`.
+    Ready,
+    /// The device's key was removed or replaced, so all that was made with it is useless.
+    DeviceKeyDropped,
+    /// A key has entered or left the user's device list. `must_announce` is set on the device that has to tell the user's
+    /// conversations.
+    OwnDevices {
+        must_announce: bool,
+    },
+    /// A read of the user's device list has ended, or the trust in it has changed.
+    DeviceList(UserId),
+    /// A lookup of the conversation's root keys can have another result.
+    RootKeys(ConversationId),
+    /// The device has new secrets of the key backup.
+    KeyBackup,
+    ServerRestored,
+}
+
+/// The keys of this device while it is in its user's device list.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Own<'a> {
+    pub(crate) key: &'a DeviceKey,
+    pub(crate) list: &'a DeviceList,
+    pub(crate) prekeys: &'a PrekeySecrets,
+}
+
+/// All that a client knows about the keys of users and devices.
+#[derive(Debug)]
+pub(crate) struct Users {
+    user: UserId,
+    device: DeviceId,
+    config: EncryptionConfig,
+    status: EncryptionStatus,
+    keys: OwnKeys,
+    lists: Lists,
+    comparisons: Comparisons,
+    check: Check,
+    membership: Membership,
+    removals: Removals,
+    prekeys: Prekeys,
+    root_keys: RootKeys,
+    queries: Vec<Waiting>,
+    changes: VecDeque<Change>,
+    moment: Moment,
+    is_online: bool,
+    /// `true` if something has happened since the last [`Self::advance`]. Most turns only carry messages.
+    is_touched: bool,
+}
+
+impl Users {
+    pub(super) fn restore(client: &Config, config: EncryptionConfig, stored: &mut StoredKeys) -> Self {
+        let mut users = Self {
+            user: client.user.clone(),
+            device: client.device.clone(),
+            config,
+            status: EncryptionStatus::SettingUp,
+            keys: OwnKeys::restore(client, stored),
+            lists: Lists::restore(stored),
+            comparisons: Comparisons::restore(stored),
+            check: Check::default(),
+            membership: Membership::default(),
+            removals: Removals::default(),
+            prekeys: Prekeys::default(),
+            root_keys: RootKeys::restore(stored),
+            queries: Vec::new(),
+            changes: VecDeque::new(),
+            moment: Moment::START,
+            is_online: false,
+            is_touched: false,
+        };
+        users.status = users.current_status();
+        users
+    }
+
+    /// Returns the keys of this device, `None` unless it may use them.
+    pub(crate) fn own(&self) -> Option<Own<'_>> {
+        self.listed().filter(|_| !self.membership.must_renew)
+    }
+
+    pub(crate) const fn status(&self) -> &EncryptionStatus {
+        &self.status
+    }
+
+    pub(crate) const fn config(&self) -> &EncryptionConfig {
+        &self.config
+    }
+
+    /// Returns the present. Every read that begins from now on is later.
+    pub(crate) const fn moment(&self) -> Moment {
+        self.moment
+    }
+
+    pub(crate) fn next_change(&mut self) -> Option<Change> {
+        self.changes.pop_front()
+    }
+
+    pub(super) fn has_work(&self) -> bool {
+        self.is_touched || !self.changes.is_empty()
+    }
+
+    pub(super) fn deadline(&self) -> Option<Monotonic> {
+        let times = [self.check.deadline(), self.prekeys.deadline(), self.root_keys.deadline()];
+        times.into_iter().flatten().min().filter(|_| self.is_online)
+    }
+
+    /// Begins a connection. `cursor` is the offset that the server has from this device, and `is_behind` says that the
+    /// local database has less.
+    pub(super) fn logged_in(&mut self, cursor: Offset, is_behind: bool, cx: &mut Context<'_>) {
+        // These were decided on what the device knew before, which may be days old.
+        cx.requests.cancel_if(|tag| {
+            use Tag::{Prekeys, PutRootKeys, Sessions, SharedValues, Write};
+            matches!(tag, requests::Tag::Users(SharedValues | Sessions | Write(_) | Prekeys | PutRootKeys))
+        });
+        self.is_online = true;
+        self.check = Check::default();
+        self.prekeys = Prekeys::default();
+        self.membership_logged_in(cursor, is_behind, cx);
+        self.removals_logged_in(cx);
+        self.check_again();
+    }
+
+    pub(super) const fn connection_lost(&mut self) {
+        self.is_online = false;
+    }
+
+    pub(super) fn server_restored(&mut self, cx: &mut Context<'_>) {
+        self.keys.state.explained_cursor = self.membership.server_cursor;
+        // The server has forgotten the devices that signed in after its backup. Their sessions have not ended.
+        self.keys.state.seen_sessions.clear();
+        self.keys.store_state(cx);
+        self.forget_root_keys(cx);
+        self.changes.push_back(Change::ServerRestored);
+        self.check_again();
+    }
+
+    pub(super) fn answered(&mut self, tag: Tag, answer: Result<Answer, Refusal>, cx: &mut Context<'_>) {
+        self.is_touched = true;
+        match tag {
+            Tag::DeviceList(user) => self.list_answered(&user, answer, cx),
+            Tag::SharedValues | Tag::Sessions | Tag::Write(_) => self.check_answered(answer, cx),
+            Tag::Revoke(device) => self.revoked(&device, answer.map(drop), cx),
+            Tag::Prekeys => self.prekeys_answered(answer, cx),
+            Tag::PutRootKeys => self.root_keys_put(answer.is_ok(), cx),
+            Tag::ReadRootKeys(conversation, up_to) => self.root_keys_read(conversation, up_to, answer),
+        }
+    }
+
+    /// Takes the steps that have become possible.
+    pub(super) fn advance(&mut self, cx: &mut Context<'_>) {
+        if !std::mem::take(&mut self.is_touched) && self.deadline().is_none_or(|at| at > cx.now) {
+            return;
+        }
+        if self.is_online {
+            self.advance_check(cx);
+            self.advance_prekeys(cx);
+            self.upload_root_keys(cx);
+        }
+        self.report_status(cx);
+        self.answer_contacts(cx);
+    }
+
+    fn own_list(&self) -> Option<&DeviceList> {
+        self.lists().get(&self.user)
+    }
+
+    /// Returns the keys of this device if it is in the device list, even if it is about to replace them.
+    fn listed(&self) -> Option<Own<'_>> {
+        let (key, prekeys) = self.keys.device.as_ref().filter(|_| self.keys.state.is_listed)?;
+        self.own_list().filter(|list| list.has(key.member())).map(|list| Own { key, list, prekeys })
+    }
+}

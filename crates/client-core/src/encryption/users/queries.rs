@@ -1,0 +1,241 @@
+//! Queries of the application about users and devices.
+//!
+//! A query that changes the device list is tried again after each check until the list shows its result. So a lost answer
+//! and a race with another device need no rules of their own.
+
+use std::collections::BTreeSet;
+
+use iris_e2ee::{ApprovalCode, DeviceList, PublicKey, Signer};
+use iris_types::keys::KeyRequest;
+use iris_types::{DeviceId, Refusal};
+
+use super::check::View;
+use super::{Moment, Users};
+use crate::QueryNumber;
+use crate::encryption::Context;
+use crate::encryption::api::{DeviceState, EncryptionEvent, EncryptionFailure, EncryptionQuery, OwnDevice};
+
+/// A query that waits for the server.
+#[derive(Debug)]
+pub(super) struct Waiting {
+    number: QueryNumber,
+    query: EncryptionQuery,
+    /// Only reads that begin later count for the query.
+    since: Moment,
+    /// The key with which an identity reset has begun the new device list.
+    new_key: Option<PublicKey>,
+}
+
+/// Result of a step of a query.
+#[derive(Debug)]
+pub(super) enum Progress {
+    Writes(KeyRequest),
+    /// Something else is on its way, and leads to another check.
+    Waits,
+    Done,
+    /// The query has ended with an event of its own.
+    Answered,
+}
+
+impl Users {
+    pub(crate) const fn open_queries(&self) -> usize {
+        self.queries.len()
+    }
+
+    pub(crate) fn ask(&mut self, number: QueryNumber, query: EncryptionQuery, cx: &mut Context<'_>) {
+        self.is_touched = true;
+        let progress = match &query {
+            EncryptionQuery::SetCompared { user, safety_number, is_compared } => {
+                self.set_compared(user, safety_number, *is_compared, cx).map(|()| Progress::Done)
+            }
+            EncryptionQuery::AcceptIdentity { user } => {
+                self.accept_identity(user, cx).map(|()| Progress::Done)
+            }
+            EncryptionQuery::RemoveDevice { device, is_lost } => {
+                self.begin_removal(device, *is_lost, cx).map(|()| Progress::Waits)
+            }
+            _ => Ok(Progress::Waits),
+        };
+        if !matches!(query, EncryptionQuery::Contact { .. }) {
+            self.check.end_pause();
+            self.check_again();
+        }
+        self.record(Waiting { number, query, since: self.moment, new_key: None }, progress, cx);
+    }
+
+    pub(super) fn answer_contacts(&mut self, cx: &mut Context<'_>) {
+        for waiting in std::mem::take(&mut self.queries) {
+            match &waiting.query {
+                EncryptionQuery::Contact { user }
+                    if self.read_since(user, waiting.since, cx) && !self.is_setting_up() =>
+                {
+                    match self.contact(user) {
+                        Ok(contact) => cx.event(EncryptionEvent::Contact { query: waiting.number, contact }),
+                        Err(failure) => cx.fail(waiting.number, failure),
+                    }
+                }
+                _ => self.queries.push(waiting),
+            }
+        }
+    }
+
+    pub(super) fn answer_devices(&mut self, view: &View, cx: &mut Context<'_>) {
+        let is_setting_up = self.is_setting_up();
+        let is_due = |waiting: &mut Waiting| {
+            waiting.query == EncryptionQuery::Devices && waiting.since < view.began && !is_setting_up
+        };
+        let due: Vec<Waiting> = self.queries.extract_if(.., is_due).collect();
+        for waiting in due {
+            cx.event(EncryptionEvent::Devices { query: waiting.number, items: self.own_devices(view) });
+        }
+    }
+
+    /// Takes a step of each query, up to the first that has to write. Returns that write.
+    pub(super) fn run_queries(&mut self, view: &View, cx: &mut Context<'_>) -> Option<KeyRequest> {
+        let mut write = None;
+        for mut waiting in std::mem::take(&mut self.queries) {
+            let is_due = write.is_none() && waiting.since < view.began && !self.is_setting_up();
+            let progress = if is_due { self.step(&mut waiting, view, cx) } else { Ok(Progress::Waits) };
+            write = write.or(self.record(waiting, progress, cx));
+        }
+        write
+    }
+
+    /// Ends the queries that depend on a check, after the server has refused one of its requests.
+    pub(super) fn refuse_queries(&mut self, refusal: Refusal, cx: &mut Context<'_>) {
+        self.queries.drain(..).for_each(|waiting| cx.refuse(waiting.number, refusal));
+    }
+
+    pub(super) fn end_removal_queries(
+        &mut self,
+        of: &DeviceId,
+        result: Result<(), Refusal>,
+        cx: &mut Context<'_>,
+    ) {
+        let is_removal = |waiting: &mut Waiting| matches!(&waiting.query, EncryptionQuery::RemoveDevice { device, .. } if device == of);
+        for waiting in self.queries.extract_if(.., is_removal) {
+            match result {
+                Ok(()) => cx.done(waiting.number),
+                Err(refusal) => cx.refuse(waiting.number, refusal),
+            }
+        }
+    }
+
+    /// Returns `true` while the device gets its keys without the user's help. Queries wait for that.
+    fn is_setting_up(&self) -> bool {
+        let state = &self.keys.state;
+        let is_waiting = self.membership.has_asked && !self.has_entry();
+        self.membership.must_renew || !(state.is_listed || state.removed.is_some() || is_waiting)
+    }
+
+    /// Ends a query or keeps it, as its step demands. Returns the step's write.
+    fn record(
+        &mut self,
+        waiting: Waiting,
+        progress: Result<Progress, EncryptionFailure>,
+        cx: &mut Context<'_>,
+    ) -> Option<KeyRequest> {
+        match progress {
+            Ok(Progress::Writes(write)) => {
+                self.queries.push(waiting);
+                return Some(write);
+            }
+            Ok(Progress::Waits) => self.queries.push(waiting),
+            Ok(Progress::Done) => cx.done(waiting.number),
+            Ok(Progress::Answered) => {}
+            Err(failure) => cx.fail(waiting.number, failure),
+        }
+        None
+    }
+
+    fn step(
+        &mut self,
+        waiting: &mut Waiting,
+        view: &View,
+        cx: &mut Context<'_>,
+    ) -> Result<Progress, EncryptionFailure> {
+        match &waiting.query {
+            EncryptionQuery::Approve { code } => self.approve(code, view, cx),
+            EncryptionQuery::Refuse { device } => {
+                if !self.applicants(view).iter().any(|applicant| applicant.member().device == *device) {
+                    return Err(EncryptionFailure::NoSuchDevice);
+                }
+                self.begin_removal(device, false, cx)?;
+                waiting.query = EncryptionQuery::RemoveDevice { device: device.clone(), is_lost: false };
+                Ok(Progress::Waits)
+            }
+            EncryptionQuery::RemoveDevice { device, .. } => self.removal_progress(device, cx),
+            EncryptionQuery::CreateRecoveryKey { current } => {
+                self.create_recovery_key(waiting.number, current.as_ref(), view, cx)
+            }
+            EncryptionQuery::Recover { key } => {
+                Ok(self.recover(key, view, cx)?.map_or(Progress::Done, Progress::Writes))
+            }
+            EncryptionQuery::RequestApproval => {
+                if self.keys.device.is_none() {
+                    self.make_key(cx);
+                    self.check_again();
+                }
+                Ok(Progress::Done)
+            }
+            EncryptionQuery::ResetIdentity => {
+                if waiting.new_key.is_some() && waiting.new_key == self.keys.key().map(|key| key.member().key)
+                {
+                    return Ok(Progress::Done);
+                }
+                let key = self.next_key(cx);
+                waiting.new_key = Some(key.member().key);
+                let entry = self.begin_identity(&DeviceList::create(&key, cx.time));
+                entry.map(Progress::Writes).ok_or(EncryptionFailure::DeviceListUnusable)
+            }
+            // The other queries are answered without a write.
+            _ => Ok(Progress::Waits),
+        }
+    }
+
+    fn approve(&self, code: &str, view: &View, cx: &Context<'_>) -> Result<Progress, EncryptionFailure> {
+        let own = self.own().ok_or(EncryptionFailure::NotApproved)?;
+        let mut credentials = self.credentials(view).into_iter();
+        match credentials.find(|credential| ApprovalCode::of(own.list.identity(), credential).matches(code)) {
+            Some(credential) if own.list.has(credential.member()) => Ok(Progress::Done),
+            Some(credential) if !own.list.has_had(credential.member()) => {
+                self.add_device(credential, Signer::Device(own.key), view, cx).map(Progress::Writes)
+            }
+            _ => Err(EncryptionFailure::WrongCode),
+        }
+    }
+
+    fn removal_progress(&self, device: &DeviceId, cx: &Context<'_>) -> Result<Progress, EncryptionFailure> {
+        if self.keys.state.removals.contains_key(device)
+            || cx.requests.has(super::Tag::Revoke(device.clone()))
+        {
+            Ok(Progress::Waits)
+        } else if self.own_list().is_some_and(|list| list.device(device).is_some()) {
+            Err(EncryptionFailure::DeviceListUnusable)
+        } else {
+            Ok(Progress::Done)
+        }
+    }
+
+    fn own_devices(&self, view: &View) -> Vec<OwnDevice> {
+        let listed: BTreeSet<&DeviceId> =
+            self.own_list().into_iter().flat_map(DeviceList::devices).map(|member| &member.device).collect();
+        let applicants = self.applicants(view);
+        let asks = |device: &DeviceId| match *device == self.device {
+            true => self.keys.device.is_some() && !self.has_entry(),
+            false => applicants.iter().any(|applicant| applicant.member().device == *device),
+        };
+        let all: BTreeSet<&DeviceId> =
+            view.sessions.iter().map(|session| &session.device).chain(listed.iter().copied()).collect();
+        let item = |device: &DeviceId| OwnDevice {
+            device: device.clone(),
+            state: match (asks(device), listed.contains(device)) {
+                (true, _) => DeviceState::AsksForApproval,
+                (false, true) => DeviceState::Approved,
+                (false, false) => DeviceState::WithoutKeys,
+            },
+            session: view.sessions.iter().find(|session| session.device == *device).cloned(),
+        };
+        all.into_iter().map(item).collect()
+    }
+}

@@ -1,0 +1,122 @@
+//! The recovery key: makes it, and approves this device with it.
+//!
+//! Two entries install it. The first names it. The second is signed by it, and comes after its copy of the key backup's
+//! secrets is at the server. A device uses the key only on a list with such a signature.
+
+use iris_e2ee::{DeviceList, KeyBackup, ListChange, RecoveryKey, Signer};
+use iris_types::keys::KeyRequest;
+
+use super::Users;
+use super::check::View;
+use super::queries::Progress;
+use super::shared_values::{RECOVERY_COPY, copy_of};
+use crate::QueryNumber;
+use crate::encryption::Context;
+use crate::encryption::api::{EncryptionEvent, EncryptionFailure};
+
+impl Users {
+    /// Takes the key backup's secrets from the copy for `key`. Returns the entry that approves this device, `None` if the
+    /// list has it.
+    pub(super) fn recover(
+        &mut self,
+        key: &RecoveryKey,
+        view: &View,
+        cx: &mut Context<'_>,
+    ) -> Result<Option<KeyRequest>, EncryptionFailure> {
+        let list =
+            self.own_list().filter(|list| list.has_recovery_key()).ok_or(EncryptionFailure::NoRecoveryKey)?;
+        if !view.facts.belongs_to(key) {
+            return Err(EncryptionFailure::WrongRecoveryKey);
+        }
+        let copy = view.value(RECOVERY_COPY).and_then(copy_of).filter(|_| self.current_backup().is_none());
+        if let Some(Ok(backup)) = copy.map(|copy| KeyBackup::from_recovery_copy(list, key, copy)) {
+            self.use_secrets(backup, cx);
+        }
+        self.learn_recovery_x_wing_key(key.x_wing_key(), cx);
+        if self.keys.device.is_none() {
+            self.make_key(cx);
+        }
+        match self.keys.key().filter(|_| !self.has_entry()) {
+            Some(own) => self.add_device(own.credential(), Signer::RecoveryKey(key), view, cx).map(Some),
+            None => Ok(None),
+        }
+    }
+
+    /// Takes the next step of the query that makes a recovery key.
+    pub(super) fn create_recovery_key(
+        &mut self,
+        query: QueryNumber,
+        current: Option<&RecoveryKey>,
+        view: &View,
+        cx: &mut Context<'_>,
+    ) -> Result<Progress, EncryptionFailure> {
+        let own = self.own().ok_or(EncryptionFailure::NotApproved)?;
+        // After a crash, the list can have a key that the user has not seen. Nobody else could ever replace it.
+        if let Some(key) = self.keys.new_recovery_key.get().filter(|key| view.facts.names(key)).cloned() {
+            if !view.facts.is_signed_by_recovery_key {
+                return Err(EncryptionFailure::DeviceListUnusable);
+            }
+            // The event comes before the deletion, so that a crash between them loses nothing.
+            cx.outputs.event(crate::ClientEvent::Encryption(EncryptionEvent::RecoveryKey { query, key }));
+            self.keys.new_recovery_key.take(cx);
+            return Ok(Progress::Answered);
+        }
+        let signer = match current {
+            _ if !own.list.has_recovery_key() => Signer::Device(own.key),
+            Some(current) if view.facts.names(current) => Signer::RecoveryKey(current),
+            Some(_) => return Err(EncryptionFailure::WrongRecoveryKey),
+            None => return Err(EncryptionFailure::HasRecoveryKey),
+        };
+        let key =
+            self.keys.new_recovery_key.get().cloned().unwrap_or_else(|| RecoveryKey::generate(cx.random));
+        let entry = self
+            .append(key.list_change(), signer, cx.time)
+            .map_err(|_| EncryptionFailure::DeviceListUnusable)?;
+        self.keys.new_recovery_key.replace(key, cx);
+        Ok(Progress::Writes(entry))
+    }
+
+    /// Returns the entry that names the configured recovery key, in a list that this device has begun.
+    pub(super) fn name_recovery_key(&mut self, view: &View, cx: &mut Context<'_>) -> Option<KeyRequest> {
+        let own = self.own()?;
+        let key = self.installed_key(view).or(self.config.recovery_key.as_ref())?;
+        if view.facts.names(key) {
+            if !own.list.is_recovery_x_wing_key(&self.keys.state.recovery_x_wing_key) {
+                self.learn_recovery_x_wing_key(key.x_wing_key(), cx);
+            }
+            return None;
+        }
+        if own.list.has_recovery_key() || !self.is_first_device(own.list) {
+            return None;
+        }
+        self.append(key.list_change(), Signer::Device(own.key), cx.time).ok()
+    }
+
+    /// Returns the entry with which a new recovery key confirms the device list.
+    pub(super) fn sign_with_recovery_key(&self, view: &View, cx: &Context<'_>) -> Option<KeyRequest> {
+        let key = self.installed_key(view).filter(|_| !view.facts.is_signed_by_recovery_key)?;
+        self.append(key.list_change(), Signer::RecoveryKey(key), cx.time).ok()
+    }
+
+    pub(super) fn learn_recovery_x_wing_key(&mut self, key: Vec<u8>, cx: &mut Context<'_>) {
+        let is_named = self.own_list().is_some_and(|list| list.is_recovery_x_wing_key(&key));
+        if is_named && key != self.keys.state.recovery_x_wing_key {
+            self.keys.state.recovery_x_wing_key = key;
+            self.keys.store_state(cx);
+        }
+    }
+
+    /// Returns the recovery key that the list names, if this device has put it there.
+    fn installed_key(&self, view: &View) -> Option<&RecoveryKey> {
+        let list = self.own()?.list;
+        let configured = self.config.recovery_key.as_ref().filter(|_| self.is_first_device(list));
+        [self.keys.new_recovery_key.get(), configured].into_iter().flatten().find(|key| view.facts.names(key))
+    }
+
+    /// Returns `true` if this device has begun the list. Any other list could be the server's, which must not get the
+    /// recovery key's signature.
+    fn is_first_device(&self, list: &DeviceList) -> bool {
+        let own = self.keys.key().map(|key| key.member());
+        matches!(list.changes().next(), Some((ListChange::Create(first), _)) if Some(first.member()) == own)
+    }
+}

@@ -1,0 +1,201 @@
+//! Root keys on their way into the key backup, and back out of it.
+//!
+//! A root key is stored until the server has its record. The record is made only when it is sent, and after the device
+//! list was read on this connection, so that no secret is used that a lost device is known to have.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use iris_e2ee::RootKey;
+use iris_types::keys::{KeyAnswer, KeyBackupRecord, KeyRequest, ReadKeyBackup};
+use iris_types::limits::{
+    KEY_BACKUP_CACHED_PAGES_MAX, KEY_BACKUP_PAGE_MAX, KEY_BACKUP_PAGE_RECORDS, KEY_PAUSE_MS,
+    WAITING_ROOT_KEYS_MAX,
+};
+use iris_types::request::Answer;
+use iris_types::{ConversationId, KeyEventNumber, Monotonic, Refusal};
+
+use super::list_facts::{Exposure, ListFacts};
+use super::{Change, Moment, Tag, Users};
+use crate::encryption::Context;
+use crate::encryption::stored::StoredKeys;
+
+const PREFIX: &str = "u/root key/";
+
+type Place = (ConversationId, KeyEventNumber);
+
+/// Result of a search for a root key.
+#[derive(Debug)]
+pub(crate) enum Lookup {
+    Found(RootKey),
+    Missing,
+    /// The key backup is being read. [`Change::RootKeys`] follows.
+    Pending,
+}
+
+/// The newest records of a conversation up to a key event. They stay encrypted in memory.
+#[derive(Debug)]
+struct Page {
+    conversation: ConversationId,
+    up_to: KeyEventNumber,
+    began: Moment,
+    records: Vec<KeyBackupRecord>,
+}
+
+impl Page {
+    /// Returns the newest record at or before `up_to`, or `Some(None)` if there is none. `None` if the page does not tell.
+    fn find(&self, (conversation, up_to): Place) -> Option<Option<&KeyBackupRecord>> {
+        let record = self
+            .records
+            .iter()
+            .filter(|record| record.key_event <= up_to)
+            .max_by_key(|record| record.key_event);
+        let is_last = self.records.len() < usize::from(KEY_BACKUP_PAGE_RECORDS) || up_to == self.up_to;
+        (conversation == self.conversation && up_to <= self.up_to && (record.is_some() || is_last))
+            .then_some(record)
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct RootKeys {
+    /// Root keys whose records the server has not confirmed.
+    waiting: BTreeMap<Place, RootKey>,
+    /// Those of them that are in the request on its way.
+    sent: Vec<Place>,
+    /// End of the pause after a refusal.
+    paused_until: Option<Monotonic>,
+    /// The newest page first.
+    pages: VecDeque<Page>,
+    /// Beginning of each read on its way.
+    reads: BTreeMap<Place, Moment>,
+}
+
+impl RootKeys {
+    pub(super) fn restore(stored: &mut StoredKeys) -> Self {
+        let keys =
+            stored.take_all(PREFIX).into_iter().filter_map(|(_, bytes)| RootKey::from_stored(&bytes).ok());
+        Self { waiting: keys.map(|root| (place(&root), root)).collect(), ..Self::default() }
+    }
+
+    pub(super) const fn deadline(&self) -> Option<Monotonic> {
+        self.paused_until
+    }
+}
+
+impl Users {
+    /// Adds a root key to the key backup, unless that is turned off.
+    pub(crate) fn back_up(&mut self, root: &RootKey, cx: &mut Context<'_>) {
+        if self.config.key_backup && self.root_keys.waiting.len() < WAITING_ROOT_KEYS_MAX {
+            cx.put(name(place(root)), root.to_stored());
+            self.root_keys.waiting.insert(place(root), root.clone());
+            self.is_touched = true;
+        }
+    }
+
+    /// Looks for the newest root key of a conversation at or before `up_to`, as a read that began after `since` shows it.
+    pub(crate) fn root_key(
+        &mut self,
+        conversation: ConversationId,
+        up_to: KeyEventNumber,
+        since: Moment,
+        cx: &mut Context<'_>,
+    ) -> Lookup {
+        let wanted = (conversation, up_to);
+        let waiting = self.root_keys.waiting.range((conversation, KeyEventNumber(0))..=wanted).next_back();
+        if let Some((_, root)) = waiting.filter(|(place, _)| **place == wanted) {
+            return Lookup::Found(root.clone());
+        }
+        let mut pages = self.root_keys.pages.iter().filter(|page| page.began > since);
+        let Some(record) = pages.find_map(|page| page.find(wanted)) else {
+            let read = KeyRequest::ReadKeyBackup(ReadKeyBackup {
+                conversation,
+                up_to,
+                limit: KEY_BACKUP_PAGE_RECORDS,
+            });
+            if cx.requests.ask(Tag::ReadRootKeys(conversation, up_to), read) {
+                self.root_keys.reads.insert(wanted, self.moment.next());
+            }
+            return Lookup::Pending;
+        };
+        let root =
+            match record.filter(|record| waiting.is_none_or(|((_, number), _)| *number < record.key_event)) {
+                Some(record) => (self.keys.backup.get().into_iter().chain(self.keys.other_backup.get()))
+                    .find_map(|backup| backup.decrypt(conversation, record.key_event, &record.bytes).ok()),
+                None => waiting.map(|(_, root)| root.clone()),
+            };
+        root.map_or(Lookup::Missing, Lookup::Found)
+    }
+
+    pub(super) fn root_keys_read(
+        &mut self,
+        conversation: ConversationId,
+        up_to: KeyEventNumber,
+        answer: Result<Answer, Refusal>,
+    ) {
+        if let Some(began) = self.root_keys.reads.remove(&(conversation, up_to)) {
+            // A refusal counts as an empty page, so that nobody waits for ever.
+            let records = if let Ok(Answer::Keys(KeyAnswer::KeyBackup(records))) = answer {
+                records
+            } else {
+                Vec::new()
+            };
+            self.root_keys.pages.push_front(Page { conversation, up_to, began, records });
+            self.root_keys.pages.truncate(KEY_BACKUP_CACHED_PAGES_MAX);
+        }
+        self.changes.push_back(Change::RootKeys(conversation));
+    }
+
+    pub(super) fn upload_root_keys(&mut self, cx: &mut Context<'_>) {
+        self.root_keys.paused_until.take_if(|until| *until <= cx.now);
+        let is_busy = self.root_keys.paused_until.is_some() || cx.requests.has(Tag::PutRootKeys);
+        if self.root_keys.waiting.is_empty() || is_busy || !self.check.has_read {
+            return;
+        }
+        let both = self.own().zip(self.current_backup());
+        let Some((own, backup)) = both.filter(|(own, _)| ListFacts::of(own.list).exposure < Exposure::Likely)
+        else {
+            return; // The keys wait for the current secrets.
+        };
+        let record = |root: &RootKey| {
+            let bytes = backup.encrypt(own.list, root, cx.random).ok()?.into();
+            Some(KeyBackupRecord { conversation: root.conversation(), key_event: root.key_event(), bytes })
+        };
+        let records: Vec<_> =
+            self.root_keys.waiting.values().take(KEY_BACKUP_PAGE_MAX).map_while(record).collect();
+        if !records.is_empty() {
+            self.root_keys.sent =
+                records.iter().map(|record| (record.conversation, record.key_event)).collect();
+            cx.requests.ask(Tag::PutRootKeys, KeyRequest::PutKeyBackup(records));
+        }
+    }
+
+    pub(super) fn root_keys_put(&mut self, is_done: bool, cx: &mut Context<'_>) {
+        let keys = &mut self.root_keys;
+        let sent = std::mem::take(&mut keys.sent);
+        if !is_done {
+            keys.paused_until = Some(cx.now.plus_millis(KEY_PAUSE_MS));
+            return;
+        }
+        for place in &sent {
+            keys.waiting.remove(place);
+            cx.delete(name(*place));
+        }
+        // Earlier reads may lack these keys, which a lookup no longer finds among the waiting ones.
+        let changed: BTreeSet<ConversationId> = sent.iter().map(|(conversation, _)| *conversation).collect();
+        keys.pages.retain(|page| !changed.contains(&page.conversation));
+        keys.reads.retain(|(conversation, _), _| !changed.contains(conversation));
+    }
+
+    /// Drops all root keys and records. After a restore of the server, their numbers can belong to other key events.
+    pub(super) fn forget_root_keys(&mut self, cx: &mut Context<'_>) {
+        cx.requests.cancel(Tag::PutRootKeys);
+        std::mem::take(&mut self.root_keys).waiting.into_keys().for_each(|place| cx.delete(name(place)));
+    }
+}
+
+const fn place(root: &RootKey) -> Place {
+    (root.conversation(), root.key_event())
+}
+
+fn name((conversation, key_event): Place) -> String {
+    format!("{PREFIX}{conversation}/{}", key_event.0)
+}

@@ -1,0 +1,199 @@
+//! The values that the user's devices leave for each other at the server.
+//!
+//! ```text
+//! device/NAME    credential 4+n · signed prekey. It is a request for approval unless the device list has the key
+//! copy/NAME      copy of the key backup's secrets for that device 4+n · tag
+//! recovery/key   X-Wing key of the recovery key
+//! recovery/copy  copy of the secrets for the recovery key 4+n · tag
+//! compared       compared contacts, encrypted
+//! ```
+//!
+//! Anybody with the user's token can overwrite them, so every check repairs them. Only its recipient can decrypt a copy,
+//! but its tag shows to the other devices that it was made for this recipient, and with the newest secret.
+
+use bytes::Bytes;
+use iris_e2ee::{Credential, KeyBackup, Prekey, Random, Reader, Writer};
+use iris_types::DeviceId;
+use iris_types::keys::{KeyRequest, SharedValue};
+use iris_types::limits::SHARED_VALUES_MAX;
+
+use super::check::View;
+use super::{Own, Users};
+use crate::encryption::Context;
+use crate::encryption::api::EncryptionEvent;
+
+const DEVICE: &str = "device/";
+const COPY: &str = "copy/";
+const RECOVERY_KEY: &str = "recovery/key";
+pub(super) const RECOVERY_COPY: &str = "recovery/copy";
+const COMPARED: &str = "compared";
+
+pub(super) fn copy_name(device: &DeviceId) -> String {
+    format!("{COPY}{device}")
+}
+
+/// Returns the copy in a value, without its tag.
+pub(super) fn copy_of(value: &[u8]) -> Option<&[u8]> {
+    split(value).map(|(copy, _)| copy)
+}
+
+impl Users {
+    /// Returns the credentials that the user's other devices have left, as far as they have a session.
+    pub(super) fn credentials(&self, view: &View) -> Vec<Credential> {
+        let credential = |device: &DeviceId| {
+            let (credential, _) = split(view.value(&device_name(device))?)?;
+            Credential::decode(&self.user, credential).ok().filter(|read| read.member().device == *device)
+        };
+        let devices = view.sessions.iter().map(|session| &session.device);
+        devices.filter(|device| **device != self.device).filter_map(credential).collect()
+    }
+
+    /// Returns the credentials of the devices that ask for approval.
+    pub(super) fn applicants(&self, view: &View) -> Vec<Credential> {
+        let mut credentials = self.credentials(view);
+        credentials
+            .retain(|credential| self.own_list().is_some_and(|list| !list.has_had(credential.member())));
+        credentials
+    }
+
+    /// Takes from the values what is new: requests for approval, the recovery key's X-Wing key, and comparisons.
+    pub(super) fn take_values(&mut self, view: &View, cx: &mut Context<'_>) {
+        if self.own_list().is_some() && !self.has_entry() {
+            self.membership.has_asked |= self.keys.device.is_some() && self.missing_own_value(view).is_none();
+        }
+        let Some(own) = self.own() else { return }; // The other values are for approved devices.
+        let applicants = self.applicants(view).iter().map(|credential| credential.member().clone()).collect();
+        if self.membership.reported.difference(&applicants).any(|member| !own.list.has(member)) {
+            cx.event(EncryptionEvent::OwnDevicesChanged { added: Vec::new(), removed: Vec::new() });
+        }
+        for member in applicants.difference(&self.membership.reported) {
+            cx.event(EncryptionEvent::ApprovalRequested { device: member.device.clone() });
+        }
+        self.membership.reported = applicants;
+        if let Some(key) = view.value(RECOVERY_KEY) {
+            self.learn_recovery_x_wing_key(key.to_vec(), cx);
+        }
+        let both = self.current_backup().zip(view.value(COMPARED));
+        if let Some(shared) =
+            both.and_then(|(backup, value)| backup.decrypt_value(COMPARED.as_bytes(), value))
+        {
+            self.merge_comparisons(&shared, cx);
+        }
+    }
+
+    /// Returns the writes for all values that are missing, wrong or superfluous.
+    pub(super) fn missing_values(&self, view: &View, cx: &mut Context<'_>) -> Vec<KeyRequest> {
+        let deletions = self.superfluous_values(view);
+        if !deletions.is_empty() {
+            return deletions; // They make room for the others.
+        }
+        let mut writes: Vec<_> = self.missing_own_value(view).into_iter().collect();
+        let Some((own, backup)) = self.own().zip(self.current_backup()) else {
+            return writes; // All other values need the secrets.
+        };
+        for member in own.list.devices().filter(|member| member.device != self.device) {
+            writes.extend(device_copy(own, backup, &member.device, view, cx));
+        }
+        let key = &self.keys.state.recovery_x_wing_key;
+        if own.list.is_recovery_x_wing_key(key) {
+            writes.extend((view.value(RECOVERY_KEY) != Some(key)).then(|| put(RECOVERY_KEY, key.clone())));
+            let copy = |random: &mut Random| backup.copy_for_recovery_key(own.list, key, random).ok();
+            writes.extend(missing_copy(backup, RECOVERY_COPY, key, view, copy, cx.random));
+        }
+        let (context, compared) = (COMPARED.as_bytes(), self.comparisons.shared());
+        let shared = view.value(COMPARED).and_then(|value| backup.decrypt_value(context, value));
+        if shared.as_deref().unwrap_or_default() != compared {
+            writes.push(put(COMPARED, backup.encrypt_value(context, &compared, cx.random)));
+        }
+        writes
+    }
+
+    fn missing_own_value(&self, view: &View) -> Option<KeyRequest> {
+        let (key, prekeys) = self.keys.device.as_ref().filter(|_| self.own_list().is_some())?;
+        let value =
+            Writer::default().sized(&key.credential().encode()).bytes(prekeys.signed_prekey()).finish();
+        let name = device_name(&self.device);
+        (view.value(&name) != Some(&value)).then(|| put(&name, value))
+    }
+
+    /// Returns the deletions of the values of devices that are gone. Values with unknown names may be those of a later
+    /// version, and stay unless they take all the room.
+    fn superfluous_values(&self, view: &View) -> Vec<KeyRequest> {
+        let Some(list) = self.own_list() else { return Vec::new() }; // Nothing tells which values are needed.
+        let is_full = view.values.len() >= SHARED_VALUES_MAX;
+        let is_superfluous = |name: &&Bytes| {
+            let device = [DEVICE, COPY].iter().find_map(|prefix| name.strip_prefix(prefix.as_bytes()));
+            match device.map(DeviceId::from_bytes) {
+                Some(Ok(device)) => {
+                    list.device(&device).is_none() && !view.has_session(&device) && device != self.device
+                }
+                _ => {
+                    is_full
+                        && ![RECOVERY_KEY, RECOVERY_COPY, COMPARED]
+                            .iter()
+                            .any(|known| known.as_bytes() == *name)
+                }
+            }
+        };
+        let deletion = |name: &Bytes| {
+            KeyRequest::PutSharedValue(SharedValue { name: name.clone(), bytes: Bytes::new() })
+        };
+        view.values.keys().filter(is_superfluous).map(deletion).collect()
+    }
+}
+
+fn device_name(device: &DeviceId) -> String {
+    format!("{DEVICE}{device}")
+}
+
+/// Returns the write of a copy for a listed device, unless it has one, or its signed prekey is missing or invalid.
+fn device_copy(
+    own: Own<'_>,
+    backup: &KeyBackup,
+    device: &DeviceId,
+    view: &View,
+    cx: &mut Context<'_>,
+) -> Option<KeyRequest> {
+    let (_, signed) = split(view.value(&device_name(device))?)?;
+    let time = cx.time;
+    let copy = |random: &mut Random| {
+        let prekey = Prekey::verify(own.list, device, signed, None, time).ok()?;
+        backup.copy_for_device(own.list, &prekey, random).ok()
+    };
+    missing_copy(backup, &copy_name(device), signed, view, copy, cx.random)
+}
+
+/// Returns the write of the copy that `make` returns, unless the value `name` is a current copy for `recipient`.
+fn missing_copy(
+    backup: &KeyBackup,
+    name: &str,
+    recipient: &[u8],
+    view: &View,
+    make: impl FnOnce(&mut Random) -> Option<Vec<u8>>,
+    random: &mut Random,
+) -> Option<KeyRequest> {
+    let context = |copy: &[u8]| Writer::default().name(name.as_bytes()).sized(recipient).bytes(copy).finish();
+    if view
+        .value(name)
+        .and_then(split)
+        .is_some_and(|(copy, tag)| backup.decrypt_value(&context(copy), tag).is_some())
+    {
+        return None;
+    }
+    let copy = make(random)?;
+    let tag = backup.encrypt_value(&context(&copy), &[], random);
+    Some(put(name, Writer::default().sized(&copy).bytes(&tag).finish()))
+}
+
+/// Splits a value into its first field, which follows its length, and the rest.
+fn split(value: &[u8]) -> Option<(&[u8], &[u8])> {
+    let mut reader = Reader::new(value, "shared value");
+    reader.sized().ok().map(|first| (first, reader.rest()))
+}
+
+fn put(name: &str, bytes: Vec<u8>) -> KeyRequest {
+    KeyRequest::PutSharedValue(SharedValue {
+        name: Bytes::copy_from_slice(name.as_bytes()),
+        bytes: bytes.into(),
+    })
+}

@@ -1,0 +1,184 @@
+//! Compared safety numbers, and new identities of contacts.
+//!
+//! The user's devices share their comparisons in an encrypted value. For each contact the latest one wins.
+//!
+//! ```text
+//! for each contact, the latest first: user 1+n · time 8 · identity hash 32 · is compared 1
+//! ```
+
+use std::collections::BTreeMap;
+
+use iris_e2ee::{DeviceList, Malformed, Reader, SafetyNumber, Stored, Writer};
+use iris_types::limits::SHARED_COMPARISONS_MAX;
+use iris_types::{Timestamp, UserId};
+
+use super::{Change, Users};
+use crate::encryption::Context;
+use crate::encryption::api::{Contact, EncryptionEvent, EncryptionFailure, IdentityChanges, Trust};
+use crate::encryption::stored::StoredKeys;
+
+const NAME: &str = "u/compared";
+const STORED: Stored = Stored::new(130, "stored list of compared contacts");
+
+/// The user's last decision about a contact's safety number. The order of the fields makes the latest the greatest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Comparison {
+    at: Timestamp,
+    identity: [u8; 32],
+    is_compared: bool,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Comparisons(BTreeMap<UserId, Comparison>);
+
+impl Comparisons {
+    pub(super) fn restore(stored: &mut StoredKeys) -> Self {
+        stored.decode(NAME, |bytes| Self::read(Reader::stored(bytes, STORED)?)).unwrap_or_default()
+    }
+
+    /// Returns the content of the shared value.
+    pub(super) fn shared(&self) -> Vec<u8> {
+        let mut writer = Writer::default();
+        self.write(&mut writer, SHARED_COMPARISONS_MAX);
+        writer.finish()
+    }
+
+    fn store(&self, cx: &mut Context<'_>) {
+        cx.put(NAME.to_owned(), Writer::stored(STORED, |writer| self.write(writer, usize::MAX)));
+    }
+
+    fn write(&self, writer: &mut Writer, most: usize) {
+        let mut all: Vec<_> = self.0.iter().collect();
+        all.sort_by_key(|(_, comparison)| std::cmp::Reverse(comparison.at));
+        for (user, Comparison { at, identity, is_compared }) in all.into_iter().take(most) {
+            writer.name(user.as_bytes()).u64(at.0).bytes(identity).u8((*is_compared).into());
+        }
+    }
+
+    fn read(mut reader: Reader<'_>) -> Result<Self, Malformed> {
+        let mut all = BTreeMap::new();
+        while !reader.rest().is_empty() {
+            let (user, at) = (reader.user()?, Timestamp(reader.u64()?));
+            all.insert(user, Comparison { at, identity: *reader.array()?, is_compared: reader.flag()? });
+        }
+        Ok(Self(all))
+    }
+}
+
+impl Users {
+    pub(crate) fn trust(&self, user: &UserId) -> Trust {
+        let identity = self.lists().get(user).map(|list| list.identity().0);
+        let compared = self.comparisons.0.get(user).filter(|comparison| comparison.is_compared);
+        match compared.zip(identity) {
+            Some((compared, identity)) if compared.identity == identity => Trust::Compared,
+            Some(_) => Trust::Changed { blocks_sending: true },
+            None if self.lists.records.get(user).is_some_and(|record| record.is_changed) => {
+                Trust::Changed { blocks_sending: self.config.identity_changes == IdentityChanges::Confirm }
+            }
+            None => Trust::NotCompared,
+        }
+    }
+
+    /// Returns `true` if messages to the user have to wait until their new identity is accepted.
+    pub(crate) fn blocks_sending(&self, user: &UserId) -> bool {
+        self.trust(user) == Trust::Changed { blocks_sending: true }
+    }
+
+    pub(super) fn identity_changed(&mut self, user: &UserId, cx: &mut Context<'_>) {
+        let is_changed = !self.is_decided(user);
+        self.lists.records.entry(user.clone()).or_default().is_changed = is_changed;
+        let blocks_sending = self.blocks_sending(user);
+        cx.event(EncryptionEvent::IdentityChanged { user: user.clone(), blocks_sending });
+    }
+
+    pub(super) fn contact(&self, user: &UserId) -> Result<Contact, EncryptionFailure> {
+        let (own, list) = self.both_lists(user)?;
+        Ok(Contact {
+            user: user.clone(),
+            safety_number: SafetyNumber::of(own, list).to_string(),
+            trust: self.trust(user),
+            devices: list.devices().map(|member| member.device.clone()).collect(),
+        })
+    }
+
+    pub(super) fn set_compared(
+        &mut self,
+        user: &UserId,
+        safety_number: &str,
+        is_compared: bool,
+        cx: &mut Context<'_>,
+    ) -> Result<(), EncryptionFailure> {
+        let (own, list) = self.both_lists(user)?;
+        let digits = |text: &str| text.bytes().filter(u8::is_ascii_digit).collect::<Vec<_>>();
+        if digits(safety_number) != digits(&SafetyNumber::of(own, list).to_string()) {
+            return Err(EncryptionFailure::SafetyNumberChanged);
+        }
+        self.decide(user, is_compared, cx)
+    }
+
+    pub(super) fn accept_identity(
+        &mut self,
+        user: &UserId,
+        cx: &mut Context<'_>,
+    ) -> Result<(), EncryptionFailure> {
+        match self.trust(user) {
+            Trust::Changed { .. } => self.decide(user, false, cx),
+            Trust::NotCompared | Trust::Compared => Ok(()),
+        }
+    }
+
+    /// Takes the later comparisons from the content of the shared value.
+    pub(super) fn merge_comparisons(&mut self, shared: &[u8], cx: &mut Context<'_>) {
+        let shared = Comparisons::read(Reader::new(shared, "list of compared contacts")).unwrap_or_default();
+        let is_later = |(user, theirs): &(UserId, Comparison)| self.comparisons.0.get(user) < Some(theirs);
+        let later: Vec<_> = shared.0.into_iter().filter(is_later).collect();
+        for (user, comparison) in &later {
+            self.comparisons.0.insert(user.clone(), *comparison);
+            if self.is_decided(user) {
+                self.mark_accepted(user, cx);
+            } else if self.lists().contains_key(user) {
+                // The other device may know of a new identity.
+                self.read_since(user, self.moment, cx);
+            }
+        }
+        if !later.is_empty() {
+            self.comparisons.store(cx);
+        }
+    }
+
+    fn both_lists(&self, user: &UserId) -> Result<(&DeviceList, &DeviceList), EncryptionFailure> {
+        let own = self.own().ok_or(EncryptionFailure::NotApproved)?;
+        Ok((own.list, self.lists().get(user).ok_or(EncryptionFailure::NoKeys)?))
+    }
+
+    /// Returns `true` if the user has compared or accepted the contact's current identity on some device.
+    fn is_decided(&self, user: &UserId) -> bool {
+        let both = self.comparisons.0.get(user).zip(self.lists().get(user));
+        both.is_some_and(|(comparison, list)| comparison.identity == list.identity().0)
+    }
+
+    fn decide(
+        &mut self,
+        user: &UserId,
+        is_compared: bool,
+        cx: &mut Context<'_>,
+    ) -> Result<(), EncryptionFailure> {
+        let identity = self.lists().get(user).ok_or(EncryptionFailure::NoKeys)?.identity().0;
+        // The decision has to win over the one before, even if that was made with a clock that is ahead.
+        let earliest = self.comparisons.0.get(user).map_or(cx.time, |before| before.at.plus_millis(1));
+        self.comparisons
+            .0
+            .insert(user.clone(), Comparison { at: cx.time.max(earliest), identity, is_compared });
+        self.comparisons.store(cx);
+        self.mark_accepted(user, cx);
+        self.check_again();
+        Ok(())
+    }
+
+    fn mark_accepted(&mut self, user: &UserId, cx: &mut Context<'_>) {
+        if self.lists.records.get_mut(user).is_some_and(|record| std::mem::take(&mut record.is_changed)) {
+            self.lists.store(user, cx);
+        }
+        self.changes.push_back(Change::DeviceList(user.clone()));
+    }
+}
