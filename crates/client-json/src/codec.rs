@@ -17,8 +17,8 @@ use crate::values::{durability_name, policy_names, reference_value, target_field
 /// Converts events of the client core into JSON events, for one device.
 #[derive(Clone, Debug)]
 pub struct EventCodec {
-    user: UserId,
-    device: DeviceId,
+    pub(crate) user: UserId,
+    pub(crate) device: DeviceId,
 }
 
 /// Common view of a message from the inbox, a history or this device, from which its JSON event is built.
@@ -46,9 +46,7 @@ impl EventCodec {
     #[must_use]
     pub fn events(&self, event: &ClientEvent) -> Vec<Event> {
         let event = match event {
-            ClientEvent::Stored { .. } | ClientEvent::Refused(_) | ClientEvent::Encryption(_) => {
-                return Vec::new();
-            }
+            ClientEvent::Stored { .. } | ClientEvent::Refused(_) => return Vec::new(),
             ClientEvent::HistoryPage { conversation, with, entries, .. } => {
                 return entries.iter().map(|entry| self.history_entry(*conversation, with, entry)).collect();
             }
@@ -98,6 +96,7 @@ impl EventCodec {
                 Event::Roster { group, items: items.iter().map(Into::into).collect(), next }
             }
             ClientEvent::Receipts { target, seq, receipts, .. } => self.receipts(target, *seq, receipts),
+            ClientEvent::Encryption(event) => self.encryption(event),
             ClientEvent::Done { .. } | ClientEvent::GroupChanged { .. } => Event::Done {},
             ClientEvent::Stopped(refusal) | ClientEvent::QueryFailed { refusal, .. } => {
                 Event::Error((*refusal).into())
@@ -173,7 +172,9 @@ impl EventCodec {
         }
     }
 
-    fn message(&self, message: &InboxMessage) -> Event {
+    /// Returns the JSON event for a message from the inbox.
+    #[must_use]
+    pub fn message(&self, message: &InboxMessage) -> Event {
         let title = match &message.with {
             ConversationTitle::User(_) => None,
             ConversationTitle::Group(title) => Some(title.as_str()),
@@ -241,7 +242,7 @@ impl EventCodec {
         })
     }
 
-    fn device_item(&self, item: &DeviceSummary) -> event::Device {
+    pub(crate) fn device_item(&self, item: &DeviceSummary) -> event::Device {
         event::Device {
             device: item.device.to_string(),
             label: item.label.as_ref().map(DeviceLabel::as_str).map(str::to_owned),

@@ -1,6 +1,6 @@
 //! Commands of an application: one JSON object for each.
 
-use iris_client_core::{Query, replace_lone_surrogates};
+use iris_client_core::{EncryptionQuery, Query, replace_lone_surrogates};
 use iris_types::message::{Body, InvalidBody, MessageId};
 use iris_types::request::{MarkRead, Request, SetFlags};
 use iris_types::{ConversationId, Durability, Flags, Seq, Target, UserId};
@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/chat-json.md` describes them.
-pub const NAMES: [&str; 28] = [
+pub const NAMES: [&str; 43] = [
     "send",
     "history",
     "conversations",
@@ -36,6 +36,21 @@ pub const NAMES: [&str; 28] = [
     "devices",
     "device_rename",
     "device_revoke",
+    "encryption",
+    "device_keys",
+    "device_approve",
+    "device_refuse",
+    "device_remove",
+    "recovery_create",
+    "recover",
+    "approval_request",
+    "identity_reset",
+    "contact",
+    "contact_compared",
+    "contact_accept",
+    "conversation_encryption",
+    "allow_plain",
+    "group_admit",
     "handled",
     "quit",
 ];
@@ -80,14 +95,15 @@ pub enum Place {
     Conversation(ConversationId),
 }
 
-/// Action of a command on one conversation: mark as read, get receipts, set flags, or send a typing notice.
-/// [`Command::About`] pairs it with the conversation.
+/// Action of a command on one conversation. [`Command::About`] pairs it with the conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum About {
     Read(Seq),
     Receipts(Seq),
     Flag { mask: Flags, values: Flags },
     Typing(bool),
+    Encryption,
+    AllowPlain(bool),
 }
 
 /// Reason why a text is not a valid command. It contains no values from the text, because they may be private.
@@ -124,6 +140,10 @@ impl About {
             Self::Receipts(seq) => Query::Receipts { target, seq },
             Self::Flag { mask, values } => {
                 Query::Request(Request::SetFlags(SetFlags { target, mask, values }))
+            }
+            Self::Encryption => EncryptionQuery::Conversation { with: target }.into(),
+            Self::AllowPlain(is_allowed) => {
+                EncryptionQuery::AllowPlainText { with: target, is_allowed }.into()
             }
             Self::Typing(_) => return None,
         })

@@ -1,9 +1,10 @@
 //! Converts refusals and errors into `error` events.
 
-use iris_client_core::{QueryError, SendError};
+use iris_client_core::{EncryptionFailure, QueryError, SendError};
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 
+use crate::encryption::failure_name;
 use crate::{BadCommand, ErrorEvent};
 
 impl From<Refusal> for ErrorEvent {
@@ -55,5 +56,13 @@ impl From<QueryError> for ErrorEvent {
             QueryError::TooMany => Refusal::after(ErrorCode::Busy, CLIENT_BUSY_RETRY_AFTER_MS).into(),
             error => BadCommand::Fields(error.to_string()).into(),
         }
+    }
+}
+
+impl From<EncryptionFailure> for ErrorEvent {
+    /// Converts a failure into an event with the code 0, because only the client finds it.
+    fn from(failure: EncryptionFailure) -> Self {
+        let (name, reason) = (failure_name(failure).to_owned(), Some(failure.to_string()));
+        Self { code: 0, name, reason, ..ErrorCode::InvalidBody.into() }
     }
 }

@@ -3,10 +3,10 @@
 //! Times are in milliseconds since 1970 by the server's clock. Fields without a value are left out, unless the document
 //! says that they are `null`.
 
-use std::fmt;
-
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+
+use crate::encryption::{Alarm, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields};
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
 /// deserialised.
@@ -93,54 +93,61 @@ pub enum Event {
     Error(ErrorEvent),
     #[serde(skip_deserializing)]
     Disconnected {},
-}
-
-macro_rules! names {
-    ($($variant:ident $name:literal,)*) => {
-        impl Event {
-            /// Names of all events.
-            pub const NAMES: &'static [&'static str] = &[$($name,)*];
-
-            #[must_use]
-            pub const fn name(&self) -> &'static str {
-                match self { $(Self::$variant { .. } => $name,)* }
-            }
-        }
-    };
-}
-
-names! {
-    Ready "ready",
-    Synced "synced",
-    Sent "sent",
-    Accepted "accepted",
-    Queued "queued",
-    Message "message",
-    Member "member",
-    HistoryEnd "history_end",
-    Conversations "conversations",
-    Conversation "conversation",
-    Receipt "receipt",
-    GroupReceipt "group_receipt",
-    Receipts "receipts",
-    Group "group",
-    Roster "roster",
-    Presence "presence",
-    Typing "typing",
-    Settings "settings",
-    Devices "devices",
-    Done "done",
-    Gap "gap",
-    Restored "restored",
-    Error "error",
-    Disconnected "disconnected",
-}
-
-/// Writes only the name of the event, because logs must not contain messages.
-impl fmt::Debug for Event {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Event({})", self.name())
-    }
+    #[serde(skip_deserializing)]
+    Encryption(Status),
+    #[serde(skip_deserializing)]
+    ApprovalRequested {
+        device: String,
+    },
+    #[serde(skip_deserializing)]
+    DevicesChanged {
+        added: Vec<String>,
+        removed: Vec<String>,
+    },
+    #[serde(skip_deserializing)]
+    DeviceKeys {
+        items: Vec<DeviceKeys>,
+    },
+    #[serde(skip_deserializing)]
+    PrekeysLow {
+        left: u16,
+    },
+    #[serde(skip_deserializing)]
+    RecoveryKey {
+        key: String,
+    },
+    #[serde(skip_deserializing)]
+    Contact(Contact),
+    #[serde(skip_deserializing)]
+    ContactChanged {
+        user: String,
+        added: Vec<String>,
+        removed: Vec<String>,
+        #[serde(flatten)]
+        trust: TrustFields,
+    },
+    #[serde(skip_deserializing)]
+    IdentityChanged {
+        user: String,
+        blocks_sending: bool,
+    },
+    #[serde(skip_deserializing)]
+    Alarm(Alarm),
+    #[serde(skip_deserializing)]
+    SendWaits(SendWaits),
+    #[serde(skip_deserializing)]
+    Encrypted {
+        conversation: String,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        group: Option<String>,
+        seq: u64,
+    },
+    #[serde(skip_deserializing)]
+    Decrypted(Message),
+    #[serde(skip_deserializing)]
+    ConversationEncryption(ConversationEncryption),
 }
 
 /// Result of a sent message: the server has committed it.
@@ -202,10 +209,19 @@ pub struct Message {
 pub struct Content {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
+    /// `true` if the text was encrypted end to end.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub encrypted: bool,
+    /// `true` if the device that signed the text has left its user's device list since.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub doubtful: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<u8>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bytes: Option<String>,
+    /// Reason why there is no content: `waiting`, `rejected` or `unsupported`. It follows from `kind`.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    pub unreadable: Option<&'static str>,
 }
 
 /// The event `member`: a change of a group, which is also a message in its conversation.

@@ -67,11 +67,11 @@ struct Flag {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Typing {
-    conversation: Option<String>,
-    with: Option<String>,
-    group: Option<String>,
-    on: bool,
+pub(crate) struct Switch {
+    pub(crate) conversation: Option<String>,
+    pub(crate) with: Option<String>,
+    pub(crate) group: Option<String>,
+    pub(crate) on: bool,
 }
 
 #[derive(Deserialize)]
@@ -93,9 +93,9 @@ struct Group {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct GroupUser {
-    group: String,
-    user: String,
+pub(crate) struct GroupUser {
+    pub(crate) group: String,
+    pub(crate) user: String,
 }
 
 #[derive(Deserialize)]
@@ -137,8 +137,8 @@ struct Roster {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct User {
-    user: String,
+pub(crate) struct User {
+    pub(crate) user: String,
 }
 
 #[derive(Deserialize)]
@@ -167,8 +167,8 @@ struct Rename {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Revoke {
-    device: String,
+pub(crate) struct OneDevice {
+    pub(crate) device: String,
 }
 
 #[derive(Deserialize)]
@@ -179,7 +179,7 @@ struct Handled {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Nothing {}
+pub(crate) struct Nothing {}
 
 /// Returns the command with this name, converted from its JSON fields.
 pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
@@ -194,7 +194,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
         }
         "flag" => read::<Flag>(fields)?.command(),
         "typing" => {
-            let Typing { conversation, with, group, on } = read(fields)?;
+            let Switch { conversation, with, group, on } = read(fields)?;
             Ok(Command::About(place(conversation, with, group)?, About::Typing(on)))
         }
         "block" | "unblock" => {
@@ -210,7 +210,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             Ok(ask(Request::RenameDevice(RenameDevice { device: device(&name_of)?, label })))
         }
         "device_revoke" => {
-            let Revoke { device: name_of } = read(fields)?;
+            let OneDevice { device: name_of } = read(fields)?;
             Ok(ask(Request::RevokeDevice(RevokeDevice { device: device(&name_of)? })))
         }
         "handled" => read(fields).map(|Handled { number }| Command::Handled(number)),
@@ -219,7 +219,8 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
     }
 }
 
-/// Parses the JSON fields of the group command `name`, such as `group_invite` or `roster`. Fails for other names.
+/// Parses the JSON fields of the group command `name`, such as `group_invite` or `roster`. Other names are tried as
+/// commands about encryption.
 fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
     let change = |group: &str, change| Ok(ask(Query::ChangeGroup { group: id("group", group)?, change }));
     let about_user = |fields, of: fn(UserId) -> GroupChange| {
@@ -260,14 +261,15 @@ fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
             let after = after.as_deref().map(|name| user("after", name)).transpose()?;
             Ok(ask(Query::Roster(RosterQuery { group: id("group", &group)?, after, limit })))
         }
-        _ => Err(BadCommand::NotOneCommand),
+        name => crate::encryption::command(name, fields),
     }
 }
 
 impl Send {
     fn command(self) -> Result<Command, BadCommand> {
         let id = self.id.as_deref().map(MessageId::parse).transpose().map_err(|error| bad("id", error))?;
-        let body = body(Content { text: self.text, kind: self.kind, bytes: self.bytes })?;
+        let body =
+            body(Content { text: self.text, kind: self.kind, bytes: self.bytes, ..Content::default() })?;
         let durability = durability(self.durability.as_deref())?;
         Ok(Command::Send { to: target("to", self.to, self.group)?, body, id, durability })
     }
@@ -348,7 +350,7 @@ fn ask(question: impl Into<Query>) -> Command {
     Command::Ask(question.into())
 }
 
-fn read<T: DeserializeOwned>(fields: Value) -> Result<T, BadCommand> {
+pub(crate) fn read<T: DeserializeOwned>(fields: Value) -> Result<T, BadCommand> {
     serde_json::from_value(fields).map_err(|error| BadCommand::Fields(without_value(&error.to_string())))
 }
 

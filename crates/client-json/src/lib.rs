@@ -7,20 +7,23 @@
 
 mod codec;
 mod command;
+mod encryption;
 mod error;
 mod event;
+mod event_names;
 mod fields;
 mod stored;
 mod values;
 
 pub use codec::EventCodec;
 pub use command::{About, BadCommand, Command, Line, NAMES, Place};
+pub use encryption::{Alarm, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields};
 pub use event::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,
     Marks, Member, Message, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken,
 };
 pub use stored::{InvalidRow, UnsentRow, With, known_target, settled_send, undelivered_entry};
-pub use values::{reference_bytes, reference_value};
+pub use values::{from_hexadecimal, hexadecimal, reference_bytes, reference_value};
 
 #[cfg(test)]
 mod tests;

@@ -3,7 +3,9 @@
 
 use std::num::NonZeroU64;
 
-use iris_client_core::{ConversationsQuery, HistoryQuery, NewGroup, Query, RosterQuery};
+use iris_client_core::{
+    ConversationsQuery, EncryptionQuery, HistoryQuery, NewGroup, Query, RecoveryKey, RosterQuery,
+};
 use iris_types::request::{BlockUser, HistoryFrom, RenameDevice, Request, RevokeDevice};
 use iris_types::{
     Audience, Body, BodyKind, ConversationId, DeviceId, DeviceLabel, Durability, Flags, GroupChange,
@@ -163,17 +165,52 @@ fn every_command_is_read() {
         ),
         (
             json!({"device_revoke": {"device": "phone"}}),
-            Command::Ask(Query::Request(Request::RevokeDevice(RevokeDevice { device }))),
+            Command::Ask(Query::Request(Request::RevokeDevice(RevokeDevice { device: device.clone() }))),
         ),
         (json!({"handled": {"number": 7}}), Command::Handled(7)),
         (json!({"quit": {}}), Command::Quit),
     ];
+    let cases = Vec::from_iter(cases.into_iter().chain(encryption_cases(group, device)));
     for (value, expected) in &cases {
         assert_eq!(command(value), *expected, "{value}");
     }
     for name in NAMES {
         assert!(cases.iter().any(|(value, _)| value.get(name).is_some()), "{name} is not tried");
     }
+}
+
+fn encryption_cases(group: ConversationId, device: DeviceId) -> Vec<(Value, Command)> {
+    use EncryptionQuery as Asked;
+    let key = RecoveryKey::from_bytes(&[7; 32]);
+    let (written, hex) = (key.reveal().to_string(), group.to_string());
+    let compared = Asked::SetCompared { user: user("bob"), safety_number: "12".into(), is_compared: true };
+    let queries = [
+        (json!({"encryption": {}}), Asked::Summary),
+        (json!({"device_keys": {}}), Asked::Devices),
+        (json!({"device_approve": {"code": "AB"}}), Asked::Approve { code: "AB".into() }),
+        (json!({"device_refuse": {"device": "phone"}}), Asked::Refuse { device: device.clone() }),
+        (
+            json!({"device_remove": {"device": "phone", "lost": true}}),
+            Asked::RemoveDevice { device, is_lost: true },
+        ),
+        (json!({"recovery_create": {}}), Asked::CreateRecoveryKey { current: None }),
+        (
+            json!({"recovery_create": {"current": written}}),
+            Asked::CreateRecoveryKey { current: Some(key.clone()) },
+        ),
+        (json!({"recover": {"key": written}}), Asked::Recover { key }),
+        (json!({"approval_request": {}}), Asked::RequestApproval),
+        (json!({"identity_reset": {}}), Asked::ResetIdentity),
+        (json!({"contact": {"user": "bob"}}), Asked::Contact { user: user("bob") }),
+        (json!({"contact_compared": {"user": "bob", "safety_number": "12", "on": true}}), compared),
+        (json!({"contact_accept": {"user": "bob"}}), Asked::AcceptIdentity { user: user("bob") }),
+        (json!({"group_admit": {"group": hex, "user": "bob"}}), Asked::Admit { group, user: user("bob") }),
+    ];
+    let about = |about| Command::About(Place::Target(user("bob").into()), about);
+    let mut cases = Vec::from(queries.map(|(value, query)| (value, Command::Ask(query.into()))));
+    cases.push((json!({"conversation_encryption": {"with": "bob"}}), about(About::Encryption)));
+    cases.push((json!({"allow_plain": {"with": "bob", "on": true}}), about(About::AllowPlain(true))));
+    cases
 }
 
 #[test]
@@ -210,6 +247,7 @@ fn a_reference_survives_a_bad_command() {
         json!({"send": {"to": "b b", "text": "x"}}),
         json!({"send": {"to": "bob", "group": hex, "text": "x"}}),
         json!({"send": {"text": "x"}}),
+        json!({"send": {"to": "bob", "text": "x", "encrypted": true}}),
         json!({"send": {"to": "bob"}}),
         json!({"send": {"to": "bob", "kind": 7, "bytes": "0"}}),
         json!({"send": {"to": "bob", "kind": 7, "bytes": "+1"}}),
@@ -253,6 +291,7 @@ fn refusal_never_repeats_a_value() {
         json!({"group_policy": {"group": "secret", "policy": "secret"}}),
         json!({"group_role": {"group": "0102030405060708090a0b0c0d0e0f10", "user": "bob", "role": "secret"}}),
         json!({"flag": "secret"}),
+        json!({"recover": {"key": "secret"}}),
     ] {
         let refusal = Line::parse(&value.to_string()).command.unwrap_err().to_string();
         assert!(!refusal.contains("secret"), "{refusal}");

@@ -72,9 +72,16 @@ pub(crate) fn place(
 }
 
 /// Converts the content of a message from JSON: a text, or a kind with hexadecimal bytes.
-pub(crate) fn body(Content { text, kind, bytes }: Content) -> Result<Body, BadCommand> {
+pub(crate) fn body(
+    Content { text, encrypted, doubtful, kind, bytes, .. }: Content,
+) -> Result<Body, BadCommand> {
+    let text_kind = match (encrypted, doubtful) {
+        (_, true) => BodyKind::DOUBTFUL_TEXT,
+        (true, false) => BodyKind::DECRYPTED_TEXT,
+        (false, false) => BodyKind::TEXT,
+    };
     match (text, kind, bytes) {
-        (Some(text), None, None) => Ok(Body::new(BodyKind::TEXT, text.into())?),
+        (Some(text), None, None) => Ok(Body::new(text_kind, text.into())?),
         (None, Some(kind), Some(digits)) => Ok(Body::new(BodyKind(kind), from_hexadecimal(&digits)?.into())?),
         _ => Err(BadCommand::NotOneBody),
     }
@@ -82,19 +89,33 @@ pub(crate) fn body(Content { text, kind, bytes }: Content) -> Result<Body, BadCo
 
 impl From<&Body> for Content {
     fn from(body: &Body) -> Self {
-        match body.as_text() {
-            Some(text) => Self { text: Some(text.to_owned()), kind: None, bytes: None },
-            None => Self { text: None, kind: Some(body.kind().0), bytes: Some(hexadecimal(body.bytes())) },
+        let kind = body.kind();
+        if let Some(text) = body.as_text() {
+            let (encrypted, doubtful) = (kind != BodyKind::TEXT, kind == BodyKind::DOUBTFUL_TEXT);
+            return Self { text: Some(text.to_owned()), encrypted, doubtful, ..Self::default() };
         }
+        let unreadable = match kind {
+            BodyKind::ENCRYPTED => Some("waiting"),
+            BodyKind::REJECTED => Some("rejected"),
+            BodyKind::UNSUPPORTED => Some("unsupported"),
+            _ => None,
+        };
+        Self { kind: Some(kind.0), bytes: Some(hexadecimal(body.bytes())), unreadable, ..Self::default() }
     }
 }
 
-fn hexadecimal(bytes: &[u8]) -> String {
+/// Returns two lowercase hexadecimal digits for each byte.
+#[must_use]
+pub fn hexadecimal(bytes: &[u8]) -> String {
     let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
     digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
 }
 
-fn from_hexadecimal(digits: &str) -> Result<Vec<u8>, BadCommand> {
+/// Parses the result of [`hexadecimal`].
+///
+/// # Errors
+/// [`BadCommand`] if the text is not pairs of hexadecimal digits.
+pub fn from_hexadecimal(digits: &str) -> Result<Vec<u8>, BadCommand> {
     let pair = |pair: &[u8]| {
         let text = std::str::from_utf8(pair).ok().filter(|text| !text.contains('+'))?;
         u8::from_str_radix(text, 16).ok()

@@ -3,13 +3,15 @@
 
 #![allow(clippy::unwrap_used)]
 
+#[path = "samples/encryption.rs"]
+mod encryption;
 mod samples;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::{ClientEvent, UndeliveredEntry};
 use iris_client_json::{BadCommand, Event, EventCodec, NAMES, settled_send, undelivered_entry};
-use iris_types::{DeviceId, Offset};
+use iris_types::{DeviceId, InboxItem, Offset};
 use serde_json::Value;
 
 use samples::{client_events, items, settled, user};
@@ -24,12 +26,17 @@ fn codec() -> EventCodec {
     EventCodec::new(user("alice"), DeviceId::new("laptop").unwrap())
 }
 
-/// Returns the cells of the rows of the first table under a heading.
+/// Returns the cells of the rows of the first table under each heading that begins with `heading`.
 fn rows(heading: &str) -> Vec<Vec<&'static str>> {
-    let section = DOCUMENT.split("\n## ").find(|section| section.starts_with(heading)).unwrap();
-    let table =
-        section.lines().skip_while(|line| !line.starts_with("| ")).take_while(|line| line.starts_with('|'));
-    table.skip(2).map(|line| line.split('|').skip(1).map(str::trim).collect()).collect()
+    let sections = DOCUMENT.split("\n## ").filter(|section| section.starts_with(heading));
+    let rows = sections.flat_map(|section| {
+        section
+            .lines()
+            .skip_while(|line| !line.starts_with("| "))
+            .take_while(|line| line.starts_with('|'))
+            .skip(2)
+    });
+    rows.map(|line| line.split('|').skip(1).map(str::trim).collect()).collect()
 }
 
 /// Returns the words between backquotes.
@@ -59,7 +66,8 @@ fn names_in(value: &Value, found: &mut BTreeSet<String>) {
 #[test]
 fn every_event_has_the_documented_fields() {
     let mut sampled = Fields::default();
-    let mut events: Vec<Event> = client_events().iter().flat_map(|event| codec().events(event)).collect();
+    let samples = client_events().into_iter().chain(encryption::client_events());
+    let mut events: Vec<Event> = samples.flat_map(|event| codec().events(&event)).collect();
     events.push(Event::Error(BadCommand::NotOneCommand.into()));
     for event in &events {
         let line = serde_json::to_value(event).unwrap();
@@ -95,7 +103,7 @@ fn every_command_is_documented_and_no_other() {
 fn stored_entries_and_outcomes_are_read_back() {
     let codec = codec();
     let read = |event: &Event| serde_json::from_str::<Event>(&serde_json::to_string(event).unwrap()).unwrap();
-    for item in items() {
+    for item in items().into_iter().chain(encryption::messages().into_iter().map(InboxItem::Message)) {
         let offset = Offset(5);
         let entry = undelivered_entry(offset, read(&codec.item(&item))).unwrap();
         assert_eq!(entry, UndeliveredEntry::Item { offset, item });
@@ -108,4 +116,22 @@ fn stored_entries_and_outcomes_are_read_back() {
     assert_eq!(gap, Ok(UndeliveredEntry::Gap { first: Offset(2), last: Offset(5) }));
     assert!(undelivered_entry(Offset(5), Event::Done {}).is_err());
     assert!(settled_send(settled()[0].number, Event::Done {}).is_err());
+}
+
+#[test]
+fn decrypted_doubtful_and_unreadable_messages_are_told_apart() {
+    let marks = |message| {
+        let line = serde_json::to_value(codec().message(&message)).unwrap();
+        ["text", "encrypted", "doubtful", "unreadable"]
+            .map(|name| line["message"][name].to_string())
+            .join(" ")
+    };
+    let expected = [
+        r#""hi" true null null"#,
+        r#""hi" true true null"#,
+        r#"null null null "rejected""#,
+        r#"null null null "unsupported""#,
+        r#"null null null "waiting""#,
+    ];
+    assert_eq!(Vec::from_iter(encryption::messages().into_iter().map(marks)), expected);
 }

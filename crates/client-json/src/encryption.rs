@@ -1,0 +1,9 @@
+//! Commands and events about end-to-end encryption.
+
+mod codec;
+mod event;
+mod fields;
+
+pub(crate) use codec::failure_name;
+pub use event::{Alarm, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields};
+pub(crate) use fields::command;

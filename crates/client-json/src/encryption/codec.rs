@@ -1,0 +1,179 @@
+//! Converts the client core's events about encryption into JSON events.
+
+use iris_client_core::{
+    Alarm, ConversationEncryption, DeviceState, EncryptionEvent, EncryptionFailure, EncryptionStatus,
+    MessageNumber, OwnDevice, Trust, WaitReason,
+};
+use iris_types::Target;
+
+use super::event::{self, DeviceKeys, SendWaits, Status, TrustFields};
+use crate::values::target_fields;
+use crate::{Event, EventCodec};
+
+impl EventCodec {
+    pub(crate) fn encryption(&self, event: &EncryptionEvent) -> Event {
+        match event {
+            EncryptionEvent::Status(status) => Event::Encryption(status.into()),
+            EncryptionEvent::Summary { status, undecrypted, .. } => {
+                Event::Encryption(Status { undecrypted: Some(*undecrypted), ..status.into() })
+            }
+            EncryptionEvent::ApprovalRequested { device } => {
+                Event::ApprovalRequested { device: device.to_string() }
+            }
+            EncryptionEvent::OwnDevicesChanged { added, removed } => {
+                Event::DevicesChanged { added: names(added), removed: names(removed) }
+            }
+            EncryptionEvent::PrekeysLow { left } => Event::PrekeysLow { left: *left },
+            EncryptionEvent::ContactDevicesChanged { user, added, removed, trust } => Event::ContactChanged {
+                user: user.to_string(),
+                added: names(added),
+                removed: names(removed),
+                trust: (*trust).into(),
+            },
+            EncryptionEvent::IdentityChanged { user, blocks_sending } => {
+                Event::IdentityChanged { user: user.to_string(), blocks_sending: *blocks_sending }
+            }
+            EncryptionEvent::Alarm(alarm) => Event::Alarm(alarm.into()),
+            EncryptionEvent::SendWaits { number, to, reason } => send_waits(*number, to, reason),
+            EncryptionEvent::Encrypted { conversation, with, from } => {
+                let (with, group) = target_fields(with);
+                Event::Encrypted { conversation: conversation.to_string(), with, group, seq: from.0 }
+            }
+            EncryptionEvent::Decrypted { message, .. } => match self.message(message) {
+                Event::Message(message) => Event::Decrypted(message),
+                other => other,
+            },
+            EncryptionEvent::Devices { items, .. } => {
+                Event::DeviceKeys { items: items.iter().map(|item| self.device_keys(item)).collect() }
+            }
+            EncryptionEvent::RecoveryKey { key, .. } => Event::RecoveryKey { key: key.reveal().to_string() },
+            EncryptionEvent::Contact { contact, .. } => Event::Contact(event::Contact {
+                user: contact.user.to_string(),
+                safety_number: contact.safety_number.clone(),
+                trust: contact.trust.into(),
+                devices: names(&contact.devices),
+            }),
+            EncryptionEvent::Conversation { state, .. } => self.conversation_encryption(state),
+            EncryptionEvent::Failed { failure, .. } => Event::Error((*failure).into()),
+        }
+    }
+
+    fn device_keys(&self, item: &OwnDevice) -> DeviceKeys {
+        DeviceKeys {
+            device: item.device.to_string(),
+            state: match item.state {
+                DeviceState::Approved => "approved",
+                DeviceState::AsksForApproval => "asks_for_approval",
+                DeviceState::WithoutKeys => "without_keys",
+            },
+            current: item.device == self.device,
+            session: item.session.as_ref().map(|session| self.device_item(session)),
+        }
+    }
+
+    fn conversation_encryption(&self, state: &ConversationEncryption) -> Event {
+        let (with, group) = target_fields(&state.with);
+        Event::ConversationEncryption(event::ConversationEncryption {
+            conversation: state.with.conversation(&self.user).to_string(),
+            with,
+            group,
+            encrypted_from: state.encrypted_from.map(|seq| seq.0),
+            allows_plain: state.allows_plain_text,
+            without_keys: names(&state.without_keys),
+            not_admitted: names(&state.not_admitted),
+            undecrypted: state.undecrypted,
+        })
+    }
+}
+
+fn names(items: &[impl ToString]) -> Vec<String> {
+    items.iter().map(ToString::to_string).collect()
+}
+
+fn send_waits(number: MessageNumber, to: &Target, reason: &WaitReason) -> Event {
+    let (name, user) = match reason {
+        WaitReason::NoKeys { user } => ("no_keys", Some(user.to_string())),
+        WaitReason::IdentityChanged { user } => ("identity_changed", Some(user.to_string())),
+        WaitReason::NotApproved => ("not_approved", None),
+        WaitReason::NotAdmitted => ("not_admitted", None),
+    };
+    let (to, group) = target_fields(to);
+    Event::SendWaits(SendWaits { outbox_number: number.0, to, group, name, reason: reason.to_string(), user })
+}
+
+/// Returns the `name` of the `error` event for a failure.
+pub(crate) const fn failure_name(failure: EncryptionFailure) -> &'static str {
+    match failure {
+        EncryptionFailure::WrongCode => "wrong_code",
+        EncryptionFailure::WrongRecoveryKey => "wrong_recovery_key",
+        EncryptionFailure::NoRecoveryKey => "no_recovery_key",
+        EncryptionFailure::HasRecoveryKey => "has_recovery_key",
+        EncryptionFailure::NotApproved => "not_approved",
+        EncryptionFailure::NoSuchDevice => "no_such_device",
+        EncryptionFailure::TooManyDevices => "too_many_devices",
+        EncryptionFailure::DeviceListUnusable => "device_list_unusable",
+        EncryptionFailure::NoKeys => "no_keys",
+        EncryptionFailure::SafetyNumberChanged => "safety_number_changed",
+        EncryptionFailure::AlreadyEncrypted => "already_encrypted",
+        EncryptionFailure::NotMember => "not_member",
+        EncryptionFailure::KeysUnavailable => "keys_unavailable",
+    }
+}
+
+impl From<&EncryptionStatus> for Status {
+    fn from(status: &EncryptionStatus) -> Self {
+        let none = Self::default();
+        match status {
+            EncryptionStatus::SettingUp => Self { status: "setting_up", ..none },
+            EncryptionStatus::WaitingForApproval { code, approvers, has_recovery_key } => Self {
+                status: "waiting_for_approval",
+                code: Some(code.clone()),
+                approvers: Some(names(approvers)),
+                has_recovery_key: Some(*has_recovery_key),
+                ..none
+            },
+            EncryptionStatus::Ready { has_recovery_key } => {
+                Self { status: "ready", has_recovery_key: Some(*has_recovery_key), ..none }
+            }
+            EncryptionStatus::Removed { is_identity_reset } => {
+                Self { status: "removed", identity_reset: Some(*is_identity_reset), ..none }
+            }
+        }
+    }
+}
+
+impl From<Trust> for TrustFields {
+    fn from(trust: Trust) -> Self {
+        match trust {
+            Trust::NotCompared => Self { trust: "not_compared", blocks_sending: false },
+            Trust::Compared => Self { trust: "compared", blocks_sending: false },
+            Trust::Changed { blocks_sending } => Self { trust: "changed", blocks_sending },
+        }
+    }
+}
+
+impl From<&Alarm> for event::Alarm {
+    fn from(alarm: &Alarm) -> Self {
+        let (name, user, conversation, seq, key_event) = match alarm {
+            Alarm::DeviceListForked { user } => ("device_list_forked", user, None, None, None),
+            Alarm::DeviceListCut { user } => ("device_list_cut", user, None, None, None),
+            Alarm::InvalidKeyEvent { conversation, number, author } => {
+                ("invalid_key_event", author, Some(conversation), None, Some(number.0))
+            }
+            Alarm::ForgedMessage { conversation, seq, from } => {
+                ("forged_message", from, Some(conversation), Some(seq.0), None)
+            }
+            Alarm::PlainText { conversation, seq, from } => {
+                ("plain_text", from, Some(conversation), Some(seq.0), None)
+            }
+            Alarm::TranscriptMismatch { conversation, seq, from } => {
+                ("transcript_mismatch", from, Some(conversation), Some(seq.0), None)
+            }
+            Alarm::NotAdmitted { conversation, user } => {
+                ("not_admitted", user, Some(conversation), None, None)
+            }
+        };
+        let conversation = conversation.map(ToString::to_string);
+        Self { name, reason: alarm.to_string(), user: user.to_string(), conversation, seq, key_event }
+    }
+}

@@ -1,0 +1,105 @@
+//! Fields of the commands about encryption, and their conversion into queries.
+
+use iris_client_core::{EncryptionQuery, RecoveryKey};
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::command::{About, BadCommand, Command};
+use crate::fields::{GroupUser, Nothing, OneDevice, Switch, User, read};
+use crate::values::{bad, device, id, place, user};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Approve {
+    code: String,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Remove {
+    device: String,
+    #[serde(default)]
+    lost: bool,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct RecoveryCreate {
+    current: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Recover {
+    key: String,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Compared {
+    user: String,
+    safety_number: String,
+    on: bool,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Conversation {
+    conversation: Option<String>,
+    with: Option<String>,
+    group: Option<String>,
+}
+
+/// Parses the JSON fields of the command `name` about encryption. Fails for other names.
+pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
+    match name {
+        "conversation_encryption" => {
+            let Conversation { conversation, with, group } = read(fields)?;
+            Ok(Command::About(place(conversation, with, group)?, About::Encryption))
+        }
+        "allow_plain" => {
+            let Switch { conversation, with, group, on } = read(fields)?;
+            Ok(Command::About(place(conversation, with, group)?, About::AllowPlain(on)))
+        }
+        name => Ok(Command::Ask(query(name, fields)?.into())),
+    }
+}
+
+fn query(name: &str, fields: Value) -> Result<EncryptionQuery, BadCommand> {
+    let without_fields = |fields, query| read(fields).map(|Nothing {}| query);
+    Ok(match name {
+        "encryption" => without_fields(fields, EncryptionQuery::Summary)?,
+        "device_keys" => without_fields(fields, EncryptionQuery::Devices)?,
+        "device_approve" => EncryptionQuery::Approve { code: read::<Approve>(fields)?.code },
+        "device_refuse" => EncryptionQuery::Refuse { device: device(&read::<OneDevice>(fields)?.device)? },
+        "device_remove" => {
+            let Remove { device: name, lost } = read(fields)?;
+            EncryptionQuery::RemoveDevice { device: device(&name)?, is_lost: lost }
+        }
+        "recovery_create" => {
+            let RecoveryCreate { current } = read(fields)?;
+            let current = current.map(|text| recovery_key("current", &text)).transpose()?;
+            EncryptionQuery::CreateRecoveryKey { current }
+        }
+        "recover" => EncryptionQuery::Recover { key: recovery_key("key", &read::<Recover>(fields)?.key)? },
+        "approval_request" => without_fields(fields, EncryptionQuery::RequestApproval)?,
+        "identity_reset" => without_fields(fields, EncryptionQuery::ResetIdentity)?,
+        "contact" => EncryptionQuery::Contact { user: user("user", &read::<User>(fields)?.user)? },
+        "contact_compared" => {
+            let Compared { user: name, safety_number, on } = read(fields)?;
+            EncryptionQuery::SetCompared { user: user("user", &name)?, safety_number, is_compared: on }
+        }
+        "contact_accept" => {
+            EncryptionQuery::AcceptIdentity { user: user("user", &read::<User>(fields)?.user)? }
+        }
+        "group_admit" => {
+            let GroupUser { group, user: name } = read(fields)?;
+            EncryptionQuery::Admit { group: id("group", &group)?, user: user("user", &name)? }
+        }
+        _ => return Err(BadCommand::NotOneCommand),
+    })
+}
+
+fn recovery_key(field: &str, text: &str) -> Result<RecoveryKey, BadCommand> {
+    RecoveryKey::parse(text).map_err(|error| bad(field, error))
+}

@@ -1,0 +1,67 @@
+//! Names of the events.
+
+use std::fmt;
+
+use crate::Event;
+
+macro_rules! names {
+    ($($variant:ident $name:literal,)*) => {
+        impl Event {
+            /// Names of all events.
+            pub const NAMES: &'static [&'static str] = &[$($name,)*];
+
+            #[must_use]
+            pub const fn name(&self) -> &'static str {
+                match self { $(Self::$variant { .. } => $name,)* }
+            }
+        }
+    };
+}
+
+names! {
+    Ready "ready",
+    Synced "synced",
+    Sent "sent",
+    Accepted "accepted",
+    Queued "queued",
+    Message "message",
+    Member "member",
+    HistoryEnd "history_end",
+    Conversations "conversations",
+    Conversation "conversation",
+    Receipt "receipt",
+    GroupReceipt "group_receipt",
+    Receipts "receipts",
+    Group "group",
+    Roster "roster",
+    Presence "presence",
+    Typing "typing",
+    Settings "settings",
+    Devices "devices",
+    Done "done",
+    Gap "gap",
+    Restored "restored",
+    Error "error",
+    Disconnected "disconnected",
+    Encryption "encryption",
+    ApprovalRequested "approval_requested",
+    DevicesChanged "devices_changed",
+    DeviceKeys "device_keys",
+    PrekeysLow "prekeys_low",
+    RecoveryKey "recovery_key",
+    Contact "contact",
+    ContactChanged "contact_changed",
+    IdentityChanged "identity_changed",
+    Alarm "alarm",
+    SendWaits "send_waits",
+    Encrypted "encrypted",
+    Decrypted "decrypted",
+    ConversationEncryption "conversation_encryption",
+}
+
+/// Writes only the name of the event, because logs must not contain messages.
+impl fmt::Debug for Event {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Event({})", self.name())
+    }
+}
