@@ -59,6 +59,8 @@ pub(crate) struct Config {
     #[serde(default)]
     pub(crate) users: Users,
     #[serde(default)]
+    pub(crate) encryption: Encryption,
+    #[serde(default)]
     pub(crate) limits: Limits,
     #[serde(default)]
     pub(crate) worker: Worker,
@@ -139,6 +141,13 @@ pub(crate) struct Admin {
 pub(crate) struct Users {
     /// `true` if users can be written to only once they have an account or have logged in.
     pub(crate) refuse_unknown: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct Encryption {
+    /// `true` if messages that are not end-to-end encrypted are refused.
+    pub(crate) required: bool,
 }
 
 /// Rate limits, and the maximum size of groups.

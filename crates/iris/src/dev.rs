@@ -21,8 +21,8 @@ use serde::Deserialize;
 use crate::admin::create_account;
 use crate::cli::{Dev, ServerSelection};
 use crate::config::{
-    Admin, Backup, Config, Limits, Notifications, Postgres, Proxies, Role, Server, Storage, Tls, Tokens,
-    Users, Web, Worker,
+    Admin, Backup, Config, Encryption, Limits, Notifications, Postgres, Proxies, Role, Server, Storage, Tls,
+    Tokens, Users, Web, Worker,
 };
 use crate::server::{self, Serving};
 
@@ -153,6 +153,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         notifications: Notifications::default(),
         admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },
         users: Users::default(),
+        encryption: Encryption::default(),
         limits: Limits::HIGH,
         worker: Worker::default(),
         cluster: None,

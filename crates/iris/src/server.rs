@@ -379,6 +379,7 @@ fn start_core(
                 linger_ms: worker.linger_ms,
                 critical_direct_conversations: worker.critical_direct_conversations,
                 refuses_unknown_users: config.users.refuse_unknown,
+                requires_encryption: config.encryption.required,
                 pacing: storage.pacing(),
                 group_members_max: config.limits.group_members as usize,
                 messages: config.limits.messages(),

@@ -7,13 +7,13 @@ use iris_types::{
     Seq, Timestamp, UserId,
 };
 
-use crate::conversation::{Author, Conversation};
+use crate::conversation::{Author, Conversation, KeyLogEnd};
 use crate::events::{Authorship, Event, MessageEvent};
 use crate::forward::Recipient;
 use crate::group::{Group, Member, Membership, MembershipPeriod};
 use crate::rows::MessageRow;
 use crate::send_message::{DedupLookup, append, check_device, check_id, check_users, repeated_answer};
-use crate::{ChunkNumber, Map};
+use crate::{ChunkNumber, Map, key_log};
 
 /// Outcome of a request to change or create a group.
 #[derive(Debug)]
@@ -36,7 +36,8 @@ pub enum Decision {
 pub struct DecidedChange {
     pub event: MessageEvent,
     pub sent: Sent,
-    /// Events that store the changed rows of the group and its members. They are committed in the same chunk as the
+    /// Events that store the changed rows of the group and its members, and the key event of a change of membership.
+    /// They are committed in the same chunk as the
     /// message about the change.
     pub events: Vec<Event>,
     /// Users who get an inbox entry about the change, each once. The author is one of them.
@@ -111,7 +112,8 @@ fn decide_planned(
         Ok(None) => return Decision::Nothing { after },
         Err(code) => return Decision::Refused { code, after },
     };
-    let Some(seq) = conversation.last.next() else {
+    let keys = conversation.key_log_end();
+    let (Some(seq), Some(key_event)) = (conversation.last.next(), keys.last.next()) else {
         return Decision::Refused { code: ErrorCode::Unavailable, after };
     };
     let id = conversation.id;
@@ -127,7 +129,8 @@ fn decide_planned(
         events.push(Event::Group { group: id, info: group.info.encode() });
     }
     for (user, membership) in plan.memberships {
-        let recipient = set_membership(group, &user, membership, seq);
+        let recipient =
+            set_membership(group, &user, membership, (seq, KeyLogEnd { last: key_event, ..keys }));
         if let Some(member) = group.roster.get(&user) {
             events.push(Event::Member { group: id, user: user.clone(), member: member.encode() });
         }
@@ -137,7 +140,24 @@ fn decide_planned(
     recipients.sort_unstable_by(|one, other| one.user.cmp(&other.user));
     let (authorship, body) = (Authorship::Group { author: user.clone() }, plan.change.to_body());
     let (event, sent) = append(conversation, authorship, request.id, &body, (seq, now), chunk);
+    if needs_key_event(&plan.change) {
+        events.push(key_log::append_change(conversation, key_event, user, &body, now).into());
+    }
     Decision::New(DecidedChange { event, sent, events, recipients })
+}
+
+/// Returns `true` if a user enters or leaves the group by `change`, or loses an invitation. Writers have to notice that
+/// before their next message, because it changes who may have keys.
+const fn needs_key_event(change: &Change) -> bool {
+    match change {
+        Change::Added(_) | Change::Joined | Change::Removed(_) | Change::Left(_) => true,
+        Change::Created(_)
+        | Change::Invited(_)
+        | Change::Renamed(_)
+        | Change::Described(_)
+        | Change::Role(..)
+        | Change::Policy(_) => false,
+    }
 }
 
 /// Returns `true` if the stored `change` is what `request` by `user` asks for. This distinguishes a retry from a
@@ -342,9 +362,14 @@ fn check_capacity(group: &Group, user: &UserId, members_max: usize) -> Result<()
     }
 }
 
-/// Changes a user's membership in the group's roster. `seq` is that of the message which records the change. Returns
-/// the `Recipient` with which that message is delivered to the user.
-fn set_membership(group: &mut Group, user: &UserId, membership: Membership, seq: Seq) -> Recipient {
+/// Changes a user's membership in the group's roster. `seq` is that of the message which records the change, and
+/// `keys` is the end of the key log after it. Returns the `Recipient` with which that message is delivered to the user.
+fn set_membership(
+    group: &mut Group,
+    user: &UserId,
+    membership: Membership,
+    (seq, keys): (Seq, KeyLogEnd),
+) -> Recipient {
     let mut member = group.roster.get(user).cloned().unwrap_or_else(Member::never_joined);
     let (before, is_open) = (member.membership, group.info.policy.allows(Policy::OPEN_HISTORY));
     let mut recipient = Recipient::member(user.clone());
@@ -377,6 +402,7 @@ fn set_membership(group: &mut Group, user: &UserId, membership: Membership, seq:
             member.since = seq;
             if let Some(period) = member.periods.last_mut().filter(|one| one.last.is_none()) {
                 period.last = Some(seq);
+                member.key_log_end = keys;
             }
         }
     }

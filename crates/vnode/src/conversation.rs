@@ -2,8 +2,10 @@
 
 use std::collections::VecDeque;
 
-use iris_types::{ConversationId, ErrorCode, MessageId, ReceiptMarkers, Seq, UserId};
+use iris_types::keys::KeyEventKind;
+use iris_types::{ConversationId, ErrorCode, KeyEventNumber, MessageId, ReceiptMarkers, Seq, UserId};
 
+use crate::codec::{Malformed, Reader, put_varint};
 use crate::events::Authorship;
 use crate::rows::MessageRow;
 use crate::{ChunkNumber, Group};
@@ -106,6 +108,48 @@ pub struct Conversation {
     /// Number of the chunk with the latest event that changed this conversation. Answers that depend on the current
     /// state are sent only after that chunk is committed.
     pub last_change: ChunkNumber,
+    /// `None` if the conversation has no key event.
+    pub key_log: Option<Box<KeyLog>>,
+}
+
+/// State of a conversation's key log. The key events themselves are only in the tables.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct KeyLog {
+    /// End of the key log, committed or not.
+    pub end: KeyLogEnd,
+    /// End of the committed key events. Reads end here.
+    pub committed: KeyLogEnd,
+    /// SHA-256 of the last key event, by which a retry is recognised.
+    pub hash: [u8; 32],
+}
+
+/// End of a key log at some time. An earlier end is less than a later one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct KeyLogEnd {
+    /// Number of the last key event, 0 if there is none.
+    pub last: KeyEventNumber,
+    /// Number of the last key event that has created an MLS group, 0 if there is none.
+    pub created: KeyEventNumber,
+}
+
+impl KeyLogEnd {
+    /// Moves the end behind the key event `number`.
+    pub fn advance(&mut self, number: KeyEventNumber, kind: KeyEventKind) {
+        self.last = number;
+        if kind == KeyEventKind::CREATED {
+            self.created = number;
+        }
+    }
+
+    pub(crate) fn put(self, bytes: &mut Vec<u8>) {
+        put_varint(bytes, self.last.0);
+        put_varint(bytes, self.created.0);
+    }
+
+    pub(crate) fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        let end = Self { last: KeyEventNumber(reader.varint()?), created: KeyEventNumber(reader.varint()?) };
+        if end.created <= end.last { Ok(end) } else { Err(reader.malformed()) }
+    }
 }
 
 /// Members of a conversation: the two users of a direct conversation, or a group.
@@ -160,7 +204,14 @@ impl Conversation {
             committed: last,
             uncommitted: VecDeque::new(),
             last_change: ChunkNumber::default(),
+            key_log: None,
         }
+    }
+
+    /// Returns the end of the key log, committed or not.
+    #[must_use]
+    pub fn key_log_end(&self) -> KeyLogEnd {
+        self.key_log.as_ref().map_or_else(KeyLogEnd::default, |log| log.end)
     }
 
     #[must_use]

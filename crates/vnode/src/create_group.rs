@@ -11,7 +11,7 @@ use crate::change_group::{DecidedChange, Decision};
 use crate::conversation::{Author, Conversation, Members};
 use crate::events::{Authorship, Event};
 use crate::forward::Recipient;
-use crate::group::{Group, GroupInfo, LastSent, Member, Membership, MembershipPeriod};
+use crate::group::{Group, GroupInfo, Member, Membership, MembershipPeriod};
 use crate::rows::MessageRow;
 use crate::send_message::{DedupLookup, append, check_device, check_id, check_users, repeated_answer};
 
@@ -71,7 +71,7 @@ pub fn decide(
             Membership::Invited | Membership::Gone => Vec::new(),
         };
         let marks = ReceiptMarkers { delivered: seq, read: seq };
-        let member = Member { membership, since: seq, marks, periods, last_sent: LastSent::default() };
+        let member = Member { membership, since: seq, marks, periods, ..Member::never_joined() };
         events.push(Event::Member { group: conversation.id, user: user.clone(), member: member.encode() });
         let standing = if membership == Membership::Invited {
             MembershipStatus::Invited

@@ -2,16 +2,21 @@
 //!
 //! Layouts. [`GroupInfo`]: created-at, policy 1, title, length of the description, description, hash 16. [`Member`]:
 //! membership 1 (0: gone, 1 to 3: the role, 4: invited), since seq, receipt markers (delivered, read), number of
-//! periods, each: first seq, last seq (0 while the user is a member).
+//! periods, each: first seq, last seq (0 while the user is a member); tagged field 1: end of the key log (last, created).
 
 use std::collections::BTreeMap;
 
 use bytes::{BufMut, Bytes};
 use iris_types::{
-    ErrorCode, GroupDescription, GroupTitle, MessageId, Policy, ReceiptMarkers, Role, Seq, Timestamp, UserId,
+    ErrorCode, GroupDescription, GroupTitle, KeyEventNumber, MessageId, Policy, ReceiptMarkers, Role, Seq,
+    Timestamp, UserId,
 };
 
-use crate::codec::{Malformed, Reader, put_date, put_name, put_sized, put_varint};
+use crate::codec::{Malformed, Reader, put_date, put_name, put_sized, put_tagged, put_varint};
+use crate::conversation::KeyLogEnd;
+
+/// Tag of [`Member::key_log_end`] in a member's row.
+const TAG_KEY_LOG_END: u64 = 1;
 
 /// In-memory state of a group, on which requests are decided: its settings and its roster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,6 +57,8 @@ pub struct Member {
     /// Periods of membership, ascending. The user may read the messages of these periods and no others.
     pub periods: Vec<MembershipPeriod>,
     pub last_sent: LastSent,
+    /// End of the key log when the last period of membership ended. A former member reads the key log up to here.
+    pub key_log_end: KeyLogEnd,
 }
 
 /// Seq of a member's last message in a group, and the counts in the last receipt that was sent for it: how many other
@@ -197,6 +204,7 @@ impl Member {
             marks: ReceiptMarkers { delivered: Seq::ZERO, read: Seq::ZERO },
             periods: Vec::new(),
             last_sent: LastSent { seq: Seq::ZERO, delivered: 0, read: 0 },
+            key_log_end: KeyLogEnd { last: KeyEventNumber::ZERO, created: KeyEventNumber::ZERO },
         }
     }
 
@@ -218,6 +226,11 @@ impl Member {
             put_varint(&mut bytes, period.first.0);
             put_varint(&mut bytes, period.last.unwrap_or(Seq::ZERO).0);
         }
+        if self.key_log_end != KeyLogEnd::default() {
+            let mut field = Vec::new();
+            self.key_log_end.put(&mut field);
+            put_tagged(&mut bytes, TAG_KEY_LOG_END, &field);
+        }
         Bytes::from(bytes)
     }
 
@@ -235,7 +248,11 @@ impl Member {
             Ok(MembershipPeriod { first, last: (last > Seq::ZERO).then_some(last) })
         };
         let periods = (0..reader.count()?).map(|_| period(&mut reader)).collect::<Result<_, _>>()?;
-        reader.end()?;
-        Ok(Self { membership, since, marks, periods, last_sent: LastSent::default() })
+        let mut fields = reader.tagged();
+        let read_end =
+            |mut field: Reader| KeyLogEnd::read(&mut field).and_then(|end| field.end().map(|()| end));
+        let key_log_end = fields.take(TAG_KEY_LOG_END)?.map(read_end).transpose()?.unwrap_or_default();
+        fields.end()?;
+        Ok(Self { membership, since, marks, periods, last_sent: LastSent::default(), key_log_end })
     }
 }

@@ -8,6 +8,7 @@
 //! One file per action: [`send_message`], [`create_group`], [`change_group`], [`deliver`], [`attach`],
 //! [`acknowledge`], [`read_inbox`], [`read_history`], [`read_group`], [`read_roster`], [`read_receipts`],
 //! [`block_user`], [`list_conversations`], [`list_devices`], [`rename_device`], [`revoke_device`], [`revoke_tokens`],
+//! [`key_log`], [`read_key_log`],
 //! [`user_keys`].
 //! State: [`Conversation`], [`Group`], [`UserState`], [`UserConversation`], [`Devices`], [`RevokedDevices`],
 //! [`account`], [`streams`], [`stream_ends`]. Committed data: [`events`], and the [`rows`] that follow from them.
@@ -27,6 +28,7 @@ pub mod events;
 pub mod forward;
 pub mod group;
 pub mod item;
+pub mod key_log;
 pub mod list_conversations;
 pub mod list_devices;
 pub mod nonces;
@@ -34,6 +36,7 @@ pub mod page;
 pub mod read_group;
 pub mod read_history;
 pub mod read_inbox;
+pub mod read_key_log;
 pub mod read_receipts;
 pub mod read_roster;
 pub mod receipts;

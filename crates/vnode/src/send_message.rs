@@ -9,6 +9,7 @@ use iris_types::{Body, Durability, ErrorCode, MessageId, Seq, Timestamp};
 use crate::ChunkNumber;
 use crate::conversation::{AcceptedMessage, Author, Conversation, UncommittedSend};
 use crate::events::{Authorship, MessageEvent};
+use crate::key_log::check_body;
 use crate::rows::MessageRow;
 
 /// Facts that the worker looks up before a message is decided, mainly to detect retries. They cover only committed
@@ -28,6 +29,8 @@ pub struct DedupLookup {
     pub is_device_revoked: bool,
     /// `true` if the recipient, or a user whom the request adds to a group, does not exist or is suspended.
     pub has_unknown_user: bool,
+    /// `true` if the server refuses every message that is not encrypted.
+    pub requires_encryption: bool,
 }
 
 /// Outcome of a request to send a message.
@@ -72,6 +75,9 @@ pub fn decide(
         .and_then(|()| check_device(&lookups))
         .and_then(|()| conversation.may_write(author))
         .and_then(|authorship| check_users(&lookups).map(|()| authorship))
+        .and_then(|authorship| {
+            check_body(conversation, &send.body, lookups.requires_encryption).map(|()| authorship)
+        })
         .and_then(|authorship| check_previous(conversation, author, send, &lookups).map(|()| authorship))
         .and_then(|authorship| Ok((authorship, conversation.last.next().ok_or(ErrorCode::Unavailable)?)));
     match checked {

@@ -176,6 +176,8 @@ impl Context {
                 | ErrorCode::UnknownUser
                 | ErrorCode::NotAccepted
                 | ErrorCode::UnknownConversation
+                | ErrorCode::KeysChanged
+                | ErrorCode::EncryptionRequired
         );
         if is_by_state {
             self.refuse_after_ownership_check(caller, Refusal::new(code));

@@ -128,6 +128,8 @@ pub struct WorkerLimits {
     /// `true` if the first message to a user who does not exist or is suspended is refused, and also adding such a user
     /// to a group.
     pub refuses_unknown_users: bool,
+    /// `true` if every message that is not encrypted is refused.
+    pub requires_encryption: bool,
 }
 
 impl Default for WorkerLimits {
@@ -153,6 +155,7 @@ impl Default for WorkerLimits {
             expiry_caution_ms: EXPIRY_CAUTION_MS,
             critical_direct_conversations: false,
             refuses_unknown_users: false,
+            requires_encryption: false,
         }
     }
 }

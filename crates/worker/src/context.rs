@@ -15,6 +15,7 @@ use crate::delivery::state::{StreamTransport, WaitingForwards};
 use crate::engine::blocks::SharedCache;
 use crate::engine::call::{Call, CallId, Work};
 use crate::ids::IdGenerator;
+use crate::key_log::state::{KeyEventQuotas, Uploads};
 use crate::loading::state::{LoadPurpose, Loading};
 use crate::log::guarantees::Guarantees;
 use crate::log::state::CommitLog;
@@ -91,6 +92,8 @@ pub(crate) struct Context {
     pub(crate) group_receipts: GroupReceipts,
     pub(crate) presence_queries: PresenceQueries,
     pub(crate) send_quotas: SendQuotas,
+    pub(crate) key_event_quotas: KeyEventQuotas,
+    pub(crate) uploads: Uploads,
     pub(crate) loading: Loading,
     pub(crate) referring_pages: ReferringPages,
     pub(crate) room: Room,
@@ -152,6 +155,8 @@ impl Context {
             group_receipts: GroupReceipts::default(),
             presence_queries: PresenceQueries::default(),
             send_quotas: SendQuotas::default(),
+            key_event_quotas: KeyEventQuotas::default(),
+            uploads: Uploads::default(),
             loading: Loading::default(),
             referring_pages: ReferringPages::default(),
             room: Room::default(),

@@ -27,6 +27,7 @@ pub mod engine;
 pub mod ephemeral;
 mod ids;
 pub mod input;
+mod key_log;
 mod loading;
 mod log;
 mod members;

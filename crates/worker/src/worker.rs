@@ -191,6 +191,7 @@ impl Worker {
             self.cx.presence_queries.deadline().filter(|_| self.cx.is_serving()),
             self.cx.referring_pages.deadline().filter(|_| self.cx.is_serving()),
             self.cx.send_quotas.deadline().filter(|_| self.cx.is_serving()),
+            self.cx.uploads.deadline(),
             self.cx.stream_deadline(),
             self.storage.flush_deadline(&self.cx),
             self.storage.merging.deadline().filter(|_| self.cx.is_serving()),
@@ -216,6 +217,7 @@ impl Worker {
         self.follow_owners();
         let Self { vnodes, storage, moves, cx, .. } = self;
         cx.retry_doubt();
+        cx.uploads.expire(cx.mono);
         if cx.is_serving() {
             apply_waiting_forwards(vnodes, cx);
         }
@@ -471,7 +473,7 @@ fn request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, request: Reque
         Request::Keys(ref keys) if let KeySubject::User(owner) = keys.subject(&caller.user) => {
             user_command(vnodes, cx, &owner.clone(), UserCommand::Request { caller, request });
         }
-        Request::Keys(request) => key_request(cx, &caller, &request),
+        Request::Keys(request) => key_request(vnodes, cx, caller, request),
         request => {
             let user = caller.user.clone();
             user_command(vnodes, cx, &user, UserCommand::Request { caller, request });

@@ -79,6 +79,7 @@ fn check(event: &Event) {
         }
         Event::Unparked(_)
         | Event::GroupEntries(_)
+        | Event::KeyLog(_)
         | Event::Message(_)
         | Event::Entry(_)
         | Event::Stream { .. }

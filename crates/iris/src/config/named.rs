@@ -73,6 +73,7 @@ fn defaults(given: &toml::Table) -> String {
         "web = {}".to_owned(),
         "tokens.secret_file = 'tokens.secret'".to_owned(),
         "users.refuse_unknown = true".to_owned(),
+        "encryption.required = true".to_owned(),
         "admin.listen = '127.0.0.1:7480'".to_owned(),
         format!("admin.socket = {}", in_state("admin.sock")),
     ];

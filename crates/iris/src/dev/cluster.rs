@@ -156,6 +156,7 @@ fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Conf
     let (secret, master_key, servers) = (text(files.secret()), text(files.master_key()), servers.to_vec());
     let config::Limits { messages_per_minute, messages_burst, group_members, .. } = config.limits;
     let refuse_unknown = config.users.refuse_unknown;
+    let required = config.encryption.required;
     toml! {
         [tokens]
         secret_file = secret
@@ -170,6 +171,9 @@ fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Conf
 
         [users]
         refuse_unknown = refuse_unknown
+
+        [encryption]
+        required = required
 
         [limits]
         messages_per_minute = messages_per_minute

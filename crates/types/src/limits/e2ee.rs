@@ -61,7 +61,7 @@ pub const KEY_EVENT_PARTS_KEPT_MS: u64 = 60_000;
 /// Maximum size in bytes of the parts of one user's key events that a worker keeps in memory: two of the largest. Above
 /// it, the parts of the user's oldest key event are dropped.
 pub const KEY_EVENT_PARTS_PER_USER_BYTES_MAX: usize = 2 * KEY_EVENT_BYTES_MAX;
-/// Maximum size in bytes of all parts of key events that a worker keeps in memory. Further ones are refused with `busy`.
+/// Maximum size in bytes of all parts of key events that a worker keeps in memory. Above it, the oldest are dropped.
 pub const KEY_EVENT_PARTS_BYTES_MAX: usize = 16 * KEY_EVENT_BYTES_MAX;
 /// Number of key events that a user who has been idle may put at once. A new device puts one or two into each
 /// conversation.

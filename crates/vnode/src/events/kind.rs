@@ -23,6 +23,8 @@ pub(super) const ACCOUNT: u8 = 20;
 pub(super) const LISTED: u8 = 21;
 pub(super) const AUDITED: u8 = 22;
 pub(super) const SETTING: u8 = 23;
+pub(super) const KEY_EVENT: u8 = 24;
+pub(super) const KEY_EVENT_PIECE: u8 = 25;
 pub(super) const USER_KEYS: u8 = 26;
 pub(super) const KEY_ROW: u8 = 27;
 // The events of the following kinds refer to the last message of the chunk.

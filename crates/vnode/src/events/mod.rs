@@ -31,6 +31,8 @@
 //! 21. entry of the user directory: user, row of [`crate::account::DirectoryEntry`]
 //! 22. entry of the audit log: its id 16, [`crate::account::AuditEntry`]
 //! 23. setting of the organisation: name and value, each behind its length
+//! 24. key event: conversation 16, number, last one that created an MLS group, row of [`crate::rows::key_event_value`]
+//! 25. piece of a key event: conversation 16, number, hash 32, index 2, at, bytes behind their length
 //! 26. counters of a user's keys: user, [`crate::user_keys::UserKeys`]
 //! 27. row of the table UserKeys: key behind its length, value
 //!
@@ -45,6 +47,7 @@
 //!
 //! Replay turns events into rows without deciding anything, so it fails only if an event is malformed.
 
+mod key_log;
 mod kind;
 mod message_rows;
 mod parked;
@@ -66,6 +69,7 @@ use crate::group::LastSent;
 use crate::rows::{self, DUE, ListRowKind, PendingWork, UnsentReceipts};
 use crate::stream_ends::StreamProgress;
 
+pub use key_log::{KeyEventPiece, KeyLogEvent};
 pub use parked::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
 pub use reader::ChunkReader;
 pub use writer::ChunkWriter;
@@ -143,6 +147,7 @@ pub enum Event {
         member: Bytes,
     },
     GroupEntries(GroupEntriesEvent),
+    KeyLog(Box<KeyLogEvent>),
     /// New read marker and flags of a user in a conversation. `row` is an encoded `UserConversation`.
     UserConversation {
         user: UserId,
@@ -290,6 +295,7 @@ impl Event {
             }
             Self::Forward { forward, .. } => OVERHEAD_BYTES + forward.len(),
             Self::KeyRow { value, .. } => OVERHEAD_BYTES + value.len(),
+            Self::KeyLog(event) => 2 * OVERHEAD_BYTES + event.stored_bytes(),
             _ => OVERHEAD_BYTES,
         }
     }
@@ -350,6 +356,7 @@ impl Event {
                 rows.put(Table::Conversations, none, &rows::member_key(*group, user.as_bytes()), member);
             }
             Self::GroupEntries(event) => event.rows(rows),
+            Self::KeyLog(event) => event.rows(rows),
             Self::UserConversation { user, conversation, row } => {
                 rows.put(
                     Table::ConversationLists,
@@ -394,6 +401,12 @@ impl Event {
             }
             _ => None,
         }
+    }
+}
+
+impl From<KeyLogEvent> for Event {
+    fn from(event: KeyLogEvent) -> Self {
+        Self::KeyLog(Box::new(event))
     }
 }
 

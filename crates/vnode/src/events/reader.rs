@@ -5,8 +5,8 @@ use iris_types::{Body, ConversationTitle, Epoch, InboxItem, Position, VnodeId};
 
 use super::writer::{REFERS, VERSION};
 use super::{
-    Authorship, EntryEvent, Event, GroupEntriesEvent, GroupEntry, MessageEvent, ParkedEvent, SkippedEvent,
-    UnparkedEvent, kind,
+    Authorship, EntryEvent, Event, GroupEntriesEvent, GroupEntry, KeyLogEvent, MessageEvent, ParkedEvent,
+    SkippedEvent, UnparkedEvent, kind,
 };
 use crate::account::Field;
 use crate::codec::{Malformed, Reader};
@@ -146,6 +146,8 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
             fields.end()?;
             Event::ForwardApplied { source, position }
         }
+        kind::KEY_EVENT => KeyLogEvent::read_appended(fields)?.into(),
+        kind::KEY_EVENT_PIECE => KeyLogEvent::read_piece(fields)?.into(),
         kind::PARKED => Event::Parked(ParkedEvent::read(fields)?),
         kind::UNPARKED => Event::Unparked(UnparkedEvent::read(fields)?),
         kind::SKIPPED => Event::Skipped(SkippedEvent::read(fields)?),

@@ -142,6 +142,7 @@ impl ChunkWriter {
             Event::Message(event) => self.put_message(event),
             Event::Entry(event) => self.put_entry(event),
             Event::GroupEntries(event) => self.put_group_entries(event),
+            Event::KeyLog(event) => event.put(bytes),
             Event::Forward { destination, position, confirmed, forward } => {
                 self.put_forward(*destination, (*position, *confirmed), forward)
             }
@@ -159,25 +160,15 @@ impl ChunkWriter {
             Event::UserKeys { user, keys } => put_named(bytes, user, keys, kind::USER_KEYS),
             Event::KeyRow { key, value } => put_key_row(bytes, key, value),
             Event::Listed { user, name } => put_named(bytes, user, name, kind::LISTED),
-            Event::Audited { id, entry } => {
-                bytes.put_u128(id.0);
-                bytes.put_slice(entry);
-                kind::AUDITED
-            }
+            Event::Audited { id, entry } => put_with_id(bytes, id.0.to_be_bytes(), entry, kind::AUDITED),
             Event::Setting(setting) => {
                 setting.put(bytes);
                 kind::SETTING
             }
             Event::Settings { user, settings } => put_named(bytes, user, settings, kind::SETTINGS),
-            Event::Group { group, info } => {
-                bytes.put_slice(&group.0);
-                bytes.put_slice(info);
-                kind::GROUP
-            }
+            Event::Group { group, info } => put_with_id(bytes, group.0, info, kind::GROUP),
             Event::DirectMembers { conversation, members } => {
-                bytes.put_slice(&conversation.0);
-                bytes.put_slice(members);
-                kind::DIRECT_MEMBERS
+                put_with_id(bytes, conversation.0, members, kind::DIRECT_MEMBERS)
             }
             Event::Member { group, user, member } => {
                 bytes.put_slice(&group.0);
@@ -359,6 +350,12 @@ fn put_key_row(bytes: &mut Vec<u8>, key: &[u8], value: &[u8]) -> u8 {
     put_sized(bytes, key);
     bytes.put_slice(value);
     kind::KEY_ROW
+}
+
+fn put_with_id(bytes: &mut Vec<u8>, id: [u8; 16], row: &[u8], kind: u8) -> u8 {
+    bytes.put_slice(&id);
+    bytes.put_slice(row);
+    kind
 }
 
 fn put_source(bytes: &mut Vec<u8>, from: Option<(VnodeId, Position)>) {

@@ -24,6 +24,7 @@ enum Part {
     GroupInfo = 3,
     Member = 4,
     LastSent = 5,
+    KeyLog = 6,
 }
 
 #[must_use]
@@ -246,12 +247,12 @@ pub fn conversation_range(conversation: ConversationId) -> Range<Bytes> {
 
 /// Decodes the members and the last seq of a conversation from its rows in the table Conversations, ascending by key.
 /// `names` are the two members of a direct conversation in sorted order, and `None` for a group. They are compared with
-/// the stored names, to detect a collision of conversation ids.
+/// the stored names, to detect a collision of conversation ids. The row of the key log is skipped.
 ///
 /// # Errors
 /// [`Malformed`].
 pub fn read_members(rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<(Members, Seq), Malformed> {
-    let mut rows = rows.into_iter().peekable();
+    let mut rows = rows.into_iter().filter(|(key, _)| !is_key_log_key(key)).peekable();
     let mut take = |part: Part| rows.next_if(|(key, _)| key.get(16) == Some(&(part as u8)));
     let head = take(Part::Head).map(|(_, value)| read_conversation(value)).transpose()?;
     let members = take(Part::DirectMembers).map(|(_, value)| read_direct_members(value)).transpose()?;
@@ -282,6 +283,18 @@ pub fn group_key(group: ConversationId) -> Bytes {
     part_key(group, Part::GroupInfo, &[])
 }
 
+/// Returns the key of the row with the end of the key log. It is the greatest of its conversation.
+#[must_use]
+pub fn key_log_key(conversation: ConversationId) -> Bytes {
+    part_key(conversation, Part::KeyLog, &[])
+}
+
+/// Returns `true` if [`key_log_key`] has made `key`.
+#[must_use]
+pub fn is_key_log_key(key: &[u8]) -> bool {
+    key.get(16..) == Some(&[Part::KeyLog as u8])
+}
+
 #[must_use]
 pub fn member_key(group: ConversationId, user: &[u8]) -> Bytes {
     part_key(group, Part::Member, user)
@@ -305,7 +318,9 @@ fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
         let (part, user) = split_group_key(&key).ok_or(Malformed("group key"))?;
         let user = UserId::from_bytes(user).map_err(|_| Malformed("group key"))?;
         match part {
-            Part::GroupInfo | Part::Head | Part::DirectMembers => return Err(Malformed("rows of a group")),
+            Part::GroupInfo | Part::Head | Part::DirectMembers | Part::KeyLog => {
+                return Err(Malformed("rows of a group"));
+            }
             Part::Member => group.put(user, Member::decode(value)?),
             Part::LastSent => {
                 let sent = read_last_sent(value)?;

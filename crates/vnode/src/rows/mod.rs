@@ -23,6 +23,9 @@
 //! | Conversations | conversation 16, 3                      | [`crate::group::GroupInfo`] |
 //! | Conversations | conversation 16, 4, user                | [`crate::group::Member`] |
 //! | Conversations | conversation 16, 5, user                | last message of the member, without changes: seq, receipt sent for it: delivered, read |
+//! | Conversations | conversation 16, 6                      | end of the key log: last, created; hash 32 of the last key event |
+//! | KeyEvents     | conversation 16, 0, key event 8         | kind 1, author's name, seq, at, length, hash 32, length of the head, head |
+//! | KeyEvents     | conversation 16, 1, key event 8, hash 32, index 2 | a piece of the bytes behind the head, [`KEY_EVENT_PIECE_BYTES`] but for the last |
 //! | Pending       | 1, destination vnode 2, position 8      | [`crate::Forward`] |
 //! | Pending       | 2, group 16                             | 1: authors of the group are to receive receipts |
 //! | Pending       | 3, user, 0, source vnode 2, position 8  | [`crate::Forward`] that is parked, because rows of the user cannot be read |
@@ -39,11 +42,13 @@
 
 mod conversation;
 mod inbox;
+mod key_log;
 mod pending;
 mod user;
 
 pub use conversation::*;
 pub use inbox::*;
+pub use key_log::*;
 pub use pending::*;
 pub use user::*;
 

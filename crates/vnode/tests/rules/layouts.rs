@@ -99,7 +99,7 @@ fn members() -> Vec<Member> {
         since: Seq(6),
         marks,
         periods,
-        last_sent: LastSent::default(),
+        ..Member::never_joined()
     };
     let invited = Member { membership: Membership::Invited, since: Seq(5), ..Member::never_joined() };
     vec![joined, invited, Member::never_joined()]
@@ -314,6 +314,12 @@ fn stored_layouts_are_unchanged() {
             include_str!("group_rows.txt"),
             include_str!("group_chunk.txt"),
             ("group_rows.txt", "group_chunk.txt"),
+        ),
+        (
+            crate::key_log::sample_events(),
+            include_str!("key_log_rows.txt"),
+            include_str!("key_log_chunk.txt"),
+            ("key_log_rows.txt", "key_log_chunk.txt"),
         ),
         (
             crate::user_keys::sample_events(),

@@ -7,6 +7,7 @@ mod creations;
 mod devices;
 mod group;
 mod histories;
+mod key_log;
 mod layouts;
 mod lists;
 mod logins;

@@ -58,7 +58,7 @@ fn incomplete_group_is_malformed() {
     assert_eq!(read(&found[1..]), Ok((None, Seq::ZERO)), "the head is missing");
     let without_info = [&found[..1], &found[2..]].concat();
     assert!(read(&without_info).is_err(), "what the group is, is missing");
-    for broken in [&b""[..], b"0123456789abcdef\x06", b"0123456789abcdef\x04", b"0123456789abcdef\x03"] {
+    for broken in [&b""[..], b"0123456789abcdef\x07", b"0123456789abcdef\x04", b"0123456789abcdef\x03"] {
         let row = (Bytes::copy_from_slice(broken), found[2].1.clone());
         assert!(read(&[&found[..], &[row]].concat()).is_err(), "{broken:?}");
     }

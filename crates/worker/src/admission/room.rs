@@ -2,7 +2,7 @@
 //! few such messages could exhaust a worker's memory. They therefore wait in their conversation's queue until a flush
 //! has freed enough, while other conversations continue.
 
-use iris_types::limits::{FREE_MEMORY_DIVISOR, WAITING_BYTES_MAX};
+use iris_types::limits::{FREE_MEMORY_DIVISOR, KEY_EVENT_PART_BYTES, WAITING_BYTES_MAX};
 use iris_vnode::EntryBody;
 use iris_vnode::events::ENTRY_ROWS_BYTES;
 
@@ -31,12 +31,17 @@ pub(crate) fn has_room(vnodes: &mut Vnodes, cx: &mut Context, slot: Conversation
 }
 
 /// Returns the approximate size in bytes of the rows that the next command of a conversation creates, if it is a
-/// message to a group. Returns 0 for other commands.
+/// message to a group, or a key event. Returns 0 for other commands.
 pub(crate) fn row_bytes_of_next(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> usize {
     let next = vnodes.conversations.get(slot).and_then(|state| state.queue.front());
-    // Other commands are small, or the queue is empty.
-    let Some(ConversationCommand::Send(send)) = next.map(|next| &next.command) else { return 0 };
-    let body = send.body.clone();
+    let body = match next.map(|next| &next.command) {
+        Some(ConversationCommand::Send(send)) => send.body.clone(),
+        Some(ConversationCommand::PutKeyEvent(put)) => {
+            return usize::from(put.parts) * KEY_EVENT_PART_BYTES + put.rest.len();
+        }
+        // Other commands are small, or the queue is empty.
+        _ => return 0,
+    };
     let members = members_by_vnode(vnodes, cx, slot)
         .map_or(0, |homes| homes.iter().map(|(_, users)| users.len()).sum());
     let entry = EntryBody::for_entries(&body, members, cx.config.limits.body_copies_bytes_max);

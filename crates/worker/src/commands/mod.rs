@@ -5,6 +5,7 @@ pub(crate) mod queue;
 pub(crate) mod recipients;
 pub(crate) mod run;
 
+use iris_types::keys::{PutKeyEvent, PutKeyEventPart, ReadKeyEvent, ReadKeyLog};
 use iris_types::request::{
     BlockUser, ConnectionId, Login, ReadHistory, ReadReceipts, ReadRoster, Registration, Request, RequestId,
     SendMessage,
@@ -157,6 +158,10 @@ pub(crate) enum ConversationCommand {
     ReadOverview(Option<UserId>),
     /// Leaves a group for an operator, and makes this member its owner. The id is that of the message about it.
     HandOver(MessageId, UserId),
+    PutKeyEvent(Box<PutKeyEvent>),
+    PutKeyEventPart(Box<PutKeyEventPart>),
+    ReadKeyLog(ReadKeyLog),
+    ReadKeyEvent(ReadKeyEvent),
 }
 
 impl ConversationCommand {
@@ -175,11 +180,15 @@ impl ConversationCommand {
             Self::MarkSuspended => "mark_suspended",
             Self::ReadOverview(_) => "read_overview",
             Self::HandOver(..) => "hand_over",
+            Self::PutKeyEvent(_) => "put_key_event",
+            Self::PutKeyEventPart(_) => "put_key_event_part",
+            Self::ReadKeyLog(_) => "read_key_log",
+            Self::ReadKeyEvent(_) => "read_key_event",
         }
     }
 
     /// Returns `true` if the user who sent the command has to be loaded before it is decided. That is so for all
-    /// requests of users that change something.
+    /// requests of users that change something, except key events, which change nothing of their author.
     pub(crate) const fn needs_author(&self) -> bool {
         match self {
             Self::Send(_) | Self::Create(_) | Self::Change(_) | Self::Block(_) | Self::HandOver(..) => true,
@@ -188,12 +197,16 @@ impl ConversationCommand {
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
             | Self::MarkSuspended
-            | Self::ReadOverview(_) => false,
+            | Self::ReadOverview(_)
+            | Self::PutKeyEvent(_)
+            | Self::PutKeyEventPart(_)
+            | Self::ReadKeyLog(_)
+            | Self::ReadKeyEvent(_) => false,
         }
     }
 
-    /// Returns the message id by which a retry of the command is recognised. `None` for commands that only read, and
-    /// for a command that blocks or unblocks a user.
+    /// Returns the message id by which a retry of the command is recognised. `None` for commands that only read, for
+    /// key events, and for a command that blocks or unblocks a user.
     pub(crate) const fn id(&self) -> Option<MessageId> {
         match self {
             Self::Send(send) => Some(send.id),
@@ -206,7 +219,11 @@ impl ConversationCommand {
             | Self::ReadReceipts(..)
             | Self::Block(_)
             | Self::MarkSuspended
-            | Self::ReadOverview(_) => None,
+            | Self::ReadOverview(_)
+            | Self::PutKeyEvent(_)
+            | Self::PutKeyEventPart(_)
+            | Self::ReadKeyLog(_)
+            | Self::ReadKeyEvent(_) => None,
         }
     }
 
@@ -216,11 +233,15 @@ impl ConversationCommand {
 }
 
 impl QueuedCommand {
-    /// Returns the bytes of message bodies that this command holds in memory: the body that it sends and, if the
+    /// Returns the bytes of message bodies that this command holds in memory: the body or key event that it sends and, if the
     /// command is a retry, the body of the stored message with the same id.
     pub(crate) fn bytes(&self) -> usize {
-        let sent =
-            if let ConversationCommand::Send(send) = &self.command { send.body.bytes().len() } else { 0 };
+        let sent = match &self.command {
+            ConversationCommand::Send(send) => send.body.bytes().len(),
+            ConversationCommand::PutKeyEvent(put) => put.rest.len(),
+            ConversationCommand::PutKeyEventPart(put) => put.bytes.len(),
+            _ => 0,
+        };
         let accepted = match &self.own_id {
             LookupState::Answered { found: Some(accepted), .. } => accepted.message.body.bytes().len(),
             _ => 0,

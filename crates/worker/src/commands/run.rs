@@ -19,6 +19,8 @@ use crate::delivery::streams::has_stream_capacity;
 use crate::engine::call::ReadResult;
 use crate::engine::isolation::RequestIdentity;
 use crate::ephemeral::ReplyTo;
+use crate::key_log::put::{decide_key_event, decide_part};
+use crate::key_log::read::{run_read_key_event, run_read_key_log};
 use crate::loading::reads::refusal_of;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
@@ -56,6 +58,10 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
                 prepare_change(vnodes, cx, slot)
             }
             _ if is_revoked => Readiness::Refused(Refusal::new(ErrorCode::DeviceRevoked)),
+            ConversationCommand::PutKeyEvent(put) => {
+                let has_notices = !put.notify.is_empty();
+                prepare_key_event(vnodes, cx, slot, has_notices)
+            }
             _ if cx.log.critical_reads >= CRITICAL_READS_MAX
                 && state.conversation.as_ref().is_some_and(|conversation| cx.is_critical(conversation)) =>
             {
@@ -69,8 +75,9 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
         let Some(pending) = take_front(vnodes, cx, slot) else {
             return cx.defect("a decision about a command that is not queued");
         };
-        let checked =
-            pending.recipients.is_some().then(|| (pending.caller.user.clone(), vnodes.last_seq(slot)));
+        // Key events have a quota of their own.
+        let counts = pending.recipients.is_some() && pending.command.needs_author();
+        let checked = counts.then(|| (pending.caller.user.clone(), vnodes.last_seq(slot)));
         match readiness {
             Readiness::Ready(lookups) => run_conversation_command(vnodes, cx, slot, pending, lookups),
             Readiness::Refused(refusal) => cx.refuse(&pending.caller, refusal, ChunkNumber::default()),
@@ -109,6 +116,12 @@ fn run_conversation_command(
             decide_hand_over(vnodes, cx, slot, &caller, (id, &successor), lookups)
         }
         ConversationCommand::MarkSuspended => mark_suspended(vnodes, cx, slot, &caller, &author),
+        ConversationCommand::PutKeyEvent(put) => {
+            decide_key_event(vnodes, cx, slot, &caller, &put, lookups.has_unknown_user)
+        }
+        ConversationCommand::PutKeyEventPart(put) => decide_part(vnodes, cx, slot, &caller, *put),
+        ConversationCommand::ReadKeyLog(read) => run_read_key_log(vnodes, cx, slot, caller, &read),
+        ConversationCommand::ReadKeyEvent(read) => run_read_key_event(vnodes, cx, slot, caller, read),
     }
 }
 
@@ -190,8 +203,31 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
                 dedup_horizon,
                 is_device_revoked,
                 has_unknown_user,
+                requires_encryption: cx.config.limits.requires_encryption,
             })
         }
+    }
+}
+
+#[cold]
+fn prepare_key_event(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    has_notices: bool,
+) -> Readiness {
+    if has_notices && !has_stream_capacity(vnodes, cx, slot) {
+        return Readiness::Refused(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS));
+    }
+    if !has_room(vnodes, cx, slot) {
+        return Readiness::Waiting;
+    }
+    match find_unknown_user(vnodes, cx, slot) {
+        LookupResult::Known(has_unknown_user) => {
+            Readiness::Ready(DedupLookup { has_unknown_user, ..DedupLookup::default() })
+        }
+        LookupResult::Waiting => Readiness::Waiting,
+        LookupResult::Failed(code) => Readiness::Refused(Refusal::new(code)),
     }
 }
 

@@ -1,11 +1,11 @@
 //! Loading of conversations from memory tables and runs. One range of keys contains the state of a conversation: its
-//! head row, and either the state of its two members or the roster of the group.
+//! head row, either the state of its two members or the roster of the group, and the end of its key log.
 
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{GROUP_ROSTER_BYTES_MAX, GROUP_ROSTER_MAX};
-use iris_types::{ConversationId, ErrorCode, Seq, Target, UserId, VnodeId};
+use iris_types::{ConversationId, ErrorCode, Target, UserId, VnodeId};
 use iris_vnode::page::Row;
-use iris_vnode::{ChunkNumber, Conversation, Members, receipts, rows};
+use iris_vnode::{ChunkNumber, Conversation, receipts, rows};
 
 use crate::commands::Waiter;
 use crate::commands::queue::refuse_queue;
@@ -24,12 +24,12 @@ use crate::tasks::Task;
 /// not evicted.
 const NOT_LOADING: &str = "a load of a conversation that is not in memory";
 
-/// Limit for the read that loads a direct conversation, which has at most two rows: the head row, and the state of both
-/// members.
-const DIRECT: Limit = Limit { rows: 2, bytes: usize::MAX };
-/// Limit for the read that loads a group, which has at most two rows for each member and invited user, and two for the
+/// Limit for the read that loads a direct conversation, which has at most three rows: the head row, the state of both
+/// members, and the end of the key log.
+const DIRECT: Limit = Limit { rows: 3, bytes: usize::MAX };
+/// Limit for the read that loads a group, which has at most two rows for each member and invited user, and three for the
 /// group itself.
-const ROSTER: Limit = Limit { rows: 2 * GROUP_ROSTER_MAX + 2, bytes: GROUP_ROSTER_BYTES_MAX };
+const ROSTER: Limit = Limit { rows: 2 * GROUP_ROSTER_MAX + 3, bytes: GROUP_ROSTER_BYTES_MAX };
 
 /// Returns a reference to a direct conversation and starts to load it if necessary. `None` means that its vnode is on
 /// another worker or being released, or that its rows are damaged.
@@ -102,7 +102,11 @@ fn load_conversation(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
     let range = &keys.start[..]..&keys.end[..];
     let (memory, limit) = match &state.participants {
         Participants::Direct { .. } => {
-            let keys = [rows::conversation_key(state.id), rows::direct_members_key(state.id)];
+            let keys = [
+                rows::conversation_key(state.id),
+                rows::direct_members_key(state.id),
+                rows::key_log_key(state.id),
+            ];
             (hosted.rows_in_memory(table, &keys), DIRECT)
         }
         Participants::Group { .. } => {
@@ -144,9 +148,14 @@ fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationR
         Participants::Direct { names, .. } => Some(names.clone()),
         Participants::Group { .. } => None,
     };
-    match rows::read_members(found, names) {
-        Ok((members, last)) => conversation_loaded(vnodes, cx, slot, members, last),
-        Err(_) => conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt),
+    let key_log = found.last().filter(|(key, _)| rows::is_key_log_key(key));
+    let key_log = key_log.map(|(_, value)| rows::read_key_log(value.clone()).map(Box::new)).transpose();
+    match (rows::read_members(found, names), key_log) {
+        (Ok((members, last)), Ok(key_log)) => {
+            let conversation = Conversation { key_log, ..Conversation::of(state.id, members, last) };
+            conversation_loaded(vnodes, cx, slot, conversation);
+        }
+        _ => conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt),
     }
 }
 
@@ -154,13 +163,11 @@ fn conversation_loaded(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     slot: ConversationRef,
-    members: Members,
-    last: Seq,
+    conversation: Conversation,
 ) {
     let Some(state) = vnodes.conversations.get_mut(slot) else { return cx.defect(NOT_LOADING) };
-    let has_unsent_receipts =
-        matches!(&members, Members::Group(group) if receipts::has_group_receipts(group));
-    state.conversation = Some(Conversation::of(state.id, members, last));
+    let has_unsent_receipts = conversation.group().is_some_and(receipts::has_group_receipts);
+    state.conversation = Some(conversation);
     let streams = std::mem::take(&mut state.streams);
     vnodes.update_roster_bytes(slot);
     // Receipts for markers that were committed before a restart.

@@ -63,7 +63,7 @@ fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
 }
 
 /// Returns `true` if the read serves a request for a page: it gets the page's rows, a message to which they refer, or
-/// the conversation whose history is requested. Such reads run on other threads than the reads for decisions.
+/// the conversation whose history or key log is requested. Such reads run on other threads than the reads for decisions.
 fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
     match purpose {
         LoadPurpose::Page(_)
@@ -72,7 +72,12 @@ fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
         | LoadPurpose::Keys { .. } => true,
         LoadPurpose::Conversation { slot, .. } => {
             let next = vnodes.conversations.get(*slot).and_then(|state| state.queue.front());
-            next.is_some_and(|next| matches!(next.command, ConversationCommand::ReadHistory(_)))
+            next.is_some_and(|next| {
+                matches!(
+                    next.command,
+                    ConversationCommand::ReadHistory(_) | ConversationCommand::ReadKeyLog(_)
+                )
+            })
         }
         LoadPurpose::User { .. }
         | LoadPurpose::UserConversation { .. }

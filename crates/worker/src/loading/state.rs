@@ -4,10 +4,11 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use iris_tables::{Direction, Table};
+use iris_types::keys::ReadKeyEvent;
 use iris_types::{ConversationId, Offset, UserId, VnodeId};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
-use iris_vnode::{ChunkNumber, read_history, read_inbox};
+use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
 
 use crate::admin::AdminId;
 use crate::commands::Caller;
@@ -91,7 +92,7 @@ pub(crate) enum LoadPurpose {
     },
 }
 
-/// A requested page of an inbox, a history or a conversation list, whose rows are being read from runs. `memory` has
+/// A requested page of an inbox, a history, a key log or a conversation list, whose rows are being read from runs. `memory` has
 /// the rows that were found in memory tables.
 #[derive(Debug)]
 pub(crate) struct Page {
@@ -125,6 +126,25 @@ pub(crate) enum PageKind {
         may_read: ChunkNumber,
     },
     Conversations(ConversationPageBuilder),
+    /// `may_read` is as for a history.
+    KeyLog {
+        read: Box<KeyLogRead>,
+        may_read: ChunkNumber,
+    },
+}
+
+/// Purpose of a read of the table KeyEvents.
+#[derive(Debug)]
+pub(crate) enum KeyLogRead {
+    Page(read_key_log::Plan),
+    /// The read gets the head of the key event of which a range is requested.
+    Head {
+        plan: read_key_log::Plan,
+        conversation: ConversationId,
+        request: ReadKeyEvent,
+    },
+    /// The read gets the pieces of that range.
+    Pieces(read_key_log::ByteRange),
 }
 
 impl RowRange {

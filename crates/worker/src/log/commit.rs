@@ -229,6 +229,13 @@ impl Vnodes {
                     conversation.commit(seq, number);
                 }
             }
+            CommittedPosition::KeyEvent(slot, key_event, kind) => {
+                let conversation =
+                    self.conversations.get_mut(slot).and_then(|slot| slot.conversation.as_mut());
+                if let Some(log) = conversation.and_then(|conversation| conversation.key_log.as_mut()) {
+                    log.committed.advance(key_event, kind);
+                }
+            }
         }
     }
 }

@@ -3,7 +3,8 @@
 use std::collections::VecDeque;
 
 use bytes::Bytes;
-use iris_types::{ChunkId, LogId, Monotonic, Offset, Position, Seq, VnodeId};
+use iris_types::keys::KeyEventKind;
+use iris_types::{ChunkId, KeyEventNumber, LogId, Monotonic, Offset, Position, Seq, VnodeId};
 use iris_vnode::{ChunkNumber, ChunkWriter, Event};
 
 use crate::config::WorkerLimits;
@@ -68,7 +69,7 @@ pub(crate) struct ChunkContents {
     pub(super) row_bytes: usize,
 }
 
-/// An offset of an inbox, or a seq of a conversation, up to which readers may read once the chunk is committed.
+/// An offset of an inbox, or a seq or key event of a conversation, up to which readers may read once the chunk is committed.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum CommittedPosition {
     Entry(UserRef, Offset),
@@ -76,6 +77,7 @@ pub(crate) enum CommittedPosition {
     /// dropped. Devices notice the gap. The next entry gets the following offset.
     Skipped(UserRef, Offset),
     Message(ConversationRef, Seq),
+    KeyEvent(ConversationRef, KeyEventNumber, KeyEventKind),
 }
 
 /// The chunk that is being appended.

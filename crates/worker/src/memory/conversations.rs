@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use iris_types::{ConversationId, UserId, VnodeId};
+use iris_vnode::conversation::KeyLog;
 use iris_vnode::{ChunkNumber, Conversation};
 
 use crate::commands::QueuedCommand;
@@ -11,7 +12,8 @@ use crate::memory::refs::ConversationKey;
 use crate::memory::users::OVERHEAD_BYTES;
 
 /// Bytes of a loaded conversation with an empty queue, roughly.
-pub(crate) const CONVERSATION_BYTES: usize = size_of::<CachedConversation>() + OVERHEAD_BYTES;
+pub(crate) const CONVERSATION_BYTES: usize =
+    size_of::<CachedConversation>() + size_of::<KeyLog>() + OVERHEAD_BYTES;
 
 /// A conversation in memory, loaded or being loaded.
 #[derive(Debug)]

@@ -12,6 +12,7 @@ use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::delivery::group::deliver_group_message;
+use crate::key_log::put::key_log_position;
 use crate::log::commit::commit;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
@@ -121,7 +122,8 @@ fn commit_change(
     for event in events {
         let is_left_out = matches!(event, Event::Member { .. }) && is_planted(Bug::MemberNotStored);
         if !is_left_out {
-            commit(vnodes, cx, vnode, event, None);
+            let position = key_log_position(slot, &event);
+            commit(vnodes, cx, vnode, event, position);
         }
     }
     cx.answer(caller, Answer::Sent(sent), chunk);

@@ -1,19 +1,21 @@
-//! Reads pages of inboxes, histories and conversation lists. A page combines committed rows from memory tables and from
+//! Reads pages of inboxes, histories, key logs and conversation lists. A page combines committed rows from memory tables and from
 //! runs. Both sources are captured at the same moment, so that a flush during the read hides no rows.
 
 use iris_tables::{Limit, TableError, overlay};
 use iris_types::ErrorCode;
+use iris_types::keys::KeyAnswer;
 use iris_types::limits::PAGE_BYTES_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_vnode::page::Row;
+use iris_vnode::read_key_log::ByteRange;
 use iris_vnode::{ChunkNumber, read_history, read_inbox};
 
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::engine::call::{ReadResult, ReadWhat};
 use crate::loading::reads::{push_read, refusal_of};
-use crate::loading::state::{LoadPurpose, Page, PageKind, RowRange};
+use crate::loading::state::{KeyLogRead, LoadPurpose, Page, PageKind, RowRange};
 use crate::memory::vnodes::Vnodes;
 use crate::references::pages::answer_page;
 use crate::references::state::Draft;
@@ -34,7 +36,7 @@ pub(crate) fn read_page(
 }
 
 /// Answers with the page if its rows are in memory, and otherwise starts to read them from runs. Normally returns
-/// `None`. If a page of a conversation list needs more rows, returns the page with its next range of keys, and the
+/// `None`. If a conversation list or a key event needs more rows, returns the page with its next range of keys, and the
 /// caller must call this function again with it.
 fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> {
     if !cx.has_room_to_wait() {
@@ -106,7 +108,7 @@ fn read_runs(vnodes: &mut Vnodes, cx: &mut Context, page: Page, limit: Limit) {
 }
 
 /// Builds the page from its rows in memory and the rows `found` in runs, and answers with it. Normally returns `None`.
-/// If a page of a conversation list needs more rows, does not answer yet, and returns the page with the next range of
+/// If a conversation list or a key event needs more rows, does not answer yet, and returns the page with the next range of
 /// keys for the caller to read.
 fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row>) -> Option<Page> {
     let Page { caller, rows, memory, kind } = page;
@@ -121,6 +123,29 @@ fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row
             let names = names.as_ref().map(|[lower, higher]| [lower, higher]);
             match read_history::page(&plan, conversation, names, found) {
                 Ok(page) => cx.answer(&caller, Answer::HistoryPage(page), may_read),
+                Err(code) => cx.refuse(&caller, code, may_read),
+            }
+        }
+        PageKind::KeyLog { read, may_read } => {
+            let answer = match *read {
+                KeyLogRead::Page(plan) => plan.page(found).map(KeyAnswer::KeyLog),
+                KeyLogRead::Pieces(range) => range.bytes(&found).map(KeyAnswer::KeyEventBytes),
+                KeyLogRead::Head { plan, conversation, request } => {
+                    let event =
+                        plan.page(found).and_then(|mut page| page.events.pop().ok_or(ErrorCode::DataCorrupt));
+                    match event.map(|event| ByteRange::new(conversation, event, &request)) {
+                        Ok(range) if let Some((keys, count)) = range.rows() => {
+                            let kind =
+                                PageKind::KeyLog { read: Box::new(KeyLogRead::Pieces(range)), may_read };
+                            let rows = RowRange { keys, count, first: None, ..rows };
+                            return Some(Page { caller, rows, memory: Vec::new(), kind });
+                        }
+                        range => range.and_then(|range| range.bytes(&[])).map(KeyAnswer::KeyEventBytes),
+                    }
+                }
+            };
+            match answer {
+                Ok(answer) => cx.answer(&caller, Answer::Keys(answer), may_read),
                 Err(code) => cx.refuse(&caller, code, may_read),
             }
         }

@@ -2,7 +2,8 @@
 
 use std::mem::discriminant;
 
-use iris_types::keys::KeyRequest;
+use iris_types::keys::{KeyRequest, PutKeyEvent, ReadKeyLog};
+use iris_types::limits::KEY_EVENT_PART_BYTES;
 use iris_types::request::{
     Answer, BlockUser, CursorCheck, HistoryFrom, ListConversations, MarkRead, ReadHistory, ReadReceipts,
     ReadRoster, RenameDevice, Request, RevokeDevice, SendMessage, SetFlags,
@@ -73,7 +74,12 @@ const fn expected(request: &Request) -> &'static str {
         Request::Keys(KeyRequest::ClaimPrekeys(_)) => "Prekeys",
         Request::Keys(KeyRequest::ReadKeyBackup(_)) => "KeyBackup",
         Request::Keys(KeyRequest::ReadSharedValues { .. }) => "SharedValues",
-        Request::Keys(_) => "unknown_opcode",
+        Request::Keys(KeyRequest::PutKeyEvent(PutKeyEvent { target: Target::User(_), .. })) => "keys_changed",
+        Request::Keys(KeyRequest::ReadKeyLog(ReadKeyLog { target: Target::User(_), .. })) => "KeyLog",
+        Request::Keys(KeyRequest::PutKeyEventPart(put)) if put.bytes.len() < KEY_EVENT_PART_BYTES => {
+            "bad_frame"
+        }
+        Request::Keys(_) => "not_member",
         // Never answered.
         Request::Typing { .. } => "",
     }
@@ -143,7 +149,24 @@ fn requests(
         requests.extend([Request::Watch(watched()), Request::ReadPresence(watched())]);
     }
     requests.extend(KeyRequest::samples().into_iter().map(Request::Keys));
+    requests.extend(KeyRequest::samples().into_iter().filter_map(|sample| about_group(sample, group)));
     requests
+}
+
+/// Returns a request about a key log with `group` as its target. `None` for other requests.
+fn about_group(mut request: KeyRequest, group: ConversationId) -> Option<Request> {
+    let target = match &mut request {
+        KeyRequest::PutKeyEvent(put) => &mut put.target,
+        KeyRequest::PutKeyEventPart(put) => {
+            put.bytes = vec![0; KEY_EVENT_PART_BYTES].into();
+            &mut put.target
+        }
+        KeyRequest::ReadKeyLog(read) => &mut read.target,
+        KeyRequest::ReadKeyEvent(read) => &mut read.target,
+        _ => return None,
+    };
+    *target = Target::Group(group);
+    Some(request.into())
 }
 
 #[test]

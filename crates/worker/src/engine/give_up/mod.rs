@@ -6,6 +6,7 @@
 
 mod conversations;
 mod draft;
+mod key_logs;
 mod lists;
 mod lost_blocks;
 mod streams;
@@ -54,6 +55,7 @@ impl GiveUp {
         users::correct(&mut draft)?;
         conversations::correct(&mut draft)?;
         conversations::restore_message_ids(&mut draft)?;
+        key_logs::correct(&mut draft)?;
         lists::correct(&mut draft, &missed)?;
         let change = |(vnode, one): (_, draft::DraftVnode)| {
             let entry = directory::Entry { manifest: one.runs.manifest().clone(), ..one.entry };

@@ -1,0 +1,143 @@
+//! Appends key events: keeps their parts, decides, commits, and sends the notices.
+
+use iris_types::InboxItem;
+use iris_types::keys::{PutKeyEvent, PutKeyEventPart};
+use iris_types::request::Answer;
+use iris_vnode::events::KeyLogEvent;
+use iris_vnode::key_log::{self, DecidedKeyEvent, Place};
+use iris_vnode::{ChunkNumber, Event};
+
+use crate::commands::enqueue::conversation_change;
+use crate::commands::{Caller, ConversationCommand};
+use crate::context::Context;
+use crate::delivery::inbox::deliver;
+use crate::key_log::state::UploadId;
+use crate::log::commit::commit;
+use crate::log::state::CommittedPosition;
+use crate::memory::refs::ConversationRef;
+use crate::memory::vnodes::Vnodes;
+
+/// Text of the defect that is reported if a key event is decided before its conversation is loaded.
+const NOT_LOADED: &str = "a key event of a conversation that is not loaded";
+
+/// Queues a key event. It counts against the user's quota even if it is refused, because it can load users, too.
+pub(crate) fn put_key_event(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, put: PutKeyEvent) {
+    if let Err(refusal) = cx.key_event_quotas.take(&caller.user, 1, put.rest.len(), cx.mono) {
+        cx.statistics.rate_limited += 1;
+        return cx.refuse(&caller, refusal, ChunkNumber::default());
+    }
+    let target = put.target.clone();
+    conversation_change(vnodes, cx, caller, &target, ConversationCommand::PutKeyEvent(Box::new(put)));
+}
+
+pub(crate) fn put_key_event_part(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    caller: Caller,
+    put: PutKeyEventPart,
+) {
+    let target = put.target.clone();
+    conversation_change(vnodes, cx, caller, &target, ConversationCommand::PutKeyEventPart(Box::new(put)));
+}
+
+/// Keeps a part in memory. A part that is there already costs no quota, so that a client which sends all parts again
+/// after `rate_limited` gets further each time.
+pub(crate) fn decide_part(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    caller: &Caller,
+    put: PutKeyEventPart,
+) {
+    let Some(conversation) = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref())
+    else {
+        return cx.defect(NOT_LOADED);
+    };
+    let id = UploadId {
+        user: caller.user.clone(),
+        conversation: conversation.id,
+        after: put.after,
+        hash: put.hash,
+    };
+    match key_log::check_part(conversation, &caller.user, &put) {
+        Ok(Place::Next) if !cx.uploads.has(&id, put.part) => {
+            if let Err(refusal) = cx.key_event_quotas.take(&caller.user, 0, put.bytes.len(), cx.mono) {
+                cx.statistics.rate_limited += 1;
+                return cx.refuse(caller, refusal, ChunkNumber::default());
+            }
+            cx.uploads.add(&id, put.part, put.bytes, cx.mono);
+        }
+        Ok(Place::Next | Place::Last) => {}
+        Err(code) => return cx.refuse_by_state(caller, code, conversation.last_change),
+    }
+    cx.answer(caller, Answer::Done, conversation.last_change);
+}
+
+pub(crate) fn decide_key_event(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    caller: &Caller,
+    put: &PutKeyEvent,
+    has_unknown_user: bool,
+) {
+    let Some(conversation) = vnodes.conversations.get_mut(slot).and_then(|state| state.conversation.as_mut())
+    else {
+        return cx.defect(NOT_LOADED);
+    };
+    let id = UploadId {
+        user: caller.user.clone(),
+        conversation: conversation.id,
+        after: put.after,
+        hash: put.hash,
+    };
+    let (parts, seen) = (cx.uploads.take(&id, put.parts), conversation.last_change);
+    match key_log::decide(conversation, &caller.user, put, parts, has_unknown_user, cx.now) {
+        Ok(Some(decided)) => commit_key_event(vnodes, cx, slot, caller, decided),
+        Ok(None) => cx.answer(caller, Answer::Done, seen),
+        Err(code) => cx.refuse_by_state(caller, code, seen),
+    }
+}
+
+fn commit_key_event(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    caller: &Caller,
+    decided: DecidedKeyEvent,
+) {
+    let Some(vnode) = vnodes.conversations.get(slot).map(|state| state.vnode) else {
+        return cx.defect(NOT_LOADED);
+    };
+    // A large key event fills several chunks. They are committed in order, and the last one appends it.
+    for event in decided.events {
+        cx.log.open_chunk(&cx.config.limits);
+        let event = Event::from(event);
+        let position = key_log_position(slot, &event);
+        commit(vnodes, cx, vnode, event, position);
+    }
+    let chunk = cx.log.open_chunk_number();
+    if let Some(conversation) =
+        vnodes.conversations.get_mut(slot).and_then(|state| state.conversation.as_mut())
+    {
+        conversation.last_change = chunk;
+    }
+    cx.answer(caller, Answer::Done, chunk);
+    for (user, notice) in decided.notices {
+        let home = cx.config.vnodes.of_user(&user);
+        if let Some(delivered) = deliver(vnodes, cx, vnode, (&user, home), InboxItem::Keys(notice), chunk) {
+            cx.push_entry(delivered, None, chunk);
+        }
+    }
+}
+
+/// Returns the position in the key log of the conversation in `slot` that the commit of `event` makes readable. `None`
+/// if the event appends no key event.
+pub(crate) fn key_log_position(slot: ConversationRef, event: &Event) -> Option<CommittedPosition> {
+    match event {
+        Event::KeyLog(event) if let KeyLogEvent::Appended { event, .. } = &**event => {
+            Some(CommittedPosition::KeyEvent(slot, event.number, event.kind))
+        }
+        _ => None,
+    }
+}
