@@ -4,7 +4,7 @@ use zeroize::Zeroizing;
 
 use crate::base32;
 use crate::codec::{Malformed, Reader, Stored, Writer};
-use crate::crypto::{Label, Random, SignatureKey, XWingKey, derive, sha256};
+use crate::crypto::{Label, PublicKey, Random, SignatureKey, XWingKey, derive, sha256};
 use crate::device_list_entry::ListChange;
 use crate::secret::{Secret, SecretBytes};
 
@@ -44,13 +44,16 @@ impl RecoveryKey {
         base32::encode(self.0.bytes(), CHARACTERS)
     }
 
+    /// Returns the key with which the entries that this key signs are checked.
+    #[must_use]
+    pub fn public_key(&self) -> PublicKey {
+        self.signature_key().public()
+    }
+
     /// Returns the change that makes this the recovery key of a device list.
     #[must_use]
     pub fn list_change(&self) -> ListChange {
-        ListChange::RecoveryKey {
-            key: self.signature_key().public(),
-            x_wing_hash: sha256(&self.x_wing_key()),
-        }
+        ListChange::RecoveryKey { key: self.public_key(), x_wing_hash: sha256(&self.x_wing_key()) }
     }
 
     /// Returns the public key to which devices encrypt the key backup's secrets. The server keeps it. The device list has
@@ -86,7 +89,7 @@ impl RecoveryKey {
 /// Compares the public keys, so that the time taken tells nothing about the secrets.
 impl PartialEq for RecoveryKey {
     fn eq(&self, other: &Self) -> bool {
-        self.signature_key().public() == other.signature_key().public()
+        self.public_key() == other.public_key()
     }
 }
 

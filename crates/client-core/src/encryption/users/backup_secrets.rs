@@ -19,12 +19,13 @@ impl Users {
 
     /// Takes the secrets that the device list names from this device's own proposal, or from the copy for this device.
     pub(super) fn take_secrets(&mut self, view: &View, cx: &mut Context<'_>) {
-        let Some(list) = self.own_list().filter(|_| self.current_backup().is_none()) else {
-            return; // The device has the secrets, or there are none.
+        let Some(list) = self.own_list().filter(|_| self.has_entry() && self.current_backup().is_none())
+        else {
+            return; // The device has the secrets, or may not have them.
         };
         let proposed = self.keys.next_backup.get().filter(|next| next.is_current(list)).cloned();
         let copied = || {
-            let (_, prekeys) = self.keys.device.as_ref().filter(|_| self.has_entry())?;
+            let (_, prekeys) = self.keys.device.as_ref()?;
             KeyBackup::from_device_copy(list, prekeys, copy_of(view.value(&copy_name(&self.device))?)?).ok()
         };
         if let Some(backup) = proposed.or_else(copied) {

@@ -1,6 +1,6 @@
 //! Facts about the user's own device list that follow from the order of its entries.
 
-use iris_e2ee::{DeviceList, ListChange, RecoveryKey};
+use iris_e2ee::{DeviceKey, DeviceList, ListChange, RecoveryKey};
 
 /// Chance that somebody outside the device list knows the secrets of the key backup that it names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,11 +47,16 @@ impl ListFacts {
     }
 
     pub(super) fn names(&self, key: &RecoveryKey) -> bool {
-        self.recovery_key.as_ref().is_some_and(|named| *named == key.list_change())
+        matches!(self.recovery_key, Some(ListChange::RecoveryKey { key: named, .. }) if named == key.public_key())
     }
 
     /// Returns `true` if the list is that of the user who has this recovery key.
     pub(super) fn belongs_to(&self, key: &RecoveryKey) -> bool {
         self.is_signed_by_recovery_key && self.names(key)
     }
+}
+
+/// Returns `true` if `key` has signed the first entry of the list.
+pub(super) fn has_begun(list: &DeviceList, key: &DeviceKey) -> bool {
+    matches!(list.changes().next(), Some((ListChange::Create(first), _)) if first.member() == key.member())
 }

@@ -12,7 +12,7 @@ use iris_types::limits::{
 use iris_types::{Monotonic, Offset};
 
 use super::check::View;
-use super::list_facts::ListFacts;
+use super::list_facts::{ListFacts, has_begun};
 use super::own_keys::Removal;
 use super::prekeys::Prekeys;
 use super::{Change, Users};
@@ -91,27 +91,35 @@ impl Users {
         }
     }
 
-    /// Draws the consequences from the keys that the device list has.
-    pub(super) fn update_membership(&mut self, view: &View, cx: &mut Context<'_>) {
-        let has = |users: &Self, key: Option<&DeviceKey>| {
-            users.own_list().zip(key).is_some_and(|(list, key)| list.has(key.member()))
-        };
-        if has(self, self.keys.next_key.get())
-            && let Some(key) = self.keys.next_key.take(cx)
-        {
-            // The device has made this entry itself, so it keeps its secrets even if the entry begins an identity.
-            self.keys.state.identity = self.own_list().map(DeviceList::identity);
-            self.use_key(key, cx);
+    /// Replaces or drops this device's key, if the device list demands it.
+    ///
+    /// Credentials are public, so whoever resets the identity can put them into the new list. A device that was listed
+    /// follows only into an identity that it has begun itself.
+    pub(super) fn update_key(&mut self, cx: &mut Context<'_>) {
+        let Some(list) = self.own_list() else { return }; // The user has no device list.
+        let (identity, state) = (list.identity(), &self.keys.state);
+        let is_same = state.identity == Some(identity);
+        let next = self.keys.next_key.get().filter(|next| list.has(next.member()));
+        if let Some(next) = next.filter(|next| is_same || has_begun(list, next)).cloned() {
+            self.keys.next_key.take(cx);
+            // The secrets of the key backup stay.
+            self.keys.state.identity = Some(identity);
+            return self.use_key(next, cx);
         }
-        let Some((key, list)) = self.keys.key().zip(self.own_list()) else {
-            return; // The device is removed, or the user has no device list.
-        };
-        match (list.has(key.member()), self.keys.state.is_listed) {
+        let is_withdrawn = |key: &DeviceKey| !list.has(key.member()) && list.has_had(key.member());
+        if state.is_listed && !is_same {
+            self.become_removed(Removal::ByIdentityReset, cx);
+        } else if self.keys.key().is_some_and(is_withdrawn) {
+            self.become_removed(Removal::ByEntry, cx);
+        }
+    }
+
+    /// Draws the consequences from the entries of a list that has this device.
+    pub(super) fn update_membership(&mut self, view: &View, cx: &mut Context<'_>) {
+        match (self.has_entry(), self.keys.state.is_listed) {
             (true, true) => self.announce_entries(cx),
             (true, false) => self.become_listed(view, cx),
-            (false, _) if list.has_had(key.member()) => self.become_removed(Removal::ByEntry, cx),
-            (false, true) => self.become_removed(Removal::ByIdentityReset, cx),
-            (false, false) => {}
+            (false, _) => {}
         }
     }
 

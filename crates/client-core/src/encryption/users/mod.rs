@@ -248,6 +248,7 @@ impl Users {
     /// Returns the keys of this device if it is in the device list, even if it is about to replace them.
     fn listed(&self) -> Option<Own<'_>> {
         let (key, prekeys) = self.keys.device.as_ref().filter(|_| self.keys.state.is_listed)?;
-        self.own_list().filter(|list| list.has(key.member())).map(|list| Own { key, list, prekeys })
+        let list = self.own_list().filter(|list| self.keys.state.identity == Some(list.identity()));
+        list.filter(|list| list.has(key.member())).map(|list| Own { key, list, prekeys })
     }
 }

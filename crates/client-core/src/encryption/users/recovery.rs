@@ -3,11 +3,12 @@
 //! Two entries install it. The first names it. The second is signed by it, and comes after its copy of the key backup's
 //! secrets is at the server. A device uses the key only on a list with such a signature.
 
-use iris_e2ee::{DeviceList, KeyBackup, ListChange, RecoveryKey, Signer};
+use iris_e2ee::{DeviceList, KeyBackup, RecoveryKey, Signer};
 use iris_types::keys::KeyRequest;
 
 use super::Users;
 use super::check::View;
+use super::list_facts::has_begun;
 use super::queries::Progress;
 use super::shared_values::{RECOVERY_COPY, copy_of};
 use crate::QueryNumber;
@@ -116,7 +117,6 @@ impl Users {
     /// Returns `true` if this device has begun the list. Any other list could be the server's, which must not get the
     /// recovery key's signature.
     fn is_first_device(&self, list: &DeviceList) -> bool {
-        let own = self.keys.key().map(|key| key.member());
-        matches!(list.changes().next(), Some((ListChange::Create(first), _)) if Some(first.member()) == own)
+        self.keys.key().is_some_and(|key| has_begun(list, key))
     }
 }

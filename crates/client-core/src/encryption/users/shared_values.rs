@@ -45,7 +45,11 @@ impl Users {
             Credential::decode(&self.user, credential).ok().filter(|read| read.member().device == *device)
         };
         let devices = view.sessions.iter().map(|session| &session.device);
-        devices.filter(|device| **device != self.device).filter_map(credential).collect()
+        // A device of a former identity drops its key when it learns of the reset.
+        let is_former =
+            |read: &Credential| self.former_lists(&self.user).iter().any(|list| list.has_had(read.member()));
+        let credentials = devices.filter(|device| **device != self.device).filter_map(credential);
+        credentials.filter(|read| !is_former(read)).collect()
     }
 
     /// Returns the credentials of the devices that ask for approval.
