@@ -1,6 +1,6 @@
 //! Events that a device's application received, and the contents of its database.
 
-use iris_client_core::{ClientEvent, HandledUpTo, MessageNumber, Outcome};
+use iris_client_core::{ClientCore, ClientEvent, Config, HandledUpTo, MessageNumber, Outcome};
 use iris_types::{MessageId, Offset, Seq};
 
 use super::Device;
@@ -55,6 +55,17 @@ impl Device {
 
     pub(crate) const fn events_seen(&self) -> usize {
         self.events_seen
+    }
+
+    /// Returns a client core with the content of the device's database.
+    pub(super) fn start(&self, seed: u64) -> ClientCore {
+        let config = Config { versions: self.versions, ..Config::new(self.user.clone(), self.name.clone()) };
+        let Some(encryption) = self.encryption.clone() else {
+            return ClientCore::new(config, self.database.restored(), seed);
+        };
+        let mut keys_seed = [0; 32];
+        fastrand::Rng::with_seed(!seed).fill(&mut keys_seed);
+        ClientCore::with_encryption(config, self.database.restored(), seed, encryption, &keys_seed)
     }
 
     pub(super) fn is_quiet(&self) -> bool {

@@ -4,6 +4,7 @@
 #![allow(dead_code, clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing)]
 
 mod device;
+mod encryption;
 pub(crate) mod server;
 
 use std::collections::VecDeque;
@@ -11,7 +12,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_client_core::{
-    ClientCore, ClientEvent, Config, MemoryDatabase, MessageNumber, NewMessage, Now, Output,
+    ClientCore, ClientEvent, Config, EncryptionConfig, MemoryDatabase, MessageNumber, NewMessage, Now, Output,
 };
 use iris_protocol::Versions;
 use iris_protocol::server::{ServerConfig, ServerConnection, ServerEvent};
@@ -60,6 +61,10 @@ pub(crate) struct Device {
     pub(crate) core: ClientCore,
     pub(crate) database: MemoryDatabase,
     versions: Versions,
+    /// Settings of a device that encrypts. A change takes effect at the next start.
+    pub(crate) encryption: Option<EncryptionConfig>,
+    /// `true` while the application does not run.
+    is_off: bool,
     connect_at: Option<Monotonic>,
     session: Option<Session>,
     /// All events that the application has processed, over all its restarts.
@@ -136,13 +141,16 @@ impl World {
     pub(crate) fn add_with(&mut self, user_name: &str, device: &str, versions: Versions) -> usize {
         let (user, name) = (user(user_name), DeviceId::new(device).unwrap());
         let database = MemoryDatabase::default();
-        let core = start(&user, &name, versions, &database, self.random.u64(..));
+        let config = Config { versions, ..Config::new(user.clone(), name.clone()) };
+        let core = ClientCore::new(config, database.restored(), self.random.u64(..));
         self.devices.push(Device {
             user,
             name,
             core,
             database,
             versions,
+            encryption: None,
+            is_off: false,
             connect_at: None,
             session: None,
             events: Vec::new(),
@@ -214,7 +222,8 @@ impl World {
         device.database.discard_queued();
         device.session = None;
         device.connect_at = None;
-        device.core = start(&device.user, &device.name, device.versions, &device.database, seed);
+        device.is_off = false;
+        device.core = device.start(seed);
     }
 
     pub(crate) fn disconnect(&mut self, at: usize) {
@@ -250,6 +259,9 @@ impl World {
     fn step(&mut self) -> bool {
         let mut any = false;
         for at in 0..self.devices.len() {
+            if self.devices[at].is_off {
+                continue;
+            }
             any |= self.turn(at);
             any |= self.store(at);
             any |= self.connect(at);
@@ -395,6 +407,7 @@ impl World {
                 self.nonces.push(nonce);
                 self.login_times.push(claimed);
                 let refusal = self.refuse_logins.pop_front();
+                let refusal = refusal.or_else(|| self.server.sign_in(&user, &name).err());
                 let (attached, now) = (self.server.attach(&user, &name), self.server.now);
                 let Some(session) = &mut self.devices[at].session else { return };
                 match refusal {
@@ -426,6 +439,7 @@ impl World {
         for (at, id, answer, pushes) in self.held.split_off(from) {
             self.answer(at, id, answer);
             self.push(&pushes);
+            self.close_revoked();
         }
     }
 
@@ -438,7 +452,14 @@ impl World {
     /// Advances the clock to the next deadline. Returns `false` if there is none before `end`.
     fn advance(&mut self, end: Monotonic) -> bool {
         let due = |device: &Device| [device.core.deadline(), device.connect_at].into_iter().flatten().min();
-        let Some(next) = self.devices.iter().filter_map(due).min().filter(|next| *next <= end) else {
+        let Some(next) = self
+            .devices
+            .iter()
+            .filter(|device| !device.is_off)
+            .filter_map(due)
+            .min()
+            .filter(|next| *next <= end)
+        else {
             return false;
         };
         // A client core that ignores its own deadline would stall here.
@@ -446,15 +467,4 @@ impl World {
         self.pass_ms(next.millis_since(self.now));
         true
     }
-}
-
-fn start(
-    user: &UserId,
-    name: &DeviceId,
-    versions: Versions,
-    database: &MemoryDatabase,
-    seed: u64,
-) -> ClientCore {
-    let config = Config { versions, ..Config::new(user.clone(), name.clone()) };
-    ClientCore::new(config, database.restored(), seed)
 }

@@ -4,6 +4,8 @@
 mod groups;
 #[path = "standing.rs"]
 mod standing;
+#[path = "user_keys.rs"]
+pub(crate) mod user_keys;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::RangeInclusive;
@@ -22,6 +24,7 @@ use iris_types::{
 
 use groups::Group;
 use standing::ReceivedRequests;
+use user_keys::UserKeys;
 
 type Key = (ConversationId, UserId, MessageId);
 /// Entries to push to the devices of their users.
@@ -57,6 +60,8 @@ pub(crate) struct Server {
     pub(crate) sends: Vec<SendMessage>,
     pub(crate) received: ReceivedRequests,
     pub(crate) acknowledged: Vec<(DeviceId, Offset)>,
+    /// Keys and sessions of the users who have a device that encrypts.
+    pub(crate) keys: BTreeMap<UserId, UserKeys>,
 }
 
 #[allow(dead_code, reason = "each test program uses some of it")]
@@ -107,6 +112,11 @@ impl Server {
             Request::ReadInbox { after, .. } => self.page(user, after),
             Request::ReadHistory(read) => Answer::HistoryPage(self.history_page(user, &read)),
             Request::ListConversations(list) => Answer::Conversations(self.conversations(user, list)),
+            Request::Keys(request) => self.key_request(user, device, request, &mut pushes),
+            Request::ListDevices if self.keys.contains_key(user) => Answer::Devices(self.sessions(user)),
+            Request::RevokeDevice(RevokeDevice { device }) if self.keys.contains_key(user) => {
+                self.revoke(user, &device, &mut pushes)
+            }
             Request::ListDevices => Answer::Devices(self.devices.clone()),
             Request::RenameDevice(RenameDevice { device, label }) => self.change(&device, |known| {
                 known.label = Some(label);

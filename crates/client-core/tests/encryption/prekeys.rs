@@ -1,0 +1,60 @@
+//! A device's prekeys at the server.
+
+use bytes::Bytes;
+use iris_client_core::EncryptionEvent;
+use iris_types::limits::{PREKEY_CHECK_MS, SIGNED_PREKEY_RENEWAL_MS};
+
+use crate::account::{alice_with, assert_in_order, device, list};
+use crate::world::server::user_keys::Prekeys;
+use crate::world::{World, user};
+
+fn prekeys(world: &mut World) -> &mut Prekeys {
+    world.server.keys_of(&user("alice")).prekeys.get_mut(&device("phone")).unwrap()
+}
+
+fn warnings(world: &World) -> Vec<u16> {
+    let left = |event: &EncryptionEvent| {
+        if let EncryptionEvent::PrekeysLow { left } = event { Some(*left) } else { None }
+    };
+    world.devices[0].encryption_events().filter_map(left).collect()
+}
+
+#[test]
+fn a_low_pool_warns_and_is_refilled() {
+    let mut world = alice_with(&["phone"]);
+    assert_eq!(prekeys(&mut world).one_time.len(), 100);
+    prekeys(&mut world).one_time.truncate(20);
+    world.run_for_ms(PREKEY_CHECK_MS);
+    assert_eq!((prekeys(&mut world).one_time.len(), warnings(&world)), (20, vec![]));
+    prekeys(&mut world).one_time.truncate(19);
+    world.run_for_ms(PREKEY_CHECK_MS);
+    assert_eq!((prekeys(&mut world).one_time.len(), warnings(&world)), (100, vec![19]));
+    assert_in_order(&world, &[0]);
+}
+
+#[test]
+fn the_signed_prekey_is_renewed_after_a_week() {
+    let mut world = alice_with(&["phone"]);
+    let (before, entries) = (prekeys(&mut world).clone(), list(&world, "alice").newest());
+    world.turn_off(0);
+    world.pass_ms(SIGNED_PREKEY_RENEWAL_MS);
+    world.restart(0);
+    world.calm();
+    let after = prekeys(&mut world).clone();
+    assert!(after.signed != before.signed && after.one_time == before.one_time);
+    assert!(world.server.keys[&user("alice")].values[b"device/phone".as_slice()].ends_with(&after.signed));
+    assert_eq!(list(&world, "alice").newest(), entries);
+    assert_in_order(&world, &[0]);
+}
+
+#[test]
+fn prekeys_that_a_thief_of_the_token_has_put_are_replaced() {
+    let mut world = alice_with(&["phone"]);
+    let junk = Bytes::from_static(b"junk");
+    prekeys(&mut world).signed = junk.clone();
+    prekeys(&mut world).one_time.iter_mut().for_each(|prekey| *prekey = junk.clone());
+    world.disconnect(0);
+    world.calm();
+    assert!(!prekeys(&mut world).one_time.contains(&junk));
+    assert_in_order(&world, &[0]);
+}
