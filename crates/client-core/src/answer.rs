@@ -5,10 +5,13 @@ use iris_protocol::queued::{QueuedRefused, QueuedSent};
 use iris_protocol::read_inbox::OwnSent;
 use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
-use iris_types::{Cursor, Durability, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp};
+use iris_types::{
+    Body, BodyKind, Cursor, Durability, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
+};
 
 use crate::backoff::RetryDelay;
 use crate::core::new_message_id;
+use crate::encryption::{Arrival, placeholder};
 use crate::inbox::MissingEntries;
 use crate::link::{AfterRefusal, after_refusal};
 use crate::pending_query::{Fate, SendLookupResult};
@@ -84,13 +87,24 @@ impl ClientCore {
                 self.refused(request, refusal, server_time, now)
             }
             ConnectionEvent::Entries { gap, entries } => self.take_entries(gap, entries, now)?,
+            ConnectionEvent::PageEnd { live, .. } if self.encryption.is_some() => {
+                self.hold_arrival(Arrival::PageEnd { live }, now)?
+            }
+            ConnectionEvent::SyncNeeded if self.encryption.is_some() => {
+                self.hold_arrival(Arrival::SyncNeeded, now)?
+            }
             ConnectionEvent::PageEnd { live, .. } => self.inbox.page_end(live, &mut self.outputs),
             ConnectionEvent::SyncNeeded => self.inbox.need_sync(),
-            ConnectionEvent::Answered { request, answer } => {
-                if let Answer::Conversations(page) = &answer {
-                    for item in &page.items {
+            ConnectionEvent::Answered { request, mut answer } => {
+                if let Answer::Conversations(page) = &mut answer {
+                    for item in &mut page.items {
                         self.conversations.learn(item.conversation, item.with.target(item.conversation));
+                        if is_forged(item.last.kind) {
+                            (item.last.kind, item.last.text) = (BodyKind::REJECTED, bytes::Bytes::new());
+                        }
                     }
+                } else if let Answer::HistoryPage(page) = &mut answer {
+                    page.entries.iter_mut().for_each(|entry| reject_if_forged(&mut entry.body));
                 }
                 self.answered(request, answer, now);
             }
@@ -152,16 +166,33 @@ impl ClientCore {
     fn take_entries(
         &mut self,
         gap: Option<(Offset, Offset)>,
-        entries: Vec<Entry>,
+        mut entries: Vec<Entry>,
         now: Now,
     ) -> Result<(), MissingEntries> {
-        for entry in &entries {
+        for entry in &mut entries {
             if let Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. }) = entry {
+                reject_if_forged(&mut message.body);
                 self.typing_users.message_received(message.conversation, &message.from, &mut self.outputs);
             } else if let Entry::Whole(InboxEntry { item: InboxItem::Keys(notice), .. }) = entry {
                 self.key_notice(notice, now);
             }
         }
+        if self.encryption.is_none() {
+            return self.store_entries(gap, entries, now);
+        }
+        let gap = gap.map(|(first, last)| Arrival::Gap(first, last));
+        gap.into_iter()
+            .chain(entries.into_iter().map(Arrival::Entry))
+            .try_for_each(|it| self.hold_arrival(it, now))
+    }
+
+    /// Stores inbox entries, whose messages have the bodies that the application is to get.
+    pub(crate) fn store_entries(
+        &mut self,
+        gap: Option<(Offset, Offset)>,
+        entries: Vec<Entry>,
+        now: Now,
+    ) -> Result<(), MissingEntries> {
         let own = self.inbox.take(gap, entries, &mut self.conversations, &mut self.outputs)?;
         own.iter().for_each(|own| self.own_entry(own, now));
         if gap.is_some() {
@@ -175,13 +206,18 @@ impl ClientCore {
     /// of watched users.
     fn answered(&mut self, request: RequestId, answer: Answer, now: Now) {
         match (self.requests.answered(request), answer) {
+            (Some(RequestPurpose::Query(query)), Answer::HistoryPage(page)) if self.encryption.is_some() => {
+                self.hold_page(query, page, now);
+            }
             (Some(RequestPurpose::Query(query)), answer) => {
-                let found = self.queries.answered(query, answer, &self.config.user, &mut self.outputs);
-                found.into_iter().for_each(|found| self.looked_up(found, now));
+                self.group_query_ended(query, true, None);
+                self.query_answered(query, answer, now);
             }
             (Some(RequestPurpose::Send(number)), Answer::Accepted(_)) => {
                 let retry = self.retry(ErrorCode::Unavailable.into(), now);
-                self.outbox.accepted(number, retry, &mut self.outputs);
+                if let Some(unsent) = self.outbox.accepted(number, retry, &mut self.outputs) {
+                    self.encrypted_settled(&unsent, Outcome::Accepted);
+                }
             }
             (Some(RequestPurpose::Send(number)), Answer::Queued(_)) => {
                 self.outbox.queued(number, &mut self.outputs)
@@ -195,17 +231,27 @@ impl ClientCore {
         }
     }
 
+    pub(crate) fn query_answered(&mut self, query: QueryNumber, answer: Answer, now: Now) {
+        let found = self.queries.answered(query, answer, &self.config.user, &mut self.outputs);
+        found.into_iter().for_each(|found| self.looked_up(found, now));
+    }
+
     fn sent(&mut self, request: RequestId, sent: Sent, now: Now) -> Result<(), MissingEntries> {
         let Sent { id, offset, .. } = sent;
         match self.requests.answered(request) {
             Some(RequestPurpose::Send(number)) => self.settle_sent(number, &sent),
             Some(RequestPurpose::Query(query)) => {
+                self.group_query_ended(query, true, Some(&sent));
                 self.queries.answered(query, Answer::Sent(sent), &self.config.user, &mut self.outputs);
             }
             Some(RequestPurpose::Keys(ticket)) => self.key_answered(ticket, Ok(Answer::Sent(sent)), now),
             _ => {}
         }
-        offset.map_or(Ok(()), |offset| self.inbox.take_own_entry(offset, id, &mut self.outputs))
+        match offset {
+            Some(offset) if self.encryption.is_some() => self.hold_arrival(Arrival::Sent(offset, sent), now),
+            Some(offset) => self.inbox.take_own_entry(offset, id, &mut self.outputs),
+            None => Ok(()),
+        }
     }
 
     /// Processes an inbox entry that tells the result of a message of this device. It settles the message even if the
@@ -280,6 +326,9 @@ impl ClientCore {
     }
 
     fn refused_send(&mut self, number: MessageNumber, refusal: Refusal, server_time: Timestamp, now: Now) {
+        if self.refused_encryption(number, refusal, now) {
+            return;
+        }
         let retry = self.retry(refusal, now);
         match refusal.code {
             ErrorCode::OutOfOrder => self.outbox.refused_order(number, retry),
@@ -306,8 +355,10 @@ impl ClientCore {
         }
     }
 
-    fn fail(&mut self, number: MessageNumber, refusal: Refusal) {
-        self.outbox.settle(number, Outcome::Failed(refusal), &mut self.outputs);
+    pub(crate) fn fail(&mut self, number: MessageNumber, refusal: Refusal) {
+        if let Some(unsent) = self.outbox.settle(number, Outcome::Failed(refusal), &mut self.outputs) {
+            self.encrypted_settled(&unsent, Outcome::Failed(refusal));
+        }
     }
 
     fn looked_up(&mut self, found: SendLookupResult, now: Now) {
@@ -335,6 +386,7 @@ impl ClientCore {
             let retry = self.retry(refusal, now);
             return self.queries.refused_for_now(query, refusal.code, retry);
         }
+        self.group_query_ended(query, false, None);
         let found = self.queries.refused(query, refusal, &mut self.outputs);
         found.into_iter().for_each(|found| self.looked_up(found, now));
     }
@@ -357,5 +409,16 @@ impl ClientCore {
         // A sync is also repeated after a final refusal, whose reason lasts until an operator acts.
         let cap_ms = if refusal.code.is_retryable() { REQUEST_RETRY_CAP_MS } else { RETRY_CAP_MS };
         RetryDelay::draw(now.monotonic, refusal.retry_after_ms, cap_ms, &mut self.random)
+    }
+}
+
+/// Returns `true` for a kind that only a client gives a body. A server could pass off its own text as a decrypted one.
+fn is_forged(kind: BodyKind) -> bool {
+    kind.is_local() && kind != BodyKind::UNREADABLE
+}
+
+fn reject_if_forged(body: &mut Body) {
+    if is_forged(body.kind()) {
+        *body = placeholder(BodyKind::REJECTED);
     }
 }

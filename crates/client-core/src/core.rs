@@ -180,6 +180,13 @@ impl ClientCore {
                 self.ask_encryption(EncryptionQuery::RemoveDevice { device, is_lost: false })?
             }
             Query::Encryption(query) => self.ask_encryption(query)?,
+            query @ (Query::CreateGroup(_) | Query::ChangeGroup { .. }) if self.encryption.is_some() => {
+                let number = self.queries.ask(query.clone())?;
+                if self.group_query_asked(number, &query) {
+                    self.queries.hold(number);
+                }
+                number
+            }
             query => self.queries.ask(query)?,
         };
         Ok(number)
@@ -312,7 +319,8 @@ impl ClientCore {
         let Some(unsent) = self.outbox.settle(number, outcome, &mut self.outputs) else {
             return; // The answer and the inbox entry both show the message. The first one has settled it.
         };
-        let (to, body) = (unsent.to, unsent.body);
+        let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
+        let (to, body) = (unsent.to, decrypted.unwrap_or(unsent.body));
         self.conversations.learn(conversation, to.clone());
         self.outputs.store(StoreOperation::PutSent(OwnMessage { conversation, seq, id, to, sent_at, body }));
     }

@@ -150,6 +150,11 @@ impl Inbox {
         self.received < self.local(acknowledged)
     }
 
+    /// Returns `true` if the entry with this offset of the server is the next one.
+    pub(crate) const fn is_next(&self, offset: Offset) -> bool {
+        self.local(offset).0 == self.received.0.saturating_add(1)
+    }
+
     pub(crate) fn need_sync(&mut self) {
         self.sync = Sync::Needed;
     }

@@ -5,6 +5,7 @@
 //! lane, so that the server cannot commit it first. If the server refuses a message temporarily, its lane is closed
 //! until the retry. The other lanes are not affected.
 
+mod encrypted;
 mod lane;
 mod taken;
 
@@ -16,6 +17,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::request::SendMessage;
 use iris_types::{Body, ConversationId, Durability, MessageId, Monotonic, Target, UserId};
 
+pub(crate) use self::encrypted::Turn;
 use self::lane::{Lane, LaneState};
 use crate::backoff::RetryDelay;
 use crate::defect::defect;

@@ -158,6 +158,25 @@ impl PendingQueries {
         self.queries.values().filter_map(time).min()
     }
 
+    /// Keeps a new query from the server until [`Self::part_handled`].
+    pub(crate) fn hold(&mut self, number: QueryNumber) {
+        self.queries.entry(number).and_modify(|query| query.state = State::Held);
+    }
+
+    /// Removes a query that is held, without an event.
+    pub(crate) fn cancel(&mut self, number: QueryNumber) {
+        self.queries.remove(&number);
+    }
+
+    /// Returns the conversation whose history a query reads, and the message of the outbox if it searches for one.
+    pub(crate) fn history_of(&self, number: QueryNumber) -> Option<(Target, Option<InDoubt>)> {
+        match &self.queries.get(&number)?.kind {
+            QueryKind::History { with, .. } => Some((with.clone(), None)),
+            QueryKind::Lookup { send, .. } => Some((send.with.clone(), Some(send.clone()))),
+            _ => None,
+        }
+    }
+
     /// Lets query `number` request its next page, because the application has processed the previous one.
     pub(crate) fn part_handled(&mut self, number: QueryNumber) {
         if let Some(query) = self.queries.get_mut(&number)

@@ -4,6 +4,7 @@ use iris_types::ErrorCode;
 use iris_types::request::Request;
 
 use crate::core::new_message_id;
+use crate::encryption::Outbound;
 use crate::outbox::MessageAttempt;
 use crate::request::RequestPurpose;
 use crate::{ClientCore, Now};
@@ -17,7 +18,7 @@ impl ClientCore {
         if !self.link.is_draining() {
             self.pump_queries(now);
             self.pump_subscriptions(now);
-            self.pump_sends(now);
+            if self.encryption.is_some() { self.pump_encrypted_sends(now) } else { self.pump_sends(now) }
         }
         let (is_draining, may_sync) = (self.link.is_draining(), self.may_sync());
         let Some(connection) = self.link.ready() else { return }; // Nothing can be sent before the next login.
@@ -67,6 +68,36 @@ impl ClientCore {
                 self.watch.refused(number, ErrorCode::BadFrame.into(), &mut self.outputs);
             }
         }
+    }
+
+    /// Sends the messages of a client that encrypts, and begins the reads for those that need keys.
+    fn pump_encrypted_sends(&mut self, now: Now) {
+        while self.link.is_ready() {
+            while self.outbox.in_window() < self.window
+                && let Some(number) = self.outbox.pop(self.window)
+            {
+                let ciphertext = match self.outbound(number, now) {
+                    Outbound::Held => continue,
+                    Outbound::Plain => None,
+                    Outbound::Encrypted(body) => Some(body),
+                };
+                let id = || new_message_id(&self.clock, &mut self.random, now);
+                let attempt = self.outbox.attempt(number, id, &mut self.outputs);
+                if let (MessageAttempt::Transmit(mut message), Some(connection)) =
+                    (attempt, self.link.ready())
+                {
+                    message.body = ciphertext.unwrap_or(message.body);
+                    connection
+                        .send(self.requests.start(RequestPurpose::Send(number), now.monotonic), &message);
+                }
+            }
+            if !self.has_due_conversation() {
+                break;
+            }
+            self.pump_encryption(now);
+            self.pump_queries(now);
+        }
+        self.save_conversations(now);
     }
 
     fn pump_sends(&mut self, now: Now) {

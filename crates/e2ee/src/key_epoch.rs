@@ -117,6 +117,14 @@ impl KeyEpoch {
         Ok(body)
     }
 
+    /// Returns the number of sender keys that [`Self::decrypt`] derives for a message, which its author chooses.
+    #[must_use]
+    pub fn steps_to(&self, header: Header) -> u32 {
+        self.leaves
+            .get(&header.leaf)
+            .map_or(0, |leaf| header.generation.saturating_sub(leaf.sender_key.generation))
+    }
+
     /// Decrypts the next message of another device. Deletes its key, and the keys of that device's skipped messages.
     ///
     /// The caller stores the content together with [`Self::take_changed_parts`] and its cursor.

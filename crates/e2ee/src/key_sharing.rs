@@ -8,7 +8,7 @@
 //!                 · count 4 · key epochs, 8 each · encrypted root keys 4+n · signature 64
 //! ```
 
-use iris_types::limits::KEY_EVENT_NOTIFIED_MAX;
+use iris_types::limits::{KEY_EVENT_NOTIFIED_MAX, WANTED_ROOT_KEYS_MAX};
 use iris_types::{ConversationId, KeyEventNumber, UserId};
 
 use crate::admissions::ListMark;
@@ -27,16 +27,13 @@ pub struct KeysRequested {
     pub list: ListMark,
     /// `true` if the device has no state of the MLS group.
     pub wants_welcome: bool,
-    /// The key events that are named by messages that the device cannot decrypt, at most [`Self::WANTED_MAX`].
+    /// The key events that are named by messages that the device cannot decrypt, at most [`WANTED_ROOT_KEYS_MAX`].
     pub wanted: Vec<KeyEventNumber>,
     /// The users whose devices are asked to answer, at most [`KEY_EVENT_NOTIFIED_MAX`].
     pub helpers: Vec<UserId>,
 }
 
 impl KeysRequested {
-    /// Maximum number of root keys in a request and in an answer. Both fit the head of a key event.
-    pub const WANTED_MAX: usize = 32;
-
     #[must_use]
     pub fn sign(&self, slot: Slot<'_>, device: &DeviceKey) -> Vec<u8> {
         let mut writer = Slot::begin(device);
@@ -81,7 +78,7 @@ pub struct KeysShared {
 }
 
 impl KeysShared {
-    /// Encrypts at most [`KeysRequested::WANTED_MAX`] root keys of `conversation` for the device of `prekey`.
+    /// Encrypts at most [`WANTED_ROOT_KEYS_MAX`] root keys of `conversation` for the device of `prekey`.
     #[must_use]
     pub fn new(
         (conversation, request): (ConversationId, KeyEventNumber),
@@ -133,5 +130,5 @@ fn write_numbers<'a>(writer: &'a mut Writer, numbers: &[KeyEventNumber]) -> &'a 
 }
 
 fn read_numbers(reader: &mut Reader<'_>) -> Result<Vec<KeyEventNumber>, Malformed> {
-    (0..reader.count(KeysRequested::WANTED_MAX)?).map(|_| reader.key_event()).collect()
+    (0..reader.count(WANTED_ROOT_KEYS_MAX)?).map(|_| reader.key_event()).collect()
 }

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod clients;
+mod conversation_keys;
 mod database;
 mod defects;
 mod device_keys;
@@ -18,6 +19,7 @@ mod runs;
 
 pub use accounts::*;
 pub use clients::*;
+pub use conversation_keys::*;
 pub use database::*;
 pub use defects::*;
 pub use device_keys::*;

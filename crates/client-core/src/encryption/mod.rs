@@ -24,6 +24,7 @@ use self::api::{
     DecryptedNumber, EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus,
 };
 use self::conversations::ConversationKeys;
+pub(crate) use self::conversations::{Arrival, Outbound, placeholder};
 use self::decrypted::DecryptedEvents;
 pub(crate) use self::requests::Ticket;
 use self::requests::{KeyRequests, Tag};
@@ -82,6 +83,7 @@ impl Encryption {
     pub(crate) fn connection_lost(&mut self) {
         self.requests.connection_lost();
         self.users.connection_lost();
+        self.conversations.connection_lost();
     }
 
     /// Returns the time of the next step. `asks` is `true` if requests can be sent now.

@@ -14,6 +14,8 @@ pub(super) struct Lane {
     pub(super) state: LaneState,
     /// Number of refusals since a message of the lane was last settled. It determines the retry delay.
     pub(super) refusals: u32,
+    /// `true` if a message has left the queue because it could not be encrypted yet.
+    pub(super) waits_for_keys: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

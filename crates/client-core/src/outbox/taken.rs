@@ -15,14 +15,19 @@ impl Outbox {
     }
 
     /// Processes the answer Accepted. It settles a best-effort message. Any other message is repeated, because the answer
-    /// promises less than the application has asked for.
-    pub(crate) fn accepted(&mut self, number: MessageNumber, retry: RetryDelay, outputs: &mut TurnOutputs) {
+    /// promises less than the application has asked for. Returns the message if it is settled.
+    pub(crate) fn accepted(
+        &mut self,
+        number: MessageNumber,
+        retry: RetryDelay,
+        outputs: &mut TurnOutputs,
+    ) -> Option<UnsentMessage> {
         if self.sends.get(&number).is_some_and(|pending| pending.unsent.durability == Durability::BestEffort)
         {
-            self.settle(number, Outcome::Accepted, outputs);
-        } else {
-            self.refused(number, retry);
+            return self.settle(number, Outcome::Accepted, outputs);
         }
+        self.refused(number, retry);
+        None
     }
 
     /// Processes the refusal `not_replicated`. The message has its place in the conversation, so it is repeated alone.
@@ -33,6 +38,9 @@ impl Outbox {
             return self.refused(number, retry);
         }
         self.set_state(number, State::Committed);
+        if let Some(to) = self.sends.get(&number).map(|pending| pending.unsent.to.clone()) {
+            self.keys_ready(&to);
+        }
         // The longest delay is used from the start, because the server has already waited for the copy.
         self.repeats.insert((retry.at(u32::MAX), number));
     }
@@ -68,6 +76,7 @@ impl Outbox {
         };
         self.queued.insert((id, number));
         self.store_state(number, State::Queued, outputs);
+        self.keys_ready(&to);
         outputs.then(AfterStored::Event(ClientEvent::Queued { number, to, id, reference }));
     }
 

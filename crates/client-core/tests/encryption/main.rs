@@ -4,9 +4,15 @@
 
 mod account;
 mod approval;
+mod chat;
 mod contacts;
+mod devices;
+mod direct;
 mod first_device;
+mod groups;
+mod hostile;
 mod prekeys;
+mod random;
 mod recovery;
 mod removal;
 mod repair;

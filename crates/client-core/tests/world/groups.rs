@@ -26,9 +26,15 @@ pub(crate) struct Group {
 
 #[allow(dead_code, reason = "each test program uses some of it")]
 impl Server {
-    pub(super) fn is_member(&self, group: ConversationId, user: &UserId) -> bool {
+    pub(crate) fn is_member(&self, group: ConversationId, user: &UserId) -> bool {
         let roster = self.groups.get(&group).map(|group| &group.roster);
         roster.and_then(|roster| roster.get(user)).is_some_and(|(role, _)| role.is_some())
+    }
+
+    /// Returns `true` if the user was never removed from the group.
+    pub(crate) fn has_always_had(&self, group: ConversationId, user: &UserId) -> bool {
+        let removal = Change::Removed(user.clone()).to_body();
+        self.history[&group].iter().all(|entry| entry.body != removal)
     }
 
     /// Returns the users whose inboxes get a message of a group, the author first.
@@ -122,9 +128,14 @@ impl Server {
                 self.set_role(group, &who, Some(Some(role)));
                 (Change::Role(role, who), vec![])
             }
-            GroupChange::SetPolicy(policy) => (Change::Policy(policy), vec![]),
+            GroupChange::SetPolicy(policy) => {
+                self.groups.entry(group).and_modify(|group| group.policy = policy);
+                (Change::Policy(policy), vec![])
+            }
         };
-        self.commit_change(user, group, id, &told, &also, pushes)
+        let answer = self.commit_change(user, group, id, &told, &also, pushes);
+        self.membership_changed(group, user, &told);
+        answer
     }
 
     pub(super) fn group_summary(&self, user: &UserId, group: ConversationId) -> Answer {
@@ -162,7 +173,7 @@ impl Server {
         Answer::Roster(RosterPage { items, more })
     }
 
-    fn set_role(&mut self, group: ConversationId, user: &UserId, role: Option<Option<Role>>) {
+    pub(crate) fn set_role(&mut self, group: ConversationId, user: &UserId, role: Option<Option<Role>>) {
         let seq = Seq(self.history.get(&group).map_or(0, |all| all.len() as u64) + 1);
         let Some(group) = self.groups.get_mut(&group) else { return };
         match role {

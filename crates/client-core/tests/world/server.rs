@@ -2,6 +2,8 @@
 
 #[path = "groups.rs"]
 mod groups;
+#[path = "key_log.rs"]
+mod key_log;
 #[path = "standing.rs"]
 mod standing;
 #[path = "user_keys.rs"]
@@ -23,6 +25,7 @@ use iris_types::{
 };
 
 use groups::Group;
+use key_log::KeyLog;
 use standing::ReceivedRequests;
 use user_keys::UserKeys;
 
@@ -62,6 +65,7 @@ pub(crate) struct Server {
     pub(crate) acknowledged: Vec<(DeviceId, Offset)>,
     /// Keys and sessions of the users who have a device that encrypts.
     pub(crate) keys: BTreeMap<UserId, UserKeys>,
+    pub(crate) key_logs: BTreeMap<ConversationId, KeyLog>,
 }
 
 #[allow(dead_code, reason = "each test program uses some of it")]
@@ -79,6 +83,11 @@ impl Server {
     /// Forgets the acknowledgements of all devices.
     pub(crate) fn forget_cursors(&mut self) {
         self.cursors.clear();
+    }
+
+    /// Removes the last entry of an inbox, whose offset the next one gets.
+    pub(crate) fn drop_last_entry(&mut self, user: &UserId) {
+        self.inboxes.get_mut(user).and_then(Vec::pop);
     }
 
     fn entry(&self, user: &UserId, offset: Offset) -> Option<&Arc<InboxEntry>> {
@@ -227,6 +236,9 @@ impl Server {
         }
         if send.id.timestamp() > self.now.plus_millis(ID_AHEAD_MS_MAX) {
             return (Some(self.refused(ErrorCode::IdInFuture)), Vec::new());
+        }
+        if let Some(code) = self.key_refusal(conversation, &send.body) {
+            return (Some(self.refused(code)), Vec::new());
         }
         if send.previous.is_some_and(|previous| known(previous).is_none()) {
             return (Some(self.refused(ErrorCode::OutOfOrder)), Vec::new());

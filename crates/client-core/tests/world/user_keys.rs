@@ -105,7 +105,7 @@ impl Server {
             KeyRequest::PutPrekeys(put) => return Answer::Keys(keys.put_prekeys(device, put)),
             KeyRequest::ReadKeyBackup(read) => return Answer::Keys(keys.records(read)),
             KeyRequest::ReadSharedValues { after } => return Answer::Keys(keys.values(&after, page_items)),
-            _ => Err(ErrorCode::UnknownOpcode),
+            request => return self.key_log_request(user, request, pushes),
         };
         if is_changed == Ok(true) {
             self.notify(user, pushes);

@@ -1,51 +1,411 @@
-//! The keys of conversations: key logs, MLS groups and messages. None of that is built yet.
+//! The keys of conversations: key logs, MLS groups and messages. `docs/e2ee.md` has the rules, under "A client's rules".
+//!
+//! Each conversation has one function, `Conversation::step`, that does all that is possible now and returns why it has
+//! halted. Answers only record facts and make the conversation due. This file schedules the steps.
+//!
+//! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
+//! - `follow.rs`, `apply.rs`: the key log is read, and its key events are checked.
+//! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
+//! - `share.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
+//! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`: messages.
 
+mod announce;
+mod apply;
+mod decrypt;
+mod epoch;
+mod follow;
+mod groups;
+mod history;
+mod put;
+mod re_key;
+mod receive;
+mod send;
+mod share;
+mod state;
+mod stored;
+mod waiting;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_e2ee::{Member, SecretBytes};
+use iris_types::keys::KeyAnswer;
 use iris_types::request::Answer;
-use iris_types::{KeyEventNumber, Monotonic, Refusal, Target};
+use iris_types::{
+    Body, ConversationId, ErrorCode, KeyEventNumber, MessageId, Monotonic, Refusal, Target, Timestamp, UserId,
+};
 
-use super::api::{EncryptionFailure, EncryptionQuery};
+use self::announce::Announcement;
+pub(crate) use self::decrypt::placeholder;
+use self::groups::Roster;
+use self::history::HeldPage;
+pub(crate) use self::receive::Arrival;
+use self::receive::HeldInbox;
+pub(crate) use self::send::Outbound;
+use self::state::{Conversation, Halt, Progress, Work};
+use self::stored::decode;
+use super::requests;
 use super::stored::StoredKeys;
-use crate::{ClientCore, Now, QueryNumber};
+use super::users::Change;
+use crate::{ClientCore, EncryptionStatus, MessageNumber, Now, QueryNumber, UnsentMessage, WaitReason};
 
-/// Purpose of a request about a conversation's keys.
+/// Name of the stored duty to announce the own device list.
+const ANNOUNCE: &str = "c/announce";
+/// Name of the stored [`ConversationKeys::gap_at`].
+const GAP: &str = "c/gap";
+
+/// Purpose of a request about the keys of conversations.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Tag {}
+pub(crate) enum Tag {
+    Conversation(ConversationId, Asked),
+    /// A page of the conversation list, for an announcement.
+    Conversations,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Asked {
+    Page,
+    /// A range of a key event, by start and length.
+    Range(KeyEventNumber, u32, u16),
+    /// The head of an earlier key event.
+    Head(KeyEventNumber),
+    /// A part of the own key event, or with `None` the key event.
+    Put(Option<u16>),
+    /// Prekeys of devices of one user, with or without one-time prekeys.
+    Prekeys(Vec<Member>, bool),
+    Roster(u32),
+    Group(u32),
+}
+
+impl requests::Tag {
+    const fn conversation(&self) -> Option<ConversationId> {
+        if let Self::Conversations(Tag::Conversation(id, _)) = self { Some(*id) } else { None }
+    }
+
+    fn is_put_into(&self, conversation: ConversationId) -> bool {
+        matches!(self, Self::Conversations(Tag::Conversation(id, Asked::Put(_))) if *id == conversation)
+    }
+}
 
 /// The keys of all conversations.
-#[derive(Debug)]
-pub(crate) struct ConversationKeys {}
+#[derive(Debug, Default)]
+pub(crate) struct ConversationKeys {
+    all: BTreeMap<ConversationId, Conversation>,
+    /// Conversations whose step runs in this turn.
+    due: BTreeSet<ConversationId>,
+    /// Conversations that have halted, with `true` if they wait for the server. Any change of users' keys makes them due.
+    halted: BTreeMap<ConversationId, bool>,
+    timers: BTreeMap<ConversationId, Monotonic>,
+    /// Conversations that may have changed in this turn.
+    touched: BTreeSet<ConversationId>,
+    /// Number of changes of device lists and of trust.
+    version: u64,
+    /// Number of sender keys that were derived in this turn.
+    derived: u32,
+    /// The last time at which the inbox has had a gap.
+    gap_at: Timestamp,
+    /// The ciphertexts of messages in the outbox, with the ids to which they are bound.
+    ciphertexts: BTreeMap<MessageNumber, (MessageId, Body)>,
+    /// The reason that the application has got for each waiting message.
+    reported: BTreeMap<MessageNumber, WaitReason>,
+    inbox: HeldInbox,
+    pages: Vec<HeldPage>,
+    /// The first members of each group that is being created.
+    founders: BTreeMap<QueryNumber, Vec<UserId>>,
+    /// The group of each change that concerns its keys.
+    changes: BTreeMap<QueryNumber, ConversationId>,
+    announcement: Option<Announcement>,
+    /// Names of stored values that are damaged or belong to nothing. The first turn deletes them.
+    unused: Vec<String>,
+}
 
 impl ConversationKeys {
-    pub(super) fn restore(_stored: &mut StoredKeys) -> Self {
-        Self {}
+    pub(super) fn restore(stored: &mut StoredKeys) -> Self {
+        let mut keys = Self {
+            announcement: stored.take(ANNOUNCE).map(|_| Announcement::default()),
+            gap_at: stored.take(GAP).and_then(|bytes| decode(&bytes)).unwrap_or_default(),
+            ..Self::default()
+        };
+        for (number, bytes) in stored.take_all(send::CIPHERTEXTS) {
+            keys.ciphertexts.extend(number.parse().ok().map(MessageNumber).zip(decode(&bytes)));
+        }
+        let mut values: BTreeMap<u128, BTreeMap<String, SecretBytes>> = BTreeMap::new();
+        for (name, bytes) in stored.take_all("c/") {
+            if let Some((Ok(id), end)) =
+                name.split_once('/').map(|(id, end)| (u128::from_str_radix(id, 16), end))
+            {
+                values.entry(id).or_default().insert(end.to_owned(), bytes);
+            }
+        }
+        for (number, mut values) in values {
+            let id = ConversationId(number.to_be_bytes());
+            if let Some(conversation) = Conversation::restore(id, &mut values) {
+                keys.due.extend(conversation.has_work().then_some(id));
+                keys.all.insert(id, conversation);
+            }
+            keys.unused.extend(values.keys().map(|end| format!("c/{number:032x}/{end}")));
+        }
+        keys
     }
 
     pub(super) fn deadline(&self) -> Option<Monotonic> {
-        None
+        let pages = self.pages.iter().map(|page| page.deadline);
+        self.timers.values().copied().chain(self.inbox.deadline).chain(pages).min()
     }
 
     pub(super) fn is_idle(&self) -> bool {
-        true
+        self.due.is_empty()
+            && self.inbox.is_empty()
+            && !self.halted.values().any(|waits_for_server| *waits_for_server)
     }
 
     pub(super) fn undecrypted(&self) -> u64 {
-        0
+        self.all.values().map(|conversation| conversation.waiting.len() as u64).sum()
+    }
+
+    /// Forgets the inbox entries and pages of a connection that has ended. The next one brings them again.
+    pub(super) fn connection_lost(&mut self) {
+        self.inbox = HeldInbox::default();
+        self.pages.clear();
+    }
+
+    /// Returns a conversation for a change, which is stored at the end of the turn.
+    fn conversation(&mut self, id: ConversationId, target: &Target) -> &mut Conversation {
+        self.touched.insert(id);
+        self.all.entry(id).or_insert_with(|| Conversation::new(id, target.clone()))
+    }
+
+    fn ciphertext(&self, unsent: &UnsentMessage) -> Option<&Body> {
+        self.ciphertexts.get(&unsent.number).filter(|(id, _)| Some(*id) == unsent.id).map(|(_, body)| body)
     }
 }
 
 impl ClientCore {
-    pub(super) fn advance_conversations(&mut self, _now: Now) {
-        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        while encryption.users.next_change().is_some() {}
+    fn conversation_keys(&mut self) -> Option<&mut ConversationKeys> {
+        self.encryption.as_mut().map(|encryption| &mut encryption.conversations)
     }
 
-    pub(super) fn conversation_answered(&mut self, _tag: Tag, _answer: Result<Answer, Refusal>, _now: Now) {}
-
-    pub(super) fn conversation_query(&mut self, query: QueryNumber, _asked: EncryptionQuery, now: Now) {
-        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        let (_, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        cx.fail(query, EncryptionFailure::KeysUnavailable);
+    /// Lets `work` use a conversation. Returns `None` if the client does not encrypt.
+    fn with_conversation<T>(
+        &mut self,
+        target: &Target,
+        now: Now,
+        work: impl FnOnce(&mut Conversation, &mut Work<'_>) -> T,
+    ) -> Option<T> {
+        let (users, keys, cx) = self.encryption.as_mut()?.split(&mut self.outputs, &self.clock, now);
+        let mut w =
+            Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: keys.derived };
+        let result = work(keys.conversation(target.conversation(w.me), target), &mut w);
+        keys.derived = w.derived;
+        Some(result)
     }
 
-    pub(super) fn conversation_notice(&mut self, _with: Target, _number: KeyEventNumber, _now: Now) {}
+    fn wake(&mut self, target: &Target) {
+        let id = target.conversation(&self.config.user);
+        self.conversation_keys().map(|keys| keys.due.insert(id));
+    }
+
+    /// Returns `true` if a conversation has to take a step.
+    pub(crate) fn has_due_conversation(&self) -> bool {
+        self.encryption.as_ref().is_some_and(|encryption| !encryption.conversations.due.is_empty())
+    }
+
+    /// Takes all steps that are possible now.
+    pub(super) fn advance_conversations(&mut self, now: Now) {
+        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
+        let (_, keys, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
+        keys.unused.drain(..).for_each(|name| cx.delete(name));
+        keys.due.extend(keys.timers.extract_if(.., |_, at| *at <= now.monotonic).map(|(id, _)| id));
+        keys.derived = 0;
+        while let Some(change) =
+            self.encryption.as_mut().and_then(|encryption| encryption.users.next_change())
+        {
+            self.users_changed(&change, now);
+        }
+        let mut has_progressed = true;
+        while std::mem::take(&mut has_progressed) {
+            self.process_arrivals(now);
+            self.process_pages(now);
+            while let Some(target) = self.next_due(now) {
+                has_progressed |= self.step(&target, now);
+            }
+        }
+        self.save_conversations(now);
+    }
+
+    /// Stores all that has changed in this turn.
+    pub(crate) fn save_conversations(&mut self, now: Now) {
+        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
+        let (_, keys, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
+        for id in std::mem::take(&mut keys.touched) {
+            keys.all.entry(id).and_modify(|conversation| conversation.save(&mut cx));
+        }
+    }
+
+    fn next_due(&mut self, now: Now) -> Option<Target> {
+        let (users, keys, mut cx) = self.encryption.as_mut()?.split(&mut self.outputs, &self.clock, now);
+        if keys.due.is_empty() && users.own().is_some() {
+            keys.announce(&self.config.user, &mut cx);
+        }
+        std::iter::from_fn(|| keys.due.pop_first()).find_map(|id| Some(keys.all.get(&id)?.target.clone()))
+    }
+
+    /// Takes the step of a conversation, and acts on its result. Returns `true` if messages no longer wait for the key log.
+    fn step(&mut self, target: &Target, now: Now) -> bool {
+        let Some(version) = self.conversation_keys().map(|keys| keys.version) else { return false }; // The client does not encrypt.
+        let stepped = self.with_conversation(target, now, |conversation, w| {
+            let was_following = conversation.is_following();
+            let (progress, is_refused) = conversation.step_and_conclude(w, version);
+            (progress, is_refused || was_following && !conversation.is_following())
+        });
+        let Some((Progress { write, rest }, has_progressed)) = stepped else { return false }; // Likewise.
+        let id = target.conversation(&self.config.user);
+        let Some(keys) = self.conversation_keys() else { return false }; // Likewise.
+        let halts = || write.iter().chain(&rest).filter_map(|step| step.as_ref().err());
+        let times = halts().filter_map(|halt| if let Halt::Until(at) = halt { Some(*at) } else { None });
+        keys.timers.remove(&id);
+        keys.timers.extend(times.min().map(|at| (id, at)));
+        keys.halted.remove(&id);
+        if halts().any(|halt| !matches!(halt, Halt::Refused(_))) {
+            let is_now = |halt: &Halt| matches!(halt, Halt::Until(at) if *at <= now.monotonic.plus_millis(1));
+            keys.halted.insert(id, halts().any(|halt| *halt == Halt::Server || is_now(halt)));
+        }
+        if let Some(result @ (Ok(()) | Err(Halt::Waits(_) | Halt::Refused(_)))) = &write {
+            self.end_waiting_sends(target, result, now);
+            self.end_waiting_queries(target, result, now);
+        }
+        has_progressed
+    }
+
+    fn users_changed(&mut self, change: &Change, now: Now) {
+        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
+        let (users, keys, cx) = encryption.split(&mut self.outputs, &self.clock, now);
+        let mut w = Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: 0 };
+        if let Change::RootKeys(id) = change {
+            return keys.due.extend(keys.halted.contains_key(id).then_some(*id));
+        }
+        keys.version += 1;
+        keys.due.extend(keys.halted.keys());
+        let concerns_all =
+            matches!(change, Change::DeviceKeyDropped | Change::KeyBackup | Change::ServerRestored);
+        for conversation in keys.all.values_mut().filter(|_| concerns_all) {
+            keys.touched.insert(conversation.id);
+            keys.due.extend(conversation.users_changed(&mut w, change).then_some(conversation.id));
+        }
+        match change {
+            Change::OwnDevices { must_announce: true } => keys.begin_announcement(&mut w.cx),
+            Change::ServerRestored => {
+                keys.begin_announcement(&mut w.cx);
+                self.end_transcripts(now);
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn conversation_answered(&mut self, tag: Tag, answer: Result<Answer, Refusal>, now: Now) {
+        let Some(keys) = self.conversation_keys() else { return }; // The client does not encrypt.
+        let Tag::Conversation(id, asked) = tag else {
+            return keys.conversations_listed(if let Ok(Answer::Conversations(page)) = answer {
+                Some(page)
+            } else {
+                None
+            });
+        };
+        let Some(target) = keys.all.get(&id).map(|conversation| conversation.target.clone()) else { return }; // No conversation is ever removed.
+        keys.due.insert(id);
+        self.with_conversation(&target, now, |conversation, w| conversation.answered(w, asked, answer));
+    }
+
+    pub(super) fn conversation_notice(&mut self, with: Target, number: KeyEventNumber, _now: Now) {
+        let id = with.conversation(&self.config.user);
+        let Some(keys) = self.conversation_keys() else { return }; // The client does not encrypt.
+        let conversation = keys.conversation(id, &with);
+        // The server may have lost key events, and may have given the same number to another.
+        if number >= conversation.last() {
+            conversation.read_key_log();
+            keys.due.insert(id);
+        }
+    }
+}
+
+impl Conversation {
+    /// Takes a step, and updates the state by its result. Also returns `true` after a final refusal.
+    fn step_and_conclude(&mut self, w: &mut Work<'_>, version: u64) -> (Progress, bool) {
+        let mut progress = self.step(w);
+        let is_refusal = |step: &&state::Step| matches!(step, Err(Halt::Refused(_)));
+        if let Some(refusal) = progress.write.iter().chain(&progress.rest).find(is_refusal).cloned() {
+            self.answer_state(w, &Roster::default());
+            self.give_up(w);
+            return (Progress { write: Some(refusal), rest: [Ok(()), Ok(()), Ok(())] }, true);
+        }
+        if progress.rest[0] == Err(Halt::Waits(WaitReason::NotApproved)) {
+            if matches!(w.users.status(), EncryptionStatus::SettingUp | EncryptionStatus::Ready { .. }) {
+                progress.write = None;
+            } else {
+                self.answer_state(w, &Roster::default());
+            }
+        }
+        match (&progress.write, self.planning.polls.1) {
+            (Some(Ok(())), _) => (self.planning.ready, self.has_sends) = (Some(version), false),
+            (Some(Err(Halt::Waits(WaitReason::NoKeys { .. } | WaitReason::NotAdmitted))), Some(at)) => {
+                progress.rest[2] = Err(Halt::Until(at));
+            }
+            _ => {}
+        }
+        (progress, false)
+    }
+
+    /// Processes a change that concerns all conversations. Returns `true` if this one has to take a step.
+    fn users_changed(&mut self, w: &mut Work<'_>, change: &Change) -> bool {
+        match change {
+            Change::DeviceKeyDropped => self.drop_secrets(w),
+            Change::ServerRestored => {
+                self.forget_waiting(w);
+                self.roster.forget();
+                self.epochs.values_mut().for_each(epoch::Epoch::forget_messages);
+                self.unsaved.epochs.extend(self.epochs.keys());
+                let record = self.change();
+                (record.seen, record.unplaced, record.named, record.entered) = Default::default();
+                // The next read shows if the key log has lost anything.
+                if self.record.followed.is_some() {
+                    self.read_key_log();
+                }
+                // The announcement goes through all conversations, a few at a time.
+                return false;
+            }
+            _ if self.waiting.is_empty() => {}
+            _ => self.waiting.retry(w.users.moment()),
+        }
+        self.has_work()
+    }
+
+    fn answered(&mut self, w: &mut Work<'_>, asked: Asked, answer: Result<Answer, Refusal>) {
+        match (asked, answer) {
+            (Asked::Put(part), answer) => self.put_answered(w, part, answer.map(drop)),
+            (Asked::Page, Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => self.reading.page = Some(page),
+            (Asked::Range(number, from, length), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
+                if self.is_applying(number) {
+                    self.reading.ranges.insert((from, length), bytes);
+                }
+            }
+            (Asked::Head(number), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
+                self.reading
+                    .heads
+                    .insert(number, page.events.into_iter().find(|event| event.number == number));
+            }
+            (Asked::Prekeys(devices, wants_one_time), answer) => {
+                let prekeys = if let Ok(Answer::Keys(KeyAnswer::Prekeys(prekeys))) = answer {
+                    prekeys
+                } else {
+                    Vec::new()
+                };
+                self.claimed(w, devices, wants_one_time, &prekeys);
+            }
+            (Asked::Roster(round), Ok(Answer::Roster(page))) => self.roster.take_page(round, page),
+            (Asked::Group(round), Ok(Answer::Group(group))) => {
+                self.roster.take_summary(round, &group);
+                self.title = Some(group.title);
+            }
+            (_, answer) => self.refusal = Some(answer.err().unwrap_or(ErrorCode::BadFrame.into())),
+        }
+    }
 }

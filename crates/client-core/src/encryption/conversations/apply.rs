@@ -1,0 +1,298 @@
+//! Applies one key event.
+//!
+//! A `CREATED` or `REKEYED` is valid if its signed admissions are. That depends only on the key log and on the device
+//! lists, so all members agree, with or without MLS state. A valid one begins a key epoch. A device for which its MLS
+//! content fails is outside that key epoch. An invalid one changes nothing.
+
+use std::ops::Range;
+
+use iris_e2ee::{
+    Admissions, DeviceList, EpochHeader, KeyEventError, KeyEventHash, KeyEventIndex, KnownDevices, ListMark,
+    Member, MlsGroup, NewEpoch, Place,
+};
+use iris_types::keys::{KeyEvent, KeyEventKind};
+use iris_types::{Body, BodyKind, Change, KeyEventNumber, Seq, Target, UserId};
+
+use super::follow::{begins_epoch, slot};
+use super::groups::GroupQuery;
+use super::state::{Conversation, Halt, Step, Work};
+use crate::encryption::users::{Moment, Users};
+use crate::{Alarm, EncryptionEvent, WaitReason};
+
+/// Reason why a key event, or its MLS content, is not applied now.
+pub(super) enum Failure {
+    Halt(Halt),
+    Invalid,
+}
+
+impl From<Halt> for Failure {
+    fn from(halt: Halt) -> Self {
+        Self::Halt(halt)
+    }
+}
+
+pub(super) fn require(condition: bool) -> Result<(), Failure> {
+    if condition { Ok(()) } else { Err(Failure::Invalid) }
+}
+
+/// Returns the device lists of a user's identities, the oldest first.
+pub(super) fn lists_of<'a>(users: &'a Users, user: &UserId) -> Vec<&'a DeviceList> {
+    users.former_lists(user).iter().chain(users.lists().get(user)).collect()
+}
+
+/// Returns `true` if this device has the entry of the user's device list that a mark names.
+pub(super) fn knows(users: &Users, user: &UserId, mark: ListMark) -> bool {
+    let mut lists = users.lists().get(user).into_iter().chain(users.former_lists(user));
+    lists.any(|list| mark.names(list) && mark.entry <= list.newest())
+}
+
+/// The devices that may be in an MLS group.
+struct Admitted<'a>(&'a Admissions, &'a Users);
+
+impl KnownDevices for Admitted<'_> {
+    fn has_had(&self, device: &Member) -> bool {
+        self.0.list_of(device, &lists_of(self.1, &device.user)).is_some()
+    }
+}
+
+/// A key event with valid admissions.
+struct Signed<'a> {
+    event: &'a KeyEvent,
+    header: EpochHeader,
+    admissions: Admissions,
+}
+
+impl Conversation {
+    pub(super) fn apply(&mut self, w: &mut Work<'_>, event: &KeyEvent) -> Step {
+        let applied = match event.kind {
+            KeyEventKind::MEMBERSHIP_CHANGED => {
+                self.membership_changed(event);
+                Ok(())
+            }
+            KeyEventKind::KEYS_REQUESTED => self.keys_requested(w, event),
+            KeyEventKind::KEYS_SHARED => self.keys_shared(w, event),
+            _ if begins_epoch(event) => self.apply_epoch(w, event),
+            _ => Ok(()),
+        };
+        match applied {
+            Err(Failure::Halt(halt)) => return Err(halt),
+            Err(Failure::Invalid) => self.report_invalid(w, event),
+            Ok(()) => {}
+        }
+        self.drop_own_event(w);
+        Ok(())
+    }
+
+    fn report_invalid(&self, w: &mut Work<'_>, event: &KeyEvent) {
+        w.alarm(Alarm::InvalidKeyEvent {
+            conversation: self.id,
+            number: event.number,
+            author: event.author.clone(),
+        });
+    }
+
+    fn membership_changed(&mut self, event: &KeyEvent) {
+        self.roster.forget();
+        let body = Body::new(BodyKind::CHANGE, event.head.clone()).ok();
+        let user = match body.and_then(|body| Change::from_body(&body).ok()) {
+            Some(Change::Removed(user)) => user,
+            Some(Change::Left(_)) => event.author.clone(),
+            _ => return,
+        };
+        if self.record.admitting.get(&user).is_some_and(|seq| seq.is_some_and(|seq| seq < event.seq)) {
+            self.change().admitting.remove(&user);
+        }
+        self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
+        self.depart(user);
+    }
+
+    /// Records that a user gets no further keys.
+    pub(super) fn depart(&mut self, user: UserId) {
+        self.planning.ready = None;
+        let is_admitted =
+            self.admissions.as_ref().is_some_and(|admissions| admissions.users.contains_key(&user));
+        if is_admitted && matches!(self.target, Target::Group(_)) {
+            self.change().departed.insert(user);
+        }
+    }
+
+    /// Has the device list of `user` read, unless that was done after the key event was.
+    pub(super) fn read_list(&self, w: &mut Work<'_>, user: &UserId) -> Step {
+        let since = self.reading.since.unwrap_or(Moment::START);
+        if w.users.read_since(user, since, &mut w.cx) { Ok(()) } else { Err(Halt::Server) }
+    }
+
+    fn apply_epoch(&mut self, w: &mut Work<'_>, event: &KeyEvent) -> Result<(), Failure> {
+        let signed = self.check_admissions(w, event)?;
+        let index = self.index(w, &signed);
+        let next = match &index {
+            Ok(index) => self.next_epoch(w, &signed, index),
+            Err(Failure::Halt(halt)) => Err(halt.clone().into()),
+            Err(Failure::Invalid) => Err(Failure::Invalid),
+        };
+        let next = match next {
+            Ok(next) => next,
+            Err(Failure::Halt(halt)) => return Err(halt.into()),
+            Err(Failure::Invalid) => {
+                self.report_invalid(w, event);
+                None
+            }
+        };
+        self.begin_epoch(w, event, next);
+        for request in self.change().requests.values_mut() {
+            request.wishes.wants_welcome &=
+                !index.as_ref().is_ok_and(|index| index.welcome(&request.device.key).is_some());
+        }
+        self.adopt(w, signed);
+        Ok(())
+    }
+
+    fn check_admissions<'a>(&self, w: &mut Work<'_>, event: &'a KeyEvent) -> Result<Signed<'a>, Failure> {
+        let beginning =
+            self.own_event.as_ref().filter(|own| own.is(event)).map_or(&event.head, |own| &own.bytes);
+        let header = EpochHeader::decode(slot(self.id, event), beginning).map_err(|_| Failure::Invalid)?;
+        let bytes = self.bytes(w, event, header.admissions_range())?.ok_or(Failure::Invalid)?;
+        let admissions = header.admissions(&bytes).map_err(|_| Failure::Invalid)?;
+        if let Target::User(other) = &self.target {
+            let is_member =
+                |user| admissions.users.get(user).is_some_and(|admission| admission.since.is_some());
+            let has_others = admissions.users.keys().any(|user| user != other && user != w.me);
+            require(is_member(other) && is_member(w.me) && !has_others && admissions.history_from.is_none())?;
+        }
+        let (signer, user) = (header.signer(), &event.author);
+        let is_proven = self.reading.anchor.as_ref().is_some_and(|anchor| header.is_proven_by(anchor));
+        let before = self.admissions.as_ref().filter(|_| !is_proven);
+        let marks = [before, Some(&admissions)].map(|any| any?.users.get(user)?.list);
+        if !marks.into_iter().flatten().all(|mark| knows(w.users, user, mark))
+            || !Admitted(&admissions, w.users).has_had(signer)
+        {
+            self.read_list(w, user)?;
+        }
+        let lists = lists_of(w.users, user);
+        require(match before {
+            Some(before) => before.check_next(&admissions, event.number, signer, &lists).is_ok(),
+            None => admissions.check_signer(signer, &lists).is_ok(),
+        })?;
+        Ok(Signed { event, header, admissions })
+    }
+
+    /// Returns a range of the MLS content.
+    fn content(
+        &self,
+        w: &mut Work<'_>,
+        signed: &Signed<'_>,
+        range: Range<usize>,
+    ) -> Result<bytes::Bytes, Failure> {
+        let start = signed.header.admissions_range().end;
+        self.bytes(w, signed.event, start + range.start..start + range.end)?.ok_or(Failure::Invalid)
+    }
+
+    fn index(&self, w: &mut Work<'_>, signed: &Signed<'_>) -> Result<KeyEventIndex, Failure> {
+        let head = self.content(w, signed, 0..KeyEventIndex::HEAD_BYTES)?;
+        let bytes =
+            self.content(w, signed, 0..KeyEventIndex::length(&head).map_err(|_| Failure::Invalid)?)?;
+        let length = (signed.event.length as usize).saturating_sub(signed.header.admissions_range().end);
+        KeyEventIndex::decode(&bytes, length).map_err(|_| Failure::Invalid)
+    }
+
+    /// Returns this device's state in the key epoch that a key event begins, `None` if the device is not meant to have one.
+    fn next_epoch(
+        &mut self,
+        w: &mut Work<'_>,
+        signed: &Signed<'_>,
+        index: &KeyEventIndex,
+    ) -> Result<Option<NewEpoch>, Failure> {
+        let event = signed.event;
+        let place = Place { conversation: self.id, number: event.number, applied: self.last() };
+        if let Some(own) = self.own_event.as_mut().filter(|own| own.is(event))
+            && let Some(pending) = own.pending.take()
+        {
+            let renews = own.renews;
+            let epoch = pending.confirm(place, KeyEventHash(event.hash)).map_err(|_| Failure::Invalid)?;
+            self.own_re_key_applied(w, renews);
+            return Ok(Some(epoch));
+        }
+        let key = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?.key.member().key;
+        let ranges = match (index.welcome(&key), index.commit()) {
+            (Some(welcome), _) => [welcome, index.tree()],
+            (None, Some(commit)) if self.group.is_some() => [commit, 0..0],
+            _ => return Ok(None),
+        };
+        let [first, tree] = ranges.map(|range| self.content(w, signed, range));
+        let mut listed = Ok(());
+        for (user, admission) in signed.admissions.users.iter().filter(|(_, one)| one.since.is_some()) {
+            if admission.list.is_some_and(|mark| !knows(w.users, user, mark)) {
+                listed = listed.and(self.read_list(w, user));
+            }
+        }
+        let (first, tree, ()) = (first?, tree?, listed?);
+        let own = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?;
+        let admitted = Admitted(&signed.admissions, w.users);
+        let result = match self.group.as_ref().filter(|_| index.welcome(&key).is_none()) {
+            Some(group) => {
+                group.process(event.number, &first, &admitted).map(|it| (it.changes.author, it.epoch, None))
+            }
+            None => MlsGroup::join(place, (&first, &tree), (own.key, own.prekeys), &admitted)
+                .map(|joined| (joined.author, Some(joined.epoch), Some(joined.prekeys))),
+        };
+        let (author, epoch, prekeys) = match result {
+            Ok(result) => result,
+            Err(KeyEventError::NoPrekey) => return Ok(None),
+            Err(_) => return Err(Failure::Invalid),
+        };
+        let is_sound = |epoch: &NewEpoch| {
+            signed.header.is_proven_by(&epoch.root)
+                && epoch.group.members().all(|leaf| admitted.has_had(leaf))
+        };
+        require(author == *signed.header.signer() && epoch.as_ref().is_none_or(is_sound))?;
+        if let Some(prekeys) = prekeys {
+            w.users.set_prekey_secrets(prekeys, &mut w.cx);
+            self.change().re_keyed = (w.cx.time, 0);
+        }
+        Ok(epoch)
+    }
+
+    /// Makes the admissions of a valid key event the current ones.
+    fn adopt(&mut self, w: &mut Work<'_>, Signed { event, header, admissions }: Signed<'_>) {
+        if let Some(anchor) = self.reading.anchor.as_ref().filter(|anchor| anchor.key_event() <= event.number)
+        {
+            if header.is_proven_by(anchor) {
+                (self.reading.anchor, self.change().is_anchored) = (None, true);
+            } else {
+                self.report_invalid(w, event);
+                self.distrust(w);
+            }
+        }
+        let since = |any: Option<&Admissions>, user: &UserId| any?.users.get(user)?.since;
+        // An honest author drops a departed user or admits them anew. The server may have hidden the departure from it.
+        let before = self.admissions.take();
+        if let Some(founders) =
+            self.trusted.as_mut().filter(|it| it.last == KeyEventNumber::ZERO && before.is_none())
+        {
+            founders.is_applied |=
+                admissions.users.keys().all(|user| founders.admissions.users.contains_key(user));
+        }
+        let stays = |user: &UserId| {
+            since(Some(&admissions), user).is_some_and(|at| since(before.as_ref(), user) == Some(at))
+        };
+        let record = self.change();
+        record.departed.retain(stays);
+        record.doubted.insert(event.author.clone());
+        record.doubted.retain(|user| w.users.blocks_sending(user));
+        if record.encrypted_after.is_none() {
+            let (with, from) = (self.target.clone(), Seq(event.seq.0.saturating_add(1)));
+            w.cx.event(EncryptionEvent::Encrypted { conversation: self.id, with, from });
+        }
+        self.record.encrypted_after =
+            Some(self.record.encrypted_after.map_or(event.seq, |seq| seq.min(event.seq)));
+        (self.admissions, self.unsaved.admissions) = (Some(admissions), true);
+    }
+
+    /// Returns the first key event for which this device's user may get root keys from others.
+    pub(super) fn entitled_from(&self, w: &Work<'_>) -> Option<KeyEventNumber> {
+        let admissions = self.admissions.as_ref()?;
+        let own = admissions.users.get(w.me).filter(|_| !self.record.departed.contains(w.me))?;
+        let is_same = !own.has_other_identity(w.users.own().map(|own| ListMark::of(own.list)));
+        own.since.or(admissions.history_from).filter(|_| is_same)
+    }
+}

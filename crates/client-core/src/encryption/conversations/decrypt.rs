@@ -1,0 +1,188 @@
+//! Decrypts one message: with the sender keys if the device has them, otherwise with a root key.
+
+use bytes::Bytes;
+use iris_e2ee::{
+    ContentKind, DecryptError, Decrypted, Header, Incoming, RootKey, TranscriptMark, Withdrawal,
+};
+use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
+use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, MessageId, Seq, UserId};
+
+use super::apply::lists_of;
+use super::state::{Conversation, Halt, Step, Work};
+use crate::Alarm;
+use crate::encryption::users::{Lookup, Moment};
+
+/// A message with a body of the kind `ENCRYPTED`.
+pub(super) struct Encrypted<'a> {
+    pub(super) seq: Seq,
+    pub(super) id: MessageId,
+    pub(super) from: &'a UserId,
+    pub(super) body: &'a Body,
+}
+
+impl<'a> Encrypted<'a> {
+    pub(super) fn of(message: &'a InboxMessage) -> Self {
+        Self { seq: message.seq, id: message.id, from: &message.from, body: &message.body }
+    }
+
+    /// Returns the key event that the message names, 0 if it is too short for that.
+    pub(super) fn named(&self) -> KeyEventNumber {
+        self.body.key_event().unwrap_or_default()
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Source {
+    /// A message that contradicts the known key log is rejected only after a read, because the server may have lost key
+    /// events.
+    Inbox {
+        has_read_log: bool,
+    },
+    Waiting,
+    /// The history leaves the sender keys to the inbox, because each can be used once.
+    History,
+}
+
+pub(super) enum Decryption {
+    /// The body for the application, and the author's transcript mark if the message is genuine.
+    Final(Body, Option<TranscriptMark>),
+    /// No root key at hand fits.
+    NoKey,
+    /// The device lacks the key event or the entry of the device list that the message names.
+    Withheld,
+}
+
+/// Returns a body of the kind `REJECTED` or `UNSUPPORTED`. Its one byte has no meaning.
+#[expect(clippy::expect_used, reason = "a zero byte is a valid body of any kind")]
+pub(crate) fn placeholder(kind: BodyKind) -> Body {
+    Body::new(kind, Bytes::from_static(&[0])).expect("the body is valid")
+}
+
+type Attempt = Result<Decrypted, DecryptError>;
+
+impl Conversation {
+    /// Decrypts a message. The key log has been followed, and other keys count as missing if they were read after `since`.
+    pub(super) fn decrypt(
+        &mut self,
+        w: &mut Work<'_>,
+        message: &Encrypted<'_>,
+        since: Moment,
+        source: Source,
+    ) -> Step<Decryption> {
+        let Ok(header) = Header::of(message.body.bytes()) else { return Ok(self.reject(w, message)) };
+        let named = header.last_key_event;
+        if named > self.last() {
+            return Ok(Decryption::Withheld);
+        }
+        // The server accepts only messages that name its last key event. So a removed member cannot write any more.
+        if let (Source::Inbox { has_read_log }, true) = (source, named < self.record.named) {
+            return Ok(if has_read_log { self.reject(w, message) } else { Decryption::Withheld });
+        }
+        if let Some(epoch) = (source != Source::History).then(|| self.epoch_of(named)).flatten() {
+            let is_repeated = epoch.has_had(message.id, message.seq);
+            let steps = epoch.keys.steps_to(header);
+            match with_lists(w, message, (since, steps), |incoming| epoch.keys.decrypt(incoming))? {
+                // Messages that got new ids can overtake each other, so a deleted key alone proves nothing.
+                Err(DecryptError::KeyDeleted) if !is_repeated => {}
+                Err(DecryptError::WrongKey) if source == (Source::Inbox { has_read_log: false }) => {
+                    return Ok(Decryption::Withheld);
+                }
+                attempt => return Ok(self.conclude(w, message, attempt)),
+            }
+        }
+        let mut tried = None;
+        for read_since in [None, Some(Moment::START), Some(since)] {
+            let root =
+                match read_since.map(|read_since| w.users.root_key(self.id, named, read_since, &mut w.cx)) {
+                    None => self.shared_roots.range(..=named).next_back().map(|(_, root)| root.clone()),
+                    Some(Lookup::Found(root)) => Some(root),
+                    Some(Lookup::Missing) => None,
+                    Some(Lookup::Pending) => return Err(Halt::Server),
+                };
+            let Some(root) = root.filter(|root: &RootKey| tried < Some(root.key_event())) else { continue }; // No newer root key is there.
+            tried = Some(root.key_event());
+            match with_lists(w, message, (since, header.generation), |incoming| root.decrypt(incoming))? {
+                Err(DecryptError::WrongKey) => {}
+                attempt => return Ok(self.conclude(w, message, attempt)),
+            }
+        }
+        Ok(Decryption::NoKey)
+    }
+
+    fn conclude(&self, w: &mut Work<'_>, message: &Encrypted<'_>, attempt: Attempt) -> Decryption {
+        match attempt {
+            Ok(decrypted) => Decryption::Final(body_of(&decrypted), Some(decrypted.seen)),
+            Err(DecryptError::DeviceListBehind { .. }) => Decryption::Withheld,
+            Err(DecryptError::DeviceListForked) => {
+                w.alarm(Alarm::DeviceListForked { user: message.from.clone() });
+                Decryption::Final(placeholder(BodyKind::REJECTED), None)
+            }
+            Err(_) => self.reject(w, message),
+        }
+    }
+
+    fn reject(&self, w: &mut Work<'_>, message: &Encrypted<'_>) -> Decryption {
+        w.alarm(Alarm::ForgedMessage { conversation: self.id, seq: message.seq, from: message.from.clone() });
+        Decryption::Final(placeholder(BodyKind::REJECTED), None)
+    }
+
+    /// Replaces plain text that comes after the conversation was encrypted.
+    pub(super) fn check_plain_text(&self, w: &mut Work<'_>, seq: Seq, from: &UserId, body: &mut Body) {
+        let is_plain = !matches!(body.kind(), BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::UNREADABLE);
+        if is_plain && self.record.encrypted_after.is_some_and(|after| seq > after) {
+            w.alarm(Alarm::PlainText { conversation: self.id, seq, from: from.clone() });
+            *body = placeholder(BodyKind::REJECTED);
+        }
+    }
+}
+
+/// Decrypts with the author's device lists, the newest identity first. Has them read if none fits. `steps` is the number
+/// of sender keys that one try derives.
+fn with_lists(
+    w: &mut Work<'_>,
+    message: &Encrypted<'_>,
+    (since, steps): (Moment, u32),
+    mut decrypt: impl FnMut(Incoming<'_>) -> Attempt,
+) -> Step<Attempt> {
+    if w.derived >= DERIVATIONS_PER_TURN_MAX {
+        return Err(w.next_turn());
+    }
+    let mut failure = None;
+    for author in lists_of(w.users, message.from).into_iter().rev() {
+        w.derived += steps.min(DERIVATIONS_PER_TURN_MAX / 4);
+        match decrypt(Incoming { id: message.id, author, body: message.body.bytes() }) {
+            Ok(mut decrypted) => {
+                // An identity reset withdraws all keys of the identity before.
+                decrypted.withdrawn = decrypted.withdrawn.or(failure.map(|_| Withdrawal::Lost));
+                return Ok(Ok(decrypted));
+            }
+            Err(
+                error @ (DecryptError::DeviceListBehind { .. }
+                | DecryptError::DeviceListForked
+                | DecryptError::Forged),
+            ) => {
+                failure.get_or_insert(error);
+            }
+            Err(error) => return Ok(Err(error)),
+        }
+    }
+    let is_read = w.users.read_since(message.from, since, &mut w.cx);
+    is_read
+        .then_some(Err(failure.unwrap_or(DecryptError::DeviceListBehind { needed: 1 })))
+        .ok_or(Halt::Server)
+}
+
+fn body_of(Decrypted { content, withdrawn, .. }: &Decrypted) -> Body {
+    let kind = match (content.kind(), BodyKind(content.kind().0)) {
+        (ContentKind::TEXT, _) if withdrawn.is_some() => BodyKind::DOUBTFUL_TEXT,
+        (ContentKind::TEXT, _) => BodyKind::DECRYPTED_TEXT,
+        // No kind marks other content as doubtful.
+        _ if *withdrawn == Some(Withdrawal::Lost) => return placeholder(BodyKind::REJECTED),
+        (_, kind) if kind.is_local() || matches!(kind, BodyKind::CHANGE | BodyKind::ENCRYPTED) => {
+            return placeholder(BodyKind::UNSUPPORTED);
+        }
+        (_, kind) => kind,
+    };
+    Body::new(kind, Bytes::copy_from_slice(content.bytes()))
+        .unwrap_or_else(|_| placeholder(BodyKind::UNSUPPORTED))
+}

@@ -1,0 +1,170 @@
+//! The key epochs whose sender keys a device keeps for its inbox, with their transcripts.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use iris_e2ee::{KeyEpoch, NewEpoch, SecretBytes, Transcript, TranscriptMark};
+use iris_types::keys::KeyEvent;
+use iris_types::limits::{EPOCH_KEPT_MS, KEPT_EPOCHS_MAX, TRANSCRIPT_MARKS_MAX};
+use iris_types::{KeyEventNumber, MessageId, Seq, Timestamp, UserId};
+
+use super::state::{Conversation, Work};
+use super::stored::{decode, encode, put};
+use crate::encryption::Context;
+
+#[derive(Debug)]
+pub(super) struct Epoch {
+    pub(super) keys: KeyEpoch,
+    /// Number of stored parts of `keys`.
+    parts: u32,
+    began_at: Timestamp,
+    /// The key event that began the next key epoch, with its `seq` and time.
+    end: Option<(KeyEventNumber, (Seq, Timestamp))>,
+    /// `None` if the device has missed a message, or has raised an alarm.
+    pub(super) transcript: Option<Transcript>,
+    /// The newest messages, with the beginning of the transcript hash after each.
+    marks: VecDeque<(Seq, ([u8; 8], MessageId))>,
+}
+
+impl Epoch {
+    /// Returns the transcript, unless inbox entries have expired since the key epoch began. `gap_at` is the time at which
+    /// that last happened.
+    fn whole_transcript(&self, gap_at: Timestamp) -> Option<&Transcript> {
+        self.transcript.as_ref().filter(|_| self.began_at > gap_at)
+    }
+
+    /// Returns the mark for a message of this device.
+    pub(super) fn mark(&self, gap_at: Timestamp) -> TranscriptMark {
+        self.whole_transcript(gap_at)
+            .map_or(TranscriptMark { seq: Seq::ZERO, hash: [0; 8] }, Transcript::mark)
+    }
+
+    /// Returns `true` if the author of a mark has seen other messages than this device.
+    pub(super) fn contradicts(&self, mark: TranscriptMark, gap_at: Timestamp) -> bool {
+        let is_forgotten = self.marks.len() == TRANSCRIPT_MARKS_MAX
+            && self.marks.front().is_some_and(|(seq, _)| mark.seq < *seq);
+        let is_own = self.marks.iter().any(|(seq, (hash, _))| (*seq, *hash) == (mark.seq, mark.hash));
+        mark.seq != Seq::ZERO && self.whole_transcript(gap_at).is_some() && !is_forgotten && !is_own
+    }
+
+    /// Returns `true` if one of the newest messages has this id and a smaller `seq`.
+    pub(super) fn has_had(&self, id: MessageId, seq: Seq) -> bool {
+        self.marks.iter().any(|(earlier, (_, known))| *known == id && *earlier < seq)
+    }
+
+    pub(super) fn add(&mut self, seq: Seq, id: MessageId, author: &UserId, body_hash: &[u8; 32]) {
+        let hash = self.transcript.as_mut().map_or([0; 8], |transcript| {
+            transcript.add_hashed(seq, id, author, body_hash);
+            transcript.mark().hash
+        });
+        if self.marks.len() >= TRANSCRIPT_MARKS_MAX {
+            self.marks.pop_front();
+        }
+        self.marks.push_back((seq, (hash, id)));
+    }
+
+    /// Forgets the messages that the inbox has passed.
+    pub(super) fn forget_messages(&mut self) {
+        self.transcript = None;
+        self.marks.clear();
+    }
+
+    pub(super) fn save(&mut self, name: &str, cx: &mut Context<'_>) {
+        for (part, bytes) in self.keys.take_changed_parts() {
+            self.parts = self.parts.max(part + 1);
+            cx.put(format!("{name}/{part}"), bytes);
+        }
+        let fields = encode(|writer| {
+            put(
+                put(put(put(put(writer, &self.parts), &self.began_at), &self.end), &self.transcript),
+                &self.marks,
+            );
+        });
+        cx.put(name.to_owned(), fields);
+    }
+
+    /// Reads a key epoch, and removes its values unless one is damaged.
+    pub(super) fn restore(name: &str, values: &mut BTreeMap<String, SecretBytes>) -> Option<Self> {
+        let ((((parts, began_at), end), transcript), marks): ((((u32, _), _), _), _) =
+            decode(values.get(name)?)?;
+        let names = || (0..parts).map(|part| format!("{name}/{part}"));
+        let keys =
+            KeyEpoch::from_stored(names().map_while(|name| values.get(&name)).map(|part| &**part)).ok()?;
+        names().chain([name.to_owned()]).for_each(|name| drop(values.remove(&name)));
+        Some(Self { keys, parts, began_at, end, transcript, marks })
+    }
+}
+
+impl Conversation {
+    /// Ends the current key epoch with `event`. `next` is `None` if this device is outside the new one.
+    pub(super) fn begin_epoch(&mut self, w: &mut Work<'_>, event: &KeyEvent, next: Option<NewEpoch>) {
+        if let Some(epoch) = self.epochs.get_mut(&self.record.epoch) {
+            epoch.end = Some((event.number, (event.seq, event.at)));
+            self.unsaved.epochs.insert(self.record.epoch);
+        }
+        self.change().epoch = event.number;
+        self.unsaved.group |= self.group.take().is_some() || next.is_some();
+        self.planning.is_regular &= next.is_some();
+        if let Some(NewEpoch { group, keys, root }) = next {
+            w.users.back_up(&root, &mut w.cx);
+            let transcript =
+                (self.record.unplaced <= event.seq).then(|| Transcript::new(self.id, event.number));
+            let epoch =
+                Epoch { keys, parts: 0, began_at: event.at, end: None, transcript, marks: VecDeque::new() };
+            self.group = Some(group);
+            self.epochs.insert(event.number, epoch);
+            self.unsaved.epochs.insert(event.number);
+        }
+        self.drop_passed_epochs(w);
+    }
+
+    /// Returns the key epoch of a message that names the key event `named`, for a change.
+    pub(super) fn epoch_of(&mut self, named: KeyEventNumber) -> Option<&mut Epoch> {
+        let last = self.last();
+        let (number, epoch) = self.epochs.range_mut(..=named).next_back()?;
+        let is_within = named <= last && epoch.end.is_none_or(|(end, _)| named < end);
+        is_within.then(|| self.unsaved.epochs.insert(*number)).map(|_| epoch)
+    }
+
+    /// Gives up the transcripts of the key epochs in which the message `seq` can be.
+    pub(super) fn miss_message(&mut self, seq: Seq) {
+        self.change().unplaced = seq;
+        for (number, epoch) in &mut self.epochs {
+            if epoch.end.is_none_or(|(_, (end, _))| seq <= end) && epoch.transcript.take().is_some() {
+                self.unsaved.epochs.insert(*number);
+            }
+        }
+    }
+
+    /// Deletes the sender keys of the key epochs that the inbox has passed, and of those that are too old or too many.
+    pub(super) fn drop_passed_epochs(&mut self, w: &mut Work<'_>) {
+        while let Some((&number, Epoch { end: Some((_, (seq, at))), .. })) = self.epochs.first_key_value() {
+            let is_passed = *seq <= self.record.seen && !self.waiting.is_retrying();
+            if !is_passed
+                && w.cx.time.millis_since(*at) < EPOCH_KEPT_MS
+                && self.epochs.len() <= KEPT_EPOCHS_MAX
+            {
+                return;
+            }
+            self.drop_epoch(w, number);
+        }
+    }
+
+    /// Deletes the MLS group, all sender keys and the key event that is on its way.
+    pub(super) fn drop_secrets(&mut self, w: &mut Work<'_>) {
+        while let Some((&number, _)) = self.epochs.first_key_value() {
+            self.drop_epoch(w, number);
+        }
+        self.unsaved.group |= self.group.take().is_some();
+        self.drop_own_event(w);
+        self.planning = Default::default();
+        let record = self.change();
+        (record.asked, record.welcome) = Default::default();
+    }
+
+    fn drop_epoch(&mut self, w: &mut Work<'_>, number: KeyEventNumber) {
+        let Some(epoch) = self.epochs.remove(&number) else { return }; // It is deleted already.
+        let name = self.name(format_args!("epoch/{number}"));
+        (0..epoch.parts).for_each(|part| w.cx.delete(format!("{name}/{part}")));
+        w.cx.delete(name);
+    }
+}

@@ -1,0 +1,288 @@
+//! Reads the key log: finds the place where this device begins, then gets pages and ranges of large key events.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
+
+use bytes::Bytes;
+use iris_e2ee::{EpochHeader, RootKey, Slot};
+use iris_types::keys::{
+    KeyEvent, KeyEventKind, KeyLogFrom, KeyLogPage, KeyRequest, ReadKeyEvent, ReadKeyLog,
+};
+use iris_types::limits::{KEY_CLOCK_SLACK_MS, KEY_EVENT_BYTES_MAX, KEY_EVENT_PART_BYTES, PAGE_ITEMS_MAX};
+use iris_types::{ConversationId, KeyEventNumber, Target};
+
+use super::Asked;
+use super::state::{Conversation, Halt, Record, Step, Trusted, Work};
+use crate::encryption::users::{Lookup, Moment};
+use crate::{Alarm, WaitReason};
+
+const END: KeyEventNumber = KeyEventNumber(u64::MAX);
+
+/// Progress of reading a key log.
+#[derive(Debug, Default)]
+pub(super) struct Reading {
+    /// `true` if a read has to begin, after the one that is on its way.
+    is_wanted: bool,
+    is_asked: bool,
+    /// The page that has arrived, and was not looked at.
+    pub(super) page: Option<KeyLogPage>,
+    /// Time at which the last page was looked at. A device list that was read since has all devices in it.
+    pub(super) since: Option<Moment>,
+    events: VecDeque<KeyEvent>,
+    /// Ranges of the first of `events`, by start and length.
+    pub(super) ranges: BTreeMap<(u32, u16), Bytes>,
+    /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.
+    pub(super) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,
+    /// The key event at which the search for the beginning goes on.
+    search: Option<KeyEventNumber>,
+    /// The newest root key in the key backup, until the key log has reached it.
+    pub(super) anchor: Option<RootKey>,
+    has_read_for_anchor: bool,
+}
+
+pub(super) const fn slot(conversation: ConversationId, event: &KeyEvent) -> Slot<'_> {
+    Slot { conversation, number: event.number, kind: event.kind, author: &event.author }
+}
+
+pub(super) fn begins_epoch(event: &KeyEvent) -> bool {
+    matches!(event.kind, KeyEventKind::CREATED | KeyEventKind::REKEYED)
+}
+
+impl Conversation {
+    /// Has the key log read to its end, by a request that is sent from now on.
+    pub(super) fn read_key_log(&mut self) {
+        self.reading.is_wanted = true;
+        self.planning.ready = None;
+        if !self.record.is_behind {
+            self.change().is_behind = true;
+        }
+    }
+
+    /// Follows the key log as far as it is known to go.
+    pub(super) fn follow(&mut self, w: &mut Work<'_>) -> Step {
+        if let Some(refusal) = self.refusal {
+            return Err(Halt::Refused(refusal));
+        }
+        w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?;
+        // After a start, the stored flag is all that is left of a read.
+        let is_unread = self.record.followed.is_none() || self.record.is_behind;
+        if is_unread && self.reading.since.is_none() && !self.reading.is_asked {
+            self.read_key_log();
+        }
+        let anchored = self.find_anchor(w);
+        loop {
+            if anchored.is_ok()
+                && let Some(page) = self.reading.page.take()
+            {
+                (self.reading.is_asked, self.reading.since) = (false, Some(w.users.moment()));
+                self.take_page(w, page);
+            }
+            while let Some(event) = self.reading.events.front().cloned() {
+                self.apply(w, &event)?;
+                self.change().followed = Some((event.number, event.hash));
+                self.reading.events.pop_front();
+                self.reading.ranges.clear();
+                self.reading.heads.clear();
+                (self.planning.ready, self.planning.polls.1, self.is_refused) = (None, None, false);
+            }
+            if self.reading.is_asked {
+                return Err(Halt::Server);
+            }
+            if std::mem::take(&mut self.reading.is_wanted) {
+                return Err(self.request_page(w));
+            }
+            anchored.clone()?;
+            if self.finish_reading(w) {
+                return Ok(());
+            }
+        }
+    }
+
+    fn find_anchor(&mut self, w: &mut Work<'_>) -> Step {
+        if self.record.is_anchored || self.reading.anchor.is_some() {
+            return Ok(());
+        }
+        match w.users.root_key(self.id, END, Moment::START, &mut w.cx) {
+            Lookup::Pending => return Err(Halt::Server),
+            Lookup::Found(root) if root.key_event() > self.last() => self.reading.anchor = Some(root),
+            Lookup::Found(_) | Lookup::Missing => self.change().is_anchored = true,
+        }
+        Ok(())
+    }
+
+    fn request_page(&mut self, w: &mut Work<'_>) -> Halt {
+        let from = match self.record.followed {
+            None => KeyLogFrom::UpTo(self.reading.search.unwrap_or(END)),
+            // The page begins with the last known key event, which shows if the server still has the same key log.
+            Some((last, _)) => KeyLogFrom::After(KeyEventNumber(last.0.saturating_sub(1))),
+        };
+        // A page has at least one key event, so it has to go on behind one that fills it.
+        let from =
+            self.reading.search.filter(|_| self.record.followed.is_some()).map_or(from, KeyLogFrom::After);
+        self.reading.is_asked = true;
+        let read = ReadKeyLog { target: self.target.clone(), from, limit: PAGE_ITEMS_MAX as u16 };
+        self.request(w, Asked::Page, KeyRequest::ReadKeyLog(read))
+    }
+
+    fn take_page(&mut self, w: &mut Work<'_>, page: KeyLogPage) {
+        let is_continued = self.reading.search.is_some();
+        let (followed, first) = (self.record.followed, page.events.first().map(|it| (it.number, it.hash)));
+        match followed {
+            None if !self.find_beginning(w, &page) => return,
+            Some(known) if known.0 != KeyEventNumber::ZERO && !is_continued && first != Some(known) => {
+                return self.begin_again(w);
+            }
+            _ => {}
+        }
+        let (last, mut end) = (self.last(), self.last());
+        for event in page.events.into_iter().skip_while(|event| event.number <= last) {
+            if Some(event.number) != end.next() {
+                break;
+            }
+            end = event.number;
+            self.reading.events.push_back(event);
+        }
+        // A page that brings nothing is followed by one more, so that a server cannot keep the device reading.
+        let goes_on = end < page.last && (end > last || !is_continued);
+        self.reading.search = goes_on.then_some(end);
+        self.reading.is_wanted |= goes_on;
+    }
+
+    /// Looks backwards for the newest key epoch that began before this device can have had a Welcome, and not after the
+    /// anchor. Returns `false` if an earlier page is needed.
+    fn find_beginning(&mut self, w: &Work<'_>, page: &KeyLogPage) -> bool {
+        let listed_at =
+            w.users.own().and_then(|own| own.list.listed_at(own.key.member())).unwrap_or_default();
+        let anchor = self.reading.anchor.as_ref().map_or(END, RootKey::key_event);
+        let is_beginning = |event: &&KeyEvent| {
+            let is_early = event.at.plus_millis(KEY_CLOCK_SLACK_MS) < listed_at
+                || self.record.entered.is_some_and(|entered| event.seq < entered);
+            is_early
+                && event.number <= anchor
+                && begins_epoch(event)
+                && EpochHeader::decode(slot(self.id, event), &event.head).is_ok()
+        };
+        let before = |event: &KeyEvent| KeyEventNumber(event.number.0.saturating_sub(1));
+        let earlier = page.events.first().map(before).unwrap_or_default();
+        let followed = match (page.events.iter().rev().find(is_beginning), page.events.last()) {
+            (_, Some(last)) if page.created == KeyEventNumber::ZERO => (last.number, last.hash),
+            (Some(beginning), _) => (before(beginning), [0; 32]),
+            _ if earlier != KeyEventNumber::ZERO && earlier < self.reading.search.unwrap_or(END) => {
+                (self.reading.search, self.reading.is_wanted) = (Some(earlier), true);
+                return false;
+            }
+            _ => Default::default(),
+        };
+        self.change().followed = Some(followed);
+        true
+    }
+
+    /// Returns `true` if the device has come to the end of the key log, and `false` if it has to read once more.
+    fn finish_reading(&mut self, w: &mut Work<'_>) -> bool {
+        if let Some(anchor) = &self.reading.anchor {
+            // Another device of the user may have added the root key after the page was read.
+            if !std::mem::replace(&mut self.reading.has_read_for_anchor, true) {
+                self.reading.is_wanted = true;
+                return false;
+            }
+            let (number, author) = (anchor.key_event(), w.me.clone());
+            w.alarm(Alarm::InvalidKeyEvent { conversation: self.id, number, author });
+            self.distrust(w);
+        }
+        if self.record.is_behind {
+            self.change().is_behind = false;
+        }
+        if let (Some(trusted), Some(admissions)) = (&mut self.trusted, &self.admissions)
+            && !std::mem::replace(&mut trusted.is_applied, true)
+        {
+            let is_unknown = |user: &&_| !trusted.admissions.users.contains_key(*user) && *user != w.me;
+            let is_group = matches!(self.target, Target::Group(_));
+            self.record
+                .departed
+                .extend(admissions.users.keys().filter(is_unknown).filter(|_| is_group).cloned());
+            (self.unsaved.record, self.unsaved.admissions) = (true, true);
+        }
+        true
+    }
+
+    /// Trusts no admission of a key log that contradicts the key backup.
+    pub(super) fn distrust(&mut self, w: &Work<'_>) {
+        let last = self.reading.anchor.take().map(|anchor| anchor.key_event()).unwrap_or_default();
+        let mut trusted = Trusted { last, ..Trusted::default() };
+        trusted.admissions.users.entry(w.me.clone()).or_default();
+        (self.trusted, self.unsaved.admissions) = (Some(trusted), true);
+        self.change().is_anchored = true;
+    }
+
+    /// Begins again after the server has lost key events. The device keeps only what it knows of the admissions.
+    fn begin_again(&mut self, w: &mut Work<'_>) {
+        self.drop_secrets(w);
+        let last = self.last().max(self.trusted.as_ref().map(|trusted| trusted.last).unwrap_or_default());
+        let is_checked = self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied);
+        if let Some(mut admissions) = self.admissions.take().filter(|_| is_checked) {
+            admissions.users.retain(|user, _| !self.record.departed.contains(user));
+            self.trusted = Some(Trusted { admissions, last, is_applied: false });
+        }
+        let old = std::mem::take(self.change());
+        self.record = Record {
+            is_anchored: true,
+            encrypted_after: old.encrypted_after,
+            allows_plain_text: old.allows_plain_text,
+            unplaced: old.seen,
+            // An old Welcome can bring the device back into a key epoch that a thief of its state knows.
+            must_re_key: true,
+            admitting: old.admitting,
+            opens_history: old.opens_history,
+            doubted: old.doubted,
+            ..Record::default()
+        };
+        (self.reading, self.unsaved.admissions) = (Reading::default(), true);
+        self.roster.forget();
+        self.read_key_log();
+    }
+
+    /// Returns a range of the key event that is being applied. `None` if it does not have the range.
+    pub(super) fn bytes(
+        &self,
+        w: &mut Work<'_>,
+        event: &KeyEvent,
+        range: Range<usize>,
+    ) -> Step<Option<Bytes>> {
+        let own = self.own_event.as_ref().filter(|own| own.is(event));
+        let at_hand = own.map_or(&event.head, |own| &own.bytes);
+        if range.end <= at_hand.len() {
+            return Ok(Some(at_hand.slice(range)));
+        }
+        if range.end > KEY_EVENT_BYTES_MAX.min(event.length as usize) {
+            return Ok(None);
+        }
+        let (mut pieces, mut halt) = (vec![at_hand.slice(range.start.min(at_hand.len())..)], None);
+        for from in (range.start.max(at_hand.len())..range.end).step_by(KEY_EVENT_PART_BYTES) {
+            let (length, from) = (KEY_EVENT_PART_BYTES.min(range.end - from) as u16, from as u32);
+            if let Some(piece) = self.reading.ranges.get(&(from, length)) {
+                pieces.push(piece.clone());
+            } else {
+                let read = ReadKeyEvent { target: self.target.clone(), number: event.number, from, length };
+                halt = Some(self.request(
+                    w,
+                    Asked::Range(event.number, from, length),
+                    KeyRequest::ReadKeyEvent(read),
+                ));
+            }
+        }
+        halt.map_or_else(
+            || Ok(Some(Bytes::from(pieces.concat())).filter(|bytes| bytes.len() == range.len())),
+            Err,
+        )
+    }
+
+    /// Returns `true` if the key event `number` is the one that is being applied.
+    pub(super) fn is_applying(&self, number: KeyEventNumber) -> bool {
+        self.reading.events.front().is_some_and(|event| event.number == number)
+    }
+
+    /// Returns `true` if a read of the key log is wanted or on its way, or has brought key events that are not applied.
+    pub(super) const fn is_following(&self) -> bool {
+        self.record.is_behind
+    }
+}

@@ -1,0 +1,371 @@
+//! The server's roster, and the queries by which the user admits others or changes a group.
+//!
+//! An invitation is signed first, and then requested. The stored intention is settled against the roster afterwards, in the
+//! same way after a success, a refusal and a crash: the user is admitted if the roster has them, and withdrawn if not.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_e2ee::Admissions;
+use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX};
+use iris_types::request::{ReadRoster, Request, Sent};
+use iris_types::{GroupChange, GroupSummary, Policy, RosterPage, Seq, Target, UserId};
+
+use super::state::{Conversation, Halt, Step, Trusted, Work};
+use super::{Asked, Tag};
+use crate::encryption::users::Moment;
+use crate::{
+    Alarm, ClientCore, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, Now,
+    Query, QueryNumber, WaitReason,
+};
+
+/// The server's word about the users of a conversation.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Roster {
+    /// `true` for members, `false` for invited users.
+    pub(super) users: BTreeMap<UserId, bool>,
+    pub(super) has_open_history: bool,
+}
+
+impl Roster {
+    pub(super) fn is_member(&self, user: &UserId) -> bool {
+        self.users.get(user) == Some(&true)
+    }
+}
+
+/// The roster of a group, as far as it was read since the last change of membership.
+#[derive(Debug, Default)]
+pub(super) struct RosterState {
+    roster: Roster,
+    /// Number of times that the roster was forgotten. It tells late answers from current ones.
+    round: u32,
+    has_users: bool,
+    has_policy: bool,
+    /// `true` if the key log was read after the roster.
+    is_confirmed: bool,
+    /// The users about whom an alarm was raised.
+    reported: BTreeSet<UserId>,
+}
+
+impl RosterState {
+    pub(super) fn forget(&mut self) {
+        let (round, reported) = (self.round.wrapping_add(1), std::mem::take(&mut self.reported));
+        *self = Self { round, reported, ..Self::default() };
+    }
+
+    pub(super) fn take_page(&mut self, round: u32, page: RosterPage) {
+        if round == self.round {
+            let users = &mut self.roster.users;
+            let before = users.len();
+            users.extend(page.items.into_iter().map(|item| (item.user, item.role.is_some())));
+            self.has_users = !page.more || users.len() <= before || users.len() >= GROUP_ROSTER_MAX;
+        }
+    }
+
+    pub(super) fn take_summary(&mut self, round: u32, group: &GroupSummary) {
+        if round == self.round {
+            (self.has_policy, self.roster.has_open_history) =
+                (true, group.policy.allows(Policy::OPEN_HISTORY));
+        }
+    }
+}
+
+/// A query that waits for a conversation, or that the conversation waits for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum GroupQuery {
+    State,
+    Admit(UserId),
+    /// An invitation or addition that is held back until the user is admitted.
+    Held(UserId),
+    /// The same, on its way to the server.
+    Released(UserId),
+    /// A removal that the key log has not shown yet.
+    Remove(UserId),
+    Policy {
+        is_open: bool,
+    },
+}
+
+impl GroupQuery {
+    pub(super) const fn needs_re_key(&self) -> bool {
+        matches!(self, Self::Admit(_) | Self::Held(_))
+    }
+}
+
+impl Conversation {
+    pub(super) fn roster(&self, w: &mut Work<'_>) -> Step<Roster> {
+        let (group, state) = match &self.target {
+            Target::Group(group) => (*group, &self.roster),
+            Target::User(other) => {
+                let users = [(other.clone(), true), (w.me.clone(), true)].into();
+                return Ok(Roster { users, has_open_history: false });
+            }
+        };
+        if !state.has_users {
+            let after = state.roster.users.keys().next_back().cloned();
+            let read = ReadRoster { group, after, limit: PAGE_ITEMS_MAX as u16 };
+            w.cx.requests
+                .ask(Tag::Conversation(self.id, Asked::Roster(state.round)), Request::ReadRoster(read));
+        }
+        if !state.has_policy {
+            w.cx.requests
+                .ask(Tag::Conversation(self.id, Asked::Group(state.round)), Request::ReadGroup { group });
+        }
+        (state.has_users && state.has_policy).then(|| state.roster.clone()).ok_or(Halt::Server)
+    }
+
+    /// Raises an alarm for each member who is not in `next`. Halts if this device's user is one.
+    pub(super) fn report_not_admitted(
+        &mut self,
+        w: &mut Work<'_>,
+        roster: &Roster,
+        next: &Admissions,
+    ) -> Step {
+        for user in
+            roster.users.keys().filter(|user| roster.is_member(user) && !next.users.contains_key(*user))
+        {
+            if self.record.admitting.contains_key(user) && user != w.me {
+                continue;
+            }
+            // The admission can be newer than the last read of the key log.
+            if !std::mem::replace(&mut self.roster.is_confirmed, true) {
+                self.read_key_log();
+                self.follow(w)?;
+            }
+            if user == w.me {
+                return Err(Halt::Waits(WaitReason::NotAdmitted));
+            }
+            if self.roster.reported.insert(user.clone()) {
+                w.alarm(Alarm::NotAdmitted { conversation: self.id, user: user.clone() });
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns `true` if a change by this user has yet to be signed.
+    pub(super) fn has_own_change(&self) -> bool {
+        !self.record.admitting.is_empty() || self.record.opens_history.is_some()
+    }
+
+    fn has_query_about(&self, user: &UserId) -> bool {
+        let is_about = |query: &GroupQuery| matches!(query, GroupQuery::Held(it) | GroupQuery::Released(it) if it == user);
+        self.queries.values().any(is_about)
+    }
+
+    /// Returns `true` if a user whom this user wanted in the group is there, or may still get there.
+    pub(super) fn is_admitting(&self, user: &UserId, roster: &Roster) -> bool {
+        roster.users.contains_key(user) || self.has_query_about(user)
+    }
+
+    /// Forgets the intentions whose queries have ended, because the admissions agree with them.
+    pub(super) fn own_changes_applied(&mut self) {
+        if self.has_own_change() {
+            let mut admitting = std::mem::take(&mut self.change().admitting);
+            admitting.retain(|user, _| self.has_query_about(user));
+            self.record.admitting = admitting;
+            let is_changing = self.queries.values().any(|query| matches!(query, GroupQuery::Policy { .. }));
+            self.record.opens_history = self.record.opens_history.filter(|_| is_changing);
+        }
+    }
+
+    /// Answers the queries for the state of encryption, once the roster and the device lists are read.
+    pub(super) fn answer_state_queries(&mut self, w: &mut Work<'_>) -> Step {
+        if self.queries.values().any(|query| *query == GroupQuery::State) {
+            let (roster, mut is_read) = (self.roster(w)?, true);
+            for user in roster.users.keys().filter(|user| roster.is_member(user)) {
+                is_read &=
+                    w.users.lists().contains_key(user) || w.users.read_since(user, Moment::START, &mut w.cx);
+            }
+            is_read.then_some(()).ok_or(Halt::Server)?;
+            self.answer_state(w, &roster);
+        }
+        Ok(())
+    }
+
+    pub(super) fn answer_state(&mut self, w: &mut Work<'_>, roster: &Roster) {
+        let members = || roster.users.keys().filter(|user| roster.is_member(user)).cloned();
+        let is_left_out = |user: &UserId| {
+            let is_unknown =
+                self.admissions.as_ref().is_some_and(|admissions| !admissions.users.contains_key(user));
+            is_unknown || self.record.departed.contains(user)
+        };
+        let has_keys =
+            |user: &UserId| w.users.lists().get(user).is_some_and(|list| list.devices().next().is_some());
+        let state = ConversationEncryption {
+            with: self.target.clone(),
+            encrypted_from: self.record.encrypted_after.and_then(Seq::next),
+            allows_plain_text: self.writes_plain_text(),
+            without_keys: members().filter(|user| !has_keys(user)).collect(),
+            not_admitted: members().filter(is_left_out).collect(),
+            undecrypted: self.waiting.len() as u64,
+        };
+        for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
+            w.cx.event(EncryptionEvent::Conversation { query, state: state.clone() });
+        }
+    }
+
+    fn begin_query(&mut self, number: QueryNumber, query: GroupQuery) {
+        match &query {
+            GroupQuery::Admit(user) | GroupQuery::Held(user) => {
+                _ = self.change().admitting.insert(user.clone(), None)
+            }
+            // The server's policy is the other condition, so a refusal or a crash opens nothing.
+            GroupQuery::Policy { is_open: true } => self.change().opens_history = Some(true),
+            _ => {}
+        }
+        if query.needs_re_key() || query == GroupQuery::State {
+            self.read_again();
+        }
+        self.queries.insert(number, query);
+    }
+
+    /// Processes the end of a change. `seq` is `None` if the server has not written one.
+    fn end_query(&mut self, number: QueryNumber, is_done: bool, seq: Option<Seq>) {
+        match self.queries.remove(&number) {
+            Some(GroupQuery::Released(user)) => drop(self.change().admitting.insert(user, seq)),
+            // The server may hide the removal from the key log and the roster.
+            Some(GroupQuery::Remove(user)) if is_done => {
+                if let Some(trusted) = self.trusted.as_mut().filter(|trusted| !trusted.is_applied) {
+                    self.unsaved.admissions |= trusted.admissions.users.remove(&user).is_some();
+                }
+                self.depart(user);
+            }
+            Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),
+            _ => return,
+        }
+        self.read_again();
+    }
+
+    fn read_again(&mut self) {
+        self.roster.forget();
+        self.read_key_log();
+        self.is_refused = false;
+    }
+}
+
+impl ClientCore {
+    /// Notes a query that creates or changes a group. Returns `true` if it has to wait for a key event.
+    pub(crate) fn group_query_asked(&mut self, number: QueryNumber, query: &Query) -> bool {
+        let Some(keys) = self.conversation_keys() else { return false }; // The client does not encrypt.
+        let (group, change) = match query {
+            Query::CreateGroup(group) => {
+                keys.founders.insert(number, group.members.clone());
+                return false;
+            }
+            Query::ChangeGroup { group, change } => (*group, change),
+            _ => return false,
+        };
+        let query = match change {
+            GroupChange::Invite(user) | GroupChange::Add(user) => GroupQuery::Held(user.clone()),
+            GroupChange::Remove(user) => GroupQuery::Remove(user.clone()),
+            GroupChange::SetPolicy(policy) => {
+                GroupQuery::Policy { is_open: policy.allows(Policy::OPEN_HISTORY) }
+            }
+            _ => return false,
+        };
+        let conversation = keys.conversation(group, &Target::Group(group));
+        if conversation.writes_plain_text() {
+            return false;
+        }
+        let is_held = query.needs_re_key();
+        conversation.begin_query(number, query);
+        keys.changes.insert(number, group);
+        keys.due.insert(group);
+        is_held
+    }
+
+    /// Processes the end of a query, if it has created or changed a group.
+    pub(crate) fn group_query_ended(&mut self, number: QueryNumber, is_done: bool, sent: Option<&Sent>) {
+        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
+        let (keys, me) = (&mut encryption.conversations, &self.config.user);
+        if let Some(group) = keys.changes.remove(&number) {
+            keys.conversation(group, &Target::Group(group)).end_query(
+                number,
+                is_done,
+                sent.map(|sent| sent.seq),
+            );
+            keys.due.insert(group);
+        }
+        let Some((members, sent)) = keys.founders.remove(&number).zip(sent) else { return }; // No group was created.
+        let conversation = keys.conversation(sent.conversation, &Target::Group(sent.conversation));
+        if conversation.admissions.is_none() && conversation.trusted.is_none() {
+            let users =
+                members.into_iter().chain([me.clone()]).map(|user| (user, Default::default())).collect();
+            let admissions = Admissions { history_from: None, users };
+            (conversation.trusted, conversation.unsaved.admissions) =
+                (Some(Trusted { admissions, ..Trusted::default() }), true);
+            // The creator admits itself. That creates the MLS group at once, so that nobody takes the roster on trust.
+            conversation.change().admitting.insert(me.clone(), None);
+            keys.due.insert(sent.conversation);
+        }
+    }
+
+    pub(in crate::encryption) fn conversation_query(
+        &mut self,
+        query: QueryNumber,
+        asked: EncryptionQuery,
+        now: Now,
+    ) {
+        let (target, asked) = match asked {
+            EncryptionQuery::Conversation { with } => (with, GroupQuery::State),
+            EncryptionQuery::Admit { group, user } => (Target::Group(group), GroupQuery::Admit(user)),
+            EncryptionQuery::AllowPlainText { with, is_allowed } => {
+                self.with_conversation(&with, now, |conversation, w| {
+                    if is_allowed && conversation.record.encrypted_after.is_some() {
+                        return w.cx.fail(query, EncryptionFailure::AlreadyEncrypted);
+                    }
+                    conversation.change().allows_plain_text = is_allowed;
+                    conversation.has_sends &= !is_allowed;
+                    w.cx.done(query);
+                });
+                return self.outbox.keys_ready(&with);
+            }
+            _ => return,
+        };
+        self.with_conversation(&target, now, |conversation, _| conversation.begin_query(query, asked));
+        self.wake(&target);
+    }
+
+    /// Ends or releases the queries that have waited for the MLS group to be up to date.
+    pub(super) fn end_waiting_queries(&mut self, target: &Target, result: &Step, now: Now) {
+        let ended = self.with_conversation(target, now, |conversation, _| {
+            let ended: Vec<_> =
+                conversation.queries.extract_if(.., |_, query| query.needs_re_key()).collect();
+            let admitted = conversation.admissions.iter().flat_map(|admissions| admissions.users.keys());
+            let admitted: BTreeSet<UserId> = admitted.filter(|_| !ended.is_empty()).cloned().collect();
+            for (number, query) in &ended {
+                match (query, result) {
+                    (GroupQuery::Held(user), Ok(())) => {
+                        drop(conversation.queries.insert(*number, GroupQuery::Released(user.clone())))
+                    }
+                    // A failed query must not admit anybody later.
+                    (GroupQuery::Admit(user), Err(_)) => drop(conversation.change().admitting.remove(user)),
+                    _ => {}
+                }
+            }
+            (ended, admitted)
+        });
+        let (ended, admitted) = ended.unwrap_or_default();
+        for (number, query) in ended {
+            if let (GroupQuery::Held(_), Ok(())) = (&query, result) {
+                self.queries.part_handled(number);
+                continue;
+            }
+            self.queries.cancel(number);
+            self.conversation_keys().map(|keys| keys.changes.remove(&number));
+            self.with_conversation(target, now, |_, w| match result {
+                Ok(()) if matches!(&query, GroupQuery::Admit(user) if admitted.contains(user)) => {
+                    w.cx.done(number)
+                }
+                Ok(()) => w.cx.fail(number, EncryptionFailure::NotMember),
+                Err(Halt::Refused(refusal)) => w.cx.refuse(number, *refusal),
+                Err(Halt::Waits(WaitReason::NotApproved)) => {
+                    w.cx.fail(number, EncryptionFailure::NotApproved)
+                }
+                Err(Halt::Waits(WaitReason::IdentityChanged { .. })) => {
+                    w.cx.fail(number, EncryptionFailure::SafetyNumberChanged)
+                }
+                Err(_) => w.cx.fail(number, EncryptionFailure::KeysUnavailable),
+            });
+        }
+    }
+}

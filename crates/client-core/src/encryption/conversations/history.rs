@@ -1,0 +1,154 @@
+//! Decrypts pages of history with root keys, before their queries get them.
+
+use iris_types::request::{Answer, HistoryPage};
+use iris_types::{Body, BodyKind, ConversationTitle, HistoryEntry, InboxMessage, Monotonic, Target};
+
+use super::decrypt::{Decryption, Encrypted};
+use super::receive::Patience;
+use super::state::{Conversation, Halt, Step, Work};
+use crate::outbox::InDoubt;
+use crate::{ClientCore, Now, QueryNumber};
+
+/// A page that waits for keys. Each query has at most one.
+#[derive(Debug)]
+pub(super) struct HeldPage {
+    query: QueryNumber,
+    with: Target,
+    /// The message of the outbox that the query looks for, if it is not a query of the application.
+    sought: Option<InDoubt>,
+    page: HistoryPage,
+    /// Number of entries that are done.
+    done: usize,
+    patience: Patience,
+    pub(super) deadline: Monotonic,
+}
+
+fn encrypted(entry: &HistoryEntry) -> Option<Encrypted<'_>> {
+    let HistoryEntry { seq, id, from, body, .. } = entry;
+    (body.kind() == BodyKind::ENCRYPTED).then_some(Encrypted { seq: *seq, id: *id, from, body })
+}
+
+impl Conversation {
+    fn decrypt_page(&mut self, w: &mut Work<'_>, held: &mut HeldPage) -> Step {
+        for message in held.page.entries.iter().skip(held.done).filter_map(encrypted) {
+            self.prefetch(w, &message, &mut held.patience);
+        }
+        while let Some(entry) = held.page.entries.get_mut(held.done) {
+            match encrypted(entry)
+                .map(|message| self.decrypt_patiently(w, &message, &mut held.patience, true))
+            {
+                Some(Ok(Some(Decryption::Final(body, _)))) => {
+                    if self.waiting.has(entry.seq) {
+                        self.waiting.retry(held.patience.since);
+                    }
+                    entry.body = body;
+                }
+                Some(result) => self.wait_in_history(w, entry, result?.as_ref(), &held.patience)?,
+                None => self.check_plain_text(w, entry.seq, &entry.from, &mut entry.body),
+            }
+            held.done += 1;
+        }
+        Ok(())
+    }
+
+    /// Lets a message of the history wait for its keys like one of the inbox, if this device can still get them.
+    fn wait_in_history(
+        &mut self,
+        w: &mut Work<'_>,
+        entry: &HistoryEntry,
+        result: Option<&Decryption>,
+        patience: &Patience,
+    ) -> Step {
+        let is_entitled = self.entitled_from(w).is_some_and(|from| entry.body.key_event() >= Some(from));
+        // Without a key backup, old messages are meant to stay undecryptable.
+        if !w.users.config().key_backup || w.users.own().is_none() || result.is_some() && !is_entitled {
+            return Ok(());
+        }
+        let with = match (&self.target, &self.title) {
+            (Target::User(user), _) => ConversationTitle::User(user.clone()),
+            (Target::Group(_), Some(title)) => ConversationTitle::Group(title.clone()),
+            (Target::Group(_), None) if self.is_refused || w.cx.now >= patience.until => return Ok(()),
+            // The title is read with the roster.
+            (Target::Group(_), None) => return self.roster(w).and(Err(Halt::Server)),
+        };
+        let HistoryEntry { seq, id, from, sent_at, body } = entry.clone();
+        self.wait_for_keys(
+            w,
+            InboxMessage { conversation: self.id, seq, id, from, with, origin: None, sent_at, body },
+            result,
+        );
+        Ok(())
+    }
+
+    /// Gives the entry that has the id and the content of `sought` its body, so that the query recognises it.
+    fn recognise(
+        &mut self,
+        w: &mut Work<'_>,
+        held: &mut HeldPage,
+        sought: &InDoubt,
+        ciphertext: Option<&Body>,
+    ) -> Step {
+        let Some(entry) =
+            held.page.entries.iter_mut().find(|entry| entry.id == sought.id && entry.from == *w.me)
+        else {
+            return Ok(()); // The page does not have the id.
+        };
+        let is_same = Some(&entry.body) == ciphertext
+            || match encrypted(entry)
+                .map(|message| self.decrypt_patiently(w, &message, &mut held.patience, true))
+                .transpose()?
+            {
+                Some(Some(Decryption::Final(body, Some(_)))) => {
+                    body == sought.body
+                        || body.as_text().is_some_and(|text| Some(text) == sought.body.as_text())
+                }
+                _ => false,
+            };
+        if is_same {
+            entry.body = sought.body.clone();
+        }
+        Ok(())
+    }
+}
+
+impl ClientCore {
+    /// Keeps a page of history until it is decrypted.
+    pub(crate) fn hold_page(&mut self, query: QueryNumber, page: HistoryPage, now: Now) {
+        let Some((encryption, (with, sought))) = self.encryption.as_mut().zip(self.queries.history_of(query))
+        else {
+            return; // Only history queries of a client that encrypts come here.
+        };
+        let patience = Patience::new(encryption.users.moment(), now.monotonic);
+        let held = HeldPage { query, with, sought, page, done: 0, patience, deadline: patience.until };
+        encryption.conversations.pages.push(held);
+    }
+
+    pub(super) fn process_pages(&mut self, now: Now) {
+        let pages = self.conversation_keys().map(|keys| std::mem::take(&mut keys.pages)).unwrap_or_default();
+        for mut held in pages {
+            let (with, sought) = (held.with.clone(), held.sought.clone());
+            let keys = self.conversation_keys();
+            let ciphertext =
+                keys.zip(sought.as_ref()).and_then(|(keys, it)| keys.ciphertexts.get(&it.number).cloned());
+            let result = self.with_conversation(&with, now, |conversation, w| match &sought {
+                Some(sought) => {
+                    conversation.recognise(w, &mut held, sought, ciphertext.map(|(_, body)| body).as_ref())
+                }
+                None => conversation.decrypt_page(w, &mut held),
+            });
+            if matches!(result, Some(Err(_)))
+                || held.page.entries.iter().any(|entry| entry.body.kind() != BodyKind::TEXT)
+            {
+                self.wake(&with);
+            }
+            if let Some(Err(halt)) = result {
+                held.deadline = held.patience.deadline(&halt);
+                if let Some(keys) = self.conversation_keys() {
+                    keys.pages.push(held);
+                }
+            } else {
+                self.query_answered(held.query, Answer::HistoryPage(held.page), now);
+            }
+        }
+    }
+}

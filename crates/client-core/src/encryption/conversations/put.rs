@@ -1,0 +1,141 @@
+//! Sends a key event of this device. It takes effect only when it is read from the key log.
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+use iris_e2ee::{KeyEventHash, Pending};
+use iris_types::keys::{KeyEvent, KeyEventKind, KeyRequest, PutKeyEvent, PutKeyEventPart};
+use iris_types::limits::{KEY_EVENT_NOTIFIED_MAX, KEY_EVENT_PART_BYTES, KEY_EVENTS_WITHOUT_PAUSE};
+use iris_types::{Monotonic, Refusal, UserId};
+
+use super::Asked;
+use super::state::{Conversation, Halt, Step, Work};
+use super::stored::{decode, encode, put};
+
+/// A key event that is to follow the last one that the device has applied. It is dropped with the next, whoever wrote it.
+#[derive(Debug)]
+pub(super) struct OwnKeyEvent {
+    kind: KeyEventKind,
+    pub(super) bytes: Bytes,
+    hash: [u8; 32],
+    notify: Vec<UserId>,
+    /// The secrets of a `CREATED` or `REKEYED`. Only these kinds are stored, because the others can be made again.
+    pub(super) pending: Option<Pending>,
+    /// `true` if the key event replaces this device's keys in the MLS group.
+    pub(super) renews: bool,
+    progress: Progress,
+}
+
+#[derive(Debug)]
+enum Progress {
+    Unsent,
+    Paused(Monotonic),
+    /// The parts whose answers are missing.
+    Parts(BTreeSet<u16>),
+    Sent,
+    /// The key log tells if the key event is there, also after a refusal, which may be that of a repetition.
+    Answered(Result<(), Refusal>),
+}
+
+impl OwnKeyEvent {
+    pub(super) fn new(kind: KeyEventKind, bytes: Bytes, notify: Vec<UserId>) -> Self {
+        let hash = KeyEventHash::of(&bytes).0;
+        Self { kind, bytes, hash, notify, pending: None, renews: false, progress: Progress::Unsent }
+    }
+
+    pub(super) fn from_stored(stored: &[u8]) -> Option<Self> {
+        let ((([kind], renews), bytes), pending) = decode(stored)?;
+        Some(Self { pending: Some(pending), renews, ..Self::new(KeyEventKind(kind), bytes, Vec::new()) })
+    }
+
+    pub(super) fn is(&self, event: &KeyEvent) -> bool {
+        self.hash == event.hash
+    }
+}
+
+impl Conversation {
+    /// Stores a key event, which [`Self::send_own_event`] then sends.
+    pub(super) fn put(&mut self, w: &mut Work<'_>, own: OwnKeyEvent) -> Halt {
+        if let Some(pending) = &own.pending {
+            let fields = encode(|writer| {
+                put(put(put(writer.u8(own.kind.0), &own.renews), &own.bytes), pending);
+            });
+            w.cx.put(self.name("own"), fields);
+        }
+        (self.own_event, self.planning.ready, self.unsaved.record) = (Some(own), None, true);
+        Halt::Server
+    }
+
+    pub(super) fn drop_own_event(&mut self, w: &mut Work<'_>) {
+        let Some(own) = self.own_event.take() else { return }; // There is none.
+        if matches!(own.kind, KeyEventKind::CREATED | KeyEventKind::REKEYED) {
+            w.cx.delete(self.name("own"));
+        }
+        let id = self.id;
+        w.cx.requests.cancel_if(|tag| tag.is_put_into(id));
+    }
+
+    /// Sends the parts, and then the key event. Halts as long as there is one.
+    pub(super) fn send_own_event(&mut self, w: &mut Work<'_>) -> Step {
+        let (target, after) = (self.target.clone(), self.last());
+        // A device that has asked for a Welcome learns of it at once.
+        let askers = self
+            .record
+            .requests
+            .values()
+            .filter(|it| it.wishes.wants_welcome && !it.wishes.helpers.is_empty());
+        let askers: BTreeSet<&UserId> = askers.map(|request| &request.device.user).collect();
+        let Some(own) = &mut self.own_event else { return Ok(()) }; // There is nothing to send.
+        let (hash, bytes) = (own.hash, own.bytes.clone());
+        let parts = (bytes.len().saturating_sub(1) / KEY_EVENT_PART_BYTES) as u16;
+        let part = |part: u16| bytes.slice(usize::from(part) * KEY_EVENT_PART_BYTES..);
+        let mut requests = Vec::new();
+        loop {
+            own.progress = match &own.progress {
+                Progress::Answered(Err(refusal)) if !refusal.code.is_retryable() => {
+                    return Err(Halt::Refused(*refusal));
+                }
+                Progress::Unsent | Progress::Answered(_) => {
+                    self.puts += 1;
+                    let failures = self.puts.checked_sub(KEY_EVENTS_WITHOUT_PAUSE + 1);
+                    Progress::Paused(failures.map_or(w.cx.now, |failures| w.pause(failures)))
+                }
+                Progress::Paused(until) if w.cx.now < *until => return Err(Halt::Until(*until)),
+                Progress::Paused(_) => {
+                    requests.extend((0..parts).map(|number| {
+                        let bytes = part(number).slice(..KEY_EVENT_PART_BYTES);
+                        let part =
+                            PutKeyEventPart { target: target.clone(), after, hash, part: number, bytes };
+                        (Asked::Put(Some(number)), KeyRequest::PutKeyEventPart(part))
+                    }));
+                    Progress::Parts((0..parts).collect())
+                }
+                Progress::Parts(missing) if missing.is_empty() => {
+                    let askers = askers.iter().copied().filter(|_| own.pending.is_some());
+                    let notify =
+                        own.notify.iter().chain(askers).take(KEY_EVENT_NOTIFIED_MAX).cloned().collect();
+                    let (target, kind) = (target.clone(), own.kind);
+                    let put = PutKeyEvent { target, after, kind, hash, parts, rest: part(parts), notify };
+                    requests.push((Asked::Put(None), KeyRequest::PutKeyEvent(put)));
+                    Progress::Sent
+                }
+                Progress::Parts(_) | Progress::Sent => break,
+            };
+        }
+        requests.into_iter().for_each(|(asked, request)| drop(self.request(w, asked, request)));
+        Err(Halt::Server)
+    }
+
+    /// Processes the answer to a part, or with `None` to the key event.
+    pub(super) fn put_answered(&mut self, w: &mut Work<'_>, part: Option<u16>, answer: Result<(), Refusal>) {
+        let Some(own) = &mut self.own_event else { return }; // The key log has overtaken it.
+        if let (Some(part), Ok(()), Progress::Parts(missing)) = (part, answer, &mut own.progress) {
+            missing.remove(&part);
+            return;
+        }
+        own.progress = Progress::Answered(answer);
+        let id = self.id;
+        w.cx.requests.cancel_if(|tag| tag.is_put_into(id));
+        self.read_key_log();
+    }
+}

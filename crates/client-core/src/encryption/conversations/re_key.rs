@@ -1,0 +1,362 @@
+//! Brings the MLS group up to date before this device encrypts: decides on admissions and devices, and makes the key event.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_e2ee::{Admission, Admissions, DeviceList, ListMark, Member, MlsGroup, Prekey, ReKeyError};
+use iris_types::keys::{ClaimPrekeys, ClaimedPrekey, KeyEventKind, KeyRequest};
+use iris_types::limits::{
+    DEVICES_PER_USER_MAX, MLS_GROUP_DEVICES_MAX, RE_KEY_PERIODS, SMALL_CONVERSATION_USERS_MAX,
+    WELCOME_WAIT_MS,
+};
+use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Target, UserId};
+
+use super::Asked;
+use super::apply::{knows, lists_of};
+use super::groups::Roster;
+use super::put::OwnKeyEvent;
+use super::state::{Conversation, Halt, Step, Work};
+use crate::WaitReason;
+use crate::encryption::users::Moment;
+
+/// The facts that were gathered for the next key event.
+#[derive(Debug, Default)]
+pub(super) struct Planning {
+    /// The version of the device lists with which nothing had to change. `None` if that is to be checked.
+    pub(super) ready: Option<u64>,
+    /// Time at which the device began to prepare. The lists of users who enter the MLS group are read after it.
+    pub(super) since: Option<Moment>,
+    /// `true` if a regular re-key is due.
+    pub(super) is_regular: bool,
+    /// Claimed prekeys by device and by the wish for a one-time prekey. `None` for a device that is left out.
+    pub(super) prekeys: BTreeMap<(Member, bool), Option<Prekey>>,
+    /// Time at which a device that has asked for a Welcome creates an MLS group.
+    create_at: Option<Monotonic>,
+    /// The key event that a refused message has named.
+    pub(super) refused: Option<KeyEventNumber>,
+    /// Number of times in a row that reading keys again has not helped, and the time of the next.
+    pub(super) polls: (u32, Option<Monotonic>),
+}
+
+impl Conversation {
+    /// Succeeds if the MLS group has the right devices, so that messages can be encrypted.
+    pub(super) fn prepare_to_write(&mut self, w: &mut Work<'_>) -> Step {
+        if self.planning.polls.1.take_if(|at| *at <= w.cx.now).is_some() {
+            self.poll();
+            self.follow(w)?;
+        }
+        if self.planning.refused.take() == Some(self.last()) {
+            // The server has refused the message, but has no later key event.
+            self.poll_later(w);
+        }
+        let prepared = self.re_key_if_needed(w);
+        match (&prepared, self.planning.polls.1) {
+            (Ok(()), Some(at)) => return Err(Halt::Until(at)),
+            (Ok(()), None) => {
+                self.planning
+                    .prekeys
+                    .retain(|(_, is_for_welcome), prekey| prekey.is_none() || !is_for_welcome);
+                (self.planning.since, self.planning.create_at) = (None, None);
+                self.own_changes_applied();
+            }
+            (Err(Halt::Waits(WaitReason::NoKeys { .. } | WaitReason::NotAdmitted)), None)
+                if self.has_sends =>
+            {
+                self.poll_later(w);
+            }
+            (Err(Halt::Waits(WaitReason::IdentityChanged { .. })), _) => self.planning.polls.1 = None,
+            _ => {}
+        }
+        prepared
+    }
+
+    fn poll_later(&mut self, w: &mut Work<'_>) {
+        let polls = &mut self.planning.polls;
+        *polls = (polls.0.saturating_add(1), Some(w.pause(polls.0)));
+    }
+
+    /// Reads again the keys for which messages wait.
+    pub(super) fn poll(&mut self) {
+        (self.planning.since, self.planning.polls.1) = (None, None);
+        if self.admissions.is_some() || matches!(self.target, Target::Group(_)) {
+            self.read_key_log();
+        }
+    }
+
+    fn re_key_if_needed(&mut self, w: &mut Work<'_>) -> Step {
+        let since = *self.planning.since.get_or_insert_with(|| w.users.moment());
+        let roster = self.roster(w)?;
+        let mut next = self.next_users(w, &roster)?;
+        self.report_not_admitted(w, &roster, &next)?;
+        if self.group.is_none()
+            && self.admissions.is_some()
+            && next.users.len() > SMALL_CONVERSATION_USERS_MAX
+        {
+            if self.planning.create_at.is_none() {
+                // An earlier request has not named the other members as helpers.
+                self.change().welcome = (self.record.epoch, KeyEventNumber::ZERO);
+            }
+            let at = *self.planning.create_at.get_or_insert(w.cx.now.plus_millis(WELCOME_WAIT_MS));
+            if w.cx.now < at {
+                return Err(Halt::Until(at));
+            }
+        }
+        self.read_lists(w, &next, &roster, since)?;
+        let has_changed = self.update_admissions(w, &mut next, &roster);
+        let (missing, mut surplus) = self.differences(w, &next);
+        let leaves: BTreeSet<Member> = self.group.iter().flat_map(MlsGroup::members).cloned().collect();
+        let mut add = self.claim(w, &missing, true)?;
+        add.truncate((MLS_GROUP_DEVICES_MAX + surplus.len()).saturating_sub(leaves.len().max(1)));
+        surplus.extend(add.iter().map(Prekey::member).filter(|device| leaves.contains(device)).cloned());
+        let is_due = self.planning.is_regular || self.record.must_re_key;
+        if self.group.is_some() && !has_changed && add.is_empty() && surplus.is_empty() && !is_due {
+            return Ok(());
+        }
+        self.make_key_event(w, &next, &add, &surplus)
+    }
+
+    /// Returns the next admissions, with the former terms.
+    fn next_users(&self, w: &Work<'_>, roster: &Roster) -> Step<Admissions> {
+        if !roster.is_member(w.me) {
+            return Err(Halt::Refused(ErrorCode::NotMember.into()));
+        }
+        let mut next = self.admissions.clone().unwrap_or_else(|| {
+            let trusted = self.trusted.as_ref().filter(|_| matches!(self.target, Target::Group(_)));
+            let is_trusted =
+                |user: &&UserId| trusted.is_none_or(|it| it.admissions.users.contains_key(*user));
+            let users =
+                roster.users.keys().filter(is_trusted).map(|user| (user.clone(), Admission::default()));
+            Admissions { history_from: None, users: users.collect() }
+        });
+        next.users.retain(|user, admission| {
+            let is_withdrawn = self.record.admitting.contains_key(user) && !self.is_admitting(user, roster);
+            let stays = if admission.since.is_some() { roster.is_member(user) } else { !is_withdrawn };
+            stays && !self.record.departed.contains(user)
+        });
+        // The first admissions have nobody but the founders, so that the group's creator recognises them.
+        let admitting = self.record.admitting.keys().filter(|_| self.admissions.is_some());
+        for user in admitting.filter(|user| self.is_admitting(user, roster)) {
+            if next.users.len() < Admissions::USERS_MAX && user != w.me {
+                next.users.entry(user.clone()).or_default();
+            }
+        }
+        Ok(next)
+    }
+
+    /// Has the device lists read that the next admissions need, and checks that nothing waits for a person.
+    fn read_lists(&self, w: &mut Work<'_>, next: &Admissions, roster: &Roster, since: Moment) -> Step {
+        let mut is_read = true;
+        let awaited = match &self.target {
+            Target::User(user) if self.planning.polls.0 > 0 => Some(user),
+            _ => None,
+        };
+        let awaited = awaited.filter(|user| !w.users.lists().contains_key(*user));
+        for (user, admission) in next.users.iter().filter(|(user, _)| awaited.is_none_or(|it| it == *user)) {
+            let is_new = self.admissions.as_ref().is_none_or(|old| !old.users.contains_key(user));
+            let enters = admission.since.is_none() && roster.is_member(user);
+            let is_known =
+                admission.list.map_or(w.users.lists().contains_key(user), |it| knows(w.users, user, it));
+            if is_new || enters || self.group.is_none() || self.planning.is_regular {
+                is_read &= w.users.read_since(user, since, &mut w.cx);
+            } else if admission.since.is_some() && !is_known {
+                let since = if admission.list.is_some() { self.reading.since } else { None };
+                is_read &= w.users.read_since(user, since.unwrap_or(Moment::START), &mut w.cx);
+            }
+        }
+        if !is_read {
+            return Err(Halt::Server);
+        }
+        if let Target::User(user) = &self.target
+            && !w.users.lists().contains_key(user)
+        {
+            let waits = Halt::Waits(WaitReason::NoKeys { user: user.clone() });
+            return Err(if w.users.is_known(user) {
+                waits
+            } else {
+                Halt::Refused(ErrorCode::UnknownUser.into())
+            });
+        }
+        let members = next.users.keys().filter(|user| roster.is_member(user));
+        let changed = members.chain(&self.record.doubted).find(|user| w.users.blocks_sending(user));
+        changed.map_or(Ok(()), |user| Err(Halt::Waits(WaitReason::IdentityChanged { user: user.clone() })))
+    }
+
+    /// Sets the terms of the next admissions. Returns `true` if they differ in a way that needs a key event.
+    fn update_admissions(&self, w: &Work<'_>, next: &mut Admissions, roster: &Roster) -> bool {
+        let (number, old) = (self.next(), self.admissions.as_ref());
+        let own = old.map_or(Some(KeyEventNumber::ZERO), |old| {
+            let own = old
+                .users
+                .get(w.me)
+                .filter(|own| !own.has_other_identity(w.users.lists().get(w.me).map(ListMark::of)));
+            own?.since
+        });
+        let oldest = own.into_iter().chain(next.history_from).fold(number, KeyEventNumber::min);
+        let is_open = self.record.opens_history.unwrap_or(next.history_from.is_some() || old.is_none());
+        let history_from = (is_open && roster.has_open_history).then_some(oldest);
+        let mut has_changed = history_from.is_some() != next.history_from.is_some()
+            || old.is_none_or(|old| !old.users.keys().eq(next.users.keys()));
+        next.history_from = history_from;
+        for (user, admission) in &mut next.users {
+            let before = old.and_then(|old| old.users.get(user)).copied();
+            // A departed user is first admitted as invited, so that all members see that the admission is a new one.
+            let is_member = roster.is_member(user) && !self.record.departed.contains(user);
+            let is_unknown = admission.list.is_some_and(|mark| !knows(w.users, user, mark));
+            let list =
+                w.users.lists().get(user).filter(|_| !is_unknown && (is_member || admission.list.is_none()));
+            if is_member {
+                admission.since.get_or_insert(history_from.unwrap_or(number));
+            }
+            if let Some(list) = list {
+                let mark = ListMark::of(list);
+                if is_member && admission.has_other_identity(Some(mark)) {
+                    admission.since = Some(number);
+                }
+                has_changed |= is_member
+                    && admission
+                        .list
+                        .is_none_or(|old| !old.names(list) || list.has_withdrawn_after(old.entry));
+                admission.list = Some(mark);
+            }
+            has_changed |= before.is_none_or(|before| before.since != admission.since)
+                || self.record.departed.contains(user);
+        }
+        has_changed
+    }
+
+    /// Returns the devices that need a Welcome, and those that have to leave the MLS group.
+    fn differences(&self, w: &Work<'_>, next: &Admissions) -> (Vec<Member>, BTreeSet<Member>) {
+        let own = w.users.own().map(|own| own.key.member());
+        let leaves: BTreeSet<&Member> = self.group.iter().flat_map(MlsGroup::members).collect();
+        let asks = |device: &Member| {
+            self.record
+                .requests
+                .values()
+                .any(|request| request.device == *device && request.wishes.wants_welcome)
+        };
+        let is_idle = |device: &Member| {
+            self.planning.is_regular
+                && Some(device) != own
+                && !w.users.active(&device.user).contains(&device.device)
+        };
+        let (mut missing, mut wanted) = (Vec::new(), BTreeSet::new());
+        for (user, admission) in next.users.iter().filter(|(_, admission)| admission.since.is_some()) {
+            let Some((mark, list)) = admission.list.zip(w.users.lists().get(user)) else { continue }; // The user has no devices.
+            for device in DeviceList::devices(list).filter(|device| mark.names(list) && !is_idle(device)) {
+                wanted.insert(device);
+                // A list that is shorter than the admissions know it may still have a lost device.
+                if Some(device) != own
+                    && mark.entry <= list.newest()
+                    && (!leaves.contains(device) || asks(device))
+                {
+                    missing.push(device.clone());
+                }
+            }
+        }
+        (missing, leaves.difference(&wanted).copied().cloned().collect())
+    }
+
+    /// Returns the valid prekeys of `devices`, which are sorted by user.
+    pub(super) fn claim(
+        &self,
+        w: &mut Work<'_>,
+        devices: &[Member],
+        wants_one_time: bool,
+    ) -> Step<Vec<Prekey>> {
+        let claimed = |device: &Member| self.planning.prekeys.get(&(device.clone(), wants_one_time));
+        let unclaimed: Vec<Member> =
+            devices.iter().filter(|device| claimed(device).is_none()).cloned().collect();
+        for devices in
+            unclaimed.chunk_by(|a, b| a.user == b.user).flat_map(|all| all.chunks(DEVICES_PER_USER_MAX))
+        {
+            let (user, names) = (devices[0].user.clone(), devices.iter().map(|device| device.device.clone()));
+            let claim = ClaimPrekeys { user, devices: names.collect(), wants_one_time };
+            self.request(
+                w,
+                Asked::Prekeys(devices.to_vec(), wants_one_time),
+                KeyRequest::ClaimPrekeys(claim),
+            );
+        }
+        let prekeys = devices.iter().filter_map(|device| claimed(device)?.clone());
+        if unclaimed.is_empty() { Ok(prekeys.collect()) } else { Err(Halt::Server) }
+    }
+
+    pub(super) fn claimed(
+        &mut self,
+        w: &Work<'_>,
+        devices: Vec<Member>,
+        wants_one_time: bool,
+        got: &[ClaimedPrekey],
+    ) {
+        for device in devices {
+            let prekey = got.iter().find(|got| got.device == device.device).and_then(|got| {
+                let list = w.users.lists().get(&device.user)?;
+                Prekey::verify(list, &got.device, &got.signed, got.one_time.as_deref(), w.cx.time).ok()
+            });
+            let prekey = prekey.filter(|prekey| *prekey.member() == device);
+            self.planning.prekeys.insert((device, wants_one_time), prekey);
+        }
+    }
+
+    fn make_key_event(
+        &mut self,
+        w: &mut Work<'_>,
+        next: &Admissions,
+        add: &[Prekey],
+        remove: &BTreeSet<Member>,
+    ) -> Step {
+        let own = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?;
+        let (signer, lists) = (own.key.member(), lists_of(w.users, w.me));
+        let checked = match &self.admissions {
+            Some(old) => old.check_next(next, self.next(), signer, &lists),
+            None => next.check_signer(signer, &lists).map(drop),
+        };
+        checked.map_err(|_| Halt::Waits(WaitReason::NotAdmitted))?;
+        let remove: Vec<Member> = remove.iter().cloned().collect();
+        let (kind, prepared) = match &self.group {
+            Some(group) => (KeyEventKind::REKEYED, group.re_key(self.last(), add, &remove, w.cx.random)),
+            None => {
+                (KeyEventKind::CREATED, MlsGroup::create(self.id, self.last(), own.key, add, w.cx.random))
+            }
+        };
+        let renews = self.group.is_none() || add.is_empty() || !remove.is_empty();
+        match prepared.and_then(|prepared| prepared.signed(kind, own.key, next)) {
+            Ok(prepared) => {
+                let mut event = OwnKeyEvent::new(kind, prepared.key_event.into(), Vec::new());
+                (event.pending, event.renews) = (Some(prepared.pending), renews);
+                return Err(self.put(w, event));
+            }
+            Err(ReKeyError::CannotAdd(device)) => drop(self.planning.prekeys.insert((device, true), None)),
+            Err(ReKeyError::TooLarge | ReKeyError::TooManyDevices) if !add.is_empty() => {
+                let left_out =
+                    add.iter().skip(add.len() / 2).map(|prekey| ((prekey.member().clone(), true), None));
+                self.planning.prekeys.extend(left_out);
+            }
+            Err(_) if self.group.is_some() => (self.group, self.unsaved.group) = (None, true),
+            Err(_) => return Err(Halt::Refused(ErrorCode::GroupFull.into())),
+        }
+        Err(w.next_turn())
+    }
+
+    /// Records that a `CREATED` or `REKEYED` of this device is in the key log.
+    pub(super) fn own_re_key_applied(&mut self, w: &Work<'_>, renews: bool) {
+        self.planning.prekeys.retain(|_, prekey| prekey.is_none());
+        if let Some(trusted) = self.trusted.as_mut().filter(|_| self.admissions.is_none()) {
+            trusted.is_applied = true;
+        }
+        if renews {
+            let record = self.change();
+            (record.re_keyed, record.must_re_key, self.planning.is_regular) = ((w.cx.time, 0), false, false);
+        }
+    }
+
+    /// Returns `true` if this device's keys in the MLS group are old enough for a regular re-key.
+    pub(super) fn is_re_key_due(&self, w: &Work<'_>) -> bool {
+        let (Some(group), Some(own)) = (&self.group, w.users.own()) else { return false }; // The device has no such keys.
+        let (devices, (at, sent)) = (group.members().count(), self.record.re_keyed);
+        RE_KEY_PERIODS.iter().find(|(most, ..)| devices <= *most).is_some_and(|(_, age_ms, messages)| {
+            // Up to a quarter earlier, so that devices that have joined together do not re-key together.
+            let jitter_ms = age_ms / 1_024 * u64::from(own.key.member().key.0[0] ^ self.id.0[0]);
+            w.cx.time.millis_since(at) >= age_ms - jitter_ms || sent >= *messages
+        })
+    }
+}

@@ -1,0 +1,311 @@
+//! Decrypts the inbox in its order. While the first entry waits for keys from the server, those behind it wait in memory,
+//! neither stored nor acknowledged. A message, its sender key and the cursor are stored in one transaction.
+
+use std::collections::VecDeque;
+
+use iris_e2ee::Transcript;
+use iris_protocol::client::Entry;
+use iris_types::limits::{HELD_BYTES_MAX, HELD_ENTRIES_MAX, KEY_WAIT_MS_MAX};
+use iris_types::request::Sent;
+use iris_types::{
+    BodyKind, Change, ConversationId, ConversationTitle, InboxEntry, InboxItem, InboxMessage, KeyEventNumber,
+    MessageId, Monotonic, Offset, Seq, Timestamp,
+};
+
+use super::GAP;
+use super::decrypt::{Decryption, Encrypted, Source};
+use super::state::{Conversation, Halt, Step, Work};
+use super::stored::{encode, put};
+use crate::encryption::users::Moment;
+use crate::inbox::MissingEntries;
+use crate::{Alarm, ClientCore, Now, StoreOperation};
+
+/// Something that the connection has reported about the inbox.
+#[derive(Debug)]
+pub(crate) enum Arrival {
+    Gap(Offset, Offset),
+    Entry(Entry),
+    /// The answer to a send, which takes the place of the inbox entry at this offset.
+    Sent(Offset, Sent),
+    PageEnd {
+        live: bool,
+    },
+    SyncNeeded,
+}
+
+/// The arrivals of this connection that are not processed yet.
+#[derive(Debug, Default)]
+pub(super) struct HeldInbox {
+    arrivals: VecDeque<(Arrival, Patience)>,
+    bytes: usize,
+    /// Number of arrivals at the front for which the reads have begun.
+    prefetched: usize,
+    /// Time at which the first one is tried again at the latest.
+    pub(super) deadline: Option<Monotonic>,
+}
+
+/// The wait of a message for its keys.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Patience {
+    /// Time of its arrival. Keys that the server does not have after that count as missing.
+    pub(super) since: Moment,
+    pub(super) until: Monotonic,
+    has_read_log: bool,
+}
+
+impl Patience {
+    pub(super) const fn new(since: Moment, now: Monotonic) -> Self {
+        Self { since, until: now.plus_millis(KEY_WAIT_MS_MAX), has_read_log: false }
+    }
+
+    /// Returns the time at which a message that has halted is tried again at the latest.
+    pub(super) fn deadline(&self, halt: &Halt) -> Monotonic {
+        if let Halt::Until(at) = halt { self.until.min(*at) } else { self.until }
+    }
+}
+
+impl Arrival {
+    const fn message(&self) -> Option<&InboxMessage> {
+        match self {
+            Self::Entry(Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. })) => Some(message),
+            _ => None,
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        self.message().map_or(0, |message| message.body.bytes().len())
+    }
+}
+
+impl HeldInbox {
+    pub(super) fn is_empty(&self) -> bool {
+        self.arrivals.is_empty()
+    }
+}
+
+impl Conversation {
+    /// Begins the reads that a message will need.
+    pub(super) fn prefetch(&mut self, w: &mut Work<'_>, message: &Encrypted<'_>, patience: &mut Patience) {
+        if message.named() > self.last() && !self.is_following() && !patience.has_read_log {
+            patience.has_read_log = true;
+            self.read_key_log();
+        }
+        if !w.users.lists().contains_key(message.from) {
+            w.users.read_since(message.from, patience.since, &mut w.cx);
+        }
+    }
+
+    /// Decrypts a message, after reading the key log if it needs that. Returns `None` once the time has run out.
+    pub(super) fn decrypt_patiently(
+        &mut self,
+        w: &mut Work<'_>,
+        message: &Encrypted<'_>,
+        patience: &mut Patience,
+        is_history: bool,
+    ) -> Step<Option<Decryption>> {
+        let has_read_log = patience.has_read_log && !self.is_following();
+        let source = if is_history { Source::History } else { Source::Inbox { has_read_log } };
+        let result = match self.decrypt(w, message, patience.since, source) {
+            Ok(Decryption::Withheld) if !has_read_log => {
+                if !self.is_following() {
+                    patience.has_read_log = true;
+                    self.read_key_log();
+                }
+                Err(Halt::Server)
+            }
+            result => result,
+        };
+        match result {
+            Err(halt) if w.cx.now < patience.until && w.users.own().is_some() => Err(halt),
+            result => Ok(result.ok()),
+        }
+    }
+
+    /// Gives the next encrypted message of the inbox the body that the application gets.
+    fn receive(
+        &mut self,
+        w: &mut Work<'_>,
+        message: &mut InboxMessage,
+        patience: &mut Patience,
+        gap_at: Timestamp,
+    ) -> Step {
+        let encrypted = Encrypted::of(message);
+        let result = self.decrypt_patiently(w, &encrypted, patience, false)?;
+        let (named, conversation, seq) = (encrypted.named(), self.id, message.seq);
+        if let Some(Decryption::Final(_, Some(mark))) = result {
+            self.change().named = self.record.named.max(named);
+            if let Some(epoch) = self.epoch_of(named).filter(|epoch| epoch.contradicts(mark, gap_at)) {
+                epoch.transcript = None;
+                w.alarm(Alarm::TranscriptMismatch { conversation, seq, from: message.from.clone() });
+            }
+        }
+        self.passed(
+            w,
+            (seq, message.id, &message.from),
+            Some((named, Transcript::body_hash(message.body.bytes()))),
+        );
+        if self.group.is_none() && named >= self.record.epoch {
+            self.change().welcome.0 = self.record.epoch;
+        }
+        match result {
+            Some(Decryption::Final(body, _)) => message.body = body,
+            result => self.wait_for_keys(w, message.clone(), result.as_ref()),
+        }
+        Ok(())
+    }
+
+    /// Adds a message to its transcript. `body` is the key event that it names and its hash, if they are known.
+    fn passed(
+        &mut self,
+        w: &mut Work<'_>,
+        (seq, id, author): (Seq, MessageId, &iris_types::UserId),
+        body: Option<(KeyEventNumber, [u8; 32])>,
+    ) {
+        match body.filter(|(named, _)| *named <= self.last()) {
+            Some((named, hash)) => {
+                self.epoch_of(named).into_iter().for_each(|epoch| epoch.add(seq, id, author, &hash))
+            }
+            None => self.miss_message(seq),
+        }
+        self.change().seen = seq;
+        self.drop_passed_epochs(w);
+    }
+}
+
+impl ClientCore {
+    /// Keeps an arrival until those before it are processed. Fails if the server sends far more than it may.
+    pub(crate) fn hold_arrival(&mut self, arrival: Arrival, now: Now) -> Result<(), MissingEntries> {
+        let Some(encryption) = &mut self.encryption else { return Ok(()) }; // Only a client that encrypts holds any.
+        let held = &mut encryption.conversations.inbox;
+        held.bytes += arrival.bytes();
+        held.arrivals.push_back((arrival, Patience::new(encryption.users.moment(), now.monotonic)));
+        if held.arrivals.len() > HELD_ENTRIES_MAX || held.bytes > HELD_BYTES_MAX {
+            Err(MissingEntries)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Processes the arrivals up to the first that has to wait, and begins the reads for those behind it.
+    pub(super) fn process_arrivals(&mut self, now: Now) {
+        let Some(keys) = self.conversation_keys().filter(|keys| !keys.inbox.is_empty()) else { return }; // Nothing has arrived.
+        let mut held = std::mem::take(&mut keys.inbox);
+        held.deadline = None;
+        while let Some((arrival, patience)) = held.arrivals.front_mut() {
+            let bytes = arrival.bytes();
+            if let Err(halt) = self.decrypt_arrival(arrival, patience, now) {
+                held.deadline = Some(patience.deadline(&halt));
+                break;
+            }
+            (held.bytes, held.prefetched) = (held.bytes - bytes, held.prefetched.saturating_sub(1));
+            if held.arrivals.pop_front().is_some_and(|(arrival, _)| self.take_arrival(arrival, now).is_err())
+            {
+                // The inbox has a hole. A new connection begins before it.
+                return self.give_up(None, now);
+            }
+        }
+        for (arrival, patience) in held.arrivals.iter_mut().skip(held.prefetched) {
+            if let Some(message) =
+                arrival.message().filter(|message| message.body.kind() == BodyKind::ENCRYPTED)
+            {
+                let target = message.with.target(message.conversation);
+                self.with_conversation(&target, now, |it, w| {
+                    it.prefetch(w, &Encrypted::of(message), patience)
+                });
+                self.wake(&target);
+            }
+        }
+        held.prefetched = held.arrivals.len();
+        self.conversation_keys().into_iter().for_each(|keys| keys.inbox = std::mem::take(&mut held));
+    }
+
+    fn decrypt_arrival(&mut self, arrival: &mut Arrival, patience: &mut Patience, now: Now) -> Step {
+        let Arrival::Entry(Entry::Whole(InboxEntry { offset, item: InboxItem::Message(message) })) = arrival
+        else {
+            return Ok(()); // Only messages are encrypted.
+        };
+        let (target, me) = (message.with.target(message.conversation), &self.config.user);
+        let Some(keys) =
+            self.encryption.as_mut().filter(|_| self.inbox.is_next(*offset)).map(|it| &mut it.conversations)
+        else {
+            return Ok(()); // The inbox has the entry already, or refuses it.
+        };
+        let (is_known, gap_at) = (keys.all.contains_key(&message.conversation), keys.gap_at);
+        let is_stranger = matches!(&message.with, ConversationTitle::User(other) if message.from != *other && message.from != *me);
+        // Otherwise a server could show a message of one conversation in another, or plain text in an encrypted one.
+        if is_stranger || target.conversation(me) != message.conversation {
+            message.body = super::placeholder(BodyKind::REJECTED);
+            return Ok(());
+        }
+        let is_entry = matches!(Change::from_body(&message.body), Ok(Change::Added(user) | Change::Invited(user)) if user == *me);
+        let is_encrypted = message.body.kind() == BodyKind::ENCRYPTED;
+        if !is_known && !is_entry && !is_encrypted {
+            return Ok(());
+        }
+        let result = self.with_conversation(&target, now, |conversation, w| {
+            if !is_known && is_entry {
+                conversation.change().entered = Some(message.seq);
+            }
+            let is_polling = conversation.has_sends && conversation.planning.polls.1.is_some();
+            if is_polling {
+                conversation.poll();
+            }
+            conversation.check_plain_text(w, message.seq, &message.from, &mut message.body);
+            (
+                is_polling,
+                if is_encrypted { conversation.receive(w, message, patience, gap_at) } else { Ok(()) },
+            )
+        });
+        let (is_polling, result) = result.unwrap_or((false, Ok(())));
+        if is_polling || is_encrypted {
+            self.wake(&target);
+        }
+        result
+    }
+
+    fn take_arrival(&mut self, arrival: Arrival, now: Now) -> Result<(), MissingEntries> {
+        let own = match &arrival {
+            Arrival::Entry(Entry::OwnSent(it)) => Some((it.offset, it.conversation, it.seq, it.id)),
+            Arrival::Entry(Entry::QueuedSent(it)) => Some((it.offset, it.conversation, it.seq, it.id)),
+            Arrival::Sent(offset, it) => Some((*offset, it.conversation, it.seq, it.id)),
+            _ => None,
+        };
+        let own = own.filter(|(offset, ..)| self.inbox.is_next(*offset));
+        match arrival {
+            Arrival::Gap(first, last) => {
+                self.end_transcripts(now);
+                self.store_entries(Some((first, last)), Vec::new(), now)?;
+            }
+            Arrival::Entry(entry) => self.store_entries(None, vec![entry], now)?,
+            Arrival::Sent(offset, sent) => self.inbox.take_own_entry(offset, sent.id, &mut self.outputs)?,
+            Arrival::PageEnd { live } => self.inbox.page_end(live, &mut self.outputs),
+            Arrival::SyncNeeded => self.inbox.need_sync(),
+        }
+        own.into_iter()
+            .for_each(|(_, conversation, seq, id)| self.own_message_passed(conversation, seq, id, now));
+        Ok(())
+    }
+
+    fn own_message_passed(&mut self, conversation: ConversationId, seq: Seq, id: MessageId, now: Now) {
+        let known = self.conversation_keys().and_then(|keys| keys.all.get(&conversation));
+        let Some(target) = known.filter(|known| known.admissions.is_some()).map(|known| known.target.clone())
+        else {
+            return; // The message was plain text.
+        };
+        self.with_conversation(&target, now, |conversation, w| {
+            let at = conversation.own_hashes.iter().position(|(own, ..)| *own == id);
+            let body =
+                at.and_then(|at| conversation.own_hashes.remove(at)).map(|(_, named, hash)| (named, hash));
+            conversation.passed(w, (seq, id, w.me), body);
+        });
+    }
+
+    /// Gives up the transcripts of all key epochs that have begun, because the inbox lacks some of their messages.
+    pub(super) fn end_transcripts(&mut self, now: Now) {
+        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
+        let at = self.clock.read(now);
+        encryption.conversations.gap_at = at;
+        let bytes = Some(encode(|writer| _ = put(writer, &at)));
+        self.outputs.store(StoreOperation::PutKeys { name: GAP.to_owned(), bytes });
+    }
+}

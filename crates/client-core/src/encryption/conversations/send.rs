@@ -1,0 +1,203 @@
+//! Encrypts the messages of the outbox when they can be sent.
+//!
+//! A ciphertext is stored with the sender key before it is transmitted, and every retry sends it again. It is replaced only
+//! if the server has refused exactly these bytes with `keys_changed`, or if the message has got a new id.
+
+use iris_e2ee::{Content, ContentKind, EncryptError, Outgoing, Transcript};
+use iris_types::limits::OWN_HASHES_MAX;
+use iris_types::{Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Target, Timestamp};
+
+use super::state::{Conversation, Halt, Step, Work};
+use super::stored::{encode, put};
+use crate::core::new_message_id;
+use crate::outbox::Turn;
+use crate::{ClientCore, EncryptionEvent, MessageNumber, Now, Outcome, StoreOperation, UnsentMessage};
+
+pub(super) const CIPHERTEXTS: &str = "c/outbox/";
+
+/// The form in which a message of the outbox goes to the server.
+pub(crate) enum Outbound {
+    Plain,
+    Encrypted(Body),
+    /// The message waits, and is queued again when it can go on.
+    Held,
+}
+
+impl Conversation {
+    fn encrypt(&mut self, w: &mut Work<'_>, id: MessageId, body: &Body, gap_at: Timestamp) -> Step<Body> {
+        let invalid = || Halt::Refused(ErrorCode::InvalidBody.into());
+        let kind = if body.kind().is_text() { ContentKind::TEXT } else { ContentKind(body.kind().0) };
+        let is_reserved = kind != ContentKind::TEXT
+            && (body.kind().is_local() || matches!(body.kind(), BodyKind::CHANGE | BodyKind::ENCRYPTED));
+        let content = Content::new(kind, body.bytes()).ok().filter(|_| !is_reserved).ok_or_else(invalid)?;
+        let (own, last_key_event) = (w.users.own().ok_or(Halt::Server)?, self.last());
+        let encrypted = self.epoch_of(last_key_event).map_or(Err(EncryptError::NotMember), |epoch| {
+            let message = Outgoing { id, last_key_event, seen: epoch.mark(gap_at), content: &content };
+            epoch.keys.encrypt(own.key, own.list, message)
+        });
+        match encrypted {
+            Ok(bytes) => {
+                let sent = &mut self.change().re_keyed.1;
+                *sent = sent.saturating_add(1);
+                return Body::new(BodyKind::ENCRYPTED, bytes.into()).map_err(|_| invalid());
+            }
+            Err(EncryptError::ReKeyNeeded) => self.change().must_re_key = true,
+            Err(EncryptError::NotMember | EncryptError::Stale) => self.drop_secrets(w),
+        }
+        self.planning.ready = None;
+        Err(Halt::Server)
+    }
+}
+
+impl ClientCore {
+    /// Returns the form in which a message is transmitted now. Encrypts it if it has no ciphertext and the keys are ready.
+    pub(crate) fn outbound(&mut self, number: MessageNumber, now: Now) -> Outbound {
+        let Some(Turn { unsent, before }) = self.outbox.turn_of(number) else { return Outbound::Held };
+        let Some(encryption) = &mut self.encryption else { return Outbound::Plain };
+        let (keys, to) = (&mut encryption.conversations, unsent.to.clone());
+        if let Some(body) = keys.ciphertext(unsent) {
+            return Outbound::Encrypted(body.clone());
+        }
+        let (id, version, gap_at) = (to.conversation(&self.config.user), keys.version, keys.gap_at);
+        let before = before.map(|before| keys.ciphertext(before).and_then(Body::key_event));
+        let conversation = keys.conversation(id, &to);
+        if conversation.writes_plain_text() {
+            return Outbound::Plain;
+        }
+        let is_ready = conversation.planning.ready == Some(version) && encryption.users.own().is_some();
+        // Readers delete the keys of skipped generations. So a message waits while the one before it may be encrypted again.
+        if is_ready && before.is_none_or(|named| named == Some(conversation.last())) {
+            let message_id = unsent.id.unwrap_or_else(|| new_message_id(&self.clock, &mut self.random, now));
+            let body = unsent.body.clone();
+            match self.with_conversation(&to, now, |it, w| it.encrypt(w, message_id, &body, gap_at)) {
+                Some(Ok(body)) => {
+                    self.set_ciphertext(number, Some((message_id, body)));
+                    self.outbox.encrypted(number, message_id, &mut self.outputs);
+                    return Outbound::Held;
+                }
+                Some(Err(Halt::Refused(refusal))) => {
+                    self.fail(number, refusal);
+                    return Outbound::Held;
+                }
+                _ => self.want_keys(&to),
+            }
+        } else if !is_ready {
+            self.want_keys(&to);
+        }
+        self.outbox.wait_for_keys(&to);
+        Outbound::Held
+    }
+
+    fn want_keys(&mut self, to: &Target) {
+        let id = to.conversation(&self.config.user);
+        let Some(keys) = self.conversation_keys() else { return }; // The client does not encrypt.
+        let conversation = keys.conversation(id, to);
+        (conversation.has_sends, conversation.is_refused) = (true, false);
+        keys.due.insert(id);
+    }
+
+    /// Stores or deletes the ciphertext of a message, and returns the former one.
+    fn set_ciphertext(
+        &mut self,
+        number: MessageNumber,
+        value: Option<(MessageId, Body)>,
+    ) -> Option<(MessageId, Body)> {
+        let keys = &mut self.encryption.as_mut()?.conversations;
+        keys.reported.remove(&number);
+        let bytes = value.as_ref().map(|value| encode(|writer| _ = put(writer, value)));
+        let former = match value {
+            Some(value) => keys.ciphertexts.insert(number, value),
+            None => Some(keys.ciphertexts.remove(&number)?),
+        };
+        self.outputs.store(StoreOperation::PutKeys { name: format!("{CIPHERTEXTS}{}", number.0), bytes });
+        former
+    }
+
+    /// Goes on with the messages that have waited for the MLS group to be up to date.
+    pub(super) fn end_waiting_sends(&mut self, to: &Target, result: &Step, now: Now) {
+        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
+        let (_, keys, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
+        let waiting = self.outbox.waiting(to).filter(|unsent| keys.ciphertext(unsent).is_none());
+        let numbers: Vec<MessageNumber> =
+            waiting.filter(|_| result.is_err()).map(|unsent| unsent.number).collect();
+        match result {
+            Err(Halt::Waits(reason)) => {
+                for number in numbers {
+                    if keys.reported.insert(number, reason.clone()).as_ref() != Some(reason) {
+                        cx.event(EncryptionEvent::SendWaits {
+                            number,
+                            to: to.clone(),
+                            reason: reason.clone(),
+                        });
+                    }
+                }
+            }
+            Err(Halt::Refused(refusal)) => numbers.into_iter().for_each(|number| self.fail(number, *refusal)),
+            Ok(()) => self.outbox.keys_ready(to),
+            Err(Halt::Server | Halt::Until(_)) => {}
+        }
+    }
+
+    /// Processes the refusals of a message that concern its encryption. Returns `false` for all others.
+    pub(crate) fn refused_encryption(&mut self, number: MessageNumber, refusal: Refusal, now: Now) -> bool {
+        let Some((keys, unsent)) =
+            self.encryption.as_ref().map(|it| &it.conversations).zip(self.outbox.in_flight(number))
+        else {
+            return false; // The client does not encrypt, or the inbox has settled the message.
+        };
+        let (to, named) = (unsent.to.clone(), keys.ciphertext(unsent).and_then(Body::key_event));
+        match (refusal.code, named) {
+            (ErrorCode::KeysChanged, Some(named)) => {
+                self.set_ciphertext(number, None);
+                self.with_conversation(&to, now, |conversation, _| conversation.keys_changed(named));
+                self.want_keys(&to);
+            }
+            (ErrorCode::EncryptionRequired, None) => {
+                self.with_conversation(&to, now, |conversation, _| {
+                    conversation.change().allows_plain_text = false
+                });
+            }
+            // The application has used the id before. The server cannot see if the content is the same.
+            (ErrorCode::IdConflict, Some(_)) => {
+                self.outbox.refused_age(number).into_iter().for_each(|send| self.queries.look_up(send));
+                return true;
+            }
+            _ => return false,
+        }
+        self.outbox.encrypt_again(number);
+        true
+    }
+
+    /// Deletes the ciphertext of a message that has left the outbox. Returns the body for the local database.
+    pub(crate) fn encrypted_settled(&mut self, unsent: &UnsentMessage, outcome: Outcome) -> Option<Body> {
+        let ciphertext = self.set_ciphertext(unsent.number, None);
+        self.outbox.keys_ready(&unsent.to);
+        let (id, body) = ciphertext.filter(|_| !matches!(outcome, Outcome::Failed(_)))?;
+        let conversation = unsent.to.conversation(&self.config.user);
+        let is_last = self.outbox.is_empty_for(&unsent.to);
+        let keys = self.conversation_keys()?;
+        let state = keys.conversation(conversation, &unsent.to);
+        if state.own_hashes.len() >= OWN_HASHES_MAX {
+            state.own_hashes.pop_front();
+        }
+        state.own_hashes.push_back((id, body.key_event()?, Transcript::body_hash(body.bytes())));
+        state.planning.polls.0 = 0;
+        if is_last {
+            state.has_written = true;
+            keys.due.insert(conversation);
+        }
+        Body::new(BodyKind::DECRYPTED_TEXT, unsent.body.bytes().clone())
+            .ok()
+            .filter(|_| unsent.body.kind().is_text())
+    }
+}
+
+impl Conversation {
+    /// Processes the refusal of a message that has named the key event `named`.
+    fn keys_changed(&mut self, named: KeyEventNumber) {
+        if named >= self.last() && self.planning.refused != Some(named) {
+            self.planning.refused = Some(named);
+            self.read_key_log();
+        }
+    }
+}

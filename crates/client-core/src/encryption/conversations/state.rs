@@ -1,0 +1,300 @@
+//! The state of encryption of one conversation, and the order in which it does its work.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use iris_e2ee::{Admissions, KeysRequested, ListMark, Member, MlsGroup, RootKey, Slot};
+use iris_types::keys::{KeyEventKind, KeyRequest};
+use iris_types::limits::SEND_POLL_MS_MAX;
+use iris_types::request::Request;
+use iris_types::{
+    ConversationId, GroupTitle, KeyEventNumber, MessageId, Monotonic, Refusal, Seq, Target, Timestamp, UserId,
+};
+
+use super::epoch::Epoch;
+use super::follow::Reading;
+use super::groups::{GroupQuery, RosterState};
+use super::put::OwnKeyEvent;
+use super::re_key::Planning;
+use super::stored::Unsaved;
+use super::waiting::WaitingMessages;
+use super::{Asked, Tag};
+use crate::backoff::RetryDelay;
+use crate::encryption::Context;
+use crate::encryption::users::Users;
+use crate::{Alarm, EncryptionEvent, QueryNumber, WaitReason};
+
+/// The parts of the client that a conversation uses.
+pub(super) struct Work<'a> {
+    pub(super) users: &'a mut Users,
+    pub(super) cx: Context<'a>,
+    pub(super) me: &'a UserId,
+    pub(super) jitter: &'a mut fastrand::Rng,
+    /// Number of sender keys that were derived in this turn.
+    pub(super) derived: u32,
+}
+
+impl Work<'_> {
+    pub(super) fn alarm(&mut self, alarm: Alarm) {
+        self.cx.event(EncryptionEvent::Alarm(alarm));
+    }
+
+    /// Returns the halt of work that goes on by itself, once the driver has had a turn.
+    pub(super) const fn next_turn(&self) -> Halt {
+        Halt::Until(self.cx.now.plus_millis(1))
+    }
+
+    /// Returns the time of the next attempt after `failures` earlier ones.
+    pub(super) fn pause(&mut self, failures: u32) -> Monotonic {
+        let least_ms = iris_types::limits::RETRY_BASE_MS as u32;
+        RetryDelay::draw(self.cx.now, least_ms, SEND_POLL_MS_MAX, self.jitter).at(failures)
+    }
+}
+
+/// Reason why work cannot go on now. The same call is made again later, so it changes nothing before it halts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Halt {
+    /// A request is on its way.
+    Server,
+    Until(Monotonic),
+    /// A person has to act.
+    Waits(WaitReason),
+    Refused(Refusal),
+}
+
+pub(super) type Step<T = ()> = Result<T, Halt>;
+
+/// The small stored values of a conversation.
+#[derive(Debug, Default)]
+pub(super) struct Record {
+    /// The last key event that the device has followed, and its hash. `None` until it knows where to begin.
+    pub(super) followed: Option<(KeyEventNumber, [u8; 32])>,
+    /// `true` if the key log may have more.
+    pub(super) is_behind: bool,
+    /// `true` once the device has compared the key log with its key backup.
+    pub(super) is_anchored: bool,
+    /// The key event that began the current key epoch, 0 if there is none.
+    pub(super) epoch: KeyEventNumber,
+    /// The `seq` after which plain text is not shown.
+    pub(super) encrypted_after: Option<Seq>,
+    pub(super) allows_plain_text: bool,
+    /// `seq` of the change that invited or added this user, if it was the first message of the conversation in the inbox.
+    pub(super) entered: Option<Seq>,
+    /// `seq` of the last encrypted message that has passed the inbox.
+    pub(super) seen: Seq,
+    /// `seq` of the last message that has passed the inbox before its key epoch was known.
+    pub(super) unplaced: Seq,
+    /// The greatest key event that a decrypted message of the inbox has named.
+    pub(super) named: KeyEventNumber,
+    /// Time of this device's last change of its own keys in the MLS group, and the number of its messages since.
+    pub(super) re_keyed: (Timestamp, u32),
+    pub(super) must_re_key: bool,
+    /// Admitted users who have left or were removed.
+    pub(super) departed: BTreeSet<UserId>,
+    /// Users whom this user invites or adds, with the `seq` of the change once it is known.
+    pub(super) admitting: BTreeMap<UserId, Option<Seq>>,
+    /// This user's choice about open history, until it is signed.
+    pub(super) opens_history: Option<bool>,
+    /// Users who have signed admissions with an identity that this user has yet to accept.
+    pub(super) doubted: BTreeSet<UserId>,
+    /// The own device list as the last request of an own device has stated it.
+    pub(super) announced: Option<ListMark>,
+    pub(super) requests: BTreeMap<KeyEventNumber, OpenRequest>,
+    /// The key events for whose root keys this device has asked, and the number of its repetitions.
+    pub(super) asked: (BTreeSet<KeyEventNumber>, u32),
+    /// The key epoch in which the inbox has shown that this device needs a Welcome, and the one in which it has asked.
+    pub(super) welcome: (KeyEventNumber, KeyEventNumber),
+}
+
+/// A request of another device that this one has yet to consider.
+#[derive(Debug)]
+pub(super) struct OpenRequest {
+    pub(super) device: Member,
+    /// The wishes that are left for this device.
+    pub(super) wishes: KeysRequested,
+    /// The key epochs that others have shared.
+    pub(super) shared: BTreeSet<KeyEventNumber>,
+}
+
+/// Admissions that this device trusts more than a key log that it follows from an unchecked beginning: the members with
+/// whom its user has created the group, or the admissions from before the server lost key events.
+#[derive(Debug, Default)]
+pub(super) struct Trusted {
+    pub(super) admissions: Admissions,
+    /// The last key event that the device had followed.
+    pub(super) last: KeyEventNumber,
+    /// `true` once all other users count as departed.
+    pub(super) is_applied: bool,
+}
+
+#[derive(Debug)]
+pub(super) struct Conversation {
+    pub(super) id: ConversationId,
+    pub(super) target: Target,
+    pub(super) record: Record,
+    /// The admissions of the current key epoch.
+    pub(super) admissions: Option<Admissions>,
+    pub(super) trusted: Option<Trusted>,
+    /// `None` while this device is outside the current key epoch.
+    pub(super) group: Option<MlsGroup>,
+    pub(super) epochs: BTreeMap<KeyEventNumber, Epoch>,
+    pub(super) own_event: Option<OwnKeyEvent>,
+    pub(super) waiting: WaitingMessages,
+    pub(super) unsaved: Unsaved,
+
+    // The fields below are not stored.
+    pub(super) reading: Reading,
+    pub(super) roster: RosterState,
+    pub(super) planning: Planning,
+    pub(super) title: Option<GroupTitle>,
+    pub(super) queries: BTreeMap<QueryNumber, GroupQuery>,
+    /// Root keys that another device has shared, until the waiting messages are tried with them.
+    pub(super) shared_roots: BTreeMap<KeyEventNumber, RootKey>,
+    /// Committed messages of this device: id, named key event and hash of the body.
+    pub(super) own_hashes: VecDeque<(MessageId, KeyEventNumber, [u8; 32])>,
+    /// `true` while messages of the outbox wait for the keys.
+    pub(super) has_sends: bool,
+    /// `true` if the outbox has settled its last message since the last step.
+    pub(super) has_written: bool,
+    pub(super) must_announce: bool,
+    /// A final refusal that the next step has to report.
+    pub(super) refusal: Option<Refusal>,
+    /// `true` after a final refusal. The device then writes only if its user does, or after a new key event.
+    pub(super) is_refused: bool,
+    /// Number of key events that this device has put since it last had nothing to do.
+    pub(super) puts: u32,
+}
+
+/// Results of a step.
+pub(super) struct Progress {
+    /// `Ok` if messages can be encrypted now. `None` if nobody has asked.
+    pub(super) write: Option<Step>,
+    /// The results of the work for others, of the waiting messages, and the time of the next poll.
+    pub(super) rest: [Step; 3],
+}
+
+impl Conversation {
+    pub(super) fn new(id: ConversationId, target: Target) -> Self {
+        Self {
+            id,
+            target,
+            record: Record::default(),
+            admissions: None,
+            trusted: None,
+            group: None,
+            epochs: BTreeMap::new(),
+            own_event: None,
+            waiting: WaitingMessages::default(),
+            unsaved: Unsaved::default(),
+            reading: Reading::default(),
+            roster: RosterState::default(),
+            planning: Planning::default(),
+            title: None,
+            queries: BTreeMap::new(),
+            shared_roots: BTreeMap::new(),
+            own_hashes: VecDeque::new(),
+            has_sends: false,
+            has_written: false,
+            must_announce: false,
+            refusal: None,
+            is_refused: false,
+            puts: 0,
+        }
+    }
+
+    /// Returns the number of the last key event that the device has followed.
+    pub(super) fn last(&self) -> KeyEventNumber {
+        self.record.followed.map_or(KeyEventNumber::ZERO, |(number, _)| number)
+    }
+
+    /// Returns the number of the next key event.
+    pub(super) fn next(&self) -> KeyEventNumber {
+        KeyEventNumber(self.last().0.saturating_add(1))
+    }
+
+    pub(super) fn next_slot<'a>(&self, kind: KeyEventKind, author: &'a UserId) -> Slot<'a> {
+        Slot { conversation: self.id, number: self.next(), kind, author }
+    }
+
+    /// Returns the record for a change, which is stored at the end of the turn.
+    pub(super) fn change(&mut self) -> &mut Record {
+        self.unsaved.record = true;
+        &mut self.record
+    }
+
+    pub(super) fn writes_plain_text(&self) -> bool {
+        self.record.allows_plain_text && self.record.encrypted_after.is_none()
+    }
+
+    /// Sends a request, unless it is on its way.
+    pub(super) fn request(&self, w: &mut Work<'_>, asked: Asked, request: KeyRequest) -> Halt {
+        w.cx.requests.ask(Tag::Conversation(self.id, asked), Request::Keys(request));
+        Halt::Server
+    }
+
+    /// Returns `true` if a stored state leaves work for the next start.
+    pub(super) fn has_work(&self) -> bool {
+        let record = &self.record;
+        record.is_behind
+            || self.own_event.is_some()
+            || !self.waiting.is_empty()
+            || !record.requests.is_empty()
+            || self.has_own_change()
+    }
+
+    /// Returns `true` if this device has to bring the MLS group up to date.
+    fn has_to_write(&self, w: &Work<'_>) -> bool {
+        let has_duty = self.has_own_change() || self.planning.is_regular || self.owes_re_key(w);
+        self.has_sends || self.queries.values().any(GroupQuery::needs_re_key) || has_duty && !self.is_refused
+    }
+
+    /// Does all that can be done now.
+    pub(super) fn step(&mut self, w: &mut Work<'_>) -> Progress {
+        let followed = self.follow(w).and_then(|()| self.send_own_event(w));
+        if let Err(halt) = followed {
+            return Progress {
+                write: self.has_to_write(w).then(|| Err(halt.clone())),
+                rest: [Err(halt), Ok(()), Ok(())],
+            };
+        }
+        let retried = self.retry_waiting(w);
+        if self.is_following() {
+            return Progress { write: None, rest: [Err(Halt::Server), Ok(()), Ok(())] };
+        }
+        // A regular re-key follows the last message of a burst, because it would have the others refused.
+        if std::mem::take(&mut self.has_written) && self.is_re_key_due(w) {
+            (self.planning.is_regular, self.planning.ready) = (true, None);
+        }
+        let mut write = self.has_to_write(w).then(|| self.prepare_to_write(w));
+        let mut helped = self.answer_state_queries(w);
+        if self.own_event.is_none() && !self.is_refused && !self.is_following() {
+            // Root keys are shared by the new admissions, so the re-key comes first.
+            helped = helped.and(match write {
+                Some(Err(Halt::Server)) => Ok(()),
+                Some(Err(Halt::Until(_))) => self.ask_for_keys(w),
+                _ => self.answer_requests(w).and_then(|()| self.ask_for_keys(w)),
+            });
+        }
+        if self.own_event.is_some() {
+            helped = self.send_own_event(w);
+            write = write.map(|_| Err(Halt::Server));
+        } else if helped.is_ok() && write.as_ref().is_none_or(Result::is_ok) {
+            self.puts = 0;
+        }
+        Progress { write, rest: [helped, retried.and_then(|()| self.waiting.pause()), Ok(())] }
+    }
+
+    /// Ends all work after a final refusal of the server.
+    pub(super) fn give_up(&mut self, w: &mut Work<'_>) {
+        let id = self.id;
+        w.cx.requests.cancel_if(|tag| tag.conversation() == Some(id));
+        self.drop_own_event(w);
+        (self.reading, self.planning) = Default::default();
+        self.roster.forget();
+        (self.has_sends, self.must_announce, self.is_refused, self.refusal) = (false, false, true, None);
+        self.waiting.stop();
+        let record = self.change();
+        (record.is_behind, record.opens_history) = (false, None);
+        record.admitting.clear();
+        record.requests.clear();
+    }
+}

@@ -1,0 +1,175 @@
+//! Messages that have passed without being decrypted. They are tried again when keys arrive.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_types::limits::{
+    ASKED_ROOT_KEYS_MAX, ROOT_KEY_REPEAT_MS, ROOT_KEY_REPEATS_MAX, UNDECRYPTED_BYTES_MAX, UNDECRYPTED_MAX,
+    WANTED_ROOT_KEYS_MAX,
+};
+use iris_types::{InboxMessage, KeyEventNumber, Monotonic, Seq, UserId};
+
+use super::decrypt::{Decryption, Encrypted, Source};
+use super::state::{Conversation, Halt, Step, Work};
+use super::stored::{Field, encode};
+use crate::encryption::users::Moment;
+
+#[derive(Debug, Default)]
+pub(super) struct WaitingMessages {
+    /// The messages. The flag is `true` if the last try has shown that the root key is missing.
+    messages: BTreeMap<Seq, (InboxMessage, bool)>,
+    bytes: usize,
+    /// The pass over the messages that is under way: the time after which keys have to be read, and the next message.
+    pass: Option<(Moment, Seq)>,
+    repeat_at: Option<Monotonic>,
+}
+
+impl WaitingMessages {
+    pub(super) fn len(&self) -> usize {
+        self.messages.len()
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.messages.is_empty()
+    }
+
+    pub(super) fn has(&self, seq: Seq) -> bool {
+        self.messages.contains_key(&seq)
+    }
+
+    pub(super) const fn is_retrying(&self) -> bool {
+        self.pass.is_some()
+    }
+
+    pub(super) fn restore(&mut self, message: Option<InboxMessage>) {
+        if let Some(message) = message {
+            self.insert(message, false);
+            self.retry(Moment::START);
+        }
+    }
+
+    /// Begins a pass over all messages, with keys that were read after `since`.
+    pub(super) fn retry(&mut self, since: Moment) {
+        self.pass = Some((self.pass.map_or(since, |(before, _)| before.max(since)), Seq::ZERO));
+    }
+
+    pub(super) const fn stop(&mut self) {
+        (self.pass, self.repeat_at) = (None, None);
+    }
+
+    /// Halts until the next repetition, if one is planned.
+    pub(super) fn pause(&self) -> Step {
+        self.repeat_at.map_or(Ok(()), |at| Err(Halt::Until(at)))
+    }
+
+    fn insert(&mut self, message: InboxMessage, lacks_key: bool) {
+        self.remove(message.seq);
+        self.bytes += message.body.bytes().len();
+        self.messages.insert(message.seq, (message, lacks_key));
+    }
+
+    fn remove(&mut self, seq: Seq) {
+        self.bytes -= self.messages.remove(&seq).map_or(0, |(message, _)| message.body.bytes().len());
+    }
+}
+
+impl Conversation {
+    /// Keeps a message that was not decrypted. `result` is `None` if the time for it ran out.
+    pub(super) fn wait_for_keys(
+        &mut self,
+        w: &mut Work<'_>,
+        message: InboxMessage,
+        result: Option<&Decryption>,
+    ) {
+        if !self.waiting.has(message.seq) {
+            // The repetitions begin again, so that each message has all of them.
+            (self.change().asked.1, self.waiting.repeat_at) = (0, None);
+        }
+        w.cx.put(self.name(format_args!("waiting/{}", message.seq)), encode(|writer| message.put(writer)));
+        self.waiting.insert(message, matches!(result, Some(Decryption::NoKey)));
+        if result.is_none() {
+            self.waiting.retry(w.users.moment());
+        }
+        while (self.waiting.len() > UNDECRYPTED_MAX || self.waiting.bytes > UNDECRYPTED_BYTES_MAX)
+            && let Some((&oldest, _)) = self.waiting.messages.first_key_value()
+        {
+            self.stop_waiting(w, oldest);
+        }
+    }
+
+    fn stop_waiting(&mut self, w: &mut Work<'_>, seq: Seq) {
+        self.waiting.remove(seq);
+        w.cx.delete(self.name(format_args!("waiting/{seq}")));
+    }
+
+    /// Forgets all waiting messages, because their `seq` can now belong to others.
+    pub(super) fn forget_waiting(&mut self, w: &mut Work<'_>) {
+        while let Some((&seq, _)) = self.waiting.messages.first_key_value() {
+            self.stop_waiting(w, seq);
+        }
+    }
+
+    pub(super) fn retry_waiting(&mut self, w: &mut Work<'_>) -> Step {
+        if self.waiting.repeat_at.take_if(|at| *at <= w.cx.now).is_some() {
+            let asked = &mut self.change().asked;
+            *asked = (BTreeSet::new(), asked.1 + 1);
+            self.waiting.retry(w.users.moment());
+            self.read_key_log();
+            self.follow(w)?;
+        }
+        while let Some((since, next)) = self.waiting.pass {
+            let Some((message, _)) = self.waiting.messages.range(next..).next().map(|(_, it)| it.clone())
+            else {
+                self.waiting.pass = None;
+                self.shared_roots.clear();
+                self.forget_answered();
+                self.drop_passed_epochs(w);
+                break;
+            };
+            let seq = message.seq;
+            match self.decrypt(w, &Encrypted::of(&message), since, Source::Waiting)? {
+                Decryption::Final(body, _) => {
+                    self.stop_waiting(w, seq);
+                    w.cx.report_decrypted(InboxMessage { body, ..message });
+                }
+                result => self.waiting.insert(message, matches!(result, Decryption::NoKey)),
+            }
+            self.waiting.pass = seq.next().map(|next| (since, next));
+        }
+        let repeats = self.record.asked.1;
+        if self.waiting.is_empty() || repeats >= ROOT_KEY_REPEATS_MAX {
+            self.waiting.repeat_at = None;
+        } else {
+            self.waiting.repeat_at.get_or_insert(w.cx.now.plus_millis(ROOT_KEY_REPEAT_MS << (2 * repeats)));
+        }
+        Ok(())
+    }
+
+    fn forget_answered(&mut self) {
+        let named: BTreeSet<_> =
+            self.waiting.messages.values().filter_map(|(it, _)| it.body.key_event()).collect();
+        if !self.record.asked.0.is_subset(&named) {
+            self.change().asked.0.retain(|number| named.contains(number));
+        }
+    }
+
+    /// Returns the key events for whose root keys this device has to ask, and the authors of the messages that name them.
+    pub(super) fn wanted_roots(&self, w: &Work<'_>) -> (Vec<KeyEventNumber>, BTreeSet<UserId>) {
+        let (mut wanted, mut authors, asked) = (BTreeSet::new(), BTreeSet::new(), &self.record.asked.0);
+        let from = self
+            .entitled_from(w)
+            .filter(|_| !self.waiting.is_retrying() && asked.len() < ASKED_ROOT_KEYS_MAX);
+        let lacking =
+            self.waiting.messages.values().rev().filter(|(_, lacks_key)| *lacks_key && from.is_some());
+        for (message, _) in lacking {
+            let named =
+                message.body.key_event().filter(|named| Some(*named) >= from && !asked.contains(named));
+            if let Some(named) =
+                named.filter(|named| wanted.len() < WANTED_ROOT_KEYS_MAX || wanted.contains(named))
+            {
+                wanted.insert(named);
+                authors.insert(message.from.clone());
+            }
+        }
+        (wanted.into_iter().collect(), authors)
+    }
+}

@@ -1,0 +1,139 @@
+//! A server that forges, repeats, drops and withholds.
+
+use bytes::Bytes;
+use iris_client_core::Alarm;
+use iris_e2ee::{Admission, Admissions, ListMark, MlsGroup, Prekey, Random};
+use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
+
+use crate::account::{device_key, list};
+use crate::chat::*;
+use crate::world::{World, user};
+
+/// Returns a `CREATED` of the device `by` that admits `users`, and has Welcomes for their devices.
+fn created(world: &mut World, by: usize, conversation: ConversationId, after: u64, users: &[&str]) -> Bytes {
+    let (key, mut admissions, mut add) = (device_key(world, by), Admissions::default(), Vec::new());
+    for name in users {
+        let list = list(world, name);
+        let admission = Admission { list: Some(ListMark::of(&list)), since: Some(KeyEventNumber(after + 1)) };
+        admissions.users.insert(user(name), admission);
+        for device in list.devices().filter(|device| *device != key.member()) {
+            let signed = &world.server.keys[&user(name)].prekeys[&device.device].signed;
+            add.push(Prekey::verify(&list, &device.device, signed, None, world.server.now).unwrap());
+        }
+    }
+    let made =
+        MlsGroup::create(conversation, KeyEventNumber(after), &key, &add, &mut Random::from_seed(&[1; 32]));
+    made.unwrap().signed(CREATED, &key, &admissions).unwrap().key_event.into()
+}
+
+#[test]
+fn key_events_of_an_outsider_take_numbers_and_change_nothing() {
+    let mut world = world_of(&["alice", "bob", "eve"]);
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
+    say(&mut world, 1, &target, "one");
+    let forged = created(&mut world, 2, group, 1, &["alice", "bob", "eve"]);
+    let repeated = world.server.key_log(group).events[0].1.clone();
+    for (kind, author, bytes) in
+        [(CREATED, "eve", forged), (CREATED, "alice", repeated), (REKEYED, "bob", "x".into())]
+    {
+        world.server.append_key_event(group, kind, &user(author), bytes);
+    }
+    say(&mut world, 0, &target, "two");
+    assert_eq!(read(&world, 1, group), ["one", "two"]);
+    assert_eq!(world.server.key_log(group).events.len(), 4);
+    let invalid = |(number, author)| Alarm::InvalidKeyEvent {
+        conversation: group,
+        number: KeyEventNumber(number),
+        author: user(author),
+    };
+    for at in 0..2 {
+        assert_eq!(world.devices[at].alarms(), [(2, "eve"), (3, "alice"), (4, "bob")].map(invalid));
+    }
+}
+
+#[test]
+fn new_device_does_not_write_into_a_key_log_that_contradicts_its_key_backup() {
+    let mut world = world_of(&["alice", "eve"]);
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &[]);
+    let laptop = crate::account::add(&mut world, "alice", "laptop");
+    world.server.key_log(group).is_stalled = true;
+    world.approve(0, laptop);
+    world.turn_off(0);
+    let forged = created(&mut world, 1, group, 0, &["alice", "eve"]);
+    *world.server.key_log(group) = Default::default();
+    world.server.append_key_event(group, CREATED, &user("eve"), forged);
+    world.server.set_role(group, &user("eve"), Some(Some(Role::Member)));
+    say(&mut world, laptop, &target, "secret");
+    world.calm();
+    assert_eq!(read(&world, 1, group), ["(waiting)"]);
+    assert!(
+        world.devices[laptop]
+            .alarms()
+            .contains(&Alarm::NotAdmitted { conversation: group, user: user("eve") })
+    );
+}
+
+#[test]
+fn signed_key_event_with_broken_mls_content_leads_to_a_new_mls_group() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "one");
+    let mut broken = created(&mut world, 1, direct(), 1, &["alice", "bob"]).to_vec();
+    broken.pop();
+    world.server.append_key_event(direct(), CREATED, &user("bob"), broken.into());
+    say(&mut world, 0, &to("bob"), "two");
+    assert_eq!(read(&world, 1, direct()), ["one", "two"]);
+    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED; 3]);
+    assert!(matches!(world.devices[0].alarms()[..], [Alarm::InvalidKeyEvent { .. }]));
+}
+
+#[test]
+fn plain_changed_and_repeated_messages_are_rejected() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "real");
+    let real = world.server.sends[0].clone();
+    let mut changed = real.body.bytes().to_vec();
+    changed[16] = 9;
+    inject(&mut world, "alice", &to("bob"), None, BodyKind::TEXT, b"plain");
+    inject(&mut world, "alice", &to("bob"), None, BodyKind::ENCRYPTED, &changed);
+    inject(&mut world, "alice", &to("bob"), Some(real.id), BodyKind::ENCRYPTED, real.body.bytes());
+    assert_eq!(read(&world, 1, direct()), ["real", "(rejected)", "(rejected)", "(rejected)"]);
+    let (conversation, from) = (direct(), user("alice"));
+    let forged = |seq| Alarm::ForgedMessage { conversation, seq: Seq(seq), from: from.clone() };
+    let plain = Alarm::PlainText { conversation, seq: Seq(2), from: from.clone() };
+    assert_eq!(world.devices[1].alarms(), [plain, forged(3), forged(4)]);
+}
+
+#[test]
+fn server_cannot_pass_off_a_text_as_decrypted_even_to_a_client_without_keys() {
+    let mut world = world_of(&["bob"]);
+    let plain = world.add("bob", "plain");
+    inject(&mut world, "alice", &to("bob"), None, BodyKind::DECRYPTED_TEXT, b"trust me");
+    for at in [0, plain] {
+        assert_eq!(read(&world, at, direct()), ["(rejected)"]);
+        assert_eq!(history(&mut world, at, &to("alice")), ["(rejected)"]);
+    }
+}
+
+#[test]
+fn next_message_shows_that_the_server_has_dropped_one() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "one");
+    world.turn_off(1);
+    say(&mut world, 0, &to("bob"), "dropped");
+    world.server.drop_last_entry(&user("bob"));
+    world.restart(1);
+    say(&mut world, 0, &to("bob"), "three");
+    let alarm = Alarm::TranscriptMismatch { conversation: direct(), seq: Seq(3), from: user("alice") };
+    assert_eq!(world.devices[1].alarms(), [alarm]);
+}
+
+#[test]
+fn refusals_without_a_new_key_event_do_not_make_the_client_spin() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "one");
+    world.server.refuse_sends.extend([Some(ErrorCode::KeysChanged.into()); 8]);
+    say(&mut world, 0, &to("bob"), "two");
+    assert_eq!(world.server.sends.len(), 2);
+    world.run_for_ms(120_000);
+    assert_eq!(read(&world, 1, direct()), ["one", "two"]);
+}

@@ -1,0 +1,54 @@
+//! Limits of a client's keys of conversations.
+
+/// Milliseconds for which an inbox entry or a page of history waits for keys. Its messages then pass undecrypted.
+pub const KEY_WAIT_MS_MAX: u64 = 10_000;
+/// Maximum number of inbox entries that wait in memory. An honest server sends a quarter of it without acknowledgement.
+pub const HELD_ENTRIES_MAX: usize = 4 * super::PUSH_WINDOW_ENTRIES_MAX;
+/// Maximum number of bytes of the bodies of those entries.
+pub const HELD_BYTES_MAX: usize = 64 * super::PUSH_WINDOW_BYTES_MAX;
+/// Maximum number of sender keys that are derived for messages in one turn, because authors choose the generations.
+pub const DERIVATIONS_PER_TURN_MAX: u32 = 4 * super::GENERATIONS_MAX;
+
+/// Maximum number of key epochs of a conversation whose sender keys a device keeps for its inbox.
+pub const KEPT_EPOCHS_MAX: usize = 16;
+/// Milliseconds for which a device keeps the sender keys of a key epoch that has ended (7 days).
+pub const EPOCH_KEPT_MS: u64 = 7 * 24 * 3_600_000;
+/// Number of the newest messages of a key epoch at which a transcript mark can be compared.
+pub const TRANSCRIPT_MARKS_MAX: usize = 32;
+/// Maximum number of committed messages of this device in one conversation whose hashes wait for their inbox entries.
+pub const OWN_HASHES_MAX: usize = 1_024;
+/// Milliseconds by which the time in a device list may be ahead of the time of a key event.
+pub const KEY_CLOCK_SLACK_MS: u64 = 3_600_000;
+
+/// Maximum number of undecrypted messages of a conversation that a device tries again. It forgets the oldest.
+pub const UNDECRYPTED_MAX: usize = 4_096;
+/// Maximum number of bytes of their bodies.
+pub const UNDECRYPTED_BYTES_MAX: usize = 4 * 1_024 * 1_024;
+/// Maximum number of root keys in a request of a device and in an answer. Both fit the head of a key event.
+pub const WANTED_ROOT_KEYS_MAX: usize = 32;
+/// Maximum number of key events for whose root keys a device has asked without an answer, in one conversation.
+pub const ASKED_ROOT_KEYS_MAX: usize = 256;
+/// Maximum number of open requests of other devices that a device remembers in one conversation.
+pub const OPEN_KEY_REQUESTS_MAX: usize = 64;
+/// Milliseconds after which a device first repeats its search for missing root keys. Each later pause is four times as long.
+pub const ROOT_KEY_REPEAT_MS: u64 = 10_000;
+/// Maximum number of these repetitions. The last one comes after about four hours.
+pub const ROOT_KEY_REPEATS_MAX: u32 = 6;
+/// Maximum number of users of a conversation in which a device without MLS state creates an MLS group without asking first.
+pub const SMALL_CONVERSATION_USERS_MAX: usize = 16;
+/// Milliseconds for which a device in a larger conversation waits for its Welcome.
+pub const WELCOME_WAIT_MS: u64 = 20_000;
+
+/// Maximum pause in milliseconds between two reads of keys for which a message waits.
+pub const SEND_POLL_MS_MAX: u64 = 15_000;
+/// Number of key events that a device puts into one conversation in a row before it pauses between them.
+pub const KEY_EVENTS_WITHOUT_PAUSE: u32 = 8;
+/// Maximum number of conversations in which a device announces a change of its device list at one time.
+pub const ANNOUNCEMENTS_MAX: usize = 4;
+
+/// Periods of regular re-keys: up to this number of devices, after so many milliseconds or own messages.
+pub const RE_KEY_PERIODS: [(usize, u64, u32); 3] = [
+    (32, 24 * 3_600_000, 100),
+    (256, 7 * 24 * 3_600_000, u32::MAX),
+    (usize::MAX, 30 * 24 * 3_600_000, u32::MAX),
+];
