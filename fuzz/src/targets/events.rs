@@ -2,6 +2,7 @@
 //! with the same meaning, and its rows can be built.
 
 use bytes::Bytes;
+use iris_types::keys::{KeyAnswer, KeyEvent, KeyNotice};
 use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, DeviceId, DeviceLabel, Epoch, Fingerprint,
     GroupDescription, GroupTitle, InboxItem, InboxMessage, MembershipStatus, MessageId, Offset, Policy,
@@ -9,8 +10,8 @@ use iris_types::{
 };
 use iris_vnode::devices::{Cursors, Device};
 use iris_vnode::events::{
-    Authorship, Dropped, EntryEvent, GroupEntriesEvent, GroupEntry, MessageEvent, ParkedEvent, SkippedEvent,
-    UnparkedEvent,
+    Authorship, Dropped, EntryEvent, GroupEntriesEvent, GroupEntry, KeyEventPiece, KeyLogEvent, MessageEvent,
+    ParkedEvent, SkippedEvent, UnparkedEvent,
 };
 use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPeriod};
 use iris_vnode::{
@@ -101,7 +102,20 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
 pub(crate) fn some_events() -> Option<Vec<Event>> {
     let mut events = direct_events()?;
     events.extend(group_events()?);
+    events.extend(key_log_events()?);
     Some(events)
+}
+
+fn key_log_events() -> Option<[Event; 3]> {
+    let KeyAnswer::KeyLog(mut page) = KeyAnswer::samples().into_iter().next()? else { return None };
+    let (conversation, event) = (ConversationId([4; 16]), page.events.pop()?);
+    let KeyEvent { number, hash, at, head: bytes, author: user, .. } = event.clone();
+    let item = InboxItem::Keys(KeyNotice { key_event: Some((conversation.into(), number)), at });
+    Some([
+        KeyLogEvent::Piece(KeyEventPiece { conversation, number, hash, index: 1, at, bytes }).into(),
+        KeyLogEvent::Appended { conversation, created: page.created, event }.into(),
+        Event::Entry(EntryEvent { user, offset: Offset(3), from: None, item }),
+    ])
 }
 
 fn direct_events() -> Option<Vec<Event>> {

@@ -24,7 +24,7 @@ use super::events::some_events;
 /// Length of the key in an input. The value follows it.
 const KEY_BYTES: usize = 24;
 /// Number of kinds of rows that the fuzz target knows.
-const KINDS: u8 = 23;
+const KINDS: u8 = 25;
 
 pub(crate) fn run(input: &[u8]) {
     let Some((kind, rest)) = input.split_first() else { return };
@@ -66,6 +66,13 @@ fn read(kind: u8, key: &[u8], value: Bytes) -> Result<(), Malformed> {
             AccountAnswer::decode(&value)
         }),
         22 => read_keys(&owner, key, &value),
+        23 => rows::read_key_log(value).map(drop),
+        24 => {
+            let key = rows::key_event_key(iris_types::ConversationId([4; 16]), iris_types::KeyEventNumber(1));
+            again(rows::read_key_event(&key, value)?, rows::key_event_value, |value| {
+                rows::read_key_event(&key, value)
+            })
+        }
         _ => read_lists(key, &value),
     }
 }

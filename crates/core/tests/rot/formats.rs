@@ -21,7 +21,7 @@ use iris_worker::{Cell, ClusterId, Generation, Isolation};
 
 use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
-use crate::{example_accounts, example_user_keys};
+use crate::{example_accounts, example_key_log, example_user_keys};
 
 const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 /// File with what the users see of a data directory.
@@ -79,6 +79,7 @@ fn write(disk: &SimDisk) {
     server.acknowledge("alice", 2);
     example_accounts::write_before_flush(&mut server);
     example_user_keys::write_before_flush(&mut server);
+    example_key_log::write_before_flush(&mut server);
     server.settle();
     server.settle();
     server.maintain();
@@ -86,6 +87,7 @@ fn write(disk: &SimDisk) {
     sent(server.ask("dave", to_group(7, "I do"))).unwrap();
     example_accounts::write_after_flush(&mut server);
     example_user_keys::write_after_flush(&mut server);
+    example_key_log::write_after_flush(&mut server);
     disk.kill();
 }
 
@@ -125,6 +127,7 @@ fn seen(server: &mut Server) -> String {
     writeln!(seen, "bob's message: {} have it, {} have read it", receipts.delivered, receipts.read).unwrap();
     example_accounts::describe(server, &mut seen);
     example_user_keys::describe(server, &mut seen);
+    example_key_log::describe(server, &mut seen);
     seen
 }
 
@@ -243,6 +246,7 @@ fn data_of_every_format_is_read_and_continued() {
         assert_eq!(to_suspended.err(), Some(iris_types::ErrorCode::UnknownUser));
         example_accounts::continue_with(&mut server);
         example_user_keys::continue_with(&mut server);
+        example_key_log::continue_with(&mut server);
         let before = seen(&mut server);
         server.settle();
         server.stop();

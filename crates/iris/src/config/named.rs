@@ -151,6 +151,9 @@ mod tests {
     fn name_alone_is_a_server_on_port_443_with_a_certificate_from_lets_encrypt() {
         let config = parse("").unwrap();
         assert!(config.has_one_port() && config.server.listen.port() == 443 && !config.tokens.accept_unbound);
+        assert!(
+            config.encryption.required && !parse("encryption.required = false").unwrap().encryption.required
+        );
         assert_eq!(config.storage.directory().unwrap(), Path::new("/var/lib/iris/data"));
         assert_eq!(config.acme.unwrap().directory, "https://acme-v02.api.letsencrypt.org/directory");
         assert!(config.tls.unwrap().key_file.starts_with("/var/lib/iris/certificates"));

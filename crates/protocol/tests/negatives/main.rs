@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
+mod keys;
 mod others;
 #[path = "../scripted/mod.rs"]
 mod scripted;
