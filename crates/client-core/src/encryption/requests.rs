@@ -165,3 +165,60 @@ impl KeyRequests {
         Some(self.last)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use iris_types::keys::KeyRequest;
+
+    use super::*;
+    use crate::StoreOperation;
+
+    fn tag(number: usize) -> users::Tag {
+        users::Tag::Write(number)
+    }
+
+    fn sent(requests: &mut KeyRequests, now: u64, outputs: &TurnOutputs) -> Vec<Ticket> {
+        let mut sent = Vec::new();
+        requests.send_due(Monotonic(now), outputs, |ticket, _| sent.push(ticket));
+        sent
+    }
+
+    #[test]
+    fn requests_in_flight_are_bounded_and_repeated_on_the_next_connection() {
+        let (mut requests, outputs) = (KeyRequests::default(), TurnOutputs::default());
+        assert!((0..40).all(|number| requests.ask(tag(number), Request::ListDevices)));
+        assert!(!requests.ask(tag(0), Request::ListDevices));
+        let first = sent(&mut requests, 0, &outputs);
+        assert_eq!(first.len(), KEY_REQUESTS_IN_FLIGHT_MAX);
+        // The server still counts a cancelled request, and its answer is not that of a later one.
+        requests.cancel(tag(0));
+        requests.ask(tag(0), Request::ListDevices);
+        assert_eq!(sent(&mut requests, 0, &outputs), []);
+        assert_eq!((requests.answered(first[0]), requests.answered(first[1])), (None, Some(tag(1).into())));
+        let next = sent(&mut requests, 0, &outputs);
+        requests.connection_lost();
+        assert_eq!((next.len(), sent(&mut requests, 0, &outputs)), (2, [&first[2..], &next].concat()));
+    }
+
+    #[test]
+    fn write_waits_for_the_store_of_its_turn_and_a_read_does_not() {
+        let (mut requests, mut outputs) = (KeyRequests::default(), TurnOutputs::default());
+        requests.ask(tag(0), KeyRequest::PutKeyBackup(Vec::new()));
+        requests.ask(tag(1), Request::ListDevices);
+        outputs.store(StoreOperation::PutKeys { name: "u/any".to_owned(), bytes: None });
+        assert_eq!(sent(&mut requests, 0, &outputs), [Ticket(2)]);
+        outputs.finish();
+        assert_eq!(sent(&mut requests, 0, &outputs), []);
+        outputs.stored(StoreToken(1));
+        assert_eq!(sent(&mut requests, 0, &outputs), [Ticket(1)]);
+    }
+
+    #[test]
+    fn planned_request_leaves_the_client_idle_until_its_time() {
+        let (mut requests, outputs) = (KeyRequests::default(), TurnOutputs::default());
+        requests.ask_at(tag(0), Request::ListDevices, Monotonic(500));
+        assert_eq!((sent(&mut requests, 499, &outputs), requests.is_idle()), (vec![], true));
+        assert_eq!(requests.deadline(), Some(Monotonic(500)));
+        assert_eq!((sent(&mut requests, 500, &outputs), requests.is_idle()), (vec![Ticket(1)], false));
+    }
+}

@@ -117,18 +117,34 @@ pub(crate) fn create_recovery_key(world: &mut World, at: usize, current: Option<
     }
 }
 
-/// Calls `run` with a crash before and after each store, until a run has no more stores. `run` passes its argument the
-/// world and the device that is to crash, and counts stores from then on. It returns that device's number of crashes.
-pub(crate) fn at_each_store(mut run: impl FnMut(&dyn Fn(&mut World, usize)) -> usize) {
+/// Calls `run` with a crash before and after each store, until a run has no more stores. Each run gets a new world in which
+/// alice has these devices. It passes its second argument the device that is to crash, whose stores count from then on.
+pub(crate) fn at_each_store(names: &[&str], mut run: impl FnMut(&mut World, &dyn Fn(&mut World, usize))) {
+    let template = alice_with(names);
     for store in 1.. {
         for death in [Death::BeforeStore, Death::AfterStore] {
             println!("{:?}", death(store));
-            let doom = |world: &mut World, at: usize| {
+            let mut world = copy_of(&template);
+            run(&mut world, &|world, at| {
                 world.devices[at].dies = Some(death(world.devices[at].stores_seen() + store));
-            };
-            if run(&doom) == 0 {
+            });
+            if world.devices.iter().all(|device| device.deaths == 0) {
                 return assert!(store > 2, "the flow stores nothing");
             }
         }
     }
+}
+
+/// Returns a world with the same server and databases. That is much quicker than making the keys again.
+fn copy_of(template: &World) -> World {
+    let mut world = World::new(Versions::ALL);
+    world.server = template.server.clone();
+    for device in &template.devices {
+        let at = add(&mut world, device.user.as_str(), device.name.as_str());
+        world.devices[at].database = device.database.clone();
+    }
+    // They restart last, so that they get seeds that the template's devices have not used.
+    (0..world.devices.len()).for_each(|at| world.restart(at));
+    world.drain();
+    world
 }

@@ -81,10 +81,9 @@ fn refused_device_is_revoked_and_leaves_nothing_behind() {
 #[test]
 fn approval_survives_a_crash_of_either_device_at_each_store() {
     for victim in [0, 1] {
-        at_each_store(|doom| {
-            let mut world = alice_with(&["phone"]);
-            let laptop = add(&mut world, "alice", "laptop");
-            doom(&mut world, victim);
+        at_each_store(&["phone"], |world, doom| {
+            let laptop = add(world, "alice", "laptop");
+            doom(world, victim);
             // The user types the code again if nothing happens.
             for _ in 0..2 {
                 if !world.devices[laptop].has_keys() {
@@ -93,9 +92,8 @@ fn approval_survives_a_crash_of_either_device_at_each_store() {
                     world.run_for_ms(3_000);
                 }
             }
-            assert_in_order(&world, &[0, laptop]);
-            assert_eq!(secrets(&world, laptop).secret_count(), 1);
-            world.devices[victim].deaths
+            assert_in_order(world, &[0, laptop]);
+            assert_eq!(secrets(world, laptop).secret_count(), 1);
         });
     }
 }

@@ -61,15 +61,13 @@ fn two_first_devices_with_the_same_recovery_key_both_become_ready() {
 
 #[test]
 fn first_device_survives_a_crash_at_each_store() {
-    at_each_store(|doom| {
-        let mut world = World::new(Versions::ALL);
+    at_each_store(&[], |world, doom| {
         let bot = world.add_encrypted("bot", "one", with_key(1));
-        doom(&mut world, bot);
+        doom(world, bot);
         world.calm();
-        assert_in_order(&world, &[bot]);
+        assert_in_order(world, &[bot]);
         // The list is made once, and names and confirms the recovery key.
-        assert_eq!((list(&world, "bot").newest(), world.server.keys[&user("bot")].entries.len()), (4, 4));
-        world.devices[bot].deaths
+        assert_eq!((list(world, "bot").newest(), world.server.keys[&user("bot")].entries.len()), (4, 4));
     });
 }
 

@@ -57,12 +57,10 @@ fn only_the_recovery_key_replaces_itself_and_the_old_one_decrypts_nothing_new() 
 
 #[test]
 fn crash_at_any_store_leaves_no_recovery_key_that_the_user_has_not_got() {
-    at_each_store(|doom| {
-        let mut world = alice_with(&["phone"]);
-        doom(&mut world, 0);
+    at_each_store(&["phone"], |world, doom| {
+        doom(world, 0);
         world.devices[0].core.ask(EncryptionQuery::CreateRecoveryKey { current: None }).unwrap();
         world.calm();
-        let deaths = world.devices[0].deaths;
         world.devices[0].dies = None;
         let shown = world.devices[0].encryption_events().find_map(|event| match event {
             iris_client_core::EncryptionEvent::RecoveryKey { key, .. } => Some(key.clone()),
@@ -70,13 +68,12 @@ fn crash_at_any_store_leaves_no_recovery_key_that_the_user_has_not_got() {
         });
         let key = shown.unwrap_or_else(|| {
             assert_eq!(*world.devices[0].status(), EncryptionStatus::Ready { has_recovery_key: false });
-            create_recovery_key(&mut world, 0, None)
+            create_recovery_key(world, 0, None)
         });
         world.turn_off(0);
-        let laptop = add(&mut world, "alice", "laptop");
+        let laptop = add(world, "alice", "laptop");
         world.carry_out(laptop, recover(&key));
-        assert!(secrets(&world, 0).includes(&secrets(&world, laptop)));
-        deaths
+        assert!(secrets(world, 0).includes(&secrets(world, laptop)));
     });
 }
 
@@ -153,15 +150,13 @@ fn user_takes_the_account_back_from_a_thief_and_keeps_the_key_backup() {
 
 #[test]
 fn identity_reset_survives_a_crash_at_each_store() {
-    at_each_store(|doom| {
-        let mut world = alice_with(&["phone"]);
-        let old_secrets = secrets(&world, 0);
-        doom(&mut world, 0);
+    at_each_store(&["phone"], |world, doom| {
+        let old_secrets = secrets(world, 0);
+        doom(world, 0);
         world.devices[0].core.ask(EncryptionQuery::ResetIdentity).unwrap();
         world.calm();
-        assert_in_order(&world, &[0]);
-        assert!(secrets(&world, 0).includes(&old_secrets));
-        world.devices[0].deaths
+        assert_in_order(world, &[0]);
+        assert!(secrets(world, 0).includes(&old_secrets));
     });
 }
 

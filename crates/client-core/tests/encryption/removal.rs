@@ -46,17 +46,15 @@ fn lost_device_is_revoked_and_all_others_get_a_new_secret_even_while_they_are_of
 
 #[test]
 fn removal_as_lost_survives_a_crash_at_each_store() {
-    at_each_store(|doom| {
-        let mut world = alice_with(&["phone", "laptop", "tablet"]);
-        doom(&mut world, 0);
+    at_each_store(&["phone", "laptop", "tablet"], |world, doom| {
+        doom(world, 0);
         world.devices[0].core.ask(lose("tablet")).unwrap();
         world.run_for_ms(90_000);
-        assert_in_order(&world, &[0, 1]);
+        assert_in_order(world, &[0, 1]);
         // Either nothing has happened, or all of it.
         let is_revoked = world.devices[2].core.is_stopped();
-        assert_eq!(removals(&world), Vec::from_iter(is_revoked.then(|| ("tablet".to_owned(), true))));
-        assert_eq!(secrets(&world, 1).secret_count(), 1 + usize::from(is_revoked));
-        world.devices[0].deaths
+        assert_eq!(removals(world), Vec::from_iter(is_revoked.then(|| ("tablet".to_owned(), true))));
+        assert_eq!(secrets(world, 1).secret_count(), 1 + usize::from(is_revoked));
     });
 }
 

@@ -62,19 +62,17 @@ fn device_that_never_gets_the_secrets_makes_its_own_and_both_are_merged_later() 
 
 #[test]
 fn restored_database_gets_a_new_key_even_with_a_crash_at_each_store() {
-    at_each_store(|doom| {
-        let mut world = alice_with(&["phone"]);
-        let (copy, old) = (world.devices[0].database.clone(), device_key(&world, 0));
-        move_cursor(&mut world);
+    at_each_store(&["phone"], |world, doom| {
+        let (copy, old) = (world.devices[0].database.clone(), device_key(world, 0));
+        move_cursor(world);
         world.devices[0].database = copy;
         world.restart(0);
-        doom(&mut world, 0);
+        doom(world, 0);
         world.calm();
-        assert_in_order(&world, &[0]);
-        let list = list(&world, "alice");
+        assert_in_order(world, &[0]);
+        let list = list(world, "alice");
         assert!(!list.has(old.member()));
         assert_eq!(list.changes().filter(|(change, _)| matches!(change, ListChange::Renew(_))).count(), 1);
-        world.devices[0].deaths
     });
 }
 

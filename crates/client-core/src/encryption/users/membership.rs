@@ -140,7 +140,8 @@ impl Users {
         if let Some(Ok(entry)) = recovery_key.map(|key| self.recover(&key, view, cx)) {
             return entry;
         }
-        if self.keys.device.is_some() {
+        // A removed device that has a recovery key waits until the list names that key.
+        if self.keys.device.is_some() || self.config.recovery_key.is_some() {
             let is_quick = self.membership.approval_polls < APPROVAL_POLLS_QUICK;
             self.membership.approval_polls += u32::from(is_quick);
             self.check.plan(cx.now.plus_millis(if is_quick {

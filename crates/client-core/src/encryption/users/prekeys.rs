@@ -54,6 +54,10 @@ impl Users {
         self.prekeys.is_asking = false;
         let Ok(Answer::Keys(KeyAnswer::PrekeyCount(count))) = answer else {
             self.prekeys.ask_at = cx.now.plus_millis(KEY_PAUSE_MS);
+            // The device does not become ready without its signed prekey, and queries wait for that.
+            if let Some(refusal) = answer.err().filter(|_| !self.keys.state.is_listed) {
+                self.refuse_queries(refusal, cx);
+            }
             return;
         };
         self.prekeys.count = Some(count);

@@ -147,7 +147,8 @@ impl Users {
     pub(super) fn upload_root_keys(&mut self, cx: &mut Context<'_>) {
         self.root_keys.paused_until.take_if(|until| *until <= cx.now);
         let is_busy = self.root_keys.paused_until.is_some() || cx.requests.has(Tag::PutRootKeys);
-        if self.root_keys.waiting.is_empty() || is_busy || !self.check.has_read {
+        let is_losing = self.keys.state.removals.values().any(|is_lost| *is_lost);
+        if self.root_keys.waiting.is_empty() || is_busy || is_losing || !self.check.has_read {
             return;
         }
         let both = self.own().zip(self.current_backup());
@@ -199,3 +200,6 @@ const fn place(root: &RootKey) -> Place {
 fn name((conversation, key_event): Place) -> String {
     format!("{PREFIX}{conversation}/{}", key_event.0)
 }
+
+#[cfg(test)]
+mod tests;
