@@ -171,8 +171,12 @@ def main(path):
 
     alice, bob = (DeviceList(user.encode(), known["device_lists"][user]) for user in ("alice", "bob"))
     assert known["safety_number"].split() == sum(sorted([alice.digits(), bob.digits()]), [])
-    code = sha256(label("approval code") + alice.hashes[0] + alice.credentials[1])
-    assert base32(known["approval_code"]) == int.from_bytes(code[:8], "big") >> 4
+    code = (base32(known["approval_code"]) << 4).to_bytes(8, "big")
+    key = sha256(label("approval key") + code + alice.hashes[0] + alice.credentials[1])
+    for _ in range(1024):
+        key = sha256(key)
+    for proof in ("request", "answer"):
+        assert data(f"approval_{proof}") == sha256(label(f"approval {proof}") + key)
     check_messages(known["messages"], data("conversation"), root_key(known, data, alice), bob)
     check_prekey_and_welcome(data, bob)
     print("the known answers agree with their layouts")

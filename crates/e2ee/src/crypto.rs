@@ -23,6 +23,8 @@ pub(crate) const X_WING_KEY_BYTES: usize = 1_216;
 const X_WING_CIPHERTEXT_BYTES: usize = 1_120;
 /// Number of rounds of the hash of a safety number, as in Signal. They make a search for equal digits dearer.
 const FINGERPRINT_ROUNDS: usize = 5_200;
+/// Number of rounds of the hash of an approval code. With them, a search for a code takes 2⁷⁰ hashes.
+const APPROVAL_ROUNDS: usize = 1_024;
 
 /// Purpose of a hash, a derivation, a signature or an encryption. Its text and a zero byte precede the input.
 #[derive(Clone, Copy)]
@@ -30,7 +32,10 @@ pub(crate) struct Label(&'static str);
 
 impl Label {
     pub(crate) const ADMISSIONS_PROOF: Self = Self("iris admissions proof 1");
+    pub(crate) const APPROVAL_ANSWER: Self = Self("iris approval answer 1");
     pub(crate) const APPROVAL_CODE: Self = Self("iris approval code 1");
+    pub(crate) const APPROVAL_KEY: Self = Self("iris approval key 1");
+    pub(crate) const APPROVAL_REQUEST: Self = Self("iris approval request 1");
     pub(crate) const BACKUP_COPY: Self = Self("iris key backup copy 1");
     pub(crate) const BACKUP_ID: Self = Self("iris key backup id 1");
     pub(crate) const BACKUP_RECORD: Self = Self("iris key backup record 1");
@@ -116,6 +121,11 @@ pub(crate) fn fingerprint(identity: &[u8; 32], name: &[u8]) -> [u8; 64] {
     let round = |before: &[u8]| Sha512::new().chain_update(before).chain_update(identity).finalize().into();
     let first: [u8; 64] = round(&Label::SAFETY_NUMBER.joined(&[identity, name]));
     (1..FINGERPRINT_ROUNDS).fold(first, |before, _| round(&before))
+}
+
+/// Returns the iterated hash of a value that comes from an approval code.
+pub(crate) fn stretch(first: [u8; 32]) -> [u8; 32] {
+    (0..APPROVAL_ROUNDS).fold(first, |before, _| sha256(&before))
 }
 
 /// Returns the first `N` bytes of a hash or key.

@@ -48,7 +48,7 @@ mod transcript;
 mod update_path;
 
 pub use admissions::{Admission, Admissions, ListMark};
-pub use approval_code::ApprovalCode;
+pub use approval_code::{ApprovalCode, ApprovalProofs};
 pub use codec::{Malformed, Reader, Stored, Writer};
 pub use crypto::{PublicKey, Random};
 pub use device_key::{Credential, DeviceKey, Member};

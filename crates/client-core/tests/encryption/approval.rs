@@ -5,6 +5,7 @@ use iris_client_core::{
     ClientEvent, DeviceState, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus,
     MemoryDatabase,
 };
+use iris_e2ee::{DeviceKey, DeviceList, ListChange, Random, Signer};
 
 use crate::account::{
     add, alice_with, assert_in_order, at_each_store, device, device_key, failure, listed, secrets,
@@ -113,6 +114,58 @@ fn device_whose_storage_was_deleted_needs_approval_and_replaces_its_old_key() {
     assert_in_order(&world, &[0, 1]);
     let list = crate::account::list(&world, "alice");
     assert!(!list.has(old.member()));
-    let renewals = list.changes().filter(|(change, _)| matches!(change, iris_e2ee::ListChange::Renew(_)));
+    let renewals = list.changes().filter(|(change, _)| matches!(change, ListChange::Renew(_)));
     assert_eq!(renewals.count(), 1);
+}
+
+#[test]
+fn server_cannot_approve_a_device_in_a_list_of_its_own() {
+    let mut world = alice_with(&[]);
+    let phone = add(&mut world, "alice", "phone");
+    let spy = DeviceKey::generate(user("alice"), device("spy"), &mut Random::from_seed(&[2; 32]));
+    let forged = DeviceList::create(&spy, world.server.now);
+    world.change_keys("alice", |keys| keys.entries.push(forged.entries()[0].clone().into()));
+    let code = world.code(phone);
+    let credential = device_key(&world, phone).credential();
+    let request = world.server.keys[&user("alice")].values[b"device/phone".as_slice()]
+        .slice(4 + credential.encode().len()..);
+    let added =
+        forged.next_entry(ListChange::Add(credential), Signer::Device(&spy), world.server.now).unwrap();
+    world.change_keys("alice", |keys| {
+        keys.entries.push(added.into());
+        keys.values.insert(Bytes::from_static(b"answer/phone"), request.slice(..32));
+    });
+    world.calm();
+    assert!(!world.devices[phone].has_keys());
+    let query = EncryptionQuery::Approve { code: code.clone() };
+    assert!(
+        !format!("{:?} {:?} {query:?}", world.devices[phone].events, world.devices[phone].core)
+            .contains(&code)
+    );
+
+    world.carry_out(phone, EncryptionQuery::ResetIdentity);
+    assert_eq!(listed(&world, "alice"), ["phone"]);
+}
+
+#[test]
+fn overwritten_answer_is_made_up_for_by_the_code_or_the_recovery_key() {
+    for has_key in [false, true] {
+        let mut world = alice_with(&["phone"]);
+        let key = crate::account::create_recovery_key(&mut world, 0, None);
+        let laptop = add(&mut world, "alice", "laptop");
+        let code = world.code(laptop);
+        world.turn_off(laptop);
+        world.carry_out(0, EncryptionQuery::Approve { code });
+        world.change_keys("alice", |keys| assert!(keys.values.remove(b"answer/laptop".as_slice()).is_some()));
+        world.restart(laptop);
+        world.calm();
+        assert!(!world.devices[laptop].has_keys());
+        if has_key {
+            world.carry_out(laptop, EncryptionQuery::Recover { key });
+        } else {
+            world.approve(0, laptop);
+        }
+        world.calm();
+        assert_in_order(&world, &[0, laptop]);
+    }
 }

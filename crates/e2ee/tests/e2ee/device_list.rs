@@ -127,13 +127,18 @@ fn approval_code_shows_a_swapped_credential_or_device_list() {
     let mut world = World::new(&["alice"]);
     let [new, swapped] = [(); 2].map(|()| world.new_key("alice/laptop"));
     let (identity, bytes) = (world.lists[&user("alice")].identity(), new.credential().encode());
-    let shown = ApprovalCode::of(identity, &new.credential()).to_string();
-    let code = ApprovalCode::of(identity, &Credential::decode(&user("alice"), &bytes).unwrap());
-    assert!(code.matches(&shown) && code.matches(&shown.to_lowercase().replace('-', " ")));
-    assert!(!code.matches(&shown[..13]) && !code.matches(&format!("{shown}0")) && !code.matches(""));
-    assert!(!ApprovalCode::of(identity, &swapped.credential()).matches(&shown));
-    assert!(
-        !ApprovalCode::of(DeviceList::create(&swapped, NOW).identity(), &new.credential()).matches(&shown)
-    );
+    let code = ApprovalCode::of(&new, identity);
+    let (shown, proofs) = (code.to_string(), code.proofs(identity, &new.credential()));
+    let typed = ApprovalCode::parse(&shown.to_lowercase().replace('-', " ")).unwrap();
+    assert_eq!(typed.proofs(identity, &Credential::decode(&user("alice"), &bytes).unwrap()), proofs);
+    assert!([&shown[..13], &format!("{shown}0"), ""].iter().all(|text| ApprovalCode::parse(text).is_none()));
+    assert!(proofs.request != proofs.answer && !format!("{code:?}").contains(&shown));
+    for other in [
+        typed.proofs(identity, &swapped.credential()),
+        typed.proofs(DeviceList::create(&swapped, NOW).identity(), &new.credential()),
+        ApprovalCode::of(&swapped, identity).proofs(identity, &new.credential()),
+    ] {
+        assert!(other.request != proofs.request && other.answer != proofs.answer);
+    }
     assert!(Credential::decode(&user("bob"), &bytes).is_err());
 }

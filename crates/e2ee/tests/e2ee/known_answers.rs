@@ -52,10 +52,15 @@ fn answers() -> Value {
     let (alice, bob, random) = (&world.lists[&user("alice")], &world.lists[&user("bob")], &mut world.random);
     let entries =
         |list: &iris_e2ee::DeviceList| list.entries().iter().map(|entry| hex(entry)).collect::<Vec<_>>();
+    let laptop = &world.devices["alice/laptop"].key;
+    let code = ApprovalCode::of(laptop, alice.identity());
+    let proofs = code.proofs(alice.identity(), &laptop.credential());
     json!({
         "device_lists": { "alice": entries(alice), "bob": entries(bob) },
         "safety_number": SafetyNumber::of(alice, bob).to_string(),
-        "approval_code": ApprovalCode::of(alice.identity(), &world.devices["alice/laptop"].key.credential()).to_string(),
+        "approval_code": code.to_string(),
+        "approval_request": hex(&proofs.request),
+        "approval_answer": hex(&proofs.answer),
         "recovery_key": *recovery.reveal(),
         "backup_copy": hex(&backup.copy_for_recovery_key(alice, &recovery.x_wing_key(), random).unwrap()),
         "backup_record": hex(&backup.encrypt(alice, world.devices["alice/phone"].root.as_ref().unwrap(), random).unwrap()),

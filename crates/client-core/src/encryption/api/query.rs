@@ -1,11 +1,13 @@
 //! Queries about end-to-end encryption.
 
+use std::fmt;
+
 use iris_e2ee::RecoveryKey;
 use iris_types::{ConversationId, DeviceId, Target, UserId};
 
 /// A query about encryption. It ends with the event that its variant names, or else with [`crate::ClientEvent::Done`].
 /// It fails with [`crate::EncryptionEvent::Failed`], or with [`crate::ClientEvent::QueryFailed`] if the server refuses it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub enum EncryptionQuery {
     /// Ends with [`crate::EncryptionEvent::Summary`], also without a connection.
     Summary,
@@ -43,4 +45,27 @@ pub enum EncryptionQuery {
     AllowPlainText { with: Target, is_allowed: bool },
     /// Lets a user into the MLS group who is in the server's roster, but whom no member has admitted.
     Admit { group: ConversationId, user: UserId },
+}
+
+/// Writes only the name, because some fields are secrets.
+impl fmt::Debug for EncryptionQuery {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Summary => "Summary",
+            Self::Devices => "Devices",
+            Self::Approve { .. } => "Approve",
+            Self::Refuse { .. } => "Refuse",
+            Self::RemoveDevice { .. } => "RemoveDevice",
+            Self::CreateRecoveryKey { .. } => "CreateRecoveryKey",
+            Self::Recover { .. } => "Recover",
+            Self::RequestApproval => "RequestApproval",
+            Self::ResetIdentity => "ResetIdentity",
+            Self::Contact { .. } => "Contact",
+            Self::SetCompared { .. } => "SetCompared",
+            Self::AcceptIdentity { .. } => "AcceptIdentity",
+            Self::Conversation { .. } => "Conversation",
+            Self::AllowPlainText { .. } => "AllowPlainText",
+            Self::Admit { .. } => "Admit",
+        })
+    }
 }

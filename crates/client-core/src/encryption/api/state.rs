@@ -1,14 +1,16 @@
 //! The state of encryption of this device, of the user's other devices, of contacts and of conversations.
 
+use std::fmt;
+
 use iris_types::{DeviceId, DeviceSummary, Seq, Target, UserId};
 
 /// Ability of this device to encrypt and decrypt. Unless it is `Ready`, messages wait in the outbox and at the server.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub enum EncryptionStatus {
     /// The device has yet to read or to create the user's device list.
     SettingUp,
     /// The user has a device list without this device. The ways in are `code`, typed on one of the `approvers`, the
-    /// recovery key, and an identity reset.
+    /// recovery key, and an identity reset. The code is a secret that must not pass through the server.
     WaitingForApproval {
         code: String,
         approvers: Vec<DeviceId>,
@@ -23,6 +25,25 @@ pub enum EncryptionStatus {
     Removed {
         is_identity_reset: bool,
     },
+}
+
+/// Leaves out the approval code.
+impl fmt::Debug for EncryptionStatus {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::SettingUp => f.write_str("SettingUp"),
+            Self::WaitingForApproval { approvers, has_recovery_key, .. } => {
+                write!(
+                    f,
+                    "WaitingForApproval {{ approvers: {approvers:?}, has_recovery_key: {has_recovery_key} }}"
+                )
+            }
+            Self::Ready { has_recovery_key } => write!(f, "Ready {{ has_recovery_key: {has_recovery_key} }}"),
+            Self::Removed { is_identity_reset } => {
+                write!(f, "Removed {{ is_identity_reset: {is_identity_reset} }}")
+            }
+        }
+    }
 }
 
 /// One of the user's devices.

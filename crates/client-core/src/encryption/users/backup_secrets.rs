@@ -35,7 +35,6 @@ impl Users {
 
     /// Makes `backup` the current secrets. Those that only this device has are kept, and get into the next ones.
     pub(super) fn use_secrets(&mut self, backup: KeyBackup, cx: &mut Context<'_>) {
-        self.enter_identity(cx);
         self.keys.next_backup.take(cx);
         let known = [self.keys.backup.replace(backup.clone(), cx), self.keys.other_backup.take(cx)];
         let missing = known.into_iter().flatten().filter(|known| !backup.includes(known));

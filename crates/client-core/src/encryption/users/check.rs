@@ -199,7 +199,7 @@ impl Users {
         if let Some(repair) = self.repair_list(cx) {
             return vec![repair];
         }
-        self.update_key(cx);
+        self.update_key(view, cx);
         self.take_secrets(view, cx);
         self.update_membership(view, cx);
         self.take_values(view, cx);

@@ -76,7 +76,7 @@ impl Users {
         } else if self.membership.has_asked {
             let others =
                 list.devices().map(|member| member.device.clone()).filter(|other| *other != self.device);
-            let code = ApprovalCode::of(list.identity(), &key.credential()).to_string();
+            let code = ApprovalCode::of(key, list.identity()).to_string();
             EncryptionStatus::WaitingForApproval { code, approvers: others.collect(), has_recovery_key }
         } else {
             EncryptionStatus::SettingUp
@@ -94,8 +94,8 @@ impl Users {
     /// Replaces or drops this device's key, if the device list demands it.
     ///
     /// Credentials are public, so whoever resets the identity can put them into the new list. A device that was listed
-    /// follows only into an identity that it has begun itself.
-    pub(super) fn update_key(&mut self, cx: &mut Context<'_>) {
+    /// follows only into an identity that it has begun itself. Any other device also enters one that answers its code.
+    pub(super) fn update_key(&mut self, view: &View, cx: &mut Context<'_>) {
         let Some(list) = self.own_list() else { return }; // The user has no device list.
         let (identity, state) = (list.identity(), &self.keys.state);
         let is_same = state.identity == Some(identity);
@@ -111,6 +111,10 @@ impl Users {
             self.become_removed(Removal::ByIdentityReset, cx);
         } else if self.keys.key().is_some_and(is_withdrawn) {
             self.become_removed(Removal::ByEntry, cx);
+        } else if !is_same
+            && (self.keys.key().is_some_and(|key| has_begun(list, key)) || self.is_answered(view))
+        {
+            self.enter_identity(cx);
         }
     }
 
@@ -153,9 +157,10 @@ impl Users {
         None
     }
 
-    /// Returns `true` if the device list has this device's key.
+    /// Returns `true` if the device list is known to be the user's, and has this device's key.
     pub(super) fn has_entry(&self) -> bool {
-        self.keys.key().zip(self.own_list()).is_some_and(|(key, list)| list.has(key.member()))
+        let list = self.own_list().filter(|list| self.keys.state.identity == Some(list.identity()));
+        self.keys.key().zip(list).is_some_and(|(key, list)| list.has(key.member()))
     }
 
     /// Returns the entry that adds a device, or gives it a new key if its name is in the list. If the list has too many
@@ -214,12 +219,9 @@ impl Users {
             self.membership.secrets_polls += 1;
             return self.check.plan(cx.now.plus_millis(BACKUP_SECRETS_POLL_MS));
         }
-        let Some((identity, newest)) = self.own_list().map(|list| (list.identity(), list.newest())) else {
-            return; // The caller has found the key in the list.
-        };
-        self.enter_identity(cx);
+        let newest = self.own_list().map_or(0, DeviceList::newest);
         let state = &mut self.keys.state;
-        (state.is_listed, state.identity, state.entries_seen) = (true, Some(identity), newest);
+        (state.is_listed, state.entries_seen) = (true, newest);
         state.explained_cursor = self.membership.server_cursor;
         state.seen_sessions.clear();
         self.keys.store_state(cx);
@@ -227,7 +229,8 @@ impl Users {
         self.changes.extend([Change::Ready, Change::OwnDevices { must_announce: true }]);
     }
 
-    /// Drops the secrets of another identity than the list's. Otherwise whoever has reset the identity would get them.
+    /// Records that the device list is the user's. Drops the secrets of another identity, because whoever has reset that
+    /// would otherwise get them.
     pub(super) fn enter_identity(&mut self, cx: &mut Context<'_>) {
         let identity = self.own_list().map(DeviceList::identity);
         if std::mem::replace(&mut self.keys.state.identity, identity) != identity {

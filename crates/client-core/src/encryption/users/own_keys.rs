@@ -68,10 +68,10 @@ pub(super) enum Removal {
 pub(super) struct State {
     /// `true` once the device has found its key in the device list.
     pub(super) is_listed: bool,
-    /// Set until the user decides to bring the device back. It must not ask for approval by itself, because the server
-    /// could show it a device list of its own, and approve it there.
+    /// Set until the user decides to bring the device back. The user has to learn of the removal first.
     pub(super) removed: Option<Removal>,
-    /// The identity in which the device was last listed. Its secrets of the key backup belong to that.
+    /// The identity that the device knows to be its user's: it has begun it, or its approval code or the recovery key has
+    /// proved it. Its secrets of the key backup belong to that identity.
     pub(super) identity: Option<IdentityHash>,
     /// Number of the entries of that identity of which the conversations were told.
     pub(super) entries_seen: u32,

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_e2ee::{ApprovalCode, DeviceList, PublicKey, Signer};
+use iris_e2ee::{DeviceList, PublicKey, Signer};
 use iris_types::keys::KeyRequest;
 use iris_types::{DeviceId, Refusal};
 
@@ -195,13 +195,13 @@ impl Users {
 
     fn approve(&self, code: &str, view: &View, cx: &Context<'_>) -> Result<Progress, EncryptionFailure> {
         let own = self.own().ok_or(EncryptionFailure::NotApproved)?;
-        let mut credentials = self.credentials(view).into_iter();
-        match credentials.find(|credential| ApprovalCode::of(own.list.identity(), credential).matches(code)) {
-            Some(credential) if own.list.has(credential.member()) => Ok(Progress::Done),
-            Some(credential) if !own.list.has_had(credential.member()) => {
-                self.add_device(credential, Signer::Device(own.key), view, cx).map(Progress::Writes)
-            }
-            _ => Err(EncryptionFailure::WrongCode),
+        let (credential, answer) = self.device_with_code(code, view).ok_or(EncryptionFailure::WrongCode)?;
+        let is_listed = own.list.has(credential.member());
+        match answer {
+            _ if !is_listed && own.list.has_had(credential.member()) => Err(EncryptionFailure::WrongCode),
+            Some(answer) => Ok(Progress::Writes(answer)),
+            None if is_listed => Ok(Progress::Done),
+            None => self.add_device(credential, Signer::Device(own.key), view, cx).map(Progress::Writes),
         }
     }
 

@@ -24,13 +24,21 @@ impl Users {
         view: &View,
         cx: &mut Context<'_>,
     ) -> Result<Option<KeyRequest>, EncryptionFailure> {
-        let list =
-            self.own_list().filter(|list| list.has_recovery_key()).ok_or(EncryptionFailure::NoRecoveryKey)?;
+        if !self.own_list().is_some_and(DeviceList::has_recovery_key) {
+            return Err(EncryptionFailure::NoRecoveryKey);
+        }
         if !view.facts.belongs_to(key) {
             return Err(EncryptionFailure::WrongRecoveryKey);
         }
+        let had_entry = self.has_entry();
+        self.enter_identity(cx);
+        if self.has_entry() && !had_entry {
+            self.check_again();
+        }
         let copy = view.value(RECOVERY_COPY).and_then(copy_of).filter(|_| self.current_backup().is_none());
-        if let Some(Ok(backup)) = copy.map(|copy| KeyBackup::from_recovery_copy(list, key, copy)) {
+        if let Some(Ok(backup)) =
+            self.own_list().zip(copy).map(|(list, copy)| KeyBackup::from_recovery_copy(list, key, copy))
+        {
             self.use_secrets(backup, cx);
         }
         self.learn_recovery_x_wing_key(key.x_wing_key(), cx);

@@ -1,7 +1,8 @@
 //! The values that the user's devices leave for each other at the server.
 //!
 //! ```text
-//! device/NAME    credential 4+n · signed prekey. It is a request for approval unless the device list has the key
+//! device/NAME    credential 4+n · request proof 32 · signed prekey. It asks for approval unless the list has the key
+//! answer/NAME    answer proof 32, from the device on which the approval code was typed
 //! copy/NAME      copy of the key backup's secrets for that device 4+n · tag
 //! recovery/key   X-Wing key of the recovery key
 //! recovery/copy  copy of the secrets for the recovery key 4+n · tag
@@ -12,7 +13,10 @@
 //! but its tag shows to the other devices that it was made for this recipient, and with the newest secret.
 
 use bytes::Bytes;
-use iris_e2ee::{Credential, KeyBackup, Prekey, Random, Reader, Writer};
+use iris_e2ee::{
+    ApprovalCode, ApprovalProofs, Credential, DeviceKey, IdentityHash, KeyBackup, Prekey, Random, Reader,
+    Writer,
+};
 use iris_types::DeviceId;
 use iris_types::keys::{KeyRequest, SharedValue};
 use iris_types::limits::SHARED_VALUES_MAX;
@@ -23,6 +27,7 @@ use crate::encryption::Context;
 use crate::encryption::api::EncryptionEvent;
 
 const DEVICE: &str = "device/";
+const ANSWER: &str = "answer/";
 const COPY: &str = "copy/";
 const RECOVERY_KEY: &str = "recovery/key";
 pub(super) const RECOVERY_COPY: &str = "recovery/copy";
@@ -58,6 +63,29 @@ impl Users {
         credentials
             .retain(|credential| self.own_list().is_some_and(|list| !list.has_had(credential.member())));
         credentials
+    }
+
+    /// Returns the credential of the device that shows `code`, and the write of the answer to it if that is missing.
+    pub(super) fn device_with_code(
+        &self,
+        code: &str,
+        view: &View,
+    ) -> Option<(Credential, Option<KeyRequest>)> {
+        let (code, identity) = (ApprovalCode::parse(code)?, self.own_list()?.identity());
+        self.credentials(view).into_iter().find_map(|credential| {
+            let (proofs, device) = (code.proofs(identity, &credential), &credential.member().device);
+            proof_and_prekey(device, view).filter(|(request, _)| **request == proofs.request)?;
+            let name = format!("{ANSWER}{device}");
+            let answer =
+                (view.value(&name) != Some(&proofs.answer)).then(|| put(&name, proofs.answer.to_vec()));
+            Some((credential, answer))
+        })
+    }
+
+    /// Returns `true` if this device's code was typed on a device that has the same device list.
+    pub(super) fn is_answered(&self, view: &View) -> bool {
+        let all = self.keys.key().zip(self.own_list()).zip(view.value(&format!("{ANSWER}{}", self.device)));
+        all.is_some_and(|((key, list), answer)| own_proofs(key, list.identity()).answer == answer)
     }
 
     /// Takes from the values what is new: requests for approval, the recovery key's X-Wing key, and comparisons.
@@ -113,9 +141,10 @@ impl Users {
     }
 
     fn missing_own_value(&self, view: &View) -> Option<KeyRequest> {
-        let (key, prekeys) = self.keys.device.as_ref().filter(|_| self.own_list().is_some())?;
+        let ((key, prekeys), list) = self.keys.device.as_ref().zip(self.own_list())?;
+        let (credential, proof) = (key.credential().encode(), own_proofs(key, list.identity()).request);
         let value =
-            Writer::default().sized(&key.credential().encode()).bytes(prekeys.signed_prekey()).finish();
+            Writer::default().sized(&credential).bytes(&proof).bytes(prekeys.signed_prekey()).finish();
         let name = device_name(&self.device);
         (view.value(&name) != Some(&value)).then(|| put(&name, value))
     }
@@ -126,7 +155,8 @@ impl Users {
         let Some(list) = self.own_list() else { return Vec::new() }; // Nothing tells which values are needed.
         let is_full = view.values.len() >= SHARED_VALUES_MAX;
         let is_superfluous = |name: &&Bytes| {
-            let device = [DEVICE, COPY].iter().find_map(|prefix| name.strip_prefix(prefix.as_bytes()));
+            let device =
+                [DEVICE, ANSWER, COPY].iter().find_map(|prefix| name.strip_prefix(prefix.as_bytes()));
             match device.map(DeviceId::from_bytes) {
                 Some(Ok(device)) => {
                     list.device(&device).is_none() && !view.has_session(&device) && device != self.device
@@ -150,6 +180,15 @@ fn device_name(device: &DeviceId) -> String {
     format!("{DEVICE}{device}")
 }
 
+fn own_proofs(key: &DeviceKey, identity: IdentityHash) -> ApprovalProofs {
+    ApprovalCode::of(key, identity).proofs(identity, &key.credential())
+}
+
+/// Returns the fields behind the credential that a device has left.
+fn proof_and_prekey<'a>(device: &DeviceId, view: &'a View) -> Option<(&'a [u8; 32], &'a [u8])> {
+    split(view.value(&device_name(device))?)?.1.split_first_chunk()
+}
+
 /// Returns the write of a copy for a listed device, unless it has one, or its signed prekey is missing or invalid.
 fn device_copy(
     own: Own<'_>,
@@ -158,7 +197,7 @@ fn device_copy(
     view: &View,
     cx: &mut Context<'_>,
 ) -> Option<KeyRequest> {
-    let (_, signed) = split(view.value(&device_name(device))?)?;
+    let (_, signed) = proof_and_prekey(device, view)?;
     let time = cx.time;
     let copy = |random: &mut Random| {
         let prekey = Prekey::verify(own.list, device, signed, None, time).ok()?;
