@@ -117,22 +117,33 @@ pub(crate) fn create_recovery_key(world: &mut World, at: usize, current: Option<
     }
 }
 
-/// Calls `run` with a crash before and after each store, until a run has no more stores. Each run gets a new world in which
-/// alice has these devices. It passes its second argument the device that is to crash, whose stores count from then on.
-pub(crate) fn at_each_store(names: &[&str], mut run: impl FnMut(&mut World, &dyn Fn(&mut World, usize))) {
-    let template = alice_with(names);
+/// Calls `run` with a crash before and after each store, until a run has no more stores. `run` passes its argument the
+/// world and the device that is to crash, and counts stores from then on. It returns that device's number of crashes.
+pub(crate) fn at_each_store(mut run: impl FnMut(&dyn Fn(&mut World, usize)) -> usize) {
     for store in 1.. {
         for death in [Death::BeforeStore, Death::AfterStore] {
             println!("{:?}", death(store));
-            let mut world = copy_of(&template);
-            run(&mut world, &|world, at| {
+            let doom = |world: &mut World, at: usize| {
                 world.devices[at].dies = Some(death(world.devices[at].stores_seen() + store));
-            });
-            if world.devices.iter().all(|device| device.deaths == 0) {
+            };
+            if run(&doom) == 0 {
                 return assert!(store > 2, "the flow stores nothing");
             }
         }
     }
+}
+
+/// Does the same as [`at_each_store`], and gives each run a new world in which alice has these devices.
+pub(crate) fn alice_at_each_store(
+    names: &[&str],
+    mut run: impl FnMut(&mut World, &dyn Fn(&mut World, usize)),
+) {
+    let template = alice_with(names);
+    at_each_store(|doom| {
+        let mut world = copy_of(&template);
+        run(&mut world, doom);
+        world.devices.iter().map(|device| device.deaths).sum()
+    });
 }
 
 /// Returns a world with the same server and databases. That is much quicker than making the keys again.

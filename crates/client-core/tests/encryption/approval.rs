@@ -8,7 +8,7 @@ use iris_client_core::{
 use iris_e2ee::{DeviceKey, DeviceList, ListChange, Random, Signer};
 
 use crate::account::{
-    add, alice_with, assert_in_order, at_each_store, device, device_key, failure, listed, secrets,
+    add, alice_at_each_store, alice_with, assert_in_order, device, device_key, failure, listed, secrets,
 };
 use crate::world::{World, user};
 
@@ -82,7 +82,7 @@ fn refused_device_is_revoked_and_leaves_nothing_behind() {
 #[test]
 fn approval_survives_a_crash_of_either_device_at_each_store() {
     for victim in [0, 1] {
-        at_each_store(&["phone"], |world, doom| {
+        alice_at_each_store(&["phone"], |world, doom| {
             let laptop = add(world, "alice", "laptop");
             doom(world, victim);
             // The user types the code again if nothing happens.

@@ -4,7 +4,7 @@ use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, Encryption
 use iris_protocol::Versions;
 use iris_types::{ErrorCode, Refusal};
 
-use crate::account::{add, alice_with, assert_in_order, at_each_store, list, listed, with_key};
+use crate::account::{add, alice_at_each_store, alice_with, assert_in_order, list, listed, with_key};
 use crate::world::{World, user};
 
 #[test]
@@ -61,7 +61,7 @@ fn two_first_devices_with_the_same_recovery_key_both_become_ready() {
 
 #[test]
 fn first_device_survives_a_crash_at_each_store() {
-    at_each_store(&[], |world, doom| {
+    alice_at_each_store(&[], |world, doom| {
         let bot = world.add_encrypted("bot", "one", with_key(1));
         doom(world, bot);
         world.calm();

@@ -6,8 +6,8 @@ use iris_e2ee::{DeviceKey, DeviceList, ListChange, Random, Signer};
 use iris_protocol::Versions;
 
 use crate::account::{
-    add, alice_with, assert_in_order, at_each_store, create_recovery_key, device, device_key, failure, list,
-    listed, secrets, stored, with_key,
+    add, alice_at_each_store, alice_with, assert_in_order, create_recovery_key, device, device_key, failure,
+    list, listed, secrets, stored, with_key,
 };
 use crate::world::{World, user};
 
@@ -57,7 +57,7 @@ fn only_the_recovery_key_replaces_itself_and_the_old_one_decrypts_nothing_new() 
 
 #[test]
 fn crash_at_any_store_leaves_no_recovery_key_that_the_user_has_not_got() {
-    at_each_store(&["phone"], |world, doom| {
+    alice_at_each_store(&["phone"], |world, doom| {
         doom(world, 0);
         world.devices[0].core.ask(EncryptionQuery::CreateRecoveryKey { current: None }).unwrap();
         world.calm();
@@ -150,7 +150,7 @@ fn user_takes_the_account_back_from_a_thief_and_keeps_the_key_backup() {
 
 #[test]
 fn identity_reset_survives_a_crash_at_each_store() {
-    at_each_store(&["phone"], |world, doom| {
+    alice_at_each_store(&["phone"], |world, doom| {
         let old_secrets = secrets(world, 0);
         doom(world, 0);
         world.devices[0].core.ask(EncryptionQuery::ResetIdentity).unwrap();

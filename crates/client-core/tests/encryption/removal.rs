@@ -6,8 +6,8 @@ use iris_types::ErrorCode;
 use iris_types::request::{Request, RevokeDevice};
 
 use crate::account::{
-    add, alice_with, assert_in_order, at_each_store, create_recovery_key, device, failure, list, listed,
-    removals, secrets, stored, with_key,
+    add, alice_at_each_store, alice_with, assert_in_order, create_recovery_key, device, failure, list,
+    listed, removals, secrets, stored, with_key,
 };
 use crate::world::World;
 
@@ -46,7 +46,7 @@ fn lost_device_is_revoked_and_all_others_get_a_new_secret_even_while_they_are_of
 
 #[test]
 fn removal_as_lost_survives_a_crash_at_each_store() {
-    at_each_store(&["phone", "laptop", "tablet"], |world, doom| {
+    alice_at_each_store(&["phone", "laptop", "tablet"], |world, doom| {
         doom(world, 0);
         world.devices[0].core.ask(lose("tablet")).unwrap();
         world.run_for_ms(90_000);

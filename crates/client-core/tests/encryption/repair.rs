@@ -6,8 +6,8 @@ use iris_e2ee::{DeviceKey, ListChange, Random, Signer};
 use iris_types::limits::{BACKUP_SECRETS_WAIT_MS, SHARED_VALUES_MAX};
 
 use crate::account::{
-    add, alice_with, assert_in_order, at_each_store, create_recovery_key, device, device_key, failure, list,
-    listed, secrets,
+    add, alice_at_each_store, alice_with, assert_in_order, create_recovery_key, device, device_key, failure,
+    list, listed, secrets,
 };
 use crate::world::{World, user};
 
@@ -62,7 +62,7 @@ fn device_that_never_gets_the_secrets_makes_its_own_and_both_are_merged_later() 
 
 #[test]
 fn restored_database_gets_a_new_key_even_with_a_crash_at_each_store() {
-    at_each_store(&["phone"], |world, doom| {
+    alice_at_each_store(&["phone"], |world, doom| {
         let (copy, old) = (world.devices[0].database.clone(), device_key(world, 0));
         move_cursor(world);
         world.devices[0].database = copy;
