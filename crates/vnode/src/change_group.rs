@@ -37,8 +37,7 @@ pub struct DecidedChange {
     pub event: MessageEvent,
     pub sent: Sent,
     /// Events that store the changed rows of the group and its members, and the key event of a change of membership.
-    /// They are committed in the same chunk as the
-    /// message about the change.
+    /// They are committed in the same chunk as the message about the change.
     pub events: Vec<Event>,
     /// Users who get an inbox entry about the change, each once. The author is one of them.
     pub recipients: Vec<Recipient>,
@@ -339,11 +338,11 @@ const fn check(is_allowed: bool) -> Result<(), ErrorCode> {
     if is_allowed { Ok(()) } else { Err(ErrorCode::NotAllowed) }
 }
 
-fn invites(role: Role, policy: Policy) -> bool {
+pub(crate) fn invites(role: Role, policy: Policy) -> bool {
     role >= Role::Admin || policy.allows(Policy::MEMBERS_INVITE)
 }
 
-fn adds(role: Role, policy: Policy) -> bool {
+pub(crate) fn adds(role: Role, policy: Policy) -> bool {
     policy.allows(Policy::MEMBERS_ADD) || role >= Role::Admin && policy.allows(Policy::ADMINS_ADD)
 }
 

@@ -12,6 +12,7 @@ use iris_types::limits::{KEY_EVENT_BYTES_MAX, KEY_EVENT_HEAD_BYTES_MAX, KEY_EVEN
 use iris_types::{Body, BodyKind, ErrorCode, KeyEventNumber, Target, Timestamp, UserId};
 use sha2::{Digest, Sha256};
 
+use crate::change_group::{adds, invites};
 use crate::conversation::{Conversation, KeyLog, Members};
 use crate::events::{KeyEventPiece, KeyLogEvent};
 use crate::rows::KEY_EVENT_PIECE_BYTES;
@@ -76,8 +77,9 @@ pub fn check_part(
 /// missing. Returns `None` for a retry. The caller sets [`Conversation::last_change`] to the chunk of the last event.
 ///
 /// # Errors
-/// Those of [`check_place`], [`ErrorCode::UnknownUser`] if `has_unknown_user` is set, [`ErrorCode::PartsMissing`], and
-/// [`ErrorCode::InvalidBody`] for a wrong hash, kind or size.
+/// Those of [`check_place`], [`ErrorCode::NotAllowed`] for a first MLS group by a member who only reads,
+/// [`ErrorCode::UnknownUser`] if `has_unknown_user` is set, [`ErrorCode::PartsMissing`], and [`ErrorCode::InvalidBody`]
+/// for a wrong hash, kind or size.
 pub fn decide(
     conversation: &mut Conversation,
     user: &UserId,
@@ -88,6 +90,9 @@ pub fn decide(
 ) -> Result<Option<DecidedKeyEvent>, ErrorCode> {
     if check_place(conversation, user, put.after, &put.hash)? == Place::Last {
         return Ok(None);
+    }
+    if put.kind == KeyEventKind::CREATED && !may_create(conversation, user) {
+        return Err(ErrorCode::NotAllowed);
     }
     if has_unknown_user {
         return Err(ErrorCode::UnknownUser);
@@ -117,6 +122,17 @@ pub fn decide(
         Some((user.clone(), KeyNotice { key_event, at: now }))
     };
     Ok(Some(DecidedKeyEvent { events, notices: notified.into_iter().filter_map(notice).collect() }))
+}
+
+/// Returns `true` if the member `user` may create an MLS group. The first one ends plain text for good, so it is left to
+/// those who need it: to write, or to admit somebody.
+fn may_create(conversation: &Conversation, user: &UserId) -> bool {
+    let has_keys = conversation.key_log_end().created > KeyEventNumber::ZERO;
+    has_keys
+        || conversation.group().is_none_or(|group| {
+            let admits = |role| invites(role, group.info.policy) || adds(role, group.info.policy);
+            group.may_write(user).is_ok() || group.role(user).is_some_and(admits)
+        })
 }
 
 /// Checks that the key log allows a new message with `body`. `requires_encryption` is the server's setting.

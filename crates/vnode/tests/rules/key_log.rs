@@ -118,6 +118,19 @@ fn key_event_is_a_compare_and_set_and_its_retry_changes_nothing() {
 }
 
 #[test]
+fn member_who_only_reads_cannot_end_plain_text() {
+    let (mut closed, mut inviting) = (group(), group());
+    let create = |group: &mut Conversation, who, after: u8| {
+        put(group, who, &request(after.into(), KeyEventKind::CREATED, &[after])).err()
+    };
+    assert_eq!(create(&mut closed, "b", 0), Some(ErrorCode::NotAllowed));
+    assert_eq!([create(&mut closed, "a", 0), create(&mut closed, "b", 1)], [None, None]);
+    let policy = Policy::from_bits(Policy::MEMBERS_INVITE.bits() | Policy::ONLY_ADMINS_WRITE.bits()).unwrap();
+    inviting.group_mut().unwrap().info.policy = policy;
+    assert_eq!(create(&mut inviting, "b", 0), None);
+}
+
+#[test]
 fn refused_key_event_changes_nothing() {
     let (mut direct, good) = (direct(), request(0, KeyEventKind::CREATED, b"one"));
     let (a, now) = (user("a"), Timestamp(NOW));
@@ -188,7 +201,7 @@ fn members_write_and_read_and_former_members_read_up_to_their_removal() {
     let notify = ["c", "b", "a", "b", "nobody"].map(user).to_vec();
     let first = PutKeyEvent { notify, ..request(0, KeyEventKind::CREATED, b"one") };
     assert_eq!(put(&mut group, "c", &first).err(), Some(ErrorCode::NotMember));
-    let notices = put(&mut group, "b", &first).unwrap().unwrap().notices;
+    let notices = put(&mut group, "a", &first).unwrap().unwrap().notices;
     assert_eq!(notices.iter().map(|(user, _)| user.as_str()).collect::<Vec<_>>(), ["a", "b"]);
     assert_eq!(visible_end(&group, &user("a")), Ok(end(0, 0)), "it is not committed");
     change(&mut group, "a", GroupChange::Remove(user("b")));
