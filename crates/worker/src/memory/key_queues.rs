@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 
 use bytes::Bytes;
+use iris_types::UserId;
 use iris_types::keys::KeyRequest;
 use iris_vnode::page::Row;
 use iris_vnode::user_keys::KeyRows;
@@ -41,6 +42,11 @@ pub(crate) enum KeyRead {
 impl KeyQueue {
     pub(crate) fn of(command: KeyCommand) -> Self {
         Self { commands: VecDeque::from([command]), rows: KeyRows::default() }
+    }
+
+    pub(crate) fn requests_of(&self, user: &UserId) -> usize {
+        let is_of_user = |command: &&KeyCommand| matches!(command, KeyCommand::Request { caller, .. } if caller.user == *user);
+        self.commands.iter().filter(is_of_user).count()
     }
 }
 

@@ -6,9 +6,9 @@
 use bytes::Bytes;
 use iris_tables::{Direction, Limit, Table, TableError, overlay};
 use iris_types::keys::{KeyNotice, KeyRequest};
-use iris_types::limits::KEY_REQUESTS_WAITING_MAX;
+use iris_types::limits::{DEVICES_PER_USER_MAX, KEY_REQUESTS_IN_FLIGHT_MAX, KEY_REQUESTS_WAITING_MAX};
 use iris_types::request::Answer;
-use iris_types::{DeviceId, ErrorCode, InboxItem, Refusal};
+use iris_types::{DeviceId, ErrorCode, InboxItem, Refusal, UserId};
 use iris_vnode::user_keys::{self, KeyRows, NeededKeyRows, Situation, Undecided};
 use iris_vnode::{ChunkNumber, UserState};
 
@@ -31,6 +31,11 @@ use crate::tasks::Effect;
 const NOT_LOADED: &str = "keys of a user who is not loaded";
 const TABLE: Table = Table::UserKeys;
 
+/// Maximum number of a user's own requests in the user's queue. The edges do not bound them, because requests stay when
+/// their connection closes.
+const OWN_REQUESTS_MAX: usize = DEVICES_PER_USER_MAX * KEY_REQUESTS_IN_FLIGHT_MAX;
+const _: () = assert!(OWN_REQUESTS_MAX < KEY_REQUESTS_WAITING_MAX);
+
 /// Queues a request about the keys of the user in `slot`. That user need not be the caller.
 pub(crate) fn user_key_request(
     vnodes: &mut Vnodes,
@@ -40,11 +45,7 @@ pub(crate) fn user_key_request(
     request: KeyRequest,
 ) {
     let is_own = vnodes.users.get(slot).is_some_and(|user| user.user == caller.user);
-    // Others must not keep a user from changing the own keys. The edges bound the requests of the user's few connections.
-    let is_busy = vnodes
-        .key_queues
-        .get(&slot)
-        .is_some_and(|queue| !is_own && queue.commands.len() >= KEY_REQUESTS_WAITING_MAX);
+    let is_busy = vnodes.key_queues.get(&slot).is_some_and(|queue| is_full(queue, &caller.user, is_own));
     if is_busy || !cx.has_room_to_wait() {
         return cx.refuse(&caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
     }
@@ -53,6 +54,16 @@ pub(crate) fn user_key_request(
     }
     let deciding = cx.deciding.clone();
     enqueue(vnodes, cx, slot, KeyCommand::Request { caller, request, deciding });
+}
+
+/// Returns `true` if a queue takes no further request of `caller`. Others cannot keep its user from changing keys, and
+/// its user cannot keep them from reading the device list, which they need to write to their common groups.
+fn is_full(queue: &KeyQueue, caller: &UserId, is_own: bool) -> bool {
+    if is_own {
+        queue.requests_of(caller) >= OWN_REQUESTS_MAX
+    } else {
+        queue.commands.len() >= KEY_REQUESTS_WAITING_MAX
+    }
 }
 
 /// Sends the answer to the call that has erased the user in `slot`, once the rows of the user's keys are removed. That

@@ -10,7 +10,8 @@ use iris_types::keys::{
     ReadDeviceList, ReadKeyBackup, SharedValue,
 };
 use iris_types::limits::{
-    DEVICES_PER_USER_MAX, KEY_BACKUP_PAGE_MAX, KEY_REQUESTS_WAITING_MAX, KEY_ROWS_ERASED_MAX,
+    DEVICES_PER_USER_MAX, KEY_BACKUP_PAGE_MAX, KEY_REQUESTS_IN_FLIGHT_MAX, KEY_REQUESTS_WAITING_MAX,
+    KEY_ROWS_ERASED_MAX,
 };
 use iris_types::request::{Answer, Request, RevokeDevice};
 use iris_types::{ConversationId, ErrorCode, KeyEventNumber, Timestamp};
@@ -141,6 +142,16 @@ fn keys_outlive_restarts_flushes_and_evictions() {
     }
     assert_eq!(ask(&mut world, "anna", put(0..10)), "7 left");
     assert_eq!([read_backup(), read_shared()].map(|request| ask(&mut world, "bob", request)), ["", ""]);
+}
+
+#[test]
+fn keys_and_claims_outlive_an_export_and_an_import() {
+    let mut world = with_anna(2, WorkerLimits::default());
+    assert_eq!([0; 3].map(|_| ask(&mut world, "bob", claim("anna"))), ["0", "1", "2"]);
+    world.export_and_import();
+    assert_eq!(ask(&mut world, "bob", claim("anna")), "signed");
+    let requests = [read_list("anna"), claim("anna"), read_backup(), read_shared()];
+    assert_eq!(requests.map(|request| ask(&mut world, "anna", request)), ["first", "3", "root", "value"]);
 }
 
 #[test]
@@ -329,6 +340,19 @@ fn others_cannot_fill_the_queue_of_a_user() {
     world.release();
     let busy = ids.iter().filter(|id| refused(world.answer(**id).unwrap()) == Some(ErrorCode::Busy));
     assert_eq!((busy.count(), world.answer(own)), (1, Some(Answer::Done)));
+}
+
+#[test]
+fn user_cannot_fill_the_queue_to_hide_the_device_list() {
+    let mut world = with_anna(1, WorkerLimits::default());
+    world.hold = vec!["append"];
+    world.begin_any("anna", append(1, "second"));
+    let ids: Vec<_> = (0..KEY_REQUESTS_WAITING_MAX).map(|_| world.begin_any("anna", read_shared())).collect();
+    let other = world.begin_any("bob", read_list("anna"));
+    world.release();
+    let served = ids.iter().filter(|id| world.answer(**id).map(shown).unwrap() == "value").count();
+    assert_eq!(served, DEVICES_PER_USER_MAX * KEY_REQUESTS_IN_FLIGHT_MAX);
+    assert_eq!(world.answer(other).map(shown).unwrap(), "first second");
 }
 
 #[test]
