@@ -4,9 +4,9 @@ use bytes::Bytes;
 use iris_client_core::{ClientEvent, Outcome, OwnMessage, SettledMessage};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary, ConversationTitle,
-    DeviceId, DeviceLabel, DeviceSummary, GroupReceipt, GroupSummary, HistoryEntry, InboxItem, InboxMessage,
-    MessageId, Presence, PresenceState, Preview, Receipt, ReceiptMarkers, ReceiptPage, Role, RosterItem, Seq,
-    Settings, Target, Timestamp, Typing, UserId,
+    DeviceId, DeviceLabel, DeviceSummary, ErrorCode, GroupReceipt, GroupSummary, HistoryEntry, InboxItem,
+    InboxMessage, MessageId, Presence, PresenceState, Preview, Receipt, ReceiptMarkers, ReceiptPage, Refusal,
+    Role, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
 };
 
 use crate::event::{
@@ -129,8 +129,8 @@ impl EventCodec {
             InboxItem::GroupReceipt(receipt) => Event::GroupReceipt(receipt.into()),
             InboxItem::State(state) => Event::Conversation(state.into()),
             InboxItem::Settings(settings, at) => settings_event(*settings, Some(*at)),
-            // The client core consumes key notices, and passes none on.
-            InboxItem::Keys(_) => Event::Synced {},
+            // The client core consumes key notices. One that gets here is a defect, and must not pass for another event.
+            InboxItem::Keys(_) => Event::Error(Refusal::new(ErrorCode::WrongState).into()),
         }
     }
 
