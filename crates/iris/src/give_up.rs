@@ -65,6 +65,7 @@ fn describe(loss: &Loss) -> String {
     );
     add(&mut text, "users whose devices read their conversations again", &loss.gaps);
     add(&mut text, "users whose device list or key backup may be incomplete", &loss.keys);
+    add(&mut text, "conversations in which some messages may stay undecrypted", &loss.key_logs);
     add(&mut text, "direct conversations in which blocks may be undone", direct);
     add(
         &mut text,

@@ -2,13 +2,14 @@
 //! few such messages could exhaust a worker's memory. They therefore wait in their conversation's queue until a flush
 //! has freed enough, while other conversations continue.
 
-use iris_types::limits::{FREE_MEMORY_DIVISOR, KEY_EVENT_PART_BYTES, WAITING_BYTES_MAX};
+use iris_types::limits::{FREE_MEMORY_DIVISOR, WAITING_BYTES_MAX};
 use iris_vnode::EntryBody;
 use iris_vnode::events::ENTRY_ROWS_BYTES;
 
 use crate::commands::ConversationCommand;
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
+use crate::key_log::state::UploadId;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 
@@ -33,13 +34,16 @@ pub(crate) fn has_room(vnodes: &mut Vnodes, cx: &mut Context, slot: Conversation
 /// Returns the approximate size in bytes of the rows that the next command of a conversation creates, if it is a
 /// message to a group, or a key event. Returns 0 for other commands.
 pub(crate) fn row_bytes_of_next(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> usize {
-    let next = vnodes.conversations.get(slot).and_then(|state| state.queue.front());
-    let body = match next.map(|next| &next.command) {
-        Some(ConversationCommand::Send(send)) => send.body.clone(),
-        Some(ConversationCommand::PutKeyEvent(put)) => {
-            return usize::from(put.parts) * KEY_EVENT_PART_BYTES + put.rest.len();
+    let next = vnodes.conversations.get(slot).and_then(|state| Some((state.id, state.queue.front()?)));
+    let Some((conversation, next)) = next else { return 0 }; // The queue is empty.
+    let body = match &next.command {
+        ConversationCommand::Send(send) => send.body.clone(),
+        // Only parts that have arrived count. Otherwise anybody could hold up the queue by naming many.
+        ConversationCommand::PutKeyEvent(put) => {
+            let upload = UploadId::new(&next.caller.user, conversation, put.after, put.hash);
+            return cx.uploads.bytes(&upload) + put.rest.len();
         }
-        // Other commands are small, or the queue is empty.
+        // Other commands are small.
         _ => return 0,
     };
     let members = members_by_vnode(vnodes, cx, slot)

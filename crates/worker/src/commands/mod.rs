@@ -233,8 +233,8 @@ impl ConversationCommand {
 }
 
 impl QueuedCommand {
-    /// Returns the bytes of message bodies that this command holds in memory: the body or key event that it sends and, if the
-    /// command is a retry, the body of the stored message with the same id.
+    /// Returns the bytes of message bodies that this command holds in memory: the body or key event that it sends
+    /// and, if the command is a retry, the body of the stored message with the same id.
     pub(crate) fn bytes(&self) -> usize {
         let sent = match &self.command {
             ConversationCommand::Send(send) => send.body.bytes().len(),

@@ -53,12 +53,7 @@ pub(crate) fn decide_part(
     else {
         return cx.defect(NOT_LOADED);
     };
-    let id = UploadId {
-        user: caller.user.clone(),
-        conversation: conversation.id,
-        after: put.after,
-        hash: put.hash,
-    };
+    let id = UploadId::new(&caller.user, conversation.id, put.after, put.hash);
     match key_log::check_part(conversation, &caller.user, &put) {
         Ok(Place::Next) if !cx.uploads.has(&id, put.part) => {
             if let Err(refusal) = cx.key_event_quotas.take(&caller.user, 0, put.bytes.len(), cx.mono) {
@@ -85,12 +80,7 @@ pub(crate) fn decide_key_event(
     else {
         return cx.defect(NOT_LOADED);
     };
-    let id = UploadId {
-        user: caller.user.clone(),
-        conversation: conversation.id,
-        after: put.after,
-        hash: put.hash,
-    };
+    let id = UploadId::new(&caller.user, conversation.id, put.after, put.hash);
     let (parts, seen) = (cx.uploads.take(&id, put.parts), conversation.last_change);
     match key_log::decide(conversation, &caller.user, put, parts, has_unknown_user, cx.now) {
         Ok(Some(decided)) => commit_key_event(vnodes, cx, slot, caller, decided),

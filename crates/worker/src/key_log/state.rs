@@ -28,10 +28,21 @@ pub(crate) struct Uploads {
 /// The key event to which parts belong.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct UploadId {
-    pub(crate) user: UserId,
-    pub(crate) conversation: ConversationId,
-    pub(crate) after: KeyEventNumber,
-    pub(crate) hash: [u8; 32],
+    user: UserId,
+    conversation: ConversationId,
+    after: KeyEventNumber,
+    hash: [u8; 32],
+}
+
+impl UploadId {
+    pub(crate) fn new(
+        user: &UserId,
+        conversation: ConversationId,
+        after: KeyEventNumber,
+        hash: [u8; 32],
+    ) -> Self {
+        Self { user: user.clone(), conversation, after, hash }
+    }
 }
 
 #[derive(Debug, Default)]
@@ -40,9 +51,20 @@ struct Upload {
     expires: Monotonic,
 }
 
+impl Upload {
+    fn bytes(&self) -> usize {
+        self.parts.len() * KEY_EVENT_PART_BYTES
+    }
+}
+
 impl Uploads {
     pub(crate) fn has(&self, id: &UploadId, part: u16) -> bool {
         self.uploads.get(id).is_some_and(|upload| upload.parts.contains_key(&part))
+    }
+
+    /// Returns the size in bytes of the parts that have arrived.
+    pub(crate) fn bytes(&self, id: &UploadId) -> usize {
+        self.uploads.get(id).map_or(0, Upload::bytes)
     }
 
     /// Keeps a part. Drops the oldest other uploads of its user, and then of anybody, while there are too many bytes.
@@ -59,8 +81,7 @@ impl Uploads {
     /// Drops the oldest uploads for which `counts` is `true`, except `kept`, until they have at most `bytes_max` bytes.
     fn shrink(&mut self, kept: &UploadId, bytes_max: usize, counts: impl Fn(&UploadId) -> bool) {
         while let counted = self.uploads.iter().filter(|(id, _)| counts(id))
-            && counted.clone().map(|(_, upload)| upload.parts.len() * KEY_EVENT_PART_BYTES).sum::<usize>()
-                > bytes_max
+            && counted.clone().map(|(_, upload)| upload.bytes()).sum::<usize>() > bytes_max
             && let Some((oldest, _)) =
                 counted.filter(|(id, _)| *id != kept).min_by_key(|(_, upload)| upload.expires)
         {

@@ -63,7 +63,8 @@ fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
 }
 
 /// Returns `true` if the read serves a request for a page: it gets the page's rows, a message to which they refer, or
-/// the conversation whose history or key log is requested. Such reads run on other threads than the reads for decisions.
+/// the conversation whose history or key log is requested. Such reads run on other threads than the reads for
+/// decisions.
 fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
     match purpose {
         LoadPurpose::Page(_)

@@ -92,8 +92,8 @@ pub(crate) enum LoadPurpose {
     },
 }
 
-/// A requested page of an inbox, a history, a key log or a conversation list, whose rows are being read from runs. `memory` has
-/// the rows that were found in memory tables.
+/// A requested page of an inbox, a history, a key log or a conversation list, whose rows are being read from runs.
+/// `memory` has the rows that were found in memory tables.
 #[derive(Debug)]
 pub(crate) struct Page {
     pub(crate) caller: Caller,

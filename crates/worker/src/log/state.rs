@@ -69,7 +69,8 @@ pub(crate) struct ChunkContents {
     pub(super) row_bytes: usize,
 }
 
-/// An offset of an inbox, or a seq or key event of a conversation, up to which readers may read once the chunk is committed.
+/// An offset of an inbox, or a seq or key event of a conversation, up to which readers may read once the chunk is
+/// committed.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum CommittedPosition {
     Entry(UserRef, Offset),

@@ -1,5 +1,5 @@
-//! Reads pages of inboxes, histories, key logs and conversation lists. A page combines committed rows from memory tables and from
-//! runs. Both sources are captured at the same moment, so that a flush during the read hides no rows.
+//! Reads pages of inboxes, histories, key logs and conversation lists. A page combines committed rows from memory tables
+//! and from runs. Both sources are captured at the same moment, so that a flush during the read hides no rows.
 
 use iris_tables::{Limit, TableError, overlay};
 use iris_types::ErrorCode;

@@ -1,8 +1,10 @@
 //! Key logs: their order with messages, their parts, and what is left of them after crashes and damage.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use bytes::Bytes;
+use iris_store::Engine;
 use iris_tables::Table;
 use iris_types::keys::{
     KeyAnswer, KeyEventKind, KeyLogFrom, KeyLogPage, KeyRequest, PutKeyEvent, PutKeyEventPart, ReadKeyEvent,
@@ -19,6 +21,7 @@ use iris_types::{
 use iris_worker::{GiveUp, Rate, WorkerLimits, runs};
 use sha2::{Digest, Sha256};
 
+use crate::parked::{Damage, DamagedRuns};
 use crate::world::*;
 
 const CREATED: KeyEventKind = KeyEventKind::CREATED;
@@ -56,7 +59,7 @@ fn ask_all(world: &mut World, who: &str, requests: &[Request]) -> Result<(), Err
     })
 }
 
-fn put(
+pub(crate) fn put(
     world: &mut World,
     who: &str,
     target: &Target,
@@ -120,7 +123,7 @@ fn encrypted(world: &mut World, to: &Target, key_event: u64) -> SendMessage {
 }
 
 #[test]
-fn key_log_is_the_same_in_memory_after_a_replay_and_in_runs() {
+fn key_log_is_the_same_in_memory_after_a_replay_in_runs_and_after_an_import() {
     let mut world = World::new(2, WorkerLimits::default());
     let sizes =
         [1, KEY_EVENT_HEAD_BYTES_MAX, KEY_EVENT_HEAD_BYTES_MAX + 1, 9_000, 9_000, 9_000, 9_000, 100_000, 5];
@@ -139,6 +142,8 @@ fn key_log_is_the_same_in_memory_after_a_replay_and_in_runs() {
     world.pass(400 * DAY);
     world.settle();
     world.restart_without_cache();
+    assert!(key_log(&mut world, "a", &with("b")) == expected);
+    world.export_and_import();
     assert!(key_log(&mut world, "a", &with("b")) == expected);
     let newest = page(&mut world, "a", &with("b"), KeyLogFrom::UpTo(KeyEventNumber(99))).unwrap();
     let numbers: Vec<u64> = newest.events.iter().map(|event| event.number.0).collect();
@@ -223,7 +228,7 @@ fn key_event_is_neither_read_nor_confirmed_before_its_commit() {
 #[test]
 fn largest_key_event_takes_several_chunks_and_a_crash_between_them_leaves_nothing() {
     let (lost, other) = (noise(KEY_EVENT_BYTES_MAX, 1), noise(3 * KEY_EVENT_PART_BYTES, 2));
-    for next in [&lost, &other] {
+    for (next, days) in [(&lost, 0), (&lost, 40), (&other, 40)] {
         let mut world = World::new(1, WorkerLimits::default());
         let mut all = requests(&with("b"), 0, CREATED, &lost, &[]);
         let last = all.pop().unwrap();
@@ -237,8 +242,8 @@ fn largest_key_event_takes_several_chunks_and_a_crash_between_them_leaves_nothin
         assert!((2 * CHUNK_BYTES_MAX..2 * CHUNK_BYTES_MAX + 40_000).contains(&bytes), "two chunks: {bytes}");
         assert_eq!(world.answer(asked), None);
         world.hold.clear();
-        // The pieces that are written again are in another time window.
-        world.now += 40 * DAY;
+        // The pieces that are written again are in the same time window, or in another one.
+        world.now += days * DAY;
         world.restart();
         assert_eq!(key_log(&mut world, "b", &with("a")), []);
         assert_eq!(ask_all(&mut world, "a", &[last]), Err(ErrorCode::PartsMissing));
@@ -366,6 +371,7 @@ fn key_log_goes_on_after_its_rows_were_given_up() {
             GiveUp::prepare(&engine, world.count(), &BTreeSet::new(), ([99; 32], Timestamp(world.now)))
                 .unwrap();
         repair.commit(&engine).unwrap();
+        assert_eq!(repair.loss.key_logs.len(), usize::from(table == Table::KeyEvents));
         world.restart_without_cache();
         put(&mut world, "a", &b, 1, REKEYED, b"two").unwrap();
         let first =
@@ -374,4 +380,51 @@ fn key_log_goes_on_after_its_rows_were_given_up() {
         let plain = message(world.id(), "b", "plain");
         assert_eq!(world.send_as("a", plain), Err(ErrorCode::EncryptionRequired));
     }
+}
+
+#[test]
+fn lost_pieces_of_a_key_event_are_given_up_as_zeros() {
+    let (mut world, b) = (World::new(1, WorkerLimits::default()), with("b"));
+    let bytes = noise(300_000, 1);
+    put(&mut world, "a", &b, 0, CREATED, &bytes).unwrap();
+    put(&mut world, "a", &with("c"), 0, CREATED, b"intact").unwrap();
+    world.settle();
+    // One piece is in the middle, and the other is the short one at the end.
+    let lost = [150_000, bytes.len() - 16];
+    let damage = Damage { texts: lost.map(|at| bytes[at..at + 16].to_vec()).into(), is_sector: false };
+    let engine = world.engine.engine();
+    let of_key_events = runs(&engine).unwrap().into_iter().filter(|run| run.table == Table::KeyEvents);
+    let damaged = of_key_events.map(|run| run.name).collect();
+    let engine = Engine { runs: Arc::new(DamagedRuns { inner: Arc::clone(&engine.runs), damage }), ..engine };
+    let repair = GiveUp::prepare(&engine, world.count(), &damaged, ([99; 32], Timestamp(world.now))).unwrap();
+    repair.commit(&engine).unwrap();
+    assert_eq!(repair.loss.key_logs, [b.conversation(&user("a"))].into());
+    world.restart_without_cache();
+    let [(CREATED, read)] = &key_log(&mut world, "b", &with("a"))[..] else { panic!("another key log") };
+    assert_eq!((read.len(), &read[..100_000]), (bytes.len(), &bytes[..100_000]));
+    assert!(read.iter().zip(&bytes).all(|(read, written)| read == written || *read == 0));
+    assert_eq!(lost.map(|at| &read[at..at + 16]), [[0; 16]; 2]);
+}
+
+#[test]
+fn key_event_waits_for_room_only_for_parts_that_have_arrived() {
+    let mut world = World::new(1, WorkerLimits { dirty_bytes_max: 2 << 20, ..WorkerLimits::default() });
+    let group = world.group("a", Policy::ADMINS_ADD, &["b"]);
+    world.hold = vec!["flush"];
+    while world.statistics(|one| one.dirty_bytes) < 3 << 19 {
+        world.send("x", "x", &"x".repeat(16_000));
+    }
+    let mut all = requests(&Target::Group(group), 0, REKEYED, &noise(400_000, 1), &[]);
+    let last = all.pop().unwrap();
+    let asked = ["stranger", "b"].map(|name| world.begin_any(name, last.clone()));
+    world.run();
+    let refusals = asked.map(|id| world.answer(id).and_then(refused));
+    assert_eq!(refusals, [Some(ErrorCode::NotMember), Some(ErrorCode::PartsMissing)]);
+    ask_all(&mut world, "b", &all).unwrap();
+    let whole = world.begin_any("b", last);
+    world.run();
+    assert_eq!(world.answer(whole), None);
+    world.release();
+    world.settle();
+    assert_eq!(world.answer(whole), Some(Answer::Done));
 }

@@ -40,6 +40,8 @@ pub struct Loss {
     pub gaps: BTreeSet<UserId>,
     /// Users whose device list, key backup and shared values may lack parts. Their prekeys count as used up.
     pub keys: BTreeSet<UserId>,
+    /// Conversations in whose key logs lost key events or pieces were replaced.
+    pub key_logs: BTreeSet<ConversationId>,
     /// Pairs of users whose direct conversation has lost rows. Their receipts, and whether one has blocked the other,
     /// may have gone back to an older state.
     pub direct: BTreeSet<[UserId; 2]>,

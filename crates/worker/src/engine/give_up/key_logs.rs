@@ -47,7 +47,9 @@ pub(super) fn correct(draft: &mut Draft<'_>) -> Result<(), StoreError> {
         result.map_err(malformed)?;
         let mut corrected = MemTable::new();
         for (id, found) in logs {
-            found.correct(id, draft.now, &mut corrected).map_err(malformed)?;
+            if found.correct(id, draft.now, &mut corrected).map_err(malformed)? {
+                draft.loss.key_logs.insert(id);
+            }
         }
         draft.add(vnode, &corrected)?;
     }
@@ -72,7 +74,13 @@ impl Found {
     }
 
     /// Adds the rows that the key log lacks to `corrected`, and its end if the stored one is older than its key events.
-    fn correct(&self, id: ConversationId, now: Timestamp, corrected: &mut MemTable) -> Result<(), Malformed> {
+    /// Returns `true` if bytes of a key event are lost.
+    fn correct(
+        &self,
+        id: ConversationId,
+        now: Timestamp,
+        corrected: &mut MemTable,
+    ) -> Result<bool, Malformed> {
         let (mut log, mut seq) = (self.log.clone(), Seq::ZERO);
         for event in self.events.values().filter(|event| event.number > self.log.end.last) {
             log.end.advance(event.number, event.kind);
@@ -82,8 +90,11 @@ impl Found {
             let value = rows::key_log_value(log.end, &log.hash);
             corrected.put(Table::Conversations, Window::default(), &rows::key_log_key(id), &value);
         }
-        let mut put =
-            |key: Bytes, value: &[u8]| corrected.put(Table::KeyEvents, Window::of(now), &key, value);
+        let mut has_loss = false;
+        let mut put = |key: Bytes, value: &[u8]| {
+            has_loss = true;
+            corrected.put(Table::KeyEvents, Window::of(now), &key, value);
+        };
         for number in (1..=log.end.last.0).map(KeyEventNumber) {
             let Some(event) = self.events.get(&number) else {
                 let author = UserId::new(LOST.1).map_err(|_| Malformed("author of a lost key event"))?;
@@ -101,6 +112,6 @@ impl Found {
                 }
             }
         }
-        Ok(())
+        Ok(has_loss)
     }
 }
