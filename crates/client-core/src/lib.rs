@@ -35,7 +35,6 @@ mod config;
 mod conversations;
 mod core;
 mod defect;
-#[allow(dead_code, unused_imports, unreachable_code, reason = "conversations do not use the keys yet")]
 mod encryption;
 mod event;
 mod history;

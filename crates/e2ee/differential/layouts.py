@@ -160,6 +160,46 @@ def check_prekey_and_welcome(data, bob):
     assert name(b"bob") + name(b"phone") in event.take(tree) and len(event.rest) == length
     welcome = HPKE.decrypt(event.rest, private, info=label("welcome") + data("conversation"))
     assert welcome.startswith(bytes([0, 1, 0, 3, 0, 3])), "MLS 1.0, a Welcome, cipher suite 3"
+    return private
+
+
+def check_signed_key_events(known, conversation, alice, bob, root, bob_x_wing):
+    def number(value, size=8):
+        return value.to_bytes(size, "big")
+
+    def mark(devices):
+        return number(len(devices.hashes), 4) + devices.hashes[0][:16]
+
+    def begin(field, kind, author):
+        """Returns the place, the bytes, and a reader behind the signer."""
+        event = bytes.fromhex(known[field])
+        reader = Reader(event)
+        assert (reader.number(1), reader.sized(1), reader.take(32)) == (1, b"phone", author.keys[b"phone"])
+        return conversation + number(2) + bytes([kind]) + name(author.user), event, reader
+
+    def check_signature(place, event, reader, author):
+        signed = event[:len(event) - len(reader.rest)]
+        verify(author.keys[b"phone"], reader.take(64), label("key event") + place + signed)
+
+    place, event, reader = begin("keys_requested", 3, bob)
+    fields = mark(bob) + b"\1" + number(1, 4) + number(1) + number(1, 4) + name(b"alice")
+    assert reader.take(len(fields)) == fields
+    check_signature(place, event, reader, bob)
+
+    place, event, reader = begin("keys_shared", 4, alice)
+    assert reader.take(52) == number(1) + bob.keys[b"phone"] + number(1, 4) + number(1)
+    assert HPKE.decrypt(reader.sized(4), bob_x_wing, info=label("shared keys") + conversation) == root
+    check_signature(place, event, reader, alice)
+
+    place, event, reader = begin("rekeyed", 2, alice)
+    none = b"\xff" * 8
+    admissions = none + b"".join(name(user.user) + number(1) + mark(user) for user in (alice, bob))
+    admissions += name(b"carol") + none + bytes(4)
+    assert (reader.number(4), reader.take(32)) == (len(admissions), sha256(admissions))
+    proven, new_root = place + event[:len(event) - len(reader.rest)], bytes.fromhex(known["stored_root_key"])[-40:-8]
+    assert reader.take(32) == expand(new_root, label("admissions proof") + proven)
+    check_signature(place, event, reader, alice)
+    assert reader.rest.startswith(admissions + b"\1")
 
 
 def main(path):
@@ -177,8 +217,9 @@ def main(path):
         key = sha256(key)
     for proof in ("request", "answer"):
         assert data(f"approval_{proof}") == sha256(label(f"approval {proof}") + key)
-    check_messages(known["messages"], data("conversation"), root_key(known, data, alice), bob)
-    check_prekey_and_welcome(data, bob)
+    root = root_key(known, data, alice)
+    check_messages(known["messages"], data("conversation"), root, bob)
+    check_signed_key_events(known["signed"], data("conversation"), alice, bob, root, check_prekey_and_welcome(data, bob))
     print("the known answers agree with their layouts")
 
 

@@ -28,7 +28,7 @@ fn act(world: &mut World, random: &mut fastrand::Rng, group: ConversationId, num
             world.devices[at].dies =
                 Some(if random.bool() { Death::BeforeStore(store) } else { Death::AfterStore(store) });
         }
-        20 if world.devices.len() < 8 && !world.devices[at].core.is_stopped() => {
+        20 if world.devices.len() < 8 && at < NAMES.len() && world.devices[at].has_keys() => {
             world.devices[at].dies = None;
             world.restart(at);
             approved(world, at, &format!("device{number}"));

@@ -3,11 +3,14 @@
 //! The keys come from a seed of zeros. `UPDATE_VECTORS=1` writes the file anew.
 
 use iris_e2ee::{
-    ApprovalCode, KeyBackup, ListChange, Outgoing, RecoveryKey, SafetyNumber, Signer, Transcript,
+    ApprovalCode, KeyBackup, KeysRequested, KeysShared, ListChange, ListMark, Outgoing, RecoveryKey,
+    SafetyNumber, Signer, Slot, Transcript,
 };
+use iris_types::keys::KeyEventKind;
 use iris_types::{DeviceId, Seq};
 use serde_json::{Value, json};
 
+use crate::admissions::admitted;
 use crate::world::{CONVERSATION, NOW, World, text, user};
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/iris.json");
@@ -40,6 +43,28 @@ fn messages(world: &mut World) -> Vec<Value> {
     (1..).zip(["Hello".to_owned(), "Grüße ".repeat(20), "x".repeat(2_000)]).map(encrypt).collect()
 }
 
+/// Returns a request of Bob, Alice's answer, and a re-key of hers with admissions. Each follows the first key event.
+fn signed_key_events(world: &mut World) -> Value {
+    let (alice, bob, number) = (user("alice"), user("bob"), world.next());
+    let slot = |kind, author| Slot { conversation: CONVERSATION, number, kind, author };
+    let (list, helpers) = (ListMark::of(&world.lists[&bob]), vec![alice.clone()]);
+    let request = KeysRequested { list, wants_welcome: true, wanted: vec![world.last], helpers };
+    let (prekey, device) = (world.prekey("bob", None), world.devices["alice/phone"].clone());
+    let shared =
+        KeysShared::new((CONVERSATION, world.last), &prekey, &[device.root.unwrap()], &mut world.random);
+    let mut admissions = admitted(world, &[("alice", 1), ("bob", 1)]);
+    admissions.users.entry(user("carol")).or_default();
+    let prepared =
+        world.prepare("alice/phone", &[], &[]).signed(KeyEventKind::REKEYED, &device.key, &admissions);
+    let re_key = world.accept("alice/phone", prepared.unwrap());
+    json!({
+        "keys_requested": hex(&request.sign(slot(KeyEventKind::KEYS_REQUESTED, &bob), &world.devices["bob"].key)),
+        "keys_shared": hex(&shared.sign(slot(KeyEventKind::KEYS_SHARED, &alice), &device.key)),
+        "rekeyed": hex(&re_key),
+        "stored_root_key": hex(&world.devices["alice/phone"].root.as_ref().unwrap().to_stored()),
+    })
+}
+
 fn answers() -> Value {
     let mut world = World::new(&["alice/phone", "alice/laptop", "bob"]);
     let recovery = RecoveryKey::generate(&mut world.random);
@@ -55,7 +80,7 @@ fn answers() -> Value {
     let laptop = &world.devices["alice/laptop"].key;
     let code = ApprovalCode::of(laptop, alice.identity());
     let proofs = code.proofs(alice.identity(), &laptop.credential());
-    json!({
+    let mut answers = json!({
         "device_lists": { "alice": entries(alice), "bob": entries(bob) },
         "safety_number": SafetyNumber::of(alice, bob).to_string(),
         "approval_code": code.to_string(),
@@ -71,7 +96,9 @@ fn answers() -> Value {
         "stored_mls_group": hex(&world.devices["bob"].group().to_stored()),
         "stored_key_epoch": hex(&world.devices["bob"].parts[&0]),
         "messages": messages,
-    })
+    });
+    answers["signed"] = signed_key_events(&mut world);
+    answers
 }
 
 /// This test also fails if `mls-rs` gets the feature `std`, because KeyPackages then depend on the clock.

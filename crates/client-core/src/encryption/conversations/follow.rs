@@ -129,7 +129,7 @@ impl Conversation {
         let (followed, first) = (self.record.followed, page.events.first().map(|it| (it.number, it.hash)));
         match followed {
             None if !self.find_beginning(w, &page) => return,
-            Some(known) if known.0 != KeyEventNumber::ZERO && !is_continued && first != Some(known) => {
+            Some(known) if known.1 != [0; 32] && !is_continued && first != Some(known) => {
                 return self.begin_again(w);
             }
             _ => {}
@@ -225,7 +225,8 @@ impl Conversation {
         }
         let old = std::mem::take(self.change());
         self.record = Record {
-            is_anchored: true,
+            is_anchored: old.is_anchored,
+            entered: old.entered,
             encrypted_after: old.encrypted_after,
             allows_plain_text: old.allows_plain_text,
             unplaced: old.seen,

@@ -6,9 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::Admissions;
-use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX};
+use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{ReadRoster, Request, Sent};
-use iris_types::{GroupChange, GroupSummary, Policy, RosterPage, Seq, Target, UserId};
+use iris_types::{ErrorCode, GroupChange, GroupSummary, Policy, RosterPage, Seq, Target, UserId};
 
 use super::state::{Conversation, Halt, Step, Trusted, Work};
 use super::{Asked, Tag};
@@ -248,7 +248,7 @@ impl ClientCore {
         let Some(keys) = self.conversation_keys() else { return false }; // The client does not encrypt.
         let (group, change) = match query {
             Query::CreateGroup(group) => {
-                keys.founders.insert(number, group.members.clone());
+                keys.founders.insert(number, (group.members.clone(), group.policy));
                 return false;
             }
             Query::ChangeGroup { group, change } => (*group, change),
@@ -285,7 +285,7 @@ impl ClientCore {
             );
             keys.due.insert(group);
         }
-        let Some((members, sent)) = keys.founders.remove(&number).zip(sent) else { return }; // No group was created.
+        let Some(((members, policy), sent)) = keys.founders.remove(&number).zip(sent) else { return }; // No group was created.
         let conversation = keys.conversation(sent.conversation, &Target::Group(sent.conversation));
         if conversation.admissions.is_none() && conversation.trusted.is_none() {
             let users =
@@ -295,6 +295,7 @@ impl ClientCore {
                 (Some(Trusted { admissions, ..Trusted::default() }), true);
             // The creator admits itself. That creates the MLS group at once, so that nobody takes the roster on trust.
             conversation.change().admitting.insert(me.clone(), None);
+            conversation.record.opens_history = Some(policy.allows(Policy::OPEN_HISTORY));
             keys.due.insert(sent.conversation);
         }
     }
@@ -321,7 +322,12 @@ impl ClientCore {
             }
             _ => return,
         };
-        self.with_conversation(&target, now, |conversation, _| conversation.begin_query(query, asked));
+        self.with_conversation(&target, now, |conversation, w| {
+            if conversation.queries.len() >= QUERIES_MAX {
+                return w.cx.refuse(query, ErrorCode::Busy.into());
+            }
+            conversation.begin_query(query, asked);
+        });
         self.wake(&target);
     }
 

@@ -113,11 +113,13 @@ impl Conversation {
 
 impl ClientCore {
     /// Keeps a page of history until it is decrypted.
-    pub(crate) fn hold_page(&mut self, query: QueryNumber, page: HistoryPage, now: Now) {
+    pub(crate) fn hold_page(&mut self, query: QueryNumber, mut page: HistoryPage, now: Now) {
         let Some((encryption, (with, sought))) = self.encryption.as_mut().zip(self.queries.history_of(query))
         else {
             return; // Only history queries of a client that encrypts come here.
         };
+        // Otherwise a server could show the messages in another conversation.
+        page.conversation = with.conversation(&self.config.user);
         let patience = Patience::new(encryption.users.moment(), now.monotonic);
         let held = HeldPage { query, with, sought, page, done: 0, patience, deadline: patience.until };
         encryption.conversations.pages.push(held);

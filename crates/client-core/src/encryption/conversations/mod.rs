@@ -31,7 +31,8 @@ use iris_e2ee::{Member, SecretBytes};
 use iris_types::keys::KeyAnswer;
 use iris_types::request::Answer;
 use iris_types::{
-    Body, ConversationId, ErrorCode, KeyEventNumber, MessageId, Monotonic, Refusal, Target, Timestamp, UserId,
+    Body, ConversationId, ErrorCode, KeyEventNumber, MessageId, Monotonic, Policy, Refusal, Target,
+    Timestamp, UserId,
 };
 
 use self::announce::Announcement;
@@ -109,8 +110,8 @@ pub(crate) struct ConversationKeys {
     reported: BTreeMap<MessageNumber, WaitReason>,
     inbox: HeldInbox,
     pages: Vec<HeldPage>,
-    /// The first members of each group that is being created.
-    founders: BTreeMap<QueryNumber, Vec<UserId>>,
+    /// The first members and the policy of each group that is being created.
+    founders: BTreeMap<QueryNumber, (Vec<UserId>, Policy)>,
     /// The group of each change that concerns its keys.
     changes: BTreeMap<QueryNumber, ConversationId>,
     announcement: Option<Announcement>,
@@ -335,7 +336,10 @@ impl Conversation {
         if let Some(refusal) = progress.write.iter().chain(&progress.rest).find(is_refusal).cloned() {
             self.answer_state(w, &Roster::default());
             self.give_up(w);
-            return (Progress { write: Some(refusal), rest: [Ok(()), Ok(()), Ok(())] }, true);
+            // A former member still decrypts with the keys that it has.
+            let goes_on = self.record.followed.is_some() && !self.waiting.is_empty();
+            let waiting = if goes_on { Err(w.next_turn()) } else { Ok(()) };
+            return (Progress { write: Some(refusal), rest: [Ok(()), waiting, Ok(())] }, true);
         }
         if progress.rest[0] == Err(Halt::Waits(WaitReason::NotApproved)) {
             if matches!(w.users.status(), EncryptionStatus::SettingUp | EncryptionStatus::Ready { .. }) {

@@ -66,7 +66,8 @@ pub(super) type Step<T = ()> = Result<T, Halt>;
 /// The small stored values of a conversation.
 #[derive(Debug, Default)]
 pub(super) struct Record {
-    /// The last key event that the device has followed, and its hash. `None` until it knows where to begin.
+    /// The last key event that the device has followed, and its hash, or zeros if it begins behind that one.
+    /// `None` until it knows where to begin.
     pub(super) followed: Option<(KeyEventNumber, [u8; 32])>,
     /// `true` if the key log may have more.
     pub(super) is_behind: bool,
@@ -291,7 +292,6 @@ impl Conversation {
         (self.reading, self.planning) = Default::default();
         self.roster.forget();
         (self.has_sends, self.must_announce, self.is_refused, self.refusal) = (false, false, true, None);
-        self.waiting.stop();
         let record = self.change();
         (record.is_behind, record.opens_history) = (false, None);
         record.admitting.clear();

@@ -52,10 +52,6 @@ impl WaitingMessages {
         self.pass = Some((self.pass.map_or(since, |(before, _)| before.max(since)), Seq::ZERO));
     }
 
-    pub(super) const fn stop(&mut self) {
-        (self.pass, self.repeat_at) = (None, None);
-    }
-
     /// Halts until the next repetition, if one is planned.
     pub(super) fn pause(&self) -> Step {
         self.repeat_at.map_or(Ok(()), |at| Err(Halt::Until(at)))
