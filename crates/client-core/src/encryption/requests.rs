@@ -42,8 +42,6 @@ struct Asked {
     tag: Tag,
     request: Request,
     refusals: u32,
-    /// `true` until a request of [`KeyRequests::ask_at`] is due.
-    is_planned: bool,
 }
 
 /// All unanswered requests. Their number is bounded by the callers, which have a few tags for each user and conversation.
@@ -70,12 +68,7 @@ pub(crate) const fn is_repeated_after(code: ErrorCode) -> bool {
 impl KeyRequests {
     /// Adds a request. Returns `false`, and does nothing, if one with this tag is not answered yet.
     pub(crate) fn ask(&mut self, tag: impl Into<Tag>, request: impl Into<Request>) -> bool {
-        self.insert(tag.into(), request.into(), false).map(|ticket| self.new.push(ticket)).is_some()
-    }
-
-    /// Adds a request like [`Self::ask`], but for a later time. It does not keep the client from being idle until then.
-    pub(crate) fn ask_at(&mut self, tag: impl Into<Tag>, request: impl Into<Request>, at: Monotonic) -> bool {
-        self.insert(tag.into(), request.into(), true).is_some_and(|ticket| self.timers.insert((at, ticket)))
+        self.insert(tag.into(), request.into()).map(|ticket| self.new.push(ticket)).is_some()
     }
 
     pub(crate) fn has(&self, tag: impl Into<Tag>) -> bool {
@@ -96,7 +89,7 @@ impl KeyRequests {
     }
 
     pub(super) fn is_idle(&self) -> bool {
-        self.asked.values().all(|asked| asked.is_planned)
+        self.asked.is_empty()
     }
 
     pub(super) fn deadline(&self) -> Option<Monotonic> {
@@ -134,8 +127,7 @@ impl KeyRequests {
             self.new.extend(self.timers.pop_first().map(|(_, ticket)| ticket));
         }
         for ticket in self.new.drain(..) {
-            let Some(asked) = self.asked.get_mut(&ticket) else { continue }; // The request was cancelled.
-            asked.is_planned = false;
+            let Some(asked) = self.asked.get(&ticket) else { continue }; // The request was cancelled.
             if asked.request.properties().access == Access::Write {
                 self.storing.push_back((outputs.newest_token(), ticket));
             } else {
@@ -155,13 +147,13 @@ impl KeyRequests {
         }
     }
 
-    fn insert(&mut self, tag: Tag, request: Request, is_planned: bool) -> Option<Ticket> {
+    fn insert(&mut self, tag: Tag, request: Request) -> Option<Ticket> {
         if self.tickets.contains_key(&tag) {
             return None;
         }
         self.last = Ticket(self.last.0 + 1);
         self.tickets.insert(tag.clone(), self.last);
-        self.asked.insert(self.last, Asked { tag, request, refusals: 0, is_planned });
+        self.asked.insert(self.last, Asked { tag, request, refusals: 0 });
         Some(self.last)
     }
 }
