@@ -164,3 +164,21 @@ fn device_without_a_key_backup_reads_its_inbox_over_several_key_epochs() {
     assert_eq!(history(&mut world, bob, &target), ["(waiting)"; 4]);
     assert_quiet(&world);
 }
+
+#[test]
+fn idle_device_is_left_out_at_a_regular_re_key_and_catches_up_when_it_returns() {
+    let mut world = world_of(&["alice", "bob"]);
+    let laptop = approved(&mut world, 1, "laptop");
+    say(&mut world, 0, &to("bob"), "one");
+    (1..=laptop).for_each(|at| world.turn_off(at));
+    world.server.keys_of(&user("bob")).prekeys.remove(&device("laptop"));
+    world.pass_ms(25 * 3_600_000);
+    world.calm();
+    say(&mut world, 0, &to("bob"), "two");
+    say(&mut world, 0, &to("bob"), "three");
+    world.restart(laptop);
+    world.run_for_ms(60_000);
+    assert_eq!(read(&world, laptop, direct()), ["one", "two", "three"]);
+    assert!(world.server.key_log(direct()).kinds().contains(&SHARED));
+    assert_quiet(&world);
+}

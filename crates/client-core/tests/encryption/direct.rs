@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use iris_client_core::{
     ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, NewMessage, Outcome, WaitReason,
 };
-use iris_types::limits::{BODY_BYTES_MAX, DEDUP_WINDOW_MS};
+use iris_types::limits::{BODY_BYTES_MAX, DEDUP_WINDOW_MS, GENERATIONS_MAX};
 use iris_types::{Body, BodyKind, ErrorCode, MessageId, Seq};
 
 use crate::account::{add, at_each_store, failure};
@@ -216,4 +216,17 @@ fn entries_wait_in_order_for_ten_seconds_and_the_message_is_decrypted_later() {
         |event: &ClientEvent| matches!(event, ClientEvent::Encryption(EncryptionEvent::Decrypted { .. }));
     assert_eq!(world.devices[1].count(is_late), 1);
     assert_quiet(&world);
+}
+
+#[test]
+fn burst_beyond_the_last_generation_goes_on_in_a_new_key_epoch() {
+    let mut world = world_of(&["alice", "bob"]);
+    world.turn_off(1);
+    (0..=GENERATIONS_MAX).for_each(|_| _ = world.send(0, message("bob", "x")));
+    world.drain();
+    assert_eq!(
+        world.devices[0].seqs_sent(),
+        (1..=u64::from(GENERATIONS_MAX) + 1).map(Seq).collect::<Vec<_>>()
+    );
+    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED, REKEYED]);
 }

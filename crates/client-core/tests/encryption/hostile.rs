@@ -1,8 +1,11 @@
 //! A server that forges, repeats, drops and withholds.
 
+use std::num::NonZeroU64;
+
 use bytes::Bytes;
-use iris_client_core::Alarm;
+use iris_client_core::{Alarm, ClientEvent, HistoryQuery};
 use iris_e2ee::{Admission, Admissions, ListMark, MlsGroup, Prekey, Random};
+use iris_types::request::HistoryFrom;
 use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
 
 use crate::account::{device_key, list};
@@ -136,4 +139,21 @@ fn refusals_without_a_new_key_event_do_not_make_the_client_spin() {
     assert_eq!(world.server.sends.len(), 2);
     world.run_for_ms(120_000);
     assert_eq!(read(&world, 1, direct()), ["one", "two"]);
+}
+
+#[test]
+fn history_with_the_greatest_generations_is_spread_over_turns() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "real");
+    let mut costly = world.server.sends[0].body.bytes().to_vec();
+    costly[13..17].copy_from_slice(&4_095_u32.to_be_bytes());
+    world.turn_off(1);
+    (0..12).for_each(|_| inject(&mut world, "bob", &to("alice"), None, BodyKind::ENCRYPTED, &costly));
+    world.calm();
+    world.server.page_items = 100;
+    let query = HistoryQuery { with: to("bob"), from: HistoryFrom::Latest, limit: NonZeroU64::MAX };
+    world.devices[0].core.history(query).unwrap();
+    world.run_until(|world| world.devices[0].core.deadline() == Some(world.now.plus_millis(1)));
+    world.run_for_ms(10);
+    assert_eq!(world.devices[0].count(|event| matches!(event, ClientEvent::HistoryEnd { count: 13, .. })), 1);
 }
