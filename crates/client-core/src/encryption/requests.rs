@@ -206,11 +206,14 @@ mod tests {
     }
 
     #[test]
-    fn planned_request_leaves_the_client_idle_until_its_time() {
+    fn request_that_is_refused_for_now_is_repeated_after_the_delay() {
         let (mut requests, outputs) = (KeyRequests::default(), TurnOutputs::default());
-        requests.ask_at(tag(0), Request::ListDevices, Monotonic(500));
-        assert_eq!((sent(&mut requests, 499, &outputs), requests.is_idle()), (vec![], true));
+        requests.ask(tag(0), Request::ListDevices);
+        let first = sent(&mut requests, 0, &outputs);
+        let retry = RetryDelay::draw(Monotonic(0), 500, 500, &mut fastrand::Rng::with_seed(1));
+        requests.refused_for_now(first[0], retry);
+        assert_eq!((sent(&mut requests, 499, &outputs), requests.is_idle()), (vec![], false));
         assert_eq!(requests.deadline(), Some(Monotonic(500)));
-        assert_eq!((sent(&mut requests, 500, &outputs), requests.is_idle()), (vec![Ticket(1)], false));
+        assert_eq!(sent(&mut requests, 500, &outputs), first);
     }
 }
