@@ -2,12 +2,14 @@
 
 use fastrand::Rng;
 use iris_store::Runs as _;
-use iris_types::limits::BODY_BYTES_MAX;
+use iris_types::keys::KeyEventKind;
+use iris_types::limits::ENCRYPTED_BODY_BYTES_MAX;
 use iris_types::request::{Answer, SendMessage};
-use iris_types::{Body, BodyKind, Durability, Policy};
+use iris_types::{Body, BodyKind, Durability, Policy, Target};
 use iris_worker::WorkerLimits;
 
 use crate::groups::refs;
+use crate::key_log;
 use crate::world::*;
 
 /// Each user writes to the next six users, and is written to by the six before.
@@ -33,9 +35,22 @@ fn name(user: usize) -> String {
 
 /// Returns a body like that of an encrypted message of ordinary length.
 fn encrypted(random: &mut Rng) -> Body {
-    let length = if random.u8(0..3) == 0 { 353 } else { 225 };
-    let bytes: Vec<u8> = std::iter::repeat_with(|| random.u8(..)).take(length).collect();
-    Body::new(BodyKind(9), bytes.into()).unwrap()
+    let length = if random.u8(0..3) == 0 { 365 } else { 237 };
+    encrypted_of(length, random)
+}
+
+/// Returns an encrypted body behind the first key event: the header of `docs/e2ee.md`, and random bytes.
+fn encrypted_of(length: usize, random: &mut Rng) -> Body {
+    let (leaf, generation) = (random.u32(0..4), random.u32(0..50));
+    let mut bytes = [&1_u64.to_be_bytes()[..], &[1], &leaf.to_be_bytes(), &generation.to_be_bytes()].concat();
+    bytes.resize_with(length, || random.u8(..));
+    Body::new(BodyKind::ENCRYPTED, bytes.into()).unwrap()
+}
+
+/// Lets a conversation take encrypted messages.
+fn begin_encryption(world: &mut World, who: &str, target: &Target) {
+    key_log::put(world, who, target, 0, KeyEventKind::CREATED, b"keys").unwrap();
+    world.answers.clear();
 }
 
 fn text(random: &mut Rng) -> Body {
@@ -61,13 +76,19 @@ fn last_received(world: &World, user: &str) -> u64 {
 
 /// Sends messages for about an hour, between users who acknowledge what they receive. Returns the bytes for each
 /// message: in the log, in the runs at the end, in all runs that were written, and in the runs after inbox entries and
-/// message ids have expired. The last figure is the number of runs that were written.
-fn measure(scale: &Scale, is_away: fn(usize) -> bool, body: fn(&mut Rng) -> Body) -> [u64; 5] {
+/// message ids have expired. The last figure is the number of runs that were written. Logins and key events do not count.
+fn measure(scale: &Scale, is_away: fn(usize) -> bool, is_encrypted: bool) -> [u64; 5] {
     let mut random = Rng::with_seed(1);
     let mut world = World::unstarted(WorkerLimits::default());
     world.vnodes = scale.vnodes;
     world.start(1);
-    (0..scale.users).filter(|user| !is_away(*user)).for_each(|user| drop(world.attach(&name(user))));
+    for from in (0..scale.users).filter(|user| !is_away(*user)) {
+        world.attach(&name(from));
+        for to in (from + 1..=from + CONTACTS).filter(|_| is_encrypted) {
+            begin_encryption(&mut world, &name(from), &user(&name(to % scale.users)).into());
+        }
+    }
+    let before = totals(&mut world);
     let mut sent = 0;
     while sent < scale.messages {
         let (from, to) = (random.usize(0..scale.users), random.usize(1..=CONTACTS));
@@ -75,7 +96,7 @@ fn measure(scale: &Scale, is_away: fn(usize) -> bool, body: fn(&mut Rng) -> Body
         if is_away(from) {
             continue; // Users who are away write nothing.
         }
-        let body = body(&mut random);
+        let body = if is_encrypted { encrypted(&mut random) } else { text(&mut random) };
         let send = SendMessage {
             id: world.id(),
             to: user(&name(to)).into(),
@@ -96,17 +117,25 @@ fn measure(scale: &Scale, is_away: fn(usize) -> bool, body: fn(&mut Rng) -> Body
         world.answers.clear();
         world.pass(scale.interval_ms);
     }
-    world.settle();
-    world.settle();
-    let at_rest = bytes_in_runs(&world);
-    let log = world.statistics(|statistics| statistics.chunk_bytes);
-    let written = world.statistics(|statistics| statistics.run_bytes);
-    let runs = world.statistics(|statistics| statistics.runs);
+    let after = totals(&mut world);
+    let [log, at_rest, written, runs] = std::array::from_fn(|figure| after[figure] - before[figure]);
     (0..32).for_each(|_| world.pass(DAY_MS));
     world.settle();
     let [log, at_rest, written, expired] =
-        [log, at_rest, written, bytes_in_runs(&world)].map(|bytes| bytes / sent);
+        [log, at_rest, written, bytes_in_runs(&world) - before[1]].map(|bytes| bytes / sent);
     [log, at_rest, written, expired, runs]
+}
+
+/// Flushes everything. Returns the bytes in the log, in the runs and in all runs that were written, and the number of those.
+fn totals(world: &mut World) -> [u64; 4] {
+    world.settle();
+    world.settle();
+    [
+        world.statistics(|statistics| statistics.chunk_bytes),
+        bytes_in_runs(world),
+        world.statistics(|statistics| statistics.run_bytes),
+        world.statistics(|statistics| statistics.runs),
+    ]
 }
 
 fn bytes_in_runs(world: &World) -> u64 {
@@ -116,7 +145,7 @@ fn bytes_in_runs(world: &World) -> u64 {
 /// Returns the figures of [`measure`] with everybody online, with half of the users away, and for plain text.
 fn figures(scale: &Scale) -> [[u64; 5]; 3] {
     let is_away = |user: usize| user.is_multiple_of(2);
-    [measure(scale, |_| false, encrypted), measure(scale, is_away, encrypted), measure(scale, is_away, text)]
+    [measure(scale, |_| false, true), measure(scale, is_away, true), measure(scale, is_away, false)]
 }
 
 /// Sends one message to a group of 500 members. Returns the bytes of the log and of the runs that it adds.
@@ -124,29 +153,25 @@ fn measure_in_group(body: &Body) -> [u64; 2] {
     let mut world = World::new(1, WorkerLimits::default());
     let names: Vec<String> = (0..500).map(name).collect();
     let group = world.group(&names[0], Policy::ADMINS_ADD, &refs(&names[1..]));
-    let bytes = |world: &mut World| {
-        world.settle();
-        world.settle();
-        [world.statistics(|statistics| statistics.chunk_bytes), bytes_in_runs(world)]
-    };
-    let [log, runs] = bytes(&mut world);
+    begin_encryption(&mut world, &names[0], &group.into());
+    let [log, runs, ..] = totals(&mut world);
     let send = SendMessage { body: body.clone(), ..to_group(world.id(), group, "x") };
     world.send_as(&names[1], send).unwrap();
-    let [log_after, runs_after] = bytes(&mut world);
+    let [log_after, runs_after, ..] = totals(&mut world);
     [log_after - log, runs_after - runs]
 }
 
 /// The figures are exact. They may be lowered, and should not grow.
 #[test]
 fn bytes_of_a_message() {
-    let expected = [[500, 406, 427, 371, 294], [448, 548, 557, 351, 291], [296, 233, 305, 158, 303]];
+    let expected = [[509, 397, 457, 366, 326], [456, 541, 575, 347, 323], [294, 225, 301, 154, 318]];
     assert_eq!(figures(&SMALL), expected, "log, at rest, written, after 32 days, runs");
 }
 
 #[test]
 #[ignore = "takes minutes: cargo test --release --package iris-worker bytes_of_a_message -- --ignored"]
 fn bytes_of_a_message_on_a_larger_server() {
-    let expected = [[499, 372, 396, 347, 4_732], [445, 518, 521, 334, 4_565], [297, 186, 257, 119, 4_903]];
+    let expected = [[508, 366, 417, 346, 5_231], [456, 523, 543, 337, 5_064], [296, 183, 257, 119, 5_142]];
     assert_eq!(figures(&LARGE), expected, "log, at rest, written, after 32 days, runs");
 }
 
@@ -154,11 +179,8 @@ fn bytes_of_a_message_on_a_larger_server() {
 #[test]
 fn bytes_of_a_message_to_500_members() {
     let mut random = Rng::with_seed(1);
-    let mut body = |bytes| {
-        let bytes: Vec<u8> = std::iter::repeat_with(|| random.u8(..)).take(bytes).collect();
-        Body::new(BodyKind(9), bytes.into()).unwrap()
-    };
-    let [large, usual] = [BODY_BYTES_MAX, 200].map(|bytes| measure_in_group(&body(bytes)));
+    let [large, usual] =
+        [ENCRYPTED_BODY_BYTES_MAX, 237].map(|length| measure_in_group(&encrypted_of(length, &mut random)));
     assert!(large[1] <= 100_000, "{large:?}");
-    assert_eq!([large, usual], [[39_091, 49_792], [6_521, 17_086]], "log, runs");
+    assert_eq!([large, usual], [[43_187, 53_888], [6_558, 17_117]], "log, runs");
 }
