@@ -1,9 +1,8 @@
 //! End-to-end encryption: device lists, prekeys, MLS groups, messages and the key backup.
 //!
-//! **No other part of Iris uses this crate yet, so messages are not end-to-end encrypted.** `docs/e2ee.md` has the
-//! layouts, the claims and their tests.
+//! `iris-client-core` uses it, and the server does not. `docs/e2ee.md` has the layouts, the claims and their tests.
 //!
-//! Pure: bytes, time and randomness are arguments. The crate stores nothing and sends nothing. It also knows no rights:
+//! Pure: bytes, time and randomness are arguments. The crate stores nothing and sends nothing. It also knows no roles:
 //! it reports who has added or removed whom, and the caller decides if that was allowed.
 //!
 //! - [`DeviceKey`], [`DeviceList`]: a device's signature key, and the signed list of a user's devices.
