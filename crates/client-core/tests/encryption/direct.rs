@@ -204,9 +204,9 @@ fn entries_wait_in_order_for_ten_seconds_and_the_message_is_decrypted_later() {
     world.server.key_log(direct()).is_stalled = true;
     world.restart(1);
     say(&mut world, 1, &to("carol"), "own");
-    world.run_for_ms(9_000);
-    assert_eq!(world.devices[1].shown(), [""; 0]);
-    world.run_for_ms(2_000);
+    let before = world.now;
+    world.run_until(|world| !world.devices[1].shown().is_empty());
+    assert_eq!(world.now.millis_since(before), 10_000);
     assert_eq!(world.devices[1].shown(), ["alice: ?", "carol: behind"]);
     world.restart(1);
     world.server.key_log(direct()).is_stalled = false;
