@@ -17,12 +17,27 @@ const CHARACTERS: usize = 12;
 pub struct ApprovalCode([u8; 8]);
 
 /// Values that only the holders of an approval code can compute, for one credential and one device list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub struct ApprovalProofs {
     /// Shows the approving device that the server has not swapped the credential.
     pub request: [u8; 32],
-    /// Shows the new device that the device list is that of the device on which the code was typed.
+    /// The secret from which [`Self::answer_at`] is made. It must not reach the server.
     pub answer: [u8; 32],
+}
+
+impl ApprovalProofs {
+    /// Returns the proof that the code was typed on a device whose list has `entry`. The identity alone is not enough,
+    /// because a removed device can continue the list from before its removal.
+    #[must_use]
+    pub fn answer_at(&self, entry: &[u8]) -> [u8; 32] {
+        hash(Label::APPROVAL_ANSWER, &[&self.answer, entry])
+    }
+}
+
+impl fmt::Debug for ApprovalProofs {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("ApprovalProofs")
+    }
 }
 
 impl ApprovalCode {

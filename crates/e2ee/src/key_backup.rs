@@ -7,7 +7,8 @@
 //! ```
 //!
 //! Anybody can encrypt a copy to a device. So the device list names the hash of the current secrets. Otherwise a server
-//! could give a device a secret that the server knows, or one that a lost device knows.
+//! could give a device a secret that the server knows, or one that a lost device knows. Secrets that only an earlier
+//! entry names are taken, too, but they only decrypt.
 
 use iris_types::limits::KEY_BACKUP_SECRETS_MAX;
 use iris_types::{ConversationId, KeyEventNumber, UserId};
@@ -161,7 +162,7 @@ impl KeyBackup {
         self.copy(list, XWingKey::from_bytes(x_wing_key).as_ref().filter(|_| is_listed), random)
     }
 
-    /// Decrypts a copy that was made for this device. `list` is the user's own.
+    /// Decrypts a copy that was made for this device. Any entry of `list`, the user's own, has to name its secrets.
     pub fn from_device_copy(
         list: &DeviceList,
         prekeys: &PrekeySecrets,
@@ -170,7 +171,7 @@ impl KeyBackup {
         Self::from_copy(list, prekeys.decrypt(Label::BACKUP_COPY, list.user().as_bytes(), copy))
     }
 
-    /// Decrypts the copy that was made for the recovery key.
+    /// Does the same with a copy that was made for the recovery key.
     pub fn from_recovery_copy(
         list: &DeviceList,
         key: &RecoveryKey,
@@ -243,6 +244,8 @@ impl KeyBackup {
     fn from_copy(list: &DeviceList, secrets: Option<SecretBytes>) -> Result<Self, KeyBackupError> {
         let backup = secrets.and_then(|secrets| Self::from_joined(list.user().clone(), &secrets));
         let backup = backup.ok_or(KeyBackupError::Undecryptable)?;
-        if backup.is_current(list) { Ok(backup) } else { Err(KeyBackupError::NotCurrent) }
+        let named = backup.list_change();
+        let is_named = list.changes().rev().any(|(change, _)| change == named);
+        is_named.then_some(backup).ok_or(KeyBackupError::NotCurrent)
     }
 }

@@ -11,14 +11,14 @@ use crate::account::{add, alice_with, device, device_key, failure, list};
 use crate::world::{World, user};
 
 #[track_caller]
-fn contact(world: &mut World, at: usize, name: &str) -> Contact {
+pub(crate) fn contact(world: &mut World, at: usize, name: &str) -> Contact {
     match world.ask(at, EncryptionQuery::Contact { user: user(name) }) {
         ClientEvent::Encryption(EncryptionEvent::Contact { contact, .. }) => contact,
         other => panic!("{other:?}"),
     }
 }
 
-fn compare(safety_number: &str) -> EncryptionQuery {
+pub(crate) fn compare(safety_number: &str) -> EncryptionQuery {
     EncryptionQuery::SetCompared {
         user: user("alice"),
         safety_number: safety_number.to_owned(),

@@ -4,6 +4,7 @@
 
 mod account;
 mod approval;
+mod attacks;
 mod chance;
 mod chat;
 mod contacts;

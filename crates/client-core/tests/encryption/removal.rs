@@ -11,7 +11,7 @@ use crate::account::{
 };
 use crate::world::World;
 
-fn lose(name: &str) -> EncryptionQuery {
+pub(crate) fn lose(name: &str) -> EncryptionQuery {
     EncryptionQuery::RemoveDevice { device: device(name), is_lost: true }
 }
 

@@ -72,7 +72,7 @@ fn lost_device_decrypts_no_later_record_and_its_secret_is_not_taken_again() {
     assert_eq!((decrypts(&stolen), decrypts(&backup)), ([true, false], [true, true]));
     let list = &world.lists[&user("alice")];
     let replayed = KeyBackup::from_device_copy(list, &world.devices["alice/tablet"].prekeys, &old_copy);
-    assert_eq!(replayed.unwrap_err(), KeyBackupError::NotCurrent);
+    assert!(!replayed.unwrap().is_current(list));
     assert_eq!(backup.copy_for_device(list, &laptop, &mut world.random), Err(KeyBackupError::WrongRecipient));
 }
 

@@ -7,7 +7,7 @@ use iris_types::limits::{BACKUP_SECRETS_WAIT_MS, KEY_BACKUP_SECRETS_MAX};
 
 use super::check::View;
 use super::list_facts::Exposure;
-use super::shared_values::{copy_name, copy_of};
+use super::shared_values::{copy_name, copy_of, keep_recovery_copy};
 use super::{Change, Users};
 use crate::encryption::Context;
 
@@ -17,7 +17,7 @@ impl Users {
         self.keys.backup.get().filter(|backup| self.own_list().is_some_and(|list| backup.is_current(list)))
     }
 
-    /// Takes the secrets that the device list names from this device's own proposal, or from the copy for this device.
+    /// Takes the secrets that the device list names from this device's own proposal, or from a copy that it can decrypt.
     pub(super) fn take_secrets(&mut self, view: &View, cx: &mut Context<'_>) {
         let Some(list) = self.own_list().filter(|_| self.has_entry() && self.current_backup().is_none())
         else {
@@ -29,11 +29,31 @@ impl Users {
             KeyBackup::from_device_copy(list, prekeys, copy_of(view.value(&copy_name(&self.device))?)?).ok()
         };
         if let Some(backup) = proposed.or_else(copied) {
-            self.use_secrets(backup, cx);
+            self.take_copy(backup, cx);
+        }
+        if let Some(key) = self.config.recovery_key.clone().filter(|_| self.current_backup().is_none()) {
+            self.take_recovery_copies(&key, view, cx);
         }
     }
 
-    /// Makes `backup` the current secrets. Those that only this device has are kept, and get into the next ones.
+    /// Takes the secrets of a copy. An outdated copy decrypts the earlier records, and may be all that is left of them.
+    pub(super) fn take_copy(&mut self, copy: KeyBackup, cx: &mut Context<'_>) {
+        let mut known = self.keys.backup.get().into_iter().chain(self.keys.other_backup.get());
+        let is_new = !known.any(|known| known.includes(&copy));
+        if self.current_backup().is_none() {
+            if is_new || self.own_list().is_some_and(|list| copy.is_current(list)) {
+                self.use_secrets(copy, cx);
+            }
+        } else if is_new {
+            let other = self.keys.other_backup.get().map_or(Ok(copy.clone()), |other| other.merged(&copy));
+            let Ok(other) = other else { return }; // There is no room for more secrets.
+            self.keys.other_backup.replace(other, cx);
+            self.changes.push_back(Change::KeyBackup);
+            self.check_again();
+        }
+    }
+
+    /// Makes `backup` the device's secrets. Those that only this device has are kept, and get into the next ones.
     pub(super) fn use_secrets(&mut self, backup: KeyBackup, cx: &mut Context<'_>) {
         self.keys.next_backup.take(cx);
         let known = [self.keys.backup.replace(backup.clone(), cx), self.keys.other_backup.take(cx)];
@@ -44,7 +64,7 @@ impl Users {
         self.changes.push_back(Change::KeyBackup);
     }
 
-    /// Returns the entry that names a new secret, if one is needed. The secret is stored before the entry leaves.
+    /// Returns the next write for a new secret, if one is needed. The secret is stored before its entry leaves.
     pub(super) fn add_secret(&mut self, view: &View, cx: &mut Context<'_>) -> Option<KeyRequest> {
         self.own()?;
         let merged =
@@ -68,6 +88,13 @@ impl Users {
             merged.as_ref().or(self.keys.backup.get()).and_then(|base| base.with_new_secret(cx.random).ok());
         let next = next.unwrap_or_else(|| KeyBackup::generate(self.user.clone(), cx.random));
         let entry = self.append(next.list_change(), Signer::Device(self.own()?.key), cx.time).ok()?;
+        // The recovery key's copy is about to be replaced, and can be the last one with secrets that `next` lacks.
+        if view.facts.names_backup
+            && self.current_backup().is_none_or(|current| !next.includes(current))
+            && let Some(write) = keep_recovery_copy(self.own_list()?, view)
+        {
+            return Some(write);
+        }
         self.keys.next_backup.replace(next, cx);
         Some(entry)
     }

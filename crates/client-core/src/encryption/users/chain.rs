@@ -1,6 +1,6 @@
 //! The entries that the server has of one user, read as a series of device lists.
 
-use iris_e2ee::{AppendError, DeviceList};
+use iris_e2ee::{AppendError, DeviceList, IdentityHash};
 use iris_types::UserId;
 use iris_types::limits::FORMER_IDENTITIES_MAX;
 
@@ -39,7 +39,9 @@ impl Chain {
             && !has_identity(&self.lists, &first)
         {
             self.lists.push(first);
-            keep_newest(&mut self.lists, FORMER_IDENTITIES_MAX + 1);
+            if self.lists.len() > FORMER_IDENTITIES_MAX + 1 {
+                self.lists.remove(0);
+            }
         }
     }
 
@@ -63,19 +65,20 @@ impl Chain {
 }
 
 /// Adds `list` to the former lists of a user. It replaces one of the same identity only if it continues that.
-pub(super) fn add_former(former: &mut Vec<DeviceList>, list: DeviceList) {
+///
+/// The list of `trusted` never has to make room. It could otherwise come back without its removals, and be trusted again.
+pub(super) fn add_former(former: &mut Vec<DeviceList>, list: DeviceList, trusted: Option<IdentityHash>) {
     match former.iter_mut().find(|known| known.identity() == list.identity()) {
         Some(known) if list.entries().starts_with(known.entries()) => *known = list,
         Some(_) => {}
         None => former.push(list),
     }
-    keep_newest(former, FORMER_IDENTITIES_MAX);
+    if former.len() > FORMER_IDENTITIES_MAX {
+        let keeps_oldest = former.first().map(DeviceList::identity) == trusted;
+        former.remove(keeps_oldest.into());
+    }
 }
 
 fn has_identity(lists: &[DeviceList], list: &DeviceList) -> bool {
     lists.iter().any(|known| known.identity() == list.identity())
-}
-
-fn keep_newest(lists: &mut Vec<DeviceList>, count: usize) {
-    lists.drain(..lists.len().saturating_sub(count));
 }

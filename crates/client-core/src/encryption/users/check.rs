@@ -224,6 +224,9 @@ impl Users {
             return None;
         };
         let same = chain.lists.last().filter(|read| read.identity() == list.identity());
+        if same.is_none() && self.keys.state.identity != Some(list.identity()) {
+            return None; // The identity can be a thief's, which the operator has undone by the restore.
+        }
         let next = same.map_or(0, |read| read.entries().len());
         let (after, entry) = (chain.position, list.entries().get(next)?);
         let repair = append_at(after, next == 0, entry);

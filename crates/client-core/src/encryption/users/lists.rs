@@ -177,6 +177,8 @@ impl Users {
 
     /// Takes the result of a read, unless it contradicts the stored list. `page` is the last one.
     fn adopt(&mut self, user: &UserId, mut chain: Chain, page: DeviceListPage, cx: &mut Context<'_>) {
+        let trusted =
+            if *user == self.user { self.keys.state.identity } else { self.comparisons.identity(user) };
         let record = self.lists.records.entry(user.clone()).or_default();
         let relation = chain.relation_to(self.lists.current.get(user), &record.former);
         record.is_unknown = !page.is_known;
@@ -202,10 +204,16 @@ impl Users {
             return;
         }
         (record.position, record.last) = (chain.position, chain.last);
+        // The past before the stored identity is settled. An identity that appeared there would come without a notice.
+        let stored = self.lists.current.get(user).map(DeviceList::identity);
+        chain.lists.drain(..chain.lists.iter().position(|list| Some(list.identity()) == stored).unwrap_or(0));
         let Some(list) = chain.lists.pop() else { return }; // The user has no device list.
         let before = self.lists.current.insert(user.clone(), list);
         let replaced = before.clone().filter(|_| relation == Relation::NewIdentity);
-        replaced.into_iter().chain(chain.lists).for_each(|list| add_former(&mut record.former, list));
+        replaced
+            .into_iter()
+            .chain(chain.lists)
+            .for_each(|list| add_former(&mut record.former, list, trusted));
         if let Some(before) = before {
             self.report_list_change(user, &before, cx);
         }

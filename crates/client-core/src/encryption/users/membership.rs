@@ -241,15 +241,13 @@ impl Users {
     }
 
     fn become_removed(&mut self, removal: Removal, cx: &mut Context<'_>) {
+        // Only a device that signs out drops its secrets. After a removal by a thief they can be the user's last ones.
         if self.keys.state.removals.contains_key(&self.device) {
             self.revoke_self(cx);
-        }
-        self.keys.drop_key(removal, cx);
-        // After a reset by a thief, the user resets again, and keeps the history.
-        if removal == Removal::ByEntry {
             self.keys.drop_backups(cx);
             self.forget_root_keys(cx);
         }
+        self.keys.drop_key(removal, cx);
         self.membership =
             Membership { server_cursor: self.membership.server_cursor, ..Membership::default() };
         self.changes.push_back(Change::DeviceKeyDropped);

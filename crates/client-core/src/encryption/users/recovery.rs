@@ -10,7 +10,7 @@ use super::Users;
 use super::check::View;
 use super::list_facts::has_begun;
 use super::queries::Progress;
-use super::shared_values::{RECOVERY_COPY, copy_of};
+use super::shared_values::recovery_copies;
 use crate::QueryNumber;
 use crate::encryption::Context;
 use crate::encryption::api::{EncryptionEvent, EncryptionFailure};
@@ -35,12 +35,7 @@ impl Users {
         if self.has_entry() && !had_entry {
             self.check_again();
         }
-        let copy = view.value(RECOVERY_COPY).and_then(copy_of).filter(|_| self.current_backup().is_none());
-        if let Some(Ok(backup)) =
-            self.own_list().zip(copy).map(|(list, copy)| KeyBackup::from_recovery_copy(list, key, copy))
-        {
-            self.use_secrets(backup, cx);
-        }
+        self.take_recovery_copies(key, view, cx);
         self.learn_recovery_x_wing_key(key.x_wing_key(), cx);
         if self.keys.device.is_none() {
             self.make_key(cx);
@@ -48,6 +43,16 @@ impl Users {
         match self.keys.key().filter(|_| !self.has_entry()) {
             Some(own) => self.add_device(own.credential(), Signer::RecoveryKey(key), view, cx).map(Some),
             None => Ok(None),
+        }
+    }
+
+    /// Takes the secrets of all copies for `key` that the device list names or has named.
+    pub(super) fn take_recovery_copies(&mut self, key: &RecoveryKey, view: &View, cx: &mut Context<'_>) {
+        for copy in recovery_copies(view) {
+            if let Some(Ok(copy)) = self.own_list().map(|list| KeyBackup::from_recovery_copy(list, key, copy))
+            {
+                self.take_copy(copy, cx);
+            }
         }
     }
 
@@ -59,6 +64,10 @@ impl Users {
         view: &View,
         cx: &mut Context<'_>,
     ) -> Result<Progress, EncryptionFailure> {
+        if let Some(current) = current.filter(|current| self.own().is_some() && view.facts.names(current)) {
+            // The new key cannot decrypt them.
+            self.take_recovery_copies(current, view, cx);
+        }
         let own = self.own().ok_or(EncryptionFailure::NotApproved)?;
         // After a crash, the list can have a key that the user has not seen. Nobody else could ever replace it.
         if let Some(key) = self.keys.new_recovery_key.get().filter(|key| view.facts.names(key)).cloned() {

@@ -2,10 +2,10 @@
 //!
 //! ```text
 //! device/NAME    credential 4+n · request proof 32 · signed prekey. It asks for approval unless the list has the key
-//! answer/NAME    answer proof 32, from the device on which the approval code was typed
+//! answer/NAME    answer proof 32, from the device on which the approval code was typed, for its newest entry
 //! copy/NAME      copy of the key backup's secrets for that device 4+n · tag
 //! recovery/key   X-Wing key of the recovery key
-//! recovery/copy  copy of the secrets for the recovery key 4+n · tag
+//! recovery/copy  copy of the secrets for the recovery key 4+n · tag. A replaced one can stay as recovery/copy/NUMBER
 //! compared       compared contacts, encrypted
 //! ```
 //!
@@ -14,8 +14,8 @@
 
 use bytes::Bytes;
 use iris_e2ee::{
-    ApprovalCode, ApprovalProofs, Credential, DeviceKey, IdentityHash, KeyBackup, Prekey, Random, Reader,
-    Writer,
+    ApprovalCode, ApprovalProofs, Credential, DeviceKey, DeviceList, IdentityHash, KeyBackup, Prekey, Random,
+    Reader, Writer,
 };
 use iris_types::DeviceId;
 use iris_types::keys::{KeyRequest, SharedValue};
@@ -30,7 +30,7 @@ const DEVICE: &str = "device/";
 const ANSWER: &str = "answer/";
 const COPY: &str = "copy/";
 const RECOVERY_KEY: &str = "recovery/key";
-pub(super) const RECOVERY_COPY: &str = "recovery/copy";
+const RECOVERY_COPY: &str = "recovery/copy";
 const COMPARED: &str = "compared";
 
 pub(super) fn copy_name(device: &DeviceId) -> String {
@@ -40,6 +40,19 @@ pub(super) fn copy_name(device: &DeviceId) -> String {
 /// Returns the copy in a value, without its tag.
 pub(super) fn copy_of(value: &[u8]) -> Option<&[u8]> {
     split(value).map(|(copy, _)| copy)
+}
+
+/// Returns all copies for the recovery key, without their tags.
+pub(super) fn recovery_copies(view: &View) -> impl Iterator<Item = &[u8]> {
+    let values = view.values.iter().filter(|(name, _)| name.starts_with(RECOVERY_COPY.as_bytes()));
+    values.filter_map(|(_, value)| copy_of(value))
+}
+
+/// Returns the write that keeps the recovery key's copy under a second name, unless that exists or there is no room.
+pub(super) fn keep_recovery_copy(list: &DeviceList, view: &View) -> Option<KeyRequest> {
+    let name = format!("{RECOVERY_COPY}/{}", list.newest());
+    let is_missing = view.value(&name).is_none() && view.values.len() < SHARED_VALUES_MAX;
+    view.value(RECOVERY_COPY).filter(|_| is_missing).map(|copy| put(&name, copy.to_vec()))
 }
 
 impl Users {
@@ -71,21 +84,24 @@ impl Users {
         code: &str,
         view: &View,
     ) -> Option<(Credential, Option<KeyRequest>)> {
-        let (code, identity) = (ApprovalCode::parse(code)?, self.own_list()?.identity());
+        let (code, list) = (ApprovalCode::parse(code)?, self.own_list()?);
+        let (identity, newest) = (list.identity(), list.entries().last()?);
         self.credentials(view).into_iter().find_map(|credential| {
             let (proofs, device) = (code.proofs(identity, &credential), &credential.member().device);
             proof_and_prekey(device, view).filter(|(request, _)| **request == proofs.request)?;
-            let name = format!("{ANSWER}{device}");
-            let answer =
-                (view.value(&name) != Some(&proofs.answer)).then(|| put(&name, proofs.answer.to_vec()));
+            let (name, answer) = (format!("{ANSWER}{device}"), proofs.answer_at(newest));
+            let answer = (view.value(&name) != Some(&answer)).then(|| put(&name, answer.to_vec()));
             Some((credential, answer))
         })
     }
 
-    /// Returns `true` if this device's code was typed on a device that has the same device list.
+    /// Returns `true` if this device's code was typed on a device all of whose entries this device has.
     pub(super) fn is_answered(&self, view: &View) -> bool {
         let all = self.keys.key().zip(self.own_list()).zip(view.value(&format!("{ANSWER}{}", self.device)));
-        all.is_some_and(|((key, list), answer)| own_proofs(key, list.identity()).answer == answer)
+        all.is_some_and(|((key, list), answer)| {
+            let proofs = own_proofs(key, list.identity());
+            list.entries().iter().rev().any(|entry| proofs.answer_at(entry) == answer)
+        })
     }
 
     /// Takes from the values what is new: requests for approval, the recovery key's X-Wing key, and comparisons.
@@ -115,6 +131,10 @@ impl Users {
 
     /// Returns the writes for all values that are missing, wrong or superfluous.
     pub(super) fn missing_values(&self, view: &View, cx: &mut Context<'_>) -> Vec<KeyRequest> {
+        if self.lists.records.get(&self.user).is_some_and(|record| record.conflict.is_some()) {
+            // The values belong to the server's list. Its devices would undo each write, without end.
+            return self.missing_own_value(view).into_iter().collect();
+        }
         let deletions = self.superfluous_values(view);
         if !deletions.is_empty() {
             return deletions; // They make room for the others.

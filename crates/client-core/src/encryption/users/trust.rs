@@ -8,7 +8,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_e2ee::{DeviceList, Malformed, Reader, SafetyNumber, Stored, Writer};
+use iris_e2ee::{DeviceList, IdentityHash, Malformed, Reader, SafetyNumber, Stored, Writer};
 use iris_types::limits::SHARED_COMPARISONS_MAX;
 use iris_types::{Timestamp, UserId};
 
@@ -34,6 +34,11 @@ pub(super) struct Comparisons(BTreeMap<UserId, Comparison>);
 impl Comparisons {
     pub(super) fn restore(stored: &mut StoredKeys) -> Self {
         stored.decode(NAME, |bytes| Self::read(Reader::stored(bytes, STORED)?)).unwrap_or_default()
+    }
+
+    /// Returns the contact's identity that the user has last compared or accepted.
+    pub(super) fn identity(&self, user: &UserId) -> Option<IdentityHash> {
+        self.0.get(user).map(|comparison| IdentityHash(comparison.identity))
     }
 
     /// Returns the content of the shared value.
