@@ -1,4 +1,4 @@
-//! Sends a message through a development server, and prints it at the recipient.
+//! Sends an encrypted message through a development server, and prints it at the recipient.
 //!
 //! Start a server with `iris dev --dir DIR`. Then run `cargo run -p iris-client --example hello -- DIR`.
 
@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use iris_client::{
-    Client, ClientEvent, DeviceId, Event, Events, Options, TokenSource, Trust, UserId, Versions,
+    Client, ClientEvent, DeviceId, Encryption, Event, Events, Options, TokenSource, Trust, UserId, Versions,
 };
 use serde_json::{Value, json};
 
@@ -63,6 +63,7 @@ fn options(dir: &Path, user: &str) -> Result<Options, Box<dyn Error>> {
         device: DeviceId::new("example")?,
         state_dir: dir.join("clients").join(format!("{user}-example")),
         versions: Versions::ALL,
+        encryption: Encryption::default(),
     })
 }
 

@@ -4,17 +4,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use iris_client_core::{ClientCore, Config, MessageNumber, NewMessage, Query, QueryNumber};
+use iris_client_core::{ClientCore, Config, MessageNumber, NewMessage, Query, QueryNumber, WaitReason};
 use iris_types::limits::CLIENT_CALLS_MAX;
 use iris_types::{Body, BodyKind, ConversationId, Target};
 use tokio::sync::{mpsc, oneshot};
 
-use crate::clock::{Clock, random_seed};
+use crate::clock::{Clock, random, random_seed};
 use crate::connect::Connector;
 use crate::database::Database;
 use crate::driver::{Command, Driver};
 use crate::events::EventQueue;
-use crate::{ClientError, ConnectError, Events, Options};
+use crate::{ClientError, ConnectError, Encryption, Events, Options};
 
 /// A running client: one device of a user. Clones belong to the same client.
 #[derive(Clone, Debug)]
@@ -23,10 +23,12 @@ pub struct Client {
 }
 
 /// Result of [`Client::close`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Closed {
     /// Number of messages that are not settled. They stay on the device, and are sent after the next start.
     pub unsettled: usize,
+    /// Reasons why some of these messages could not be encrypted, each once.
+    pub wait_reasons: Vec<WaitReason>,
 }
 
 impl Client {
@@ -40,10 +42,17 @@ impl Client {
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
+            let Options { user, device, versions, encryption, .. } = options;
+            database.claim_encryption(&options.state_dir, matches!(encryption, Encryption::EndToEnd(_)))?;
             let seed = random_seed().map_err(ConnectError::Tls)?;
-            let Options { user, device, versions, .. } = options;
             let config = Config { versions, ..Config::new(user, device) };
-            let core = ClientCore::new(config, restored, seed);
+            let core = match encryption {
+                Encryption::EndToEnd(encryption) => {
+                    let keys_seed = random().map_err(ConnectError::Tls)?;
+                    ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed)
+                }
+                Encryption::PlainText => ClientCore::new(config, restored, seed),
+            };
             Ok::<_, ClientError>((connector, database, core))
         };
         let (connector, database, core) = blocking(opening).await??;

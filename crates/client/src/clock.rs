@@ -4,6 +4,7 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use iris_client_core::Now;
 use iris_types::{Monotonic, Timestamp};
+use zeroize::Zeroizing;
 
 /// The clocks of the device. The monotonic one counts from [`Self::start`], and continues while the device sleeps.
 #[derive(Clone, Copy, Debug)]
@@ -51,9 +52,14 @@ fn since_boot() -> Duration {
 }
 
 #[allow(clippy::disallowed_methods, reason = "the one place where the SDK takes randomness from the system")]
+/// Returns random bytes from the operating system.
+pub(crate) fn random<const LENGTH: usize>() -> Result<Zeroizing<[u8; LENGTH]>, rustls::Error> {
+    let mut bytes = Zeroizing::new([0; LENGTH]);
+    aws_lc_rs::rand::fill(&mut *bytes).map_err(|_| rustls::Error::FailedToGetRandomBytes)?;
+    Ok(bytes)
+}
+
 /// Returns 64 random bits from the operating system.
 pub(crate) fn random_seed() -> Result<u64, rustls::Error> {
-    let mut seed = [0; 8];
-    aws_lc_rs::rand::fill(&mut seed).map_err(|_| rustls::Error::FailedToGetRandomBytes)?;
-    Ok(u64::from_be_bytes(seed))
+    Ok(u64::from_be_bytes(*random()?))
 }

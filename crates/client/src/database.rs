@@ -1,4 +1,4 @@
-//! Local database of a device: outbox, cursor, messages, and events that the application has not processed.
+//! Local database of a device: outbox, cursor, messages, keys, and events that the application has not processed.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,10 +10,13 @@ use redb::{Database as Engine, ReadableDatabase, ReadableTable};
 
 use crate::DatabaseError;
 use crate::row::{WaitingRow, decode_message, decode_settled, decode_target, decode_unsent, decode_waiting};
-use crate::tables::{COUNTERS, MESSAGES, OWNER, READ_MARKS, SETTLED, TARGETS, Tables, UNSENT, WAITING};
+use crate::tables::{COUNTERS, KEYS, MESSAGES, OWNER, READ_MARKS, SETTLED, TARGETS, Tables, UNSENT, WAITING};
 
 /// Version of the database's layout. A database with another version is refused.
 const LAYOUT: u64 = 3;
+/// Version of a database that has been used with encryption. It has the same tables. Clients that do not encrypt refuse
+/// it, because they would send its outbox as plain text.
+const LAYOUT_WITH_KEYS: u64 = 4;
 const FILE_NAME: &str = "client.redb";
 
 /// Database of a device, in one file. Only one process can open it. A change is durable when its call returns.
@@ -74,14 +77,28 @@ impl Database {
                     owner.insert("user", user.as_str())?;
                     owner.insert("device", device.as_str())?;
                 }
-                Some(LAYOUT) => check_owner(&owner, path, user, device)?,
+                Some(LAYOUT | LAYOUT_WITH_KEYS) => check_owner(&owner, path, user, device)?,
                 Some(found) => {
-                    return Err(DatabaseError::Layout { path: path.to_owned(), found, known: LAYOUT });
+                    return Err(DatabaseError::Layout { path: path.to_owned(), found, known: LAYOUT_WITH_KEYS });
                 }
             }
         }
         transaction.commit()?;
         Ok(())
+    }
+
+    /// Records that the device encrypts, if it does. Fails if it does not, and has done so before. Blocks.
+    pub(crate) fn claim_encryption(&self, state_dir: &Path, encrypts: bool) -> Result<(), DatabaseError> {
+        let layout = self.engine.begin_read()?.open_table(COUNTERS)?.get("layout")?.map(|found| found.value());
+        match (layout == Some(LAYOUT_WITH_KEYS), encrypts) {
+            (true, false) => Err(DatabaseError::Encrypts(state_dir.join(FILE_NAME))),
+            (false, true) => {
+                let transaction = self.engine.begin_write()?;
+                transaction.open_table(COUNTERS)?.insert("layout", LAYOUT_WITH_KEYS)?;
+                Ok(transaction.commit()?)
+            }
+            _ => Ok(()),
+        }
     }
 
     fn load(&self) -> Result<Restored, DatabaseError> {
@@ -117,6 +134,10 @@ impl Database {
             restored.read_marks.push((target, Seq(seq.value())));
         }
         restored.read_marks.sort();
+        for row in transaction.open_table(KEYS)?.iter()? {
+            let (name, bytes) = row?;
+            restored.keys.push((name.value().to_owned(), bytes.value().to_vec().into()));
+        }
         let messages = transaction.open_table(MESSAGES)?;
         for row in transaction.open_table(WAITING)?.iter()? {
             let (offset, row) = row?;
@@ -127,8 +148,18 @@ impl Database {
     }
 }
 
+/// Deletes the local database in `state_dir`, with the device's messages and keys. This is the last step of signing
+/// out, after [`crate::Client::revoke_device`] and [`crate::Events::finished`]. Blocks.
+///
+/// # Errors
+/// [`DatabaseError::Directory`] if the file cannot be deleted.
+pub fn delete_database(state_dir: &Path) -> Result<(), DatabaseError> {
+    let path = state_dir.join(FILE_NAME);
+    fs::remove_file(&path).map_err(|error| DatabaseError::Directory { path, error })
+}
+
 /// Creates the state directory and the database file, if they are missing. Only their owner gets access, because the
-/// database contains messages.
+/// database contains messages and keys.
 fn prepare(state_dir: &Path, path: &Path) -> Result<(), DatabaseError> {
     use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
     let failed = |path: &Path| {

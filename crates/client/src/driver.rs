@@ -10,20 +10,23 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use iris_client_core::{
-    ClientCore, ClientEvent, MessageNumber, NewMessage, Output, Query, QueryError, QueryNumber, SendError,
+    ClientCore, ClientEvent, EncryptionEvent, WaitReason, MessageNumber, NewMessage, Output, Query, QueryError, QueryNumber, SendError,
     StoreOperation, StoreToken,
 };
 use iris_types::limits::SLEEP_CHECK_INTERVAL_MS;
-use iris_types::{ConversationId, Offset, Target};
+use iris_types::{ConversationId, Monotonic, Offset, Target};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
 
-use crate::clock::Clock;
+use crate::clock::{Clock, random};
 use crate::connect::Connector;
 use crate::database::Database;
 use crate::events::{EventQueue, FinishOnDrop};
 use crate::transport::{TransferredBytes, Transport};
 use crate::{Closed, ConnectError, DatabaseError, Event};
+
+/// Minimum time between two additions of entropy to the client core's keys during a connection.
+const ENTROPY_INTERVAL_MS: u64 = 60_000;
 
 /// Channel on which the driver replies to `Client::ask` with the query's number, or the reason for rejecting it.
 type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;
@@ -70,6 +73,9 @@ pub(crate) struct Driver {
     storing: Option<JoinHandle<Stored>>,
     /// Reply channels of `Client::send` calls, by message number. Each gets its reply once the message is durable.
     accepting: BTreeMap<MessageNumber, oneshot::Sender<Result<MessageNumber, SendError>>>,
+    /// Reasons why messages of the outbox cannot be encrypted yet.
+    wait_reasons: BTreeMap<MessageNumber, WaitReason>,
+    entropy_added_at: Monotonic,
     closing: Option<Closing>,
     reported_failure: Option<String>,
 }
@@ -113,6 +119,8 @@ impl Driver {
             unstored_token: StoreToken::default(),
             storing: None,
             accepting: BTreeMap::new(),
+            wait_reasons: BTreeMap::new(),
+            entropy_added_at: Monotonic(0),
             closing: None,
             reported_failure: None,
         }
@@ -166,6 +174,14 @@ impl Driver {
     /// Passes an event to the client core.
     fn handle(&mut self, event: DriverEvent) -> Result<(), DatabaseError> {
         let now = self.clock.now();
+        let is_due = now.monotonic.0.saturating_sub(self.entropy_added_at.0) >= ENTROPY_INTERVAL_MS;
+        // Without new entropy the core goes on with its seed, and the next event tries again.
+        if (is_due || matches!(event, DriverEvent::Connected(Ok(_))))
+            && let Ok(entropy) = random()
+        {
+            self.core.add_entropy(&entropy);
+            self.entropy_added_at = now.monotonic;
+        }
         match event {
             DriverEvent::Command(command) => self.handle_command(command),
             DriverEvent::EventsHandled
@@ -259,7 +275,16 @@ impl Driver {
                     let _ = reply.send(Ok(number));
                 }
             }
-            Output::Event(event) => self.queue.push(Event::Machine(event)),
+            Output::Event(event) => {
+                match &event {
+                    ClientEvent::Encryption(EncryptionEvent::SendWaits { number, reason, .. }) => {
+                        self.wait_reasons.insert(*number, reason.clone());
+                    }
+                    ClientEvent::Settled(settled) => drop(self.wait_reasons.remove(&settled.number)),
+                    _ => {}
+                }
+                self.queue.push(Event::Machine(event));
+            }
         }
     }
 
@@ -289,7 +314,13 @@ impl Driver {
             self.connecting = None;
             self.disconnect().await;
             if let Some(reply) = reply {
-                let _ = reply.send(Closed { unsettled });
+                let mut wait_reasons = Vec::new();
+                for reason in self.wait_reasons.values() {
+                    if !wait_reasons.contains(reason) {
+                        wait_reasons.push(reason.clone());
+                    }
+                }
+                let _ = reply.send(Closed { unsettled, wait_reasons });
             }
         }
         let is_stored = self.storing.is_none() && self.unstored.is_empty();

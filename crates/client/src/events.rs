@@ -224,10 +224,14 @@ impl Drop for FinishOnDrop {
 
 impl State {
     /// Drops one event from a full queue: the oldest presence or typing notice, because later ones replace these. If
-    /// there is none, drops the oldest event that needs no confirmation and is no answer.
+    /// there is none, drops the oldest event that needs no confirmation and is no answer. Events about encryption go
+    /// last, because a server could otherwise hide an alarm behind other events.
     fn drop_oldest(&mut self) {
         let is_droppable = |event: &Event| event.mark().is_none() && !is_answer(event);
         let oldest = self.events.iter().position(is_soon_replaced);
+        let is_about_encryption = |event: &Event| matches!(event, Event::Machine(ClientEvent::Encryption(_)));
+        let is_harmless = |event: &Event| is_droppable(event) && !is_about_encryption(event);
+        let oldest = oldest.or_else(|| self.events.iter().position(is_harmless));
         if let Some(at) = oldest.or_else(|| self.events.iter().position(is_droppable)) {
             self.events.remove(at);
             self.droppable -= 1;

@@ -17,7 +17,7 @@
 //! ```
 //! use std::time::Duration;
 //!
-//! use iris_client::{Client, DeviceId, Options, TokenSource, Trust, UserId};
+//! use iris_client::{Client, DeviceId, Encryption, Options, TokenSource, Trust, UserId};
 //!
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -33,6 +33,7 @@
 //!     device: DeviceId::new("laptop")?,
 //!     state_dir: state.path().join("alice-laptop"),
 //!     versions: iris_client::Versions::ALL,
+//!     encryption: Encryption::default(),
 //! };
 //! let (client, events) = Client::connect(options.clone()).await?;
 //! client.send_text(&UserId::new("bob")?, "hello").await?;
@@ -82,9 +83,35 @@
 //! }
 //! ```
 //!
+//! Messages are encrypted end to end unless the options say [`Encryption::PlainText`]. A user's first device needs nothing
+//! for that. A further one sends and receives only after an approved device has approved it, or after it was given the
+//! recovery key. An application has to show at least these events:
+//!
+//! ```
+//! use iris_client::{EncryptionEvent, EncryptionStatus};
+//!
+//! # #[allow(dead_code)]
+//! fn show(event: &EncryptionEvent) {
+//!     match event {
+//!         EncryptionEvent::Status(EncryptionStatus::WaitingForApproval { code, .. }) => {
+//!             println!("Type {code} on another device."); // There: `Client::approve_device`.
+//!         }
+//!         EncryptionEvent::Status(EncryptionStatus::Removed { .. }) => println!("This device was removed."),
+//!         EncryptionEvent::ApprovalRequested { device } => println!("{device} asks for approval."),
+//!         EncryptionEvent::IdentityChanged { user, .. } => println!("{user} has a new safety number."),
+//!         EncryptionEvent::SendWaits { reason, .. } => println!("{reason}"),
+//!         EncryptionEvent::Alarm(alarm) => println!("{alarm}"),
+//!         // The message was delivered before with `BodyKind::ENCRYPTED`, because its keys were missing.
+//!         EncryptionEvent::Decrypted { message, .. } => println!("{:?}", message.body.as_text()),
+//!         _ => {}
+//!     }
+//! }
+//! ```
+//!
 //! `examples/hello.rs` connects to a running server.
 
 mod ask;
+mod ask_encryption;
 mod client;
 mod clock;
 mod connect;
@@ -100,10 +127,13 @@ mod token;
 mod transport;
 
 pub use client::{Client, Closed};
+pub use database::delete_database;
 pub use error::{ClientError, ConnectError, DatabaseError, TokenError};
 pub use events::{Event, Events};
 pub use iris_client_core::{
-    ClientEvent, ConversationsQuery, HandledUpTo, HistoryQuery, MessageNumber, NewGroup, NewMessage, Outcome,
+    Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
+    EncryptionFailure, EncryptionQuery, EncryptionStatus, IdentityChanges, InvalidRecoveryKey, OwnDevice, RecoveryKey,
+    Trust as ContactTrust, WaitReason, ClientEvent, ConversationsQuery, HandledUpTo, HistoryQuery, MessageNumber, NewGroup, NewMessage, Outcome,
     Query, QueryError, QueryNumber, RosterQuery, SendError, SettledMessage,
 };
 pub use iris_protocol::Versions;
@@ -116,5 +146,5 @@ pub use iris_types::{
     ReceiptMarkers, ReceiptPage, Refusal, Role, RosterItem, Seq, Settings, SettingsChange, Target, Timestamp,
     Typing, UserId,
 };
-pub use options::{Options, Trust};
+pub use options::{Encryption, Options, Trust};
 pub use token::TokenSource;

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use iris_client_core::EncryptionConfig;
 use iris_protocol::Versions;
 use iris_types::{DeviceId, UserId};
 
@@ -24,6 +25,23 @@ pub struct Options {
     pub state_dir: PathBuf,
     /// Protocol versions that the client offers to the server.
     pub versions: Versions,
+    pub encryption: Encryption,
+}
+
+/// Protection of the messages from the server. The default is end-to-end encryption.
+#[derive(Clone, Debug)]
+pub enum Encryption {
+    /// The device's keys are in the local database.
+    EndToEnd(EncryptionConfig),
+    /// The server can read the messages. The client can neither read nor write in encrypted conversations, and refuses
+    /// a local database that was used with encryption.
+    PlainText,
+}
+
+impl Default for Encryption {
+    fn default() -> Self {
+        Self::EndToEnd(EncryptionConfig::default())
+    }
 }
 
 /// Root certificates against which the client verifies the server's TLS certificate.

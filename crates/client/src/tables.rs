@@ -1,7 +1,7 @@
 //! Tables of the local database, and their changes by [`StoreOperation`]s.
 
 use iris_client_core::StoreOperation;
-use iris_types::{ConversationId, Fingerprint, InboxItem, Offset, Target};
+use iris_types::{ConversationId, Fingerprint, InboxItem, InboxMessage, Offset, Target};
 use redb::{ReadableTable, TableDefinition, WriteTransaction};
 
 use crate::DatabaseError;
@@ -28,6 +28,8 @@ pub(crate) const TARGETS: TableDefinition<'_, &[u8; 16], &[u8]> = TableDefinitio
 pub(crate) const READ_MARKS: TableDefinition<'_, &[u8], u64> = TableDefinition::new("read_marks");
 /// Inbox entries that the application has not processed, by offset.
 pub(crate) const WAITING: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("waiting");
+/// State of the encryption, by name. Only the client core knows the content.
+pub(crate) const KEYS: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("keys");
 
 /// Ids of the messages that were received before the server was restored from a backup. If the server sends such a
 /// message again, the application does not get it a second time.
@@ -42,6 +44,7 @@ pub(crate) struct Tables<'t> {
     targets: redb::Table<'t, &'static [u8; 16], &'static [u8]>,
     read_marks: redb::Table<'t, &'static [u8], u64>,
     waiting: redb::Table<'t, u64, &'static [u8]>,
+    keys: redb::Table<'t, &'static str, &'static [u8]>,
     former: redb::Table<'t, &'static [u8; 16], ()>,
 }
 
@@ -55,6 +58,7 @@ impl<'t> Tables<'t> {
             targets: transaction.open_table(TARGETS)?,
             read_marks: transaction.open_table(READ_MARKS)?,
             waiting: transaction.open_table(WAITING)?,
+            keys: transaction.open_table(KEYS)?,
             former: transaction.open_table(FORMER)?,
         })
     }
@@ -80,10 +84,7 @@ impl<'t> Tables<'t> {
             }
             StoreOperation::PutReceived { offset, item } => {
                 if let InboxItem::Message(message) = item {
-                    let conversation = message.conversation;
-                    let key = (&conversation.0, message.seq.0);
-                    self.messages.insert(key, encode_message(message).as_slice())?;
-                    self.put_target(conversation, || message.with.target(conversation))?;
+                    self.put_message(message)?;
                     if self.former.get(&message.id.to_bytes())?.is_some() {
                         return Ok(Some(*offset));
                     }
@@ -106,8 +107,9 @@ impl<'t> Tables<'t> {
                     None => drop(self.counters.remove("fingerprint")?),
                 }
             }
-            // This driver does not start a client that encrypts.
-            StoreOperation::PutKeys { .. } | StoreOperation::PutDecrypted(_) => {}
+            StoreOperation::PutKeys { name, bytes: Some(bytes) } => drop(self.keys.insert(name.as_str(), &**bytes)?),
+            StoreOperation::PutKeys { name, bytes: None } => drop(self.keys.remove(name.as_str())?),
+            StoreOperation::PutDecrypted(message) => self.put_message(message)?,
             StoreOperation::StartOver { at } => self.start_over(*at)?,
             StoreOperation::PutReadMark { target, up_to } => {
                 self.read_marks.insert(encode_target(target).as_slice(), up_to.0)?;
@@ -147,6 +149,12 @@ impl<'t> Tables<'t> {
         self.counters.insert("base", at.0)?;
         self.waiting.insert(at.0, encode_waiting(&WaitingRow::ServerRestored).as_slice())?;
         Ok(())
+    }
+
+    fn put_message(&mut self, message: &InboxMessage) -> Result<(), DatabaseError> {
+        let conversation = message.conversation;
+        self.messages.insert((&conversation.0, message.seq.0), encode_message(message).as_slice())?;
+        self.put_target(conversation, || message.with.target(conversation))
     }
 
     /// Stores the target of a conversation if it is not stored yet. A target never changes.

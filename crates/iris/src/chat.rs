@@ -1,9 +1,11 @@
 //! `iris chat`: a client in the terminal for people, and with `--json` for scripts.
 
+mod encryption;
 mod input;
 mod json;
 mod local_time;
 mod names;
+mod sign_out;
 mod terminal;
 #[cfg(feature = "tui")]
 mod tui;
@@ -15,12 +17,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_client::{Client, ClientEvent, Event, Events, Options, Refusal, TokenSource, Trust, Versions};
+use iris_client::{
+    Client, ClientEvent, Closed, Encryption, EncryptionConfig, Event, Events, Options, Refusal, TokenSource,
+    Trust, Versions,
+};
 use iris_console::print_error;
 use iris_server_files::{DevFiles, Ready};
 use iris_types::{DeviceId, ErrorCode};
 
 use crate::cli::Chat;
+use crate::recovery_file;
 use crate::sign_in::Session;
 use crate::token::mint;
 
@@ -36,8 +42,8 @@ const CLIENT_PANICKED: &str =
 
 /// State of the client when a chat ends.
 struct Ended {
-    /// Number of messages that are still in the outbox. They are sent after the next start.
-    unsettled: usize,
+    /// Messages that are still in the outbox. They are sent after the next start.
+    closed: Closed,
     /// Refusal with which the server has rejected the device for good. `None` if the chat ended for another reason.
     refusal: Option<Refusal>,
 }
@@ -46,14 +52,15 @@ struct Ended {
 /// if messages are unsent, or if the server has refused the device for good.
 pub(crate) fn run(arguments: &Chat) -> ExitCode {
     match converse(arguments) {
-        Ok(Ended { unsettled: 0, refusal: None }) => return ExitCode::SUCCESS,
-        Ok(Ended { unsettled, refusal }) => {
+        Ok(Ended { closed: Closed { unsettled: 0, .. }, refusal: None }) => return ExitCode::SUCCESS,
+        Ok(Ended { closed: Closed { unsettled, wait_reasons }, refusal }) => {
             if let Some(refusal) = refusal {
                 print_error!("iris: the server says {refusal}: this device does not connect again by itself");
             }
             if unsettled > 0 {
                 print_error!("iris: {unsettled} messages wait for the next start of this device");
             }
+            wait_reasons.iter().for_each(|reason| print_error!("iris: {reason}"));
         }
         Err(error) => print_error!("iris: {error:#}"),
     }
@@ -63,7 +70,7 @@ pub(crate) fn run(arguments: &Chat) -> ExitCode {
 /// Returns `true` if the chat draws on the whole terminal. Then nothing else may be printed.
 pub(crate) fn is_full_screen(arguments: &Chat) -> bool {
     let is_terminal = std::io::stdin().is_terminal() && std::io::stdout().is_terminal();
-    cfg!(feature = "tui") && !arguments.json && !arguments.lines && is_terminal
+    cfg!(feature = "tui") && !arguments.json && !arguments.lines && !arguments.sign_out && is_terminal
 }
 
 /// Runs the chat until its user ends it, or the server refuses the device for good.
@@ -73,7 +80,11 @@ fn converse(arguments: &Chat) -> Result<Ended> {
     let arguments = &Chat { device: options.device.clone(), ..arguments.clone() };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
+        let state_dir = options.state_dir.clone();
         let (client, events) = Client::connect(options).await?;
+        if arguments.sign_out {
+            return sign_out::run(&arguments.device, &state_dir, client, events).await;
+        }
         if arguments.json {
             return json::run(arguments, client, events).await;
         }
@@ -101,28 +112,28 @@ const fn reason(refusal: Refusal) -> &'static str {
     }
 }
 
-/// Closes the client and passes the events that still arrive to `show`. Returns the number of unsent messages.
+/// Closes the client and passes the events that still arrive to `show`.
 async fn close(
     client: Client,
     mut events: Events,
     mut show: impl FnMut(Event) -> Result<()>,
-) -> Result<usize> {
+) -> Result<Closed> {
     let closing = client.close(QUIT_TIME_LIMIT);
     tokio::pin!(closing);
-    let unsettled = loop {
+    let closed = loop {
         tokio::select! {
             biased;
             event = events.next() => match event {
                 Some(event) => show(event)?,
-                None => break closing.await?.unsettled,
+                None => break closing.await?,
             },
-            closed = &mut closing => break closed?.unsettled,
+            closed = &mut closing => break closed?,
         }
     };
     while let Some(event) = events.next().await {
         show(event)?;
     }
-    Ok(unsettled)
+    Ok(closed)
 }
 
 fn options(arguments: &Chat) -> Result<Options> {
@@ -152,6 +163,7 @@ fn options(arguments: &Chat) -> Result<Options> {
             user,
             device,
             versions,
+            encryption: encryption(arguments, None)?,
         });
     }
     // If the server is not running, its last address is in a file.
@@ -164,10 +176,21 @@ fn options(arguments: &Chat) -> Result<Options> {
         trust: Trust::File(files.authority()),
         token: TokenSource::Provider(Arc::new(provider)),
         state_dir: state(Some(files.client(user.as_str(), device.as_str())))?,
+        encryption: encryption(arguments, Some(files.recovery_key(user.as_str())))?,
         user,
         device,
         versions,
     })
+}
+
+/// Returns the encryption that the arguments ask for. `default` is the file with the recovery key if they name none.
+fn encryption(arguments: &Chat, default: Option<PathBuf>) -> Result<Encryption> {
+    if arguments.plain {
+        return Ok(Encryption::PlainText);
+    }
+    let file = arguments.recovery_file.clone().or(default);
+    let recovery_key = file.as_deref().map(recovery_file::read_or_create).transpose()?;
+    Ok(Encryption::EndToEnd(EncryptionConfig { recovery_key, ..EncryptionConfig::default() }))
 }
 
 /// Returns the source of a session's tokens, and its device.

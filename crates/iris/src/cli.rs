@@ -192,6 +192,17 @@ pub(crate) struct Chat {
     /// With --json: repeat each event at the next start until the script has confirmed it with `handled`
     #[arg(long, requires = "json")]
     pub(crate) confirm: bool,
+    /// Do not encrypt end to end: the server can read your messages, and encrypted conversations are closed to you
+    #[arg(long)]
+    pub(crate) plain: bool,
+    /// File with your recovery key, with which this device approves itself; for bots. A missing file is created. With
+    /// `iris dev`, one in its directory is used
+    #[arg(long, conflicts_with = "plain")]
+    pub(crate) recovery_file: Option<PathBuf>,
+    /// End this device for ever, and delete its messages and keys. Your history is lost without another device or a
+    /// recovery key
+    #[arg(long, conflicts_with_all = ["json", "lines", "to"])]
+    pub(crate) sign_out: bool,
     /// Use only this version of the protocol
     #[arg(long, hide = true, value_parser = clap::value_parser!(u8).range(1..=2))]
     pub(crate) protocol: Option<u8>,

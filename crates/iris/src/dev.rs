@@ -215,12 +215,13 @@ fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> 
     Ok(())
 }
 
-/// Returns for each demo user a link to the web client. The token is in the fragment of the link, which browsers do not
-/// send to the server.
+/// Returns for each demo user a link to the web client. The token and the recovery key are in the fragment of the link,
+/// which browsers do not send to the server.
 fn links(files: &DevFiles, web: SocketAddr) -> Result<BTreeMap<String, String>> {
     let link = |name: &str| {
         let token = crate::token::mint(&files.secret(), &UserId::new(name)?, None, TOKEN_LIFETIME_S_MAX)?;
-        Ok((name.to_owned(), format!("http://{web}/#user={name}&token={token}")))
+        let recovery = crate::recovery_file::read_or_create(&files.recovery_key(name))?.reveal();
+        Ok((name.to_owned(), format!("http://{web}/#user={name}&recovery={}&token={token}", *recovery)))
     };
     DEMO_USERS.into_iter().map(|(name, _)| link(name)).collect()
 }

@@ -70,6 +70,7 @@ pub(crate) fn run(SignIn { user, url, ca, state }: &SignIn) -> Result<()> {
     session.secret = session.ask("sign-in/code", &body, "secret")?;
     write_private(&state.join(FILE), &serde_json::to_vec(&session)?)?;
     print_line!("Signed in as {user}. `iris chat` with the same --state needs no --token-file.");
+    print_line!("At its first start it shows a code: approve the terminal with it in the web client.");
     Ok(())
 }
 
@@ -80,6 +81,16 @@ impl Session {
         // The parser's message is left out, because it may quote the secret.
         serde_json::from_slice(&read_private(&file, "session", how)?)
             .map_err(|_| anyhow!("{} is damaged: delete it, and {how}", file.display()))
+    }
+
+    /// Deletes the session in the directory of a device, if there is one.
+    pub(crate) fn delete(state: &Path) -> Result<()> {
+        match std::fs::remove_file(state.join(FILE)) {
+            Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
+                Err(error).with_context(|| format!("cannot delete the session in {}", state.display()))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Asks the server for a new token. Blocks.

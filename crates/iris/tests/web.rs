@@ -123,7 +123,10 @@ fn a_link_of_a_development_server_logs_in() {
     let mut tokens = Vec::new();
     for user in ["alice", "bob", "carol"] {
         let link = ready["web_links"][user].as_str().unwrap();
-        let start = format!("http://{address}/#user={user}&token=");
+        let file = server.directory().join(format!("clients/{user}.recovery-key"));
+        assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
+        let key = std::fs::read_to_string(file).unwrap();
+        let start = format!("http://{address}/#user={user}&recovery={}&token=", key.trim());
         tokens.push(link.strip_prefix(&start).unwrap().to_owned());
         server.wait_for_line(link);
     }

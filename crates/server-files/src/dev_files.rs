@@ -67,6 +67,11 @@ impl DevFiles {
     pub fn client(&self, user: &str, device: &str) -> PathBuf {
         self.directory.join("clients").join(format!("{user}-{device}"))
     }
+    /// Returns the path of the recovery key with which further devices of `user` approve themselves.
+    #[must_use]
+    pub fn recovery_key(&self, user: &str) -> PathBuf {
+        self.directory.join("clients").join(format!("{user}.recovery-key"))
+    }
     /// Returns the path of the file with the address at which the server listened most recently. Unlike `ready.json`,
     /// it remains when the server stops, so that `iris chat` can start before the server does.
     #[must_use]

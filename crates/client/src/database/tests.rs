@@ -70,7 +70,15 @@ impl Choices {
         let to = self.target();
         let id = Some(MessageId::from_parts(Timestamp(step), [9; 10]));
         let reference = (self.below(2) == 0).then(|| Bytes::from_static(b"reference"));
-        match self.below(10) {
+        match self.below(12) {
+            10 => {
+                let bytes = (self.below(3) > 0).then(|| step.to_be_bytes().to_vec().into());
+                StoreOperation::PutKeys { name: format!("u/{}", self.below(4)), bytes }
+            }
+            11 => {
+                let earlier = step - self.below(step.min(4));
+                StoreOperation::PutDecrypted(self.message(earlier))
+            }
             0 | 1 => {
                 let id = id.filter(|_| self.below(2) == 0);
                 let body = self.message(step).body;
@@ -142,8 +150,19 @@ fn database_of_another_layout_is_refused_unchanged() {
     transaction.commit().unwrap();
     drop(database);
     for _ in 0..2 {
-        assert!(matches!(open(), Err(DatabaseError::Layout { found: 1, known: LAYOUT, .. })));
+        assert!(matches!(open(), Err(DatabaseError::Layout { found: 1, known: LAYOUT_WITH_KEYS, .. })));
     }
+}
+
+#[test]
+fn database_that_was_used_with_encryption_is_refused_for_plain_text() {
+    let dir = tempfile::tempdir().unwrap();
+    let open = |encrypts| {
+        let (database, _) = Database::open(dir.path(), &user("alice"), &device())?;
+        database.claim_encryption(dir.path(), encrypts)
+    };
+    [false, false, true, true].into_iter().try_for_each(open).unwrap();
+    assert!(matches!(open(false), Err(DatabaseError::Encrypts(_))));
 }
 
 #[test]

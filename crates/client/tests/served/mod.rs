@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use domain::Server;
-use iris_client::{DeviceId, DeviceSummary, Options, TokenSource, Trust, UserId, Versions};
+use iris_client::{DeviceId, DeviceSummary, Encryption, Options, TokenSource, Trust, UserId, Versions};
 use iris_protocol::server::{ServerConfig, ServerConnection, ServerEvent};
 use iris_types::request::Answer;
 use iris_types::{Monotonic, Offset, Timestamp};
@@ -67,6 +67,8 @@ impl Served {
             device: DeviceId::new(device).unwrap(),
             state_dir: self.state_dir(name, device),
             versions: Versions::ALL,
+            // This server keeps no keys. `crates/iris/tests` test encryption with the real one.
+            encryption: Encryption::PlainText,
         }
     }
 

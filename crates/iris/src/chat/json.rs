@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use anyhow::Result;
 use iris_client::{
-    Client, ClientError, ClientEvent, ConversationId, ErrorCode, Event, Events, NewMessage, PresenceTarget,
-    Query, QueryError, QueryNumber, Refusal, Target, UserId,
+    Client, ClientError, ClientEvent, Closed, ConversationId, ErrorCode, Event, Events, NewMessage,
+    PresenceTarget, Query, QueryError, QueryNumber, Refusal, Target, UserId,
 };
 use iris_client_json::{About, BadCommand, Command, Line, Place, reference_bytes};
 use iris_types::limits::QUERIES_MAX;
@@ -41,23 +41,23 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
     };
     let refusal = script.run(&mut events).await;
     let Script { client, mut writer, held, .. } = script;
-    let unsettled = close(client, events, &mut writer, held).await;
-    Ok(Ended { refusal: refusal?, unsettled: unsettled? })
+    let closed = close(client, events, &mut writer, held).await;
+    Ok(Ended { refusal: refusal?, closed: closed? })
 }
 
 /// Closes the client, writes the events that still arrive, and gives the script time to read them. The commands in
-/// `held` fail with `busy`. Returns the number of messages left in the outbox.
+/// `held` fail with `busy`.
 async fn close(
     client: Client,
     mut events: Events,
     writer: &mut Writer,
     held: VecDeque<HeldCommand>,
-) -> Result<usize> {
+) -> Result<Closed> {
     let busy = |held: &HeldCommand| writer.error(ErrorCode::Busy, held.reference.as_ref());
     let mut written = held.iter().try_for_each(busy);
     let closing = client.close(QUIT_TIME_LIMIT);
     tokio::pin!(closing);
-    let mut unsettled = None;
+    let mut closed = None;
     loop {
         writer.output.take_handled().into_iter().for_each(|mark| events.handled(mark));
         let is_being_read = writer.output.is_being_read();
@@ -70,19 +70,19 @@ async fn close(
                 Some(event) => written = written.and(writer.event(event)),
                 None => break,
             },
-            closed = &mut closing, if unsettled.is_none() => unsettled = Some(closed?.unsettled),
+            closed = &mut closing, if closed.is_none() => closed = Some(closed?),
             () = writer.output.read_on(), if is_being_read => {}
-            () = tokio::time::sleep(time_limit), if unsettled.is_some() => break,
+            () = tokio::time::sleep(time_limit), if closed.is_some() => break,
         }
     }
     // The channel of events may be closed before the client has reported the number of unsent messages.
-    let unsettled = match unsettled {
-        Some(unsettled) => unsettled,
-        None => closing.await?.unsettled,
+    let closed = match closed {
+        Some(closed) => closed,
+        None => closing.await?,
     };
     // Waits until the script's confirmations are stored.
     events.finished().await;
-    written.map(|()| unsettled)
+    written.map(|()| closed)
 }
 
 /// Session of `iris chat --json`: passes the commands of the script on standard input to the client, and the client's

@@ -5,12 +5,14 @@ use std::num::NonZeroU64;
 
 use anyhow::Result;
 use iris_client::{
-    Body, Change, Client, ClientEvent, ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, Event,
-    Events, HistoryFrom, HistoryQuery, Outcome, QueryNumber, SettledMessage, UserId,
+    Body, Change, Client, ClientEvent, Contact, ConversationTitle, DeviceId, DeviceLabel, DeviceSummary,
+    EncryptionEvent, EncryptionQuery, EncryptionStatus, Event, Events, HistoryFrom, HistoryQuery,
+    InboxMessage, Outcome, QueryNumber, SettledMessage, Target, UserId,
 };
 use iris_console::print_line;
 use iris_types::Timestamp;
 
+use super::encryption;
 use super::local_time::LocalTime;
 use super::names::similar_user;
 use super::{CLIENT_PANICKED, Ended, final_refusal, input, reason};
@@ -33,12 +35,16 @@ const HISTORY: NonZeroU64 = NonZeroU64::MIN.saturating_add(19);
 pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) -> Result<Ended> {
     let mut screen = Screen {
         user: arguments.user.clone(),
+        device: arguments.device.clone(),
         to: arguments.to.clone(),
         connected: false,
         local: LocalTime::of_machine(),
         known: BTreeSet::new(),
         asked: None,
         corrected: None,
+        encrypts: !arguments.plain,
+        status: None,
+        contact: None,
     };
     screen.welcome();
     let mut refusal = None;
@@ -67,12 +73,13 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
             },
         }
     }
-    let unsettled = super::close(client, events, |event| screen.event(event)).await?;
-    Ok(Ended { unsettled, refusal })
+    let closed = super::close(client, events, |event| screen.event(event)).await?;
+    Ok(Ended { closed, refusal })
 }
 
 struct Screen {
     user: UserId,
+    device: DeviceId,
     to: Option<UserId>,
     connected: bool,
     local: LocalTime,
@@ -84,6 +91,10 @@ struct Screen {
     /// The last typed user name whose letter case was corrected to that of a known user. If it is typed again, it is
     /// used unchanged.
     corrected: Option<UserId>,
+    encrypts: bool,
+    status: Option<EncryptionStatus>,
+    /// The contact whose safety number was shown last.
+    contact: Option<Contact>,
 }
 
 impl Screen {
@@ -94,15 +105,31 @@ impl Screen {
                 print_line!("You are {}. Choose whom to write to with /to USER. /help shows more.", self.user)
             }
         }
+        if !self.encrypts {
+            print_line!("Your messages are not encrypted end to end: the server can read them.");
+        }
     }
 
     /// Executes a typed line. Returns `true` if it is `/quit`.
     async fn line(&mut self, client: &Client, text: &str) -> Result<bool> {
+        if let Some(command) = text.strip_prefix('/').and_then(encryption::parse) {
+            let open = self.to.as_ref().map(Target::from);
+            match command.and_then(|command| command.query(self.encrypts, open, self.contact.as_ref())) {
+                Ok(query) => drop(client.ask(query).await?),
+                Err(why) => print_line!("! {why}"),
+            }
+            return Ok(false);
+        }
         let mut words = text.split_whitespace();
         match (words.next(), words.next()) {
             (None, _) => {}
             (Some("/quit"), _) => return Ok(true),
-            (Some("/help"), _) => print_line!("{HELP}"),
+            (Some("/help"), _) => {
+                print_line!("{HELP}");
+                for (name, takes, what) in encryption::COMMANDS {
+                    print_line!("  {:<15} {what}", format!("/{name} {takes}"));
+                }
+            }
             (Some("/to"), Some(name)) => match UserId::new(name) {
                 Ok(user) => self.write_to(user),
                 Err(error) => print_line!("! {error}"),
@@ -111,6 +138,7 @@ impl Screen {
                 client.conversations().await?;
             }
             (Some("/history"), count) => self.history(client, count).await?,
+            (Some("/devices"), _) if self.encrypts => drop(client.ask(EncryptionQuery::Devices).await?),
             (Some("/devices"), _) => {
                 client.devices().await?;
             }
@@ -205,17 +233,8 @@ impl Screen {
             }
             ClientEvent::Settled(settled) => settle(&settled),
             ClientEvent::Queued { to, .. } => print_line!("  … {to}: queued for another region"),
-            ClientEvent::Message { message, .. } => {
-                let peer = match (&message.with, message.from == self.user) {
-                    (ConversationTitle::User(with), true) => format!("you to {with}"),
-                    (ConversationTitle::User(_), false) => message.from.to_string(),
-                    (ConversationTitle::Group(title), _) => {
-                        format!("{} in {}", message.from, printable(title.as_str()))
-                    }
-                };
-                self.show(&peer, message.sent_at, &message.body);
-                self.learn([message.with]);
-            }
+            ClientEvent::Message { message, .. } => self.message(message),
+            ClientEvent::Encryption(event) => self.encryption(event),
             ClientEvent::Gap { first, last } => {
                 print_line!(
                     "* entries {first} to {last} of your inbox have expired; /history may still have them"
@@ -255,6 +274,43 @@ impl Screen {
         }
     }
 
+    fn message(&mut self, message: InboxMessage) {
+        let peer = match (&message.with, message.from == self.user) {
+            (ConversationTitle::User(with), true) => format!("you to {with}"),
+            (ConversationTitle::User(_), false) => message.from.to_string(),
+            (ConversationTitle::Group(title), _) => {
+                format!("{} in {}", message.from, printable(title.as_str()))
+            }
+        };
+        self.show(&peer, message.sent_at, &message.body);
+        self.learn([message.with]);
+    }
+
+    fn encryption(&mut self, event: EncryptionEvent) {
+        if let Some(warning) = encryption::warning(&event, &self.device) {
+            print_line!("! {warning}");
+        }
+        if let Some((_, lines)) = encryption::answer(&event, &self.device) {
+            lines.iter().filter(|line| !line.is_empty()).for_each(|line| print_line!("* {line}"));
+        }
+        match event {
+            EncryptionEvent::Status(status) => {
+                let words = encryption::status(&status, self.status.as_ref());
+                words.iter().for_each(|words| print_line!("* {words}"));
+                self.status = Some(status);
+            }
+            EncryptionEvent::ApprovalRequested { device } => print_line!("! {}", encryption::asks(&device)),
+            EncryptionEvent::SendWaits { to, reason, .. } => {
+                print_line!("  … {to}: {}", encryption::waits(&reason))
+            }
+            EncryptionEvent::Encrypted { with, .. } => print_line!("* 🔒 {with}: encrypted end to end"),
+            EncryptionEvent::Decrypted { message, .. } => self.message(message),
+            EncryptionEvent::Contact { contact, .. } => self.contact = Some(contact),
+            EncryptionEvent::Failed { failure, .. } => print_line!("! {failure}"),
+            _ => {}
+        }
+    }
+
     /// Adds the users of direct conversations to `known`. Then corrects the letter case of the current recipient, if it
     /// differs only in case from a known user.
     fn learn(&mut self, peers: impl IntoIterator<Item = ConversationTitle>) {
@@ -273,9 +329,11 @@ impl Screen {
         if let Ok(change) = Change::from_body(body) {
             return print_line!("{clock} * {peer}: {}", change.name());
         }
+        // The remark is before the colon, where no text of a message can imitate it.
+        let remark = encryption::remark(body.kind(), self.encrypts);
         match body.as_text() {
-            Some(text) => print_line!("{clock} {peer}: {}", printable(text)),
-            None => print_line!("{clock} {peer} sent something that is not text"),
+            Some(text) => print_line!("{clock} {peer}{remark}: {}", printable(text)),
+            None => print_line!("{clock} {}", encryption::without_text(peer, body.kind(), self.encrypts)),
         }
     }
 }

@@ -51,7 +51,8 @@ pub(super) async fn run(arguments: &Chat, client: Client, events: Events) -> Res
     let restored = TerminalGuard;
     execute!(io::stdout(), EnableBracketedPaste, EnableFocusChange)?;
     let calendar = Calendar::of_machine(wall());
-    let app = App::new(arguments.user.clone(), arguments.device.clone(), arguments.to.clone(), calendar);
+    let mut app = App::new(arguments.user.clone(), arguments.device.clone(), arguments.to.clone(), calendar);
+    app.encryption.is_off = arguments.plain;
     let mut screen = Screen { app, client, events, rendered_at: None };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;
@@ -60,12 +61,12 @@ pub(super) async fn run(arguments: &Chat, client: Client, events: Events) -> Res
         Event::Panicked => bail!(CLIENT_PANICKED),
         _ => Ok(()),
     });
-    let unsettled = closed.await?;
+    let closed = closed.await?;
     drop(restored);
     if refusal.is_some() && !app.compose.is_empty() {
         print_line!("You were writing: {}", printable(app.compose.text()));
     }
-    Ok(Ended { unsettled, refusal })
+    Ok(Ended { closed, refusal })
 }
 
 /// Restores the terminal when it is dropped.

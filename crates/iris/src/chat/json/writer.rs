@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
-use iris_client::{ClientEvent, DeviceId, Event, HandledUpTo, QueryNumber, UserId};
+use iris_client::{ClientEvent, DeviceId, EncryptionEvent, Event, HandledUpTo, QueryNumber, UserId};
 use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec};
+use iris_console::print_error;
 use serde_json::Value;
 
-use super::super::CLIENT_PANICKED;
+use super::super::{CLIENT_PANICKED, encryption};
 use super::output::Output;
 
 /// Writes the client's events to the output, one JSON object per line.
@@ -75,6 +76,12 @@ impl Writer {
         if let ClientEvent::Refused(refusal) = event {
             // A script cannot react to a temporary refusal, because the client tries again by itself.
             tracing::info!(%refusal, "refused for the moment");
+        }
+        // A script that knows nothing of encryption would wait without a word.
+        if let ClientEvent::Encryption(EncryptionEvent::Status(status)) = event
+            && let Some(obstacle) = encryption::obstacle(status)
+        {
+            print_error!("iris: {obstacle}");
         }
         let answered = event.answers();
         let is_ignored = answered.is_some_and(|query| self.ignored.remove(&query));

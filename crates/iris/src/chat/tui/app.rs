@@ -3,8 +3,11 @@
 
 mod acting;
 mod answers;
+mod encryption;
 mod keys;
 mod names;
+mod presence;
+mod previews;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,9 +16,10 @@ use iris_client::{
     MembershipStatus, MessageNumber, Outcome, PresenceState, PresenceTarget, Query, QueryNumber, Seq,
     Settings, SettledMessage, Target, Timestamp, Typing, UserId,
 };
-use iris_types::limits::{SCREEN_PAGE_MAX, WATCHED_MAX};
+use iris_types::limits::SCREEN_PAGE_MAX;
 use iris_types::request::{MarkRead, Request};
 
+use self::encryption::EncryptionState;
 use super::super::CLIENT_PANICKED;
 use super::calendar::Calendar;
 use super::compose::Compose;
@@ -44,6 +48,7 @@ pub(super) struct App {
     pub(super) notice: Option<Notice>,
     pub(super) link: Link,
     pub(super) settings: Settings,
+    pub(super) encryption: EncryptionState,
     pub(super) presence: BTreeMap<UserId, PresenceState>,
     /// `true` while the terminal window is active. Only then do displayed messages count as read.
     has_focus: bool,
@@ -107,6 +112,7 @@ impl App {
             notice: None,
             link: Link::Connecting,
             settings: Settings::default(),
+            encryption: EncryptionState::default(),
             presence: BTreeMap::new(),
             has_focus: true,
             purposes: BTreeMap::new(),
@@ -251,13 +257,9 @@ impl App {
             ClientEvent::Presence(presence) => drop(self.presence.insert(presence.user, presence.state)),
             ClientEvent::Typing(typing) => self.typing(typing),
             ClientEvent::HistoryPage { query, conversation, entries, .. } => {
-                let me = self.me.clone();
-                let purpose = self.purposes.get(&query);
-                let is_probe = matches!(purpose, Some(Purpose::PastDamage(_, search)) if search.is_probe());
-                if let Some(thread) = self.threads.get_mut(&conversation).filter(|_| !is_probe) {
-                    entries.iter().for_each(|entry| thread.add(entry.seq, ShownMessage::of(entry), &me));
-                }
+                self.history_page(query, conversation, &entries);
             }
+            ClientEvent::Encryption(event) => self.encryption_event(event),
             _ => {}
         }
     }
@@ -270,6 +272,7 @@ impl App {
         self.ask(Request::ReadSettings, Purpose::Quiet);
         if let Some(id) = self.open {
             self.load_newest(id);
+            self.ask_encryption(id);
         }
     }
 
@@ -335,17 +338,15 @@ impl App {
     fn settled(&mut self, settled: SettledMessage) {
         let id = settled.to.conversation(&self.me);
         let known = self.sends.remove(&settled.number);
+        self.encryption.waits.remove(&settled.number);
         let me = self.me.clone();
         let thread = self.threads.entry(id).or_insert_with(|| Thread::new(settled.to.clone()));
         let at = known.and_then(|(_, ticket)| thread.pending.iter().position(|one| one.ticket == ticket));
         match (settled.outcome, at) {
             (Outcome::Sent { seq, sent_at, .. }, Some(at)) => {
                 let Pending { text, .. } = thread.pending.remove(at);
-                thread.add(
-                    seq,
-                    ShownMessage { from: me, at: sent_at, content: ShownContent::Text(text) },
-                    &self.me,
-                );
+                let content = ShownContent::Text(text, thread.kind_of_own(seq));
+                thread.add(seq, ShownMessage { from: me, at: sent_at, content }, &self.me);
             }
             // The message was sent by an earlier start of the program. Its text is in the history.
             (Outcome::Sent { .. }, None) => {
@@ -397,7 +398,8 @@ impl App {
         let Some(thread) = self.threads.get_mut(&id) else { return }; // Only listed ones can be opened.
         self.compose.set(std::mem::take(&mut thread.draft));
         thread.unread_from = (thread.unread > 0).then_some(Seq(thread.read.0 + 1));
-        let (is_loaded, is_group) = (thread.is_loaded, thread.is_group());
+        // The history may have become readable.
+        let (is_loaded, is_group) = (thread.is_loaded && !thread.has_undecrypted(), thread.is_group());
         self.open = Some(id);
         self.focus = Focus::Compose;
         self.scroll = 0;
@@ -409,6 +411,7 @@ impl App {
         } else {
             self.load_newest(id);
         }
+        self.ask_encryption(id);
         self.watch();
         self.mark_read();
     }
@@ -467,18 +470,6 @@ impl App {
         (thread.read, thread.unread) = (last, 0);
         let mark = MarkRead { target: thread.target.clone(), up_to: last };
         self.ask(Request::MarkRead(mark), Purpose::Quiet);
-    }
-
-    /// Watches the presence of the users in the open conversation and at the top of the list.
-    fn watch(&mut self) {
-        let open = self.open.iter().copied();
-        let all = open.chain(self.order()).filter_map(|id| self.threads.get(&id)?.other().cloned());
-        let users: BTreeSet<UserId> = all.filter(|user| *user != self.me).take(WATCHED_MAX).collect();
-        let watched: Vec<_> = users.into_iter().map(|user| PresenceTarget { user, group: None }).collect();
-        if watched != self.watched {
-            self.watched.clone_from(&watched);
-            self.ask(Request::Watch(watched), Purpose::Quiet);
-        }
     }
 }
 

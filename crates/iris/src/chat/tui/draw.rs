@@ -11,6 +11,7 @@ use ratatui::widgets::{Block, Clear, Paragraph};
 
 use super::app::{App, Focus, Link, RenderResult};
 use super::panel::Panel;
+use super::thread::Protection;
 use super::wrap::{cut, width, wrap};
 
 /// Minimum size of the terminal, in columns and rows.
@@ -26,9 +27,17 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &App) -> RenderResult {
         frame.render_widget(Paragraph::new("too small"), area);
         return RenderResult::default();
     }
-    let [head, body, foot] =
-        Layout::vertical([Constraint::Length(1), Constraint::Min(1), Constraint::Length(1)]).areas(area);
+    let banner_lines = banner_lines(app, usize::from(area.width));
+    let banner_rows = u16::try_from(banner_lines.len()).unwrap_or(u16::MAX).min(area.height / 2);
+    let [head, banner, body, foot] = Layout::vertical([
+        Constraint::Length(1),
+        Constraint::Length(banner_rows),
+        Constraint::Min(1),
+        Constraint::Length(1),
+    ])
+    .areas(area);
     draw_head(frame, app, head);
+    frame.render_widget(Paragraph::new(banner_lines).fg(Color::Black).bg(Color::Yellow), banner);
     let rendered = if area.width >= TWO_PANES {
         let list_width = (area.width / 3).min(32);
         let [left, line, right] =
@@ -49,6 +58,11 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &App) -> RenderResult {
         draw_panel(frame, panel, body);
     }
     rendered
+}
+
+fn banner_lines(app: &App, columns: usize) -> Vec<Line<'static>> {
+    let lines = app.banner().into_iter().flat_map(|sentence| wrap(&sentence, columns.saturating_sub(2)));
+    lines.map(|line| Line::from(format!(" {line}"))).collect()
 }
 
 fn draw_head(frame: &mut Frame<'_>, app: &App, area: Rect) {
@@ -106,18 +120,27 @@ fn draw_conversation(frame: &mut Frame<'_>, app: &App, area: Rect) -> RenderResu
     rendered
 }
 
-/// Draws the name of the open conversation, with the presence of the other user or the number of members.
+/// Draws the name of the open conversation, its encryption, and the presence of the other user or the number of members.
 fn draw_title(frame: &mut Frame<'_>, app: &App, area: Rect) {
     let Some(thread) = app.thread() else {
         let line = Line::from(" Choose a conversation: Tab for the list, /to USER for somebody new").dim();
         return frame.render_widget(Paragraph::new(line), area);
     };
     let (about, colour) = messages::about(app, thread);
-    let name = cut(&thread.title, usize::from(area.width).saturating_sub(2));
-    let room = usize::from(area.width).saturating_sub(width(&name) + 3);
+    let protection = match thread.protection {
+        _ if app.encryption.is_off => Span::from("  not encrypted").fg(Color::Yellow),
+        Some(Protection::Plain) => Span::from("  not encrypted").fg(Color::Yellow),
+        Some(Protection::EncryptedFrom(_)) => Span::from(" 🔒"),
+        Some(Protection::NotYet) => Span::from(" 🔒 from your next message").dim(),
+        None => Span::default(),
+    };
+    let room = usize::from(area.width).saturating_sub(width(&protection.content));
+    let name = cut(&thread.title, room.saturating_sub(2));
+    let room = room.saturating_sub(width(&name) + 3);
     let line = Line::from(vec![
         " ".into(),
         Span::from(name).bold(),
+        protection,
         "  ".into(),
         Span::from(cut(&about, room)).fg(colour),
     ]);

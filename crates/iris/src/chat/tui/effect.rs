@@ -33,6 +33,8 @@ pub(super) enum Purpose {
     Newest(ConversationId),
     /// Load messages that are older than the loaded ones.
     Older(ConversationId),
+    /// Load the last message for the list, because the server has no preview of an encrypted one.
+    Preview(ConversationId),
     /// Search for and load messages that are older than a damaged part of the history, which the server cannot read.
     PastDamage(ConversationId, DamageSearch),
     /// Read the receipts of the last message that the user has written. If `shown` is set, a panel shows them.

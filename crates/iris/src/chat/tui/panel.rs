@@ -4,7 +4,7 @@ use iris_client::{
     DeviceLabel, DeviceSummary, GroupSummary, Policy, ReceiptPage, Role, RosterItem, Seq, Settings, UserId,
 };
 
-use super::slash::COMMANDS;
+use super::slash::commands;
 use super::wrap::{one_line, printable};
 
 /// A panel with a title and lines of text.
@@ -16,7 +16,7 @@ pub(super) struct Panel {
 }
 
 impl Panel {
-    fn new(title: impl Into<String>, lines: Vec<String>) -> Self {
+    pub(super) fn new(title: impl Into<String>, lines: Vec<String>) -> Self {
         Self { title: title.into(), lines, scroll: 0 }
     }
 
@@ -29,7 +29,7 @@ impl Panel {
             "Ctrl-C                 leave",
             "",
         ];
-        let command = |(name, takes, what): &(&str, &str, &str)| {
+        let command = |(name, takes, what): (&str, &str, &str)| {
             let call = format!("/{name} {takes}");
             if what.is_empty() {
                 format!("{:<24} the opposite of /{}", call.trim_end(), &name[2..])
@@ -39,10 +39,8 @@ impl Panel {
                 format!("{}\n{:<24} {what}", call, "")
             }
         };
-        let commands = COMMANDS
-            .iter()
-            .map(command)
-            .flat_map(|text| text.split('\n').map(str::to_owned).collect::<Vec<_>>());
+        let commands =
+            commands().map(command).flat_map(|text| text.split('\n').map(str::to_owned).collect::<Vec<_>>());
         Self::new("Help", keys.iter().map(|line| (*line).to_owned()).chain(commands).collect())
     }
 

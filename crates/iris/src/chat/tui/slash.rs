@@ -6,9 +6,11 @@ use iris_client::{
 };
 use iris_types::request::{RenameDevice, Request, RevokeDevice};
 
-/// All commands of the input line, each with its name, arguments and description. An empty description means that the
+use crate::chat::encryption;
+
+/// Commands of the input line apart from those about encryption, each with its name, arguments and description. An empty description means that the
 /// command reverses the one before it.
-pub(super) const COMMANDS: [(&str, &str, &str); 32] = [
+const COMMANDS: [(&str, &str, &str); 33] = [
     ("to", "USER", "write to somebody"),
     ("open", "NAME", "open a conversation of the list"),
     ("next", "", "open the next conversation with something unread"),
@@ -39,9 +41,15 @@ pub(super) const COMMANDS: [(&str, &str, &str); 32] = [
     ("devices", "", "your devices"),
     ("rename", "DEVICE LABEL", "what people see of one of them"),
     ("revoke", "DEVICE", "end one of them, for ever"),
+    ("dismiss", "", "hide the warning at the top"),
     ("help", "", "this"),
     ("quit", "", "leave; what is not sent yet waits for you"),
 ];
+
+/// Returns name, arguments and description of all commands.
+pub(super) fn commands() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
+    COMMANDS.into_iter().chain(encryption::COMMANDS)
+}
 
 /// A command that was typed into the input line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,6 +72,8 @@ pub(super) enum SlashCommand {
     Devices,
     /// A request that changes the user's settings or devices, and the notice to show when it succeeds.
     Request(Request, &'static str),
+    Encryption(encryption::Command),
+    Dismiss,
     Help,
     Quit,
 }
@@ -87,6 +97,9 @@ impl SlashCommand {
 
 /// Parses a command of the input line. `text` is the line without its `/`.
 pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
+    if let Some(command) = encryption::parse(text) {
+        return command.map(SlashCommand::Encryption);
+    }
     let (name, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
     let rest = rest.trim();
     match name {
@@ -118,6 +131,7 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
             let device = DeviceId::new(rest).map_err(|error| format!("{error}; {}", usage(name)))?;
             Ok(SlashCommand::Request(Request::RevokeDevice(RevokeDevice { device }), "Ended, for ever."))
         }
+        "dismiss" => Ok(SlashCommand::Dismiss),
         "help" => Ok(SlashCommand::Help),
         "quit" => Ok(SlashCommand::Quit),
         _ => change(name, rest).map(SlashCommand::Change),
@@ -202,7 +216,7 @@ pub(super) fn complete<'a>(
     let (head, word, candidates): (_, _, Vec<String>) = match text.rfind(char::is_whitespace) {
         None => {
             let word = text.strip_prefix('/')?;
-            let known = COMMANDS.iter().map(|(name, ..)| (*name).to_owned());
+            let known = commands().map(|(name, ..)| name.to_owned());
             ("/", word, known.collect())
         }
         Some(at) => {

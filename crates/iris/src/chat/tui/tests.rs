@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
 mod drawing;
+mod encryption;
 mod flow;
 
 use iris_client::{

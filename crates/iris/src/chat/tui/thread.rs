@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client::{
-    Body, Change, ConversationSummary, ConversationTitle, Flags, GroupReceipt, GroupSummary, HistoryEntry,
-    InboxMessage, MembershipStatus, ReceiptMarkers, Refusal, Seq, Target, Timestamp, UserId,
+    Body, BodyKind, Change, ConversationSummary, ConversationTitle, Flags, GroupReceipt, GroupSummary,
+    HistoryEntry, InboxMessage, MembershipStatus, ReceiptMarkers, Refusal, Seq, Target, Timestamp, UserId,
 };
 use iris_types::limits::SCREEN_MESSAGES_MAX;
 
 use super::wrap::one_line;
+use crate::chat::encryption::without_text;
 
 /// A conversation in the list, with the messages that are loaded.
 #[derive(Debug)]
@@ -21,6 +22,10 @@ pub(super) struct Thread {
     pub(super) unread: u64,
     pub(super) last_at: Timestamp,
     pub(super) preview: String,
+    /// `true` if the last message is encrypted, and has yet to be loaded for the preview.
+    pub(super) needs_preview: bool,
+    /// `None` until the client has told it.
+    pub(super) protection: Option<Protection>,
     /// The loaded messages by `seq`. They are contiguous, except where damaged data on the server cannot be read.
     pub(super) messages: BTreeMap<Seq, ShownMessage>,
     /// The last `seq` of each range of messages that the server cannot read because its data is damaged. A notice is
@@ -46,6 +51,16 @@ pub(super) struct Thread {
     pub(super) draft: String,
 }
 
+/// Protection of the messages that this device writes in a conversation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Protection {
+    EncryptedFrom(Seq),
+    /// The next message of this device begins the encryption.
+    NotYet,
+    /// The user has chosen plain text.
+    Plain,
+}
+
 /// A message that is displayed. It may be a text or a change of the group.
 #[derive(Clone, Debug)]
 pub(super) struct ShownMessage {
@@ -56,10 +71,10 @@ pub(super) struct ShownMessage {
 
 #[derive(Clone, Debug)]
 pub(super) enum ShownContent {
-    Text(String),
+    Text(String, BodyKind),
     Change(Change),
-    /// Content of a kind that this version of the program cannot display.
-    Other,
+    /// Content that cannot be displayed. The kind tells why.
+    Other(BodyKind),
 }
 
 /// A message of this device that the server has not committed: it is being sent, or has `failed` with a refusal.
@@ -87,9 +102,9 @@ pub(super) enum Tick {
 impl ShownContent {
     pub(super) fn of(body: &Body) -> Self {
         match (body.as_text(), Change::from_body(body)) {
-            (Some(text), _) => Self::Text(text.to_owned()),
+            (Some(text), _) => Self::Text(text.to_owned(), body.kind()),
             (None, Ok(change)) => Self::Change(change),
-            (None, Err(_)) => Self::Other,
+            (None, Err(_)) => Self::Other(body.kind()),
         }
     }
 }
@@ -103,9 +118,9 @@ impl ShownMessage {
     pub(super) fn sentence(&self, me: &UserId) -> String {
         let name = |user: &UserId| if user == me { "you".to_owned() } else { user.to_string() };
         match &self.content {
-            ShownContent::Text(text) => format!("{}: {}", name(&self.from), one_line(text)),
+            ShownContent::Text(text, _) => format!("{}: {}", name(&self.from), one_line(text)),
             ShownContent::Change(change) => change_words(&name(&self.from), change, name),
-            ShownContent::Other => format!("{} sent something that is not text", name(&self.from)),
+            ShownContent::Other(kind) => without_text(&name(&self.from), *kind, true),
         }
     }
 }
@@ -143,6 +158,8 @@ impl Thread {
             unread: 0,
             last_at: Timestamp(0),
             preview: String::new(),
+            needs_preview: false,
+            protection: None,
             messages: BTreeMap::new(),
             lost: BTreeSet::new(),
             newest: Seq::default(),
@@ -190,22 +207,46 @@ impl Thread {
         if is_older {
             return;
         }
-        self.last_at = item.last.sent_at;
+        let is_newer = std::mem::replace(&mut self.last_at, item.last.sent_at) < item.last.sent_at;
+        if item.last.kind == BodyKind::ENCRYPTED {
+            if is_newer {
+                (self.preview, self.needs_preview) = (String::new(), true);
+            }
+            return;
+        }
         // The list may contain only the start of the text.
         let content = match Body::new(item.last.kind, item.last.text.clone()) {
             Ok(body) => ShownContent::of(&body),
-            Err(_) => ShownContent::Other,
+            Err(_) => ShownContent::Other(item.last.kind),
         };
         self.preview =
             ShownMessage { from: item.last.from.clone(), at: item.last.sent_at, content }.sentence(me);
     }
 
+    /// Makes a message the preview, unless a later one is known.
+    pub(super) fn offer_preview(&mut self, shown: &ShownMessage, me: &UserId) {
+        if shown.at >= self.last_at {
+            (self.last_at, self.preview, self.needs_preview) = (shown.at, shown.sentence(me), false);
+        }
+    }
+
+    /// Returns `true` if a loaded message waits for its keys.
+    pub(super) fn has_undecrypted(&self) -> bool {
+        self.messages.values().any(|shown| matches!(shown.content, ShownContent::Other(BodyKind::ENCRYPTED)))
+    }
+
+    /// Returns the kind of a text that this device has sent as `seq`.
+    pub(super) fn kind_of_own(&self, seq: Seq) -> BodyKind {
+        match self.protection {
+            Some(Protection::Plain) => BodyKind::TEXT,
+            Some(Protection::EncryptedFrom(from)) if seq < from => BodyKind::TEXT,
+            _ => BodyKind::DECRYPTED_TEXT,
+        }
+    }
+
     /// Adds a message and updates the preview. Removes the oldest message if too many are loaded.
     pub(super) fn add(&mut self, seq: Seq, shown: ShownMessage, me: &UserId) {
-        if shown.at >= self.last_at {
-            self.last_at = shown.at;
-            self.preview = shown.sentence(me);
-        }
+        self.offer_preview(&shown, me);
         self.typing.remove(&shown.from);
         self.messages.insert(seq, shown);
         while self.messages.len() > SCREEN_MESSAGES_MAX {

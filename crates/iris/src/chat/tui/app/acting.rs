@@ -1,7 +1,8 @@
 //! Sends the text of the input line, or executes the command in it.
 
 use iris_client::{
-    Body, BodyKind, ConversationId, Flags, GroupChange, MembershipStatus, Query, Role, Target,
+    Body, BodyKind, ConversationId, EncryptionQuery, Flags, GroupChange, MembershipStatus, Query, Role,
+    Target,
 };
 use iris_types::request::{BlockUser, Request, SetFlags};
 
@@ -67,6 +68,11 @@ impl App {
             }
             SlashCommand::NewGroup(group) => self.ask(Query::CreateGroup(group), Purpose::NewGroup),
             SlashCommand::Settings => self.ask(Request::ReadSettings, Purpose::Settings),
+            SlashCommand::Encryption(command) => self.encryption_command(command),
+            SlashCommand::Dismiss => drop(self.encryption.warnings.pop_front()),
+            SlashCommand::Devices if self.encryption.is_on() => {
+                self.ask(EncryptionQuery::Devices, Purpose::Devices)
+            }
             SlashCommand::Devices => self.ask(Request::ListDevices, Purpose::Devices),
             SlashCommand::Request(request, done) => self.change(request, done),
             SlashCommand::Help => self.panel = Some(Panel::help()),

@@ -14,7 +14,11 @@ impl App {
     pub(super) fn answer(&mut self, event: ClientEvent) {
         let purpose = event.answers().and_then(|number| self.purposes.remove(&number));
         let Some(purpose) = purpose else { return }; // One page of a history. The end has the same number.
+        if matches!(purpose, Purpose::Preview(_)) {
+            return self.load_preview();
+        }
         match event {
+            ClientEvent::Encryption(event) => self.encryption_answer(event, &purpose),
             ClientEvent::QueryFailed { refusal, .. } => self.refused(&purpose, refusal),
             ClientEvent::HistoryEnd { with, more, .. } => self.loaded(&with, more, &purpose),
             ClientEvent::Conversations { items, .. } => self.list(&items),
@@ -150,6 +154,9 @@ impl App {
         }
         self.watch();
         self.mark_read();
+        if !self.purposes.values().any(|purpose| matches!(purpose, Purpose::Preview(_))) {
+            self.load_preview();
+        }
     }
 
     fn receipts(&mut self, purpose: &Purpose, seq: Seq, page: &ReceiptPage) {

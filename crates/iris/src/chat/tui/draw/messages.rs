@@ -8,6 +8,7 @@ use ratatui::style::{Color, Stylize};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::Paragraph;
 
+use crate::chat::encryption::{remark, without_text};
 use crate::chat::tui::app::{App, RenderResult};
 use crate::chat::tui::thread::{Pending, ShownContent, ShownMessage, Thread, Tick};
 use crate::chat::tui::wrap::{cut, one_line, printable, width, wrap};
@@ -90,10 +91,14 @@ fn message_lines<'a>(
     columns: usize,
 ) -> Vec<Line<'a>> {
     let time = app.calendar.clock(shown.at);
-    let ShownContent::Text(text) = &shown.content else {
-        return notice_lines(&format!("{time} {}", one_line(&shown.sentence(&app.me))), columns);
-    };
     let is_own = shown.from == app.me;
+    let name = if is_own { "you".to_owned() } else { shown.from.to_string() };
+    let notice = |sentence: String| notice_lines(&format!("{time} {}", one_line(&sentence)), columns);
+    let (text, kind) = match &shown.content {
+        ShownContent::Text(text, kind) => (text, *kind),
+        ShownContent::Change(_) => return notice(shown.sentence(&app.me)),
+        ShownContent::Other(kind) => return notice(without_text(&name, *kind, !app.encryption.is_off)),
+    };
     let (sign, colour) = match (is_own, thread.tick(seq)) {
         (false, _) => (String::new(), Color::Reset),
         (true, Tick::Sent) => (" ✓".to_owned(), Color::DarkGray),
@@ -101,7 +106,10 @@ fn message_lines<'a>(
         (true, Tick::Delivered) => (" ✓✓".to_owned(), Color::DarkGray),
         (true, Tick::Read) => (" ✓✓".to_owned(), Color::LightBlue),
     };
-    let name = if is_own { "you".to_owned() } else { shown.from.to_string() };
+    let (sign, colour) = match remark(kind, app.encryption.is_on()) {
+        "" => (sign, colour),
+        remark => (format!("{remark}{sign}"), Color::Yellow),
+    };
     let name_colour = if is_own { Color::Reset } else { colour_of(&shown.from) };
     message(&time, &name, name_colour, text, Span::from(sign).fg(colour), columns)
 }

@@ -1,0 +1,9 @@
+//! Commands and sentences about end-to-end encryption. The line mode and the full-screen mode share them.
+
+mod commands;
+mod words;
+
+#[cfg(feature = "tui")]
+pub(super) use commands::Command;
+pub(super) use commands::{COMMANDS, parse};
+pub(super) use words::{answer, asks, obstacle, remark, status, waits, warning, without_text};

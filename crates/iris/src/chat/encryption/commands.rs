@@ -1,0 +1,112 @@
+//! Typed commands about encryption.
+
+use iris_client::{Contact, DeviceId, EncryptionQuery, RecoveryKey, Target, UserId};
+
+/// Name, arguments and description of each command.
+pub(crate) const COMMANDS: [(&str, &str, &str); 13] = [
+    ("encryption", "", "how this conversation is protected"),
+    ("safety", "[USER]", "the safety number, to compare with this person"),
+    ("compared", "yes|no", "the number shown last is the same as theirs"),
+    ("accept", "USER", "accept somebody's new safety number"),
+    ("admit", "USER", "give this group's keys to a member who has none"),
+    ("plain", "on|off", "write here without encryption, if it has not begun"),
+    ("approve", "CODE", "let in your new device that shows this code"),
+    ("refuse", "DEVICE", "end a device that asks for approval"),
+    ("lost", "DEVICE", "end a device that somebody else may have"),
+    ("recovery", "[KEY]", "make a recovery key; give the old one to replace it"),
+    ("recover", "KEY", "let in this device with the recovery key"),
+    ("approval", "", "ask for approval again after this device was removed"),
+    ("reset", "identity", "begin anew with only this device"),
+];
+
+const RESET_WARNING: &str =
+    "Your other devices stop, contacts are warned, history may be lost. If so: /reset identity";
+
+/// A typed command about encryption.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Command {
+    Ask(EncryptionQuery),
+    Conversation,
+    /// Shows the safety number with the other user of the open conversation.
+    Safety,
+    Compared(bool),
+    Admit(UserId),
+    Plain(bool),
+}
+
+/// Parses a line without its `/`. Returns `None` if it is no command about encryption. Errors are sentences.
+pub(crate) fn parse(text: &str) -> Option<Result<Command, String>> {
+    let (name, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
+    let rest = rest.trim();
+    let (_, takes, what) = COMMANDS.into_iter().find(|(known, ..)| *known == name)?;
+    let usage = || format!("/{name} {takes}: {what}");
+    let user = || UserId::new(rest).map_err(|_| usage());
+    let device = || DeviceId::new(rest).map_err(|_| usage());
+    let key = || RecoveryKey::parse(rest).map_err(|error| error.to_string());
+    let query = match (name, rest) {
+        // Without a user it accepts an invitation.
+        ("accept", "") => return None,
+        ("encryption", "") => return Some(Ok(Command::Conversation)),
+        ("safety", "") => return Some(Ok(Command::Safety)),
+        ("compared", "yes" | "no") => return Some(Ok(Command::Compared(rest == "yes"))),
+        ("plain", "on" | "off") => return Some(Ok(Command::Plain(rest == "on"))),
+        ("admit", _) => return Some(user().map(Command::Admit)),
+        ("safety", _) => user().map(|user| EncryptionQuery::Contact { user }),
+        ("accept", _) => user().map(|user| EncryptionQuery::AcceptIdentity { user }),
+        ("approve", code) if !code.is_empty() => Ok(EncryptionQuery::Approve { code: code.to_owned() }),
+        ("refuse", _) => device().map(|device| EncryptionQuery::Refuse { device }),
+        ("lost", _) => device().map(|device| EncryptionQuery::RemoveDevice { device, is_lost: true }),
+        ("recovery", "") => Ok(EncryptionQuery::CreateRecoveryKey { current: None }),
+        ("recovery", _) => key().map(|key| EncryptionQuery::CreateRecoveryKey { current: Some(key) }),
+        ("recover", _) => key().map(|key| EncryptionQuery::Recover { key }),
+        ("approval", "") => Ok(EncryptionQuery::RequestApproval),
+        ("reset", "identity") => Ok(EncryptionQuery::ResetIdentity),
+        ("reset", _) => Err(RESET_WARNING.to_owned()),
+        _ => Err(usage()),
+    };
+    Some(query.map(Command::Ask))
+}
+
+impl Command {
+    /// Returns the query that carries out the command, or a sentence that says why there is none. `open` is the open
+    /// conversation, and `shown` the contact whose safety number the user has seen last.
+    pub(crate) fn query(
+        self,
+        encrypts: bool,
+        open: Option<Target>,
+        shown: Option<&Contact>,
+    ) -> Result<EncryptionQuery, String> {
+        Ok(match (self, open) {
+            _ if !encrypts => return Err("This client was started with --plain, and has no keys.".to_owned()),
+            (Self::Ask(query), _) => query,
+            (Self::Compared(is_compared), _) => {
+                let Contact { user, safety_number, .. } =
+                    shown.ok_or("Look at it first: /safety USER")?.clone();
+                EncryptionQuery::SetCompared { user, safety_number, is_compared }
+            }
+            (_, None) => return Err("Choose a conversation first: /to USER".to_owned()),
+            (Self::Conversation, Some(with)) => EncryptionQuery::Conversation { with },
+            (Self::Plain(is_allowed), Some(with)) => EncryptionQuery::AllowPlainText { with, is_allowed },
+            (Self::Safety, Some(Target::User(user))) => EncryptionQuery::Contact { user },
+            (Self::Safety, Some(Target::Group(_))) => {
+                return Err("With which member? /safety USER".to_owned());
+            }
+            (Self::Admit(user), Some(Target::Group(group))) => EncryptionQuery::Admit { group, user },
+            (Self::Admit(_), Some(Target::User(_))) => return Err("That is for groups.".to_owned()),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn bare_command_is_read_or_says_what_it_takes() {
+        for (name, takes, _) in COMMANDS.into_iter().filter(|(name, ..)| *name != "accept") {
+            let may_be_bare = takes.is_empty() || takes.starts_with('[');
+            assert_eq!(parse(name).map(|command| command.is_ok()), Some(may_be_bare), "{name}");
+        }
+        assert_eq!([parse("accept"), parse("sing")], [None, None]);
+    }
+}

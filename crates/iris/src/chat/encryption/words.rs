@@ -1,0 +1,190 @@
+//! Sentences about encryption.
+
+use iris_client::{
+    Alarm, BodyKind, Contact, ContactTrust, ConversationEncryption, DeviceId, DeviceState, EncryptionEvent,
+    EncryptionStatus, OwnDevice, WaitReason,
+};
+
+/// Groups of digits in one line of a safety number.
+const GROUPS_IN_A_LINE: usize = 4; // layout
+
+/// Returns the reason why the device neither sends nor receives until the user acts. `None` if there is none.
+pub(crate) fn obstacle(status: &EncryptionStatus) -> Option<String> {
+    match status {
+        EncryptionStatus::SettingUp | EncryptionStatus::Ready { .. } => None,
+        EncryptionStatus::WaitingForApproval { code, approvers, .. } if !approvers.is_empty() => Some(format!(
+            "This device sends and receives when it is approved. On {}, approve it with the code {code}",
+            names(approvers, " or ")
+        )),
+        EncryptionStatus::WaitingForApproval { .. } => {
+            Some("This device sends and receives when it is approved, but no other device is left to do so".to_owned())
+        }
+        EncryptionStatus::Removed { is_identity_reset: false } => {
+            Some("This device was removed from your devices, and neither sends nor receives".to_owned())
+        }
+        EncryptionStatus::Removed { is_identity_reset: true } => Some(
+            "Your identity was reset on another device. If you have not done that, somebody else has your account, \
+             and only another reset is safe"
+                .to_owned(),
+        ),
+    }
+}
+
+/// Returns the sentence for a status that follows `former`, with the commands that help. `None` if there is no news.
+pub(crate) fn status(status: &EncryptionStatus, former: Option<&EncryptionStatus>) -> Option<String> {
+    let ways = match status {
+        EncryptionStatus::WaitingForApproval { has_recovery_key: true, .. } => {
+            "Or here: /recover KEY, or /reset"
+        }
+        EncryptionStatus::WaitingForApproval { .. } => "Or here: /reset",
+        EncryptionStatus::Removed { .. } => "To go on: /approval, /recover KEY, or /reset",
+        EncryptionStatus::SettingUp => return None,
+        EncryptionStatus::Ready { has_recovery_key } => {
+            return match former {
+                Some(EncryptionStatus::Ready { .. }) => None,
+                Some(former) if obstacle(former).is_some() => Some("This device is approved.".to_owned()),
+                _ if *has_recovery_key => None,
+                _ => Some(
+                    "If you lose all devices, you lose your history. /recovery prevents that.".to_owned(),
+                ),
+            };
+        }
+    };
+    Some(format!("{}. {ways}.", obstacle(status)?))
+}
+
+/// Returns the question to the user about a device that asks for approval.
+pub(crate) fn asks(device: &DeviceId) -> String {
+    format!(
+        "The device {device} has signed in as you. If it is yours, type /approve and the code on its screen. If not: \
+         /refuse {device}"
+    )
+}
+
+/// Returns the reason why a message waits, with the command that helps.
+pub(crate) fn waits(reason: &WaitReason) -> String {
+    match reason {
+        WaitReason::IdentityChanged { user } => format!("{reason} with /accept {user}"),
+        WaitReason::NoKeys { .. } | WaitReason::NotApproved | WaitReason::NotAdmitted => reason.to_string(),
+    }
+}
+
+/// Returns the sentence for an event that can be a sign of an attack. `None` for other events.
+pub(crate) fn warning(event: &EncryptionEvent, this: &DeviceId) -> Option<String> {
+    Some(match event {
+        EncryptionEvent::Alarm(alarm @ Alarm::NotAdmitted { user, .. }) => {
+            format!("Warning: {alarm}. If they belong there, open the group and type /admit {user}")
+        }
+        EncryptionEvent::Alarm(alarm) => format!("Warning: {alarm}."),
+        EncryptionEvent::IdentityChanged { user, .. } => {
+            format!("Your safety number with {user} has changed. /safety {user} shows the new one.")
+        }
+        EncryptionEvent::ContactDevicesChanged { user, added, removed, trust: ContactTrust::Compared } => {
+            let new = added.iter().find(|device| !removed.contains(device))?;
+            format!("{user} has approved a new device, {new}.")
+        }
+        EncryptionEvent::OwnDevicesChanged { added, removed } if !added.contains(this) => {
+            let new: Vec<_> = added.iter().filter(|device| !removed.contains(device)).collect();
+            new.first()?;
+            format!("New among your devices: {}. If one is not yours: /lost DEVICE", names(&new, ", "))
+        }
+        _ => return None,
+    })
+}
+
+/// Returns the title and the lines that show the answer to a query. `None` for other events.
+pub(crate) fn answer(event: &EncryptionEvent, this: &DeviceId) -> Option<(&'static str, Vec<String>)> {
+    Some(match event {
+        EncryptionEvent::Devices { items, .. } => {
+            ("Devices", items.iter().map(|item| device(item, this)).collect())
+        }
+        EncryptionEvent::RecoveryKey { key, .. } => {
+            let lines = [
+                key.reveal().to_string(),
+                String::new(),
+                "Write this recovery key down now: it is not shown again.".to_owned(),
+                "With it, a new device of yours reads all your messages.".to_owned(),
+            ];
+            ("Recovery key", lines.into())
+        }
+        EncryptionEvent::Contact { contact, .. } => ("Safety number", safety_number(contact)),
+        EncryptionEvent::Conversation { state, .. } => ("Encryption", conversation(state)),
+        _ => return None,
+    })
+}
+
+fn device(item: &OwnDevice, this: &DeviceId) -> String {
+    let label = item.session.as_ref().and_then(|session| session.label.as_ref());
+    let label = label.map_or(String::new(), |label| format!(" “{}”", label.as_str()));
+    let state = match item.state {
+        DeviceState::Approved => "approved",
+        DeviceState::AsksForApproval => "asks for approval",
+        DeviceState::WithoutKeys => "has no keys",
+    };
+    let session = match &item.session {
+        _ if item.device == *this => "this one",
+        Some(session) if session.online => "online",
+        Some(_) => "offline",
+        None => "signed out",
+    };
+    format!("{}{label}  {state}, {session}", item.device)
+}
+
+fn safety_number(Contact { user, safety_number, trust, devices }: &Contact) -> Vec<String> {
+    let groups: Vec<&str> = safety_number.split(' ').collect();
+    let mut lines: Vec<String> = groups.chunks(GROUPS_IN_A_LINE).map(|line| line.join(" ")).collect();
+    lines.push(String::new());
+    lines.push(format!("Devices of {user}: {}", names(devices, ", ")));
+    if matches!(trust, ContactTrust::Changed { .. }) {
+        lines.push(format!("The number has changed. /accept {user} accepts that without comparing."));
+    }
+    lines.push(match trust {
+        ContactTrust::Compared => "You have compared this number.".to_owned(),
+        _ => format!("Ask {user} in person or on a call. If theirs is the same: /compared yes"),
+    });
+    lines
+}
+
+fn conversation(state: &ConversationEncryption) -> Vec<String> {
+    let mut lines = vec![match state.encrypted_from {
+        Some(_) => "Messages are encrypted end to end: the server cannot read them.".to_owned(),
+        None if state.allows_plain_text => "Messages are not encrypted. /plain off ends that.".to_owned(),
+        None => "Messages are encrypted end to end from your next one on.".to_owned(),
+    }];
+    if !state.without_keys.is_empty() {
+        lines.push(format!("Without a device that can decrypt: {}", names(&state.without_keys, ", ")));
+    }
+    if !state.not_admitted.is_empty() {
+        lines.push(format!("Admitted by no member, so without keys: {}", names(&state.not_admitted, ", ")));
+    }
+    if state.undecrypted > 0 {
+        lines.push(format!("{} messages wait for their keys.", state.undecrypted));
+    }
+    lines
+}
+
+/// Returns the remark beside a text that deserves less trust than the user expects, or an empty text.
+pub(crate) const fn remark(kind: BodyKind, encrypts: bool) -> &'static str {
+    match kind {
+        BodyKind::TEXT if encrypts => " (not encrypted)",
+        BodyKind::DOUBTFUL_TEXT => " (from a removed device)",
+        _ => "",
+    }
+}
+
+/// Returns the sentence in place of a message that has no text.
+pub(crate) fn without_text(author: &str, kind: BodyKind, encrypts: bool) -> String {
+    match kind {
+        BodyKind::ENCRYPTED if encrypts => format!("Waiting for this message from {author}"),
+        BodyKind::ENCRYPTED => format!("{author} sent an encrypted message, which --plain cannot read"),
+        BodyKind::REJECTED => {
+            format!("A message in the name of {author} is forged or not encrypted, and is hidden")
+        }
+        BodyKind::UNSUPPORTED => format!("{author} sent something that needs a later version of Iris"),
+        _ => format!("{author} sent something that is not text"),
+    }
+}
+
+fn names(items: &[impl ToString], separator: &str) -> String {
+    items.iter().map(ToString::to_string).collect::<Vec<_>>().join(separator)
+}

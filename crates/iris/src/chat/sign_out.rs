@@ -1,0 +1,54 @@
+//! `iris chat --sign-out`: revokes this device, and deletes its messages, keys and session.
+
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail};
+use iris_client::{Client, ClientEvent, Closed, DeviceId, EncryptionEvent, ErrorCode, Event, Events};
+use iris_console::{print_error, print_line};
+
+use super::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT};
+use crate::sign_in::Session;
+
+/// Deletes nothing unless the server has revoked the device.
+pub(super) async fn run(
+    device: &DeviceId,
+    state_dir: &Path,
+    client: Client,
+    mut events: Events,
+) -> Result<Ended> {
+    let revoked = tokio::time::timeout(QUIT_TIME_LIMIT, revoke(device, &client, &mut events));
+    revoked.await.context("the server has not answered: nothing is deleted, try again")??;
+    let Closed { unsettled, .. } = client.close(Duration::ZERO).await?;
+    events.finished().await;
+    iris_client::delete_database(state_dir)?;
+    Session::delete(state_dir)?;
+    print_line!("Signed out. The messages and keys of {device} are deleted.");
+    if unsettled > 0 {
+        print_line!("{unsettled} messages were never sent.");
+    }
+    Ok(Ended { closed: Closed { unsettled: 0, wait_reasons: Vec::new() }, refusal: None })
+}
+
+async fn revoke(device: &DeviceId, client: &Client, events: &mut Events) -> Result<()> {
+    client.revoke_device(device).await?;
+    loop {
+        // Messages stay unconfirmed, so that the next start shows them if this fails.
+        match events.next_kept().await.context("the client has stopped")? {
+            Event::Machine(ClientEvent::Done { .. }) => return Ok(()),
+            Event::Machine(ClientEvent::Stopped(refusal)) if refusal.code == ErrorCode::DeviceRevoked => {
+                return Ok(());
+            }
+            Event::Machine(ClientEvent::Stopped(refusal) | ClientEvent::QueryFailed { refusal, .. }) => {
+                bail!("the server says {refusal}: nothing is deleted")
+            }
+            Event::Machine(ClientEvent::Encryption(EncryptionEvent::Failed { failure, .. })) => {
+                bail!(failure)
+            }
+            Event::Machine(_) => {}
+            Event::ConnectFailed(error) => print_error!("iris: not connected: {error}"),
+            Event::DatabaseFailed(error) => bail!("{error}"),
+            Event::Panicked => bail!(CLIENT_PANICKED),
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! Handles the commands and events about encryption.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use iris_client::{
+    Contact, ConversationId, DeviceId, EncryptionEvent, EncryptionQuery, EncryptionStatus, InboxMessage,
+    MessageNumber, Target, WaitReason,
+};
+
+use super::super::effect::{Effect, Purpose};
+use super::super::panel::Panel;
+use super::super::thread::{Protection, ShownContent, ShownMessage, Thread};
+use super::App;
+use crate::chat::encryption::{self, Command};
+
+/// Maximum number of warnings that are kept until the user dismisses them. Further ones are dropped.
+const WARNINGS_MAX: usize = 64; // layout
+
+/// The screen's knowledge about the encryption of this device.
+#[derive(Debug, Default)]
+pub(crate) struct EncryptionState {
+    /// `true` with `--plain`.
+    pub(crate) is_off: bool,
+    status: Option<EncryptionStatus>,
+    /// Devices that ask for approval.
+    asking: BTreeSet<DeviceId>,
+    pub(super) warnings: VecDeque<String>,
+    /// Messages of the outbox that cannot be encrypted yet.
+    pub(super) waits: BTreeMap<MessageNumber, (Target, WaitReason)>,
+    /// The contact whose safety number was shown last.
+    contact: Option<Contact>,
+}
+
+impl EncryptionState {
+    /// Returns `true` once the client has reported that it encrypts, which is its first event.
+    pub(crate) const fn is_on(&self) -> bool {
+        self.status.is_some()
+    }
+}
+
+impl App {
+    /// Returns the sentences above the conversations. Unlike a notice or a panel, they outlast a key press.
+    pub(crate) fn banner(&self) -> Vec<String> {
+        let state = &self.encryption;
+        let blocked = state.status.as_ref().filter(|status| encryption::obstacle(status).is_some());
+        let mut sentences = Vec::from_iter(blocked.and_then(|status| encryption::status(status, None)));
+        sentences.extend(state.asking.iter().map(encryption::asks));
+        let open = self.thread().map(|thread| &thread.target).filter(|_| blocked.is_none());
+        let waiting = state.waits.values().find(|(to, _)| Some(to) == open);
+        sentences.extend(waiting.map(|(_, reason)| encryption::waits(reason)));
+        if let Some(first) = state.warnings.front() {
+            let next = if state.warnings.len() > 1 { "shows the next warning" } else { "hides this" };
+            sentences.push(format!("{first} (/dismiss {next})"));
+        }
+        sentences
+    }
+
+    pub(super) fn encryption_command(&mut self, command: Command) {
+        let open = self.thread().map(|thread| thread.target.clone());
+        match command.query(!self.encryption.is_off, open, self.encryption.contact.as_ref()) {
+            Ok(query) => {
+                let changes_protection = matches!(query, EncryptionQuery::AllowPlainText { .. });
+                self.ask(query, Purpose::Change("Done."));
+                if let Some(id) = self.open.filter(|_| changes_protection) {
+                    self.ask_encryption(id);
+                }
+            }
+            Err(why) => self.show_error(why),
+        }
+    }
+
+    /// Requests the protection of a conversation, for its title.
+    pub(super) fn ask_encryption(&mut self, id: ConversationId) {
+        let is_ready = matches!(self.encryption.status, Some(EncryptionStatus::Ready { .. }));
+        if let Some(thread) = self.threads.get(&id).filter(|_| is_ready) {
+            self.ask(EncryptionQuery::Conversation { with: thread.target.clone() }, Purpose::Quiet);
+        }
+    }
+
+    pub(super) fn encryption_event(&mut self, event: EncryptionEvent) {
+        if let Some(warning) = encryption::warning(&event, &self.device) {
+            let warnings = &mut self.encryption.warnings;
+            if !warnings.contains(&warning) && warnings.len() < WARNINGS_MAX {
+                warnings.push_back(warning);
+            }
+        }
+        match event {
+            EncryptionEvent::Status(status) => {
+                if encryption::obstacle(&status).is_some() {
+                    self.encryption.asking.clear();
+                } else if let Some(news) = encryption::status(&status, self.encryption.status.as_ref()) {
+                    self.show_notice(news);
+                }
+                self.encryption.status = Some(status);
+            }
+            EncryptionEvent::ApprovalRequested { device } => {
+                self.encryption.asking.insert(device);
+                self.effects.push(Effect::Bell);
+            }
+            EncryptionEvent::OwnDevicesChanged { added, removed } => {
+                self.encryption.asking.retain(|device| !added.contains(device) && !removed.contains(device));
+            }
+            EncryptionEvent::SendWaits { number, to, reason } => {
+                self.encryption.waits.insert(number, (to, reason));
+            }
+            EncryptionEvent::Encrypted { conversation, with, from } => {
+                let thread = self.threads.entry(conversation).or_insert_with(|| Thread::new(with));
+                thread.protection = Some(Protection::EncryptedFrom(from));
+            }
+            EncryptionEvent::Decrypted { message, .. } => self.decrypted(message),
+            _ => {}
+        }
+    }
+
+    fn decrypted(&mut self, message: InboxMessage) {
+        let Some(thread) = self.threads.get_mut(&message.conversation) else {
+            return; // The conversation is not in the list yet. Its history has the message.
+        };
+        let content = ShownContent::of(&message.body);
+        let shown = ShownMessage { from: message.from, at: message.sent_at, content };
+        thread.offer_preview(&shown, &self.me);
+        if let Some(waiting) = thread.messages.get_mut(&message.seq) {
+            *waiting = shown;
+        }
+    }
+
+    pub(super) fn encryption_answer(&mut self, event: EncryptionEvent, purpose: &Purpose) {
+        let is_wanted = *purpose != Purpose::Quiet;
+        if let Some((title, lines)) = encryption::answer(&event, &self.device).filter(|_| is_wanted) {
+            self.panel = Some(Panel::new(title, lines));
+        }
+        match event {
+            EncryptionEvent::Conversation { state, .. } => {
+                if let Some(thread) = self.threads.get_mut(&state.with.conversation(&self.me)) {
+                    thread.protection = Some(match state.encrypted_from {
+                        Some(from) => Protection::EncryptedFrom(from),
+                        None if state.allows_plain_text => Protection::Plain,
+                        None => Protection::NotYet,
+                    });
+                }
+            }
+            EncryptionEvent::Contact { contact, .. } => self.encryption.contact = Some(contact),
+            EncryptionEvent::Failed { failure, .. } if is_wanted => self.show_error(failure.to_string()),
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! Tests of what the screen shows about encryption.
+
+use iris_client::{
+    Alarm, ConversationEncryption, DecryptedNumber, EncryptionEvent, EncryptionFailure, EncryptionQuery,
+    EncryptionStatus, HistoryQuery, WaitReason,
+};
+
+use super::*;
+
+fn body(kind: BodyKind, text: &str) -> Body {
+    Body::new(kind, text.to_owned().into_bytes().into()).unwrap()
+}
+
+impl TestScreen {
+    fn tell_keys(&mut self, event: EncryptionEvent) {
+        self.tell(ClientEvent::Encryption(event));
+    }
+
+    fn with_bob(entries: Vec<HistoryEntry>) -> Self {
+        let mut screen = Self::with_list(120, 24, list());
+        screen.tell_keys(EncryptionEvent::Status(EncryptionStatus::Ready { has_recovery_key: true }));
+        screen.line("/to bob");
+        screen.history(&user("bob").into(), entries, false);
+        screen
+    }
+}
+
+#[test]
+fn code_stays_on_the_screen_until_the_device_is_approved() {
+    let mut screen = TestScreen::new(160, 24);
+    let (code, approvers) = ("AB12-CD34".to_owned(), vec![DeviceId::new("phone").unwrap()]);
+    screen.tell_keys(EncryptionEvent::Status(EncryptionStatus::WaitingForApproval {
+        code,
+        approvers,
+        has_recovery_key: true,
+    }));
+    screen.key(KeyCode::Char('x'));
+    assert!(screen.shows("On phone, approve it with the code AB12-CD34") && screen.shows("/recover"));
+    screen.tell_keys(EncryptionEvent::Status(EncryptionStatus::Ready { has_recovery_key: true }));
+    assert!(!screen.shows("AB12") && screen.shows("This device is approved."));
+}
+
+#[test]
+fn device_that_asks_is_shown_until_it_is_approved() {
+    let mut screen = TestScreen::with_bob(Vec::new());
+    let device = DeviceId::new("tablet").unwrap();
+    screen.tell_keys(EncryptionEvent::ApprovalRequested { device: device.clone() });
+    screen.line("/approve AB12 CD34");
+    let approval = Query::from(EncryptionQuery::Approve { code: "AB12 CD34".to_owned() });
+    let query = screen.asked(|query| *query == approval);
+    screen.tell_keys(EncryptionEvent::Failed { query, failure: EncryptionFailure::WrongCode });
+    assert!(
+        screen.shows("no device that asks for approval has this code")
+            && screen.shows("tablet has signed in")
+    );
+    screen.tell_keys(EncryptionEvent::OwnDevicesChanged { added: vec![device], removed: Vec::new() });
+    assert!(!screen.shows("tablet has signed in"));
+}
+
+#[test]
+fn title_has_a_lock_or_says_that_there_is_none() {
+    let mut screen = TestScreen::with_bob(Vec::new());
+    let with = Target::from(user("bob"));
+    let query =
+        screen.asked(|query| matches!(query, Query::Encryption(EncryptionQuery::Conversation { .. })));
+    let state = ConversationEncryption {
+        with: with.clone(),
+        encrypted_from: None,
+        allows_plain_text: true,
+        without_keys: Vec::new(),
+        not_admitted: Vec::new(),
+        undecrypted: 0,
+    };
+    screen.tell_keys(EncryptionEvent::Conversation { query, state });
+    assert!(screen.shows("bob  not encrypted") && !screen.shows("🔒"));
+    screen.tell_keys(EncryptionEvent::Encrypted { conversation: direct("bob"), with, from: Seq(5) });
+    assert!(screen.shows("bob 🔒") && !screen.shows("not encrypted"));
+}
+
+#[test]
+fn messages_say_how_far_they_can_be_trusted() {
+    let kinds = [BodyKind::TEXT, BodyKind::DOUBTFUL_TEXT, BodyKind::REJECTED, BodyKind::ENCRYPTED];
+    let entries = kinds.into_iter().zip(1..).map(|(kind, seq)| entry(seq, "bob", 0, body(kind, "hi")));
+    let mut screen = TestScreen::with_bob(entries.collect());
+    for shown in ["hi (not encrypted)", "hi (from a removed device)", "is forged", "Waiting for this message"]
+    {
+        assert!(screen.shows(shown), "{shown}");
+    }
+    let late =
+        message(user("bob").into(), direct("bob"), 4, "bob", body(BodyKind::DECRYPTED_TEXT, "at last"));
+    let ClientEvent::Message { message, .. } = late else { unreachable!() };
+    screen.tell_keys(EncryptionEvent::Decrypted { number: DecryptedNumber(1), message });
+    assert!(screen.shows("bob: at last") && !screen.shows("Waiting") && !screen.shows("at last ("));
+}
+
+#[test]
+fn alarm_stays_until_it_is_dismissed_and_a_wait_until_the_message_is_sent() {
+    let mut screen = TestScreen::with_bob(Vec::new());
+    screen.tell_keys(EncryptionEvent::Alarm(Alarm::DeviceListForked { user: user("bob") }));
+    screen.line("hello");
+    let (number, to, _) = screen.sends.remove(0);
+    let reason = WaitReason::IdentityChanged { user: user("bob") };
+    screen.tell_keys(EncryptionEvent::SendWaits { number, to: to.clone(), reason });
+    assert!(screen.shows("contradicts the known one"));
+    screen.line("/dismiss");
+    assert!(!screen.shows("contradicts") && screen.shows("/accept bob"));
+    let (conversation, durability) = (direct("bob"), iris_client::Durability::Quorum);
+    screen.tell(settled(
+        number,
+        to,
+        Outcome::Sent { conversation, seq: Seq(5), sent_at: Timestamp(NOW), durability },
+    ));
+    assert!(!screen.shows("/accept bob"));
+}
+
+#[test]
+fn previews_of_encrypted_conversations_are_loaded_one_at_a_time() {
+    let item = |name, minutes_ago| {
+        let last = entry(4, name, minutes_ago, body(BodyKind::ENCRYPTED, "ciphertext"));
+        summary(user(name).into(), direct(name), 4, 0, &last)
+    };
+    let mut screen = TestScreen::with_list(120, 24, vec![item("carol", 9), item("bob", 5)]);
+    for (name, minutes_ago) in [("bob", 5), ("carol", 9)] {
+        let histories = screen.questions.iter().filter_map(|(_, query, _)| match query {
+            Query::History(HistoryQuery { with, limit, .. }) => Some((with.clone(), limit.get())),
+            _ => None,
+        });
+        assert_eq!(Vec::from_iter(histories), [(user(name).into(), 1)]);
+        let last = entry(4, name, minutes_ago, body(BodyKind::DECRYPTED_TEXT, &format!("last of {name}")));
+        screen.history(&user(name).into(), vec![last], true);
+    }
+    screen.tell(ClientEvent::Synced);
+    let query = screen.asked(|query| matches!(query, Query::Conversations(_)));
+    screen.tell(ClientEvent::Conversations {
+        query,
+        items: vec![item("carol", 9), item("bob", 5)],
+        next: None,
+    });
+    assert!(screen.shows("last of bob") && screen.shows("last of carol"));
+    assert!(!screen.has_asked(|query| matches!(query, Query::History(_))));
+}
