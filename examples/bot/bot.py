@@ -9,6 +9,8 @@ It may be killed at any moment and answers every message once all the same:
   message that is marked has its answer in the outbox at least.
 - The id of an answer follows from the message that it answers, and so do the dice: what is answered again after a
   crash is the same message for the server, which keeps the first.
+
+`iris chat` encrypts and decrypts. A message whose keys are late comes without a text, and again as `decrypted`.
 """
 
 import argparse
@@ -40,11 +42,13 @@ class Bot:
 
     def __init__(self, process: subprocess.Popen[str], key: bytes) -> None:
         self.process, self.key, self.user = process, key, ""
+        self.has_started = False
         # By conversation: what was looked at, and up to where the server knows.
         self.done: dict[str, int] = {}
         self.marked: dict[str, int] = {}
         # Live messages wait until those that came while nobody was here are answered.
         self.waiting: deque[Fields] | None = deque()
+        self.late: list[Fields] = []
         self.missed = 0
         # Messages whose answer needs a roster, by the reference of the question.
         self.asked: dict[str, Fields] = {}
@@ -61,8 +65,11 @@ class Bot:
                     handle(fields)
 
     def on_ready(self, fields: Fields) -> None:
-        if not self.user:
-            self.user = fields["user"]
+        self.user = fields["user"]
+
+    def on_synced(self, _: Fields) -> None:
+        if not self.has_started:
+            self.has_started = True
             self.say("conversations", {})
 
     def on_conversations(self, fields: Fields) -> None:
@@ -95,6 +102,8 @@ class Bot:
             waiting, self.waiting = self.waiting, None
             for message in waiting:
                 self.answer(message)
+            while self.late:
+                self.reply(self.late.pop(0))
 
     def on_message(self, message: Fields) -> None:
         if message.get("history") or self.waiting is None:
@@ -119,6 +128,16 @@ class Bot:
         if seq <= self.done.get(conversation, 0):
             return
         self.done[conversation] = seq
+        self.reply(message)
+
+    def on_decrypted(self, message: Fields) -> None:
+        if self.waiting is None:
+            self.reply(message)
+        else:
+            self.late.append(message)
+
+    def reply(self, message: Fields) -> None:
+        conversation, seq = message["conversation"], message["seq"]
         text = message.get("text", "")
         if message.get("from") == self.user or not text.startswith("!"):
             return self.mark(message)
@@ -163,7 +182,7 @@ class Bot:
             self.mark(message)
         elif ref.startswith("history "):
             self.caught_up()
-        else:
+        elif fields["name"] != "id_conflict":  # That is an answer which the server has already.
             print(f"bot: {fields['name']} {fields.get('reason', '')}", file=sys.stderr)
 
     def send(self, message: Fields, text: str) -> None:
@@ -174,7 +193,7 @@ class Bot:
         """Everything looked at is done, but for what still waits for a roster."""
         conversation = message["conversation"]
         waits = [asked["seq"] for asked in self.asked.values() if asked["conversation"] == conversation]
-        seq = min([self.done[conversation], *(wait - 1 for wait in waits)])
+        seq = min([self.done.get(conversation, 0), *(wait - 1 for wait in waits)])
         if seq > self.marked.get(conversation, 0):
             self.marked[conversation] = seq
             self.say("read", {"conversation": conversation, "seq": seq})

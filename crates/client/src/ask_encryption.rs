@@ -35,7 +35,10 @@ impl Client {
     }
 
     /// Makes a recovery key, or replaces the `current` one: [`EncryptionQuery::CreateRecoveryKey`].
-    pub async fn create_recovery_key(&self, current: Option<RecoveryKey>) -> Result<QueryNumber, ClientError> {
+    pub async fn create_recovery_key(
+        &self,
+        current: Option<RecoveryKey>,
+    ) -> Result<QueryNumber, ClientError> {
         self.ask(EncryptionQuery::CreateRecoveryKey { current }).await
     }
 

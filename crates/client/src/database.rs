@@ -79,7 +79,11 @@ impl Database {
                 }
                 Some(LAYOUT | LAYOUT_WITH_KEYS) => check_owner(&owner, path, user, device)?,
                 Some(found) => {
-                    return Err(DatabaseError::Layout { path: path.to_owned(), found, known: LAYOUT_WITH_KEYS });
+                    return Err(DatabaseError::Layout {
+                        path: path.to_owned(),
+                        found,
+                        known: LAYOUT_WITH_KEYS,
+                    });
                 }
             }
         }
@@ -89,7 +93,8 @@ impl Database {
 
     /// Records that the device encrypts, if it does. Fails if it does not, and has done so before. Blocks.
     pub(crate) fn claim_encryption(&self, state_dir: &Path, encrypts: bool) -> Result<(), DatabaseError> {
-        let layout = self.engine.begin_read()?.open_table(COUNTERS)?.get("layout")?.map(|found| found.value());
+        let layout =
+            self.engine.begin_read()?.open_table(COUNTERS)?.get("layout")?.map(|found| found.value());
         match (layout == Some(LAYOUT_WITH_KEYS), encrypts) {
             (true, false) => Err(DatabaseError::Encrypts(state_dir.join(FILE_NAME))),
             (false, true) => {

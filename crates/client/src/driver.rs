@@ -10,8 +10,8 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use iris_client_core::{
-    ClientCore, ClientEvent, EncryptionEvent, WaitReason, MessageNumber, NewMessage, Output, Query, QueryError, QueryNumber, SendError,
-    StoreOperation, StoreToken,
+    ClientCore, ClientEvent, EncryptionEvent, MessageNumber, NewMessage, Output, Query, QueryError,
+    QueryNumber, SendError, StoreOperation, StoreToken, WaitReason,
 };
 use iris_types::limits::SLEEP_CHECK_INTERVAL_MS;
 use iris_types::{ConversationId, Monotonic, Offset, Target};

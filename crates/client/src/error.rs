@@ -32,7 +32,9 @@ pub enum DatabaseError {
     OtherOwner { path: PathBuf, user: String, device: String },
     #[error("{path} has layout {found}, this version knows {known}")]
     Layout { path: PathBuf, found: u64, known: u64 },
-    #[error("{0} belongs to a device that encrypts; for plain text give another device name and state directory")]
+    #[error(
+        "{0} belongs to a device that encrypts; for plain text give another device name and state directory"
+    )]
     Encrypts(PathBuf),
     #[error("a row of table {table} of the local database cannot be read")]
     Row { table: &'static str },

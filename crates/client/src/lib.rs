@@ -131,10 +131,11 @@ pub use database::delete_database;
 pub use error::{ClientError, ConnectError, DatabaseError, TokenError};
 pub use events::{Event, Events};
 pub use iris_client_core::{
-    Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
-    EncryptionFailure, EncryptionQuery, EncryptionStatus, IdentityChanges, InvalidRecoveryKey, OwnDevice, RecoveryKey,
-    Trust as ContactTrust, WaitReason, ClientEvent, ConversationsQuery, HandledUpTo, HistoryQuery, MessageNumber, NewGroup, NewMessage, Outcome,
-    Query, QueryError, QueryNumber, RosterQuery, SendError, SettledMessage,
+    Alarm, ClientEvent, Contact, ConversationEncryption, ConversationsQuery, DecryptedNumber, DeviceState,
+    EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, HandledUpTo,
+    HistoryQuery, IdentityChanges, InvalidRecoveryKey, MessageNumber, NewGroup, NewMessage, Outcome,
+    OwnDevice, Query, QueryError, QueryNumber, RecoveryKey, RosterQuery, SendError, SettledMessage,
+    Trust as ContactTrust, WaitReason,
 };
 pub use iris_protocol::Versions;
 pub use iris_types::request::{self, HistoryFrom, Request};

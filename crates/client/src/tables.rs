@@ -107,7 +107,9 @@ impl<'t> Tables<'t> {
                     None => drop(self.counters.remove("fingerprint")?),
                 }
             }
-            StoreOperation::PutKeys { name, bytes: Some(bytes) } => drop(self.keys.insert(name.as_str(), &**bytes)?),
+            StoreOperation::PutKeys { name, bytes: Some(bytes) } => {
+                drop(self.keys.insert(name.as_str(), &**bytes)?)
+            }
             StoreOperation::PutKeys { name, bytes: None } => drop(self.keys.remove(name.as_str())?),
             StoreOperation::PutDecrypted(message) => self.put_message(message)?,
             StoreOperation::StartOver { at } => self.start_over(*at)?,

@@ -70,7 +70,7 @@ async fn close(
                 Some(event) => written = written.and(writer.event(event)),
                 None => break,
             },
-            closed = &mut closing, if closed.is_none() => closed = Some(closed?),
+            result = &mut closing, if closed.is_none() => closed = Some(result?),
             () = writer.output.read_on(), if is_being_read => {}
             () = tokio::time::sleep(time_limit), if closed.is_some() => break,
         }

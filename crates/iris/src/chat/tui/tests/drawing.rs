@@ -212,7 +212,7 @@ fn a_group_shows_who_is_in_it_and_what_became_of_it() {
 fn help_names_every_command() {
     let mut screen = TestScreen::new(100, 60);
     screen.line("/help");
-    for (name, ..) in super::super::slash::COMMANDS {
+    for (name, ..) in super::super::slash::commands() {
         assert!(screen.shows(&format!("/{name}")), "{name}");
     }
     let mut small = TestScreen::new(80, 24);

@@ -1,0 +1,248 @@
+//! Tests of end-to-end encryption, with a real server and real clients.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
+
+mod support;
+
+use std::io::{BufRead, BufReader, Write};
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use serde_json::{Value, json};
+use support::{Chat, DevServer, iris, run};
+
+/// Returns the command that runs a client as on a real server. It does not get a recovery key from `iris dev`.
+fn client(server: &DevServer, user: &str, device: &str) -> Command {
+    let (ready, token) = (server.ready(), server.directory().join(format!("{user}.token")));
+    if !token.exists() {
+        std::fs::write(&token, run(iris().args(["token", "--user", user, "--dir"]).arg(server.directory())).1).unwrap();
+    }
+    let mut command = iris();
+    command.args(["chat", "--as", user, "--device", device, "--server", ready["address"].as_str().unwrap()]);
+    command.args(["--ca", ready["ca_file"].as_str().unwrap(), "--token-file"]).arg(token);
+    command.arg("--state").arg(server.directory().join(format!("{user}-{device}")));
+    command
+}
+
+fn start(server: &DevServer, user: &str, device: &str) -> Chat {
+    Chat::spawn(client(server, user, device).arg("--json"))
+}
+
+fn synced(mut chat: Chat) -> Chat {
+    chat.wait_for("synced");
+    chat
+}
+
+fn done(chat: &mut Chat, command: &str, fields: Value) {
+    let answer = chat.ask(command, fields, "done");
+    assert!(answer.get("code").is_none(), "{command}: {answer}");
+}
+
+/// Sends a text to `{"to": USER}` or `{"group": GROUP}`, and waits until it is sent.
+fn say(chat: &mut Chat, to: &Value, text: &str) {
+    let mut send = to.clone();
+    send["text"] = json!(text);
+    let sent = chat.ask("send", send, "sent");
+    assert!(sent.get("seq").is_some(), "{sent}");
+}
+
+/// Waits for a text, and checks that it was encrypted.
+fn hear(chat: &mut Chat, text: &str) {
+    let is_it = |message: &&Value| message["text"] == text;
+    let seen = chat.seen.iter().filter_map(|event| event.get("message").or(event.get("decrypted"))).find(is_it);
+    let message = seen.cloned().unwrap_or_else(|| chat.wait_until_any(&["message", "decrypted"], |one| is_it(&one)));
+    assert_eq!((&message["encrypted"], &message["doubtful"]), (&json!(true), &Value::Null), "{message}");
+}
+
+/// Returns the texts in the history of `{"with": USER}` or `{"group": GROUP}`, or why they are unreadable.
+fn history(chat: &mut Chat, with: &Value) -> Vec<String> {
+    let (mut question, from) = (with.clone(), chat.seen.len());
+    question["limit"] = json!(1_000);
+    chat.ask("history", question, "history_end");
+    let messages = chat.seen[from..].iter().filter_map(|event| event.get("message"));
+    let old = messages.filter(|message| message["history"] == true);
+    old.map(|message| message["text"].as_str().or(message["unreadable"].as_str()).unwrap().to_owned()).collect()
+}
+
+fn group(owner: &mut Chat, members: &[&str]) -> Value {
+    let fields = json!({"name": "Tea", "members": members, "policy": ["admins_add"]});
+    json!({"group": owner.ask("group_create", fields, "group")["group"].as_str().unwrap()})
+}
+
+fn assert_no_alarm(chats: &[&Chat]) {
+    let mut events = chats.iter().flat_map(|chat| &chat.seen);
+    assert_eq!(events.find(|event| event.get("alarm").is_some()), None);
+}
+
+#[test]
+fn new_devices_read_the_history_after_an_approval_or_with_the_recovery_key() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let (mut phone, mut bob) = (synced(start(&server, "alice", "phone")), synced(start(&server, "bob", "b")));
+    let (to_bob, to_alice, tea) = (json!({"to": "bob"}), json!({"to": "alice"}), group(&mut phone, &["bob"]));
+    say(&mut phone, &to_bob, "one");
+    say(&mut bob, &to_alice, "two");
+    say(&mut bob, &tea, "three");
+    hear(&mut phone, "three");
+    let key = phone.ask("recovery_create", json!({}), "recovery_key")["key"].as_str().unwrap().to_owned();
+
+    let mut laptop = start(&server, "alice", "laptop");
+    let waiting = laptop.wait_until("encryption", |status| status["status"] == "waiting_for_approval");
+    assert_eq!((&waiting["approvers"], &waiting["has_recovery_key"]), (&json!(["phone"]), &json!(true)));
+    laptop.send("bob", "written while waiting");
+    assert_eq!(laptop.wait_for("send_waits")["name"], "not_approved");
+    assert_eq!(phone.wait_for("approval_requested")["device"], "laptop");
+    assert_eq!(phone.ask("device_approve", json!({"code": "0000-0000-0000"}), "done")["name"], "wrong_code");
+    done(&mut phone, "device_approve", json!({"code": waiting["code"]}));
+    hear(&mut bob, "written while waiting");
+    hear(&mut phone, "written while waiting");
+    let direct = ["one", "two", "written while waiting"];
+    assert_eq!(history(&mut laptop, &json!({"with": "bob"})), direct);
+    assert_eq!(history(&mut laptop, &tea), ["three"]);
+    assert_no_alarm(&[&phone, &laptop]);
+
+    // No device that has the keys is running.
+    drop((phone, laptop));
+    bob.kill();
+    let mut tablet = start(&server, "alice", "tablet");
+    tablet.wait_until("encryption", |status| status["status"] == "waiting_for_approval");
+    assert_eq!(tablet.ask("recover", json!({"key": "0".repeat(52)}), "done")["name"], "wrong_recovery_key");
+    done(&mut tablet, "recover", json!({"key": key}));
+    assert_eq!(history(&mut tablet, &json!({"with": "bob"})), direct);
+    assert_eq!(history(&mut tablet, &tea), ["three"]);
+    say(&mut tablet, &tea, "from the tablet");
+    let mut bob = start(&server, "bob", "b");
+    hear(&mut bob, "from the tablet");
+    let number = |chat: &mut Chat, user| chat.ask("contact", json!({"user": user}), "contact")["safety_number"].clone();
+    assert_eq!(number(&mut bob, "alice").as_str().unwrap(), number(&mut tablet, "bob"));
+    assert_no_alarm(&[&tablet, &bob]);
+}
+
+#[test]
+fn group_goes_on_after_kills_and_without_a_removed_member() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    let users = ["alice", "bob", "carol"];
+    let mut chats = users.map(|user| server.chat(user, "d")).map(synced);
+    let tea = group(&mut chats[0], &["bob", "carol"]);
+    let mut all = Vec::new();
+    for (round, victim) in users.into_iter().enumerate() {
+        // The kills meet the other two while they encrypt and send.
+        for (chat, user) in chats.iter_mut().zip(users).filter(|(_, user)| *user != victim) {
+            for number in 0..5 {
+                all.push(format!("{user} {round} {number}"));
+                chat.command(&json!({"send": {"group": tea["group"], "text": all.last()}}));
+            }
+        }
+        chats[(round + 1) % 3].wait_for("sent");
+        chats[round].kill();
+        server.kill();
+        server.restart();
+        chats[round] = server.chat(victim, "d");
+        // A device sends in order, so its earlier messages are sent then, too.
+        for (chat, user) in chats.iter_mut().zip(users) {
+            all.push(format!("{user} is back {round}"));
+            say(chat, &tea, all.last().unwrap());
+        }
+    }
+    let before = history(&mut chats[0], &tea);
+    let mut sorted = before.clone();
+    sorted.sort();
+    all.sort();
+    assert_eq!(sorted, all);
+    let [mut alice, mut bob, mut carol] = chats;
+    done(&mut alice, "group_remove", json!({"group": tea["group"], "user": "carol"}));
+    say(&mut bob, &tea, "without carol");
+    hear(&mut alice, "without carol");
+    assert_eq!(history(&mut carol, &tea), before);
+    assert_eq!(carol.ask("send", json!({"group": tea["group"], "text": "hello?"}), "sent")["name"], "not_member");
+    done(&mut alice, "group_add", json!({"group": tea["group"], "user": "carol"}));
+    say(&mut bob, &tea, "with carol again");
+    hear(&mut carol, "with carol again");
+    assert!(!history(&mut carol, &tea).contains(&"without carol".to_owned()));
+    assert_no_alarm(&[&alice, &bob, &carol]);
+}
+
+#[test]
+fn terminal_says_why_it_waits_and_is_approved_with_its_code() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut phone = synced(start(&server, "alice", "phone"));
+    let mut terminal = client(&server, "alice", "terminal");
+    terminal.args(["--to", "bob"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut terminal = terminal.spawn().unwrap();
+    let mut lines = BufReader::new(terminal.stdout.take().unwrap()).lines().map(Result::unwrap);
+    let line = lines.find(|line| line.contains("On phone, approve it with the code ")).unwrap();
+    let code = line.split_once("the code ").unwrap().1.split_once('.').unwrap().0;
+    phone.wait_for("approval_requested");
+    done(&mut phone, "device_approve", json!({"code": code}));
+    assert!(lines.any(|line| line.contains("This device is approved")));
+    writeln!(terminal.stdin.take().unwrap(), "before bob has keys").unwrap();
+    let ended = terminal.wait_with_output().unwrap();
+    let errors = String::from_utf8(ended.stderr).unwrap();
+    assert!(ended.status.code() == Some(1) && errors.contains("bob has no device that can decrypt"), "{errors}");
+
+    let mut bob = synced(start(&server, "bob", "b"));
+    assert_eq!(run(client(&server, "alice", "terminal").stdin(Stdio::null())).0, Some(0));
+    hear(&mut bob, "before bob has keys");
+    let (code, _, errors) = run(client(&server, "alice", "terminal").arg("--plain").stdin(Stdio::null()));
+    assert!(code == Some(1) && errors.contains("belongs to a device that encrypts"), "{errors}");
+
+    assert_eq!(run(client(&server, "alice", "terminal").arg("--sign-out")).0, Some(0));
+    assert_eq!(std::fs::read_dir(server.directory().join("alice-terminal")).unwrap().count(), 0);
+    phone.wait_until("devices_changed", |changed| changed["removed"] == json!(["terminal"]));
+}
+
+#[test]
+fn bot_that_has_lost_its_state_comes_back_with_its_recovery_file() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let file = folder.path().join("bot.key");
+    let bot = || synced(Chat::spawn(client(&server, "bot", "b").args(["--json", "--recovery-file"]).arg(&file)));
+    let (mut first, mut alice) = (bot(), synced(start(&server, "alice", "a")));
+    assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
+    say(&mut alice, &json!({"to": "bot"}), "remember me");
+    hear(&mut first, "remember me");
+    assert_eq!(first.quit().1, Some(0));
+    std::fs::remove_dir_all(server.directory().join("bot-b")).unwrap();
+    let mut second = bot();
+    assert_eq!(history(&mut second, &json!({"with": "alice"})), ["remember me"]);
+    say(&mut second, &json!({"to": "alice"}), "I do");
+    hear(&mut alice, "I do");
+    assert!(alice.seen.iter().all(|event| event.get("identity_changed").is_none()));
+    assert_no_alarm(&[&alice, &second]);
+}
+
+/// Sends a text with the client in Python, which does not encrypt. Returns its exit code and its errors.
+fn send_in_python(server: &DevServer, to: &str, text: &str) -> (Option<i32>, String) {
+    let (ready, token) = (server.ready(), server.directory().join("python.token"));
+    std::fs::write(&token, run(iris().args(["token", "--user", "python", "--dir"]).arg(server.directory())).1).unwrap();
+    let mut python = Command::new("python3");
+    python.env("PYTHONDONTWRITEBYTECODE", "1");
+    python.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/python/iris_client.py"));
+    python.args(["--server", ready["address"].as_str().unwrap(), "--ca", ready["ca_file"].as_str().unwrap()]);
+    let (code, _, errors) = run(python.args(["--user", "python", "--to", to, "send", text, "--token-file"]).arg(token));
+    (code, errors)
+}
+
+#[test]
+fn client_without_encryption_is_answered_only_by_choice_and_is_refused_once_encryption_has_begun() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut alice = synced(server.chat("alice", "a"));
+    assert_eq!(send_in_python(&server, "alice", "plain"), (Some(0), String::new()));
+    let message = alice.wait_for("message");
+    assert_eq!((&message["text"], &message["encrypted"]), (&json!("plain"), &Value::Null));
+    alice.send("python", "plain, too");
+    assert_eq!(alice.wait_for("send_waits")["name"], "no_keys");
+    alice.command(&json!({"allow_plain": {"with": "python", "on": true}}));
+    alice.wait_for("sent");
+
+    let mut encrypting = synced(server.chat("python", "terminal"));
+    say(&mut encrypting, &json!({"to": "alice"}), "encrypted");
+    hear(&mut alice, "encrypted");
+    say(&mut alice, &json!({"to": "python"}), "encrypted, too");
+    hear(&mut encrypting, "encrypted, too");
+    let (code, errors) = send_in_python(&server, "alice", "plain again");
+    assert!(code == Some(1) && errors.contains("encryption_required"), "{errors}");
+}
