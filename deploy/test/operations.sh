@@ -34,7 +34,7 @@ documented() {
 client() {
     echo "iris token --user $1 --device phone --secret-file /etc/iris/tokens.secret >$1-phone.token
         echo '$2' | iris chat --json --as $1 --device phone --server $NAME:443 --ca /etc/ssl/certs/ca-certificates.crt \\
-            --token-file $1-phone.token --state $1-phone"
+            --token-file $1-phone.token --state $1-phone --recovery-file $1.recovery-key"
 }
 send() { inside "$(client alice "{\"send\": {\"to\": \"carol\", \"text\": \"$1\"}}") | grep -c '\"sent\"' >/dev/null"; }
 history() { inside "$(client carol '{"history": {"with": "alice", "limit": 9}}')"; }
@@ -128,13 +128,13 @@ eventually ready
 history | grep -c 'after the full disk' >/dev/null
 documented 'Back up 2'
 cp -r machine/var/backups/iris backups
-cp machine/srv/iris-secrets.tar .
+cp machine/srv/iris-secrets.tar machine/srv/carol.recovery-key .
 inside 'apt purge --yes iris >/dev/null 2>&1; test -e /etc/iris/master.key -a -e /var/lib/iris/data/keys'
 fails serves_browsers
 
 new_machine
 mv backups machine/var/backups/iris
-mv iris-secrets.tar machine/srv
+mv iris-secrets.tar carol.recovery-key machine/srv
 documented 'Restore 2'
 history | grep -c 'after the full disk' >/dev/null
 

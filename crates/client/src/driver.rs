@@ -13,7 +13,7 @@ use iris_client_core::{
     ClientCore, ClientEvent, EncryptionEvent, MessageNumber, NewMessage, Output, Query, QueryError,
     QueryNumber, SendError, StoreOperation, StoreToken, WaitReason,
 };
-use iris_types::limits::SLEEP_CHECK_INTERVAL_MS;
+use iris_types::limits::{ENTROPY_INTERVAL_MS, SLEEP_CHECK_INTERVAL_MS};
 use iris_types::{ConversationId, Monotonic, Offset, Target};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
@@ -24,9 +24,6 @@ use crate::database::Database;
 use crate::events::{EventQueue, FinishOnDrop};
 use crate::transport::{TransferredBytes, Transport};
 use crate::{Closed, ConnectError, DatabaseError, Event};
-
-/// Minimum time between two additions of entropy to the client core's keys during a connection.
-const ENTROPY_INTERVAL_MS: u64 = 60_000;
 
 /// Channel on which the driver replies to `Client::ask` with the query's number, or the reason for rejecting it.
 type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;

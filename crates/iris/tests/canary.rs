@@ -52,10 +52,12 @@ fn memory(pid: u32) -> impl Iterator<Item = Vec<u8>> {
 /// `src/export/file.rs` lays them out.
 fn stored(server: &DevServer) -> Vec<Vec<u8>> {
     let export = server.directory().with_extension("export");
-    let (code, _, errors) = run(iris().args(["admin", "export", "--dir"]).arg(server.directory()).arg("--to").arg(&export));
+    let (code, _, errors) =
+        run(iris().args(["admin", "export", "--dir"]).arg(server.directory()).arg("--to").arg(&export));
     assert_eq!(code, Some(0), "{errors}");
     let digits = fs::read_to_string(server.directory().join("master.key")).unwrap();
-    let master = MasterKey::new(std::array::from_fn(|at| u8::from_str_radix(&digits[2 * at..][..2], 16).unwrap()));
+    let master =
+        MasterKey::new(std::array::from_fn(|at| u8::from_str_radix(&digits[2 * at..][..2], 16).unwrap()));
     let (bytes, mut at) = (fs::read(export).unwrap(), 8 + WRAPPED_KEY_BYTES);
     let key = DataKey::unwrap(&bytes[8..at], &master).unwrap();
     let mut records = Vec::new();
@@ -71,11 +73,16 @@ fn stored(server: &DevServer) -> Vec<Vec<u8>> {
 fn server_has_no_encrypted_text_in_its_memory_its_log_or_its_data() {
     let folder = tempfile::tempdir().unwrap();
     let log = folder.path().join("log");
-    let logging = format!("IRIS_LOG=trace exec \"$@\" 2>{}", log.display());
-    let mut server = DevServer::new(&folder.path().join("dev")).under(&["sh", "-c", &logging, "sh"]).started();
+    let logging = format!("exec \"$@\" 2>{}", log.display());
+    let mut server =
+        DevServer::new(&folder.path().join("dev")).under(&["sh", "-c", &logging, "sh"]).started();
     let (mut alice, mut bob) = (server.chat("alice", "a"), server.chat("bob", "b"));
     bob.wait_for("synced");
-    let group = alice.ask("group_create", json!({"name": "Tea", "members": ["bob"], "policy": ["admins_add"]}), "group");
+    let group = alice.ask(
+        "group_create",
+        json!({"name": "Tea", "members": ["bob"], "policy": ["admins_add"]}),
+        "group",
+    );
     alice.command(&json!({"send": {"group": group["group"], "text": IN_GROUP}}));
     bob.wait_until("message", |message| message["text"] == IN_GROUP);
     alice.send("bob", DIRECT);

@@ -15,7 +15,11 @@ use support::{Chat, DevServer, iris, run};
 fn client(server: &DevServer, user: &str, device: &str) -> Command {
     let (ready, token) = (server.ready(), server.directory().join(format!("{user}.token")));
     if !token.exists() {
-        std::fs::write(&token, run(iris().args(["token", "--user", user, "--dir"]).arg(server.directory())).1).unwrap();
+        std::fs::write(
+            &token,
+            run(iris().args(["token", "--user", user, "--dir"]).arg(server.directory())).1,
+        )
+        .unwrap();
     }
     let mut command = iris();
     command.args(["chat", "--as", user, "--device", device, "--server", ready["address"].as_str().unwrap()]);
@@ -49,8 +53,10 @@ fn say(chat: &mut Chat, to: &Value, text: &str) {
 /// Waits for a text, and checks that it was encrypted.
 fn hear(chat: &mut Chat, text: &str) {
     let is_it = |message: &&Value| message["text"] == text;
-    let seen = chat.seen.iter().filter_map(|event| event.get("message").or(event.get("decrypted"))).find(is_it);
-    let message = seen.cloned().unwrap_or_else(|| chat.wait_until_any(&["message", "decrypted"], |one| is_it(&one)));
+    let seen =
+        chat.seen.iter().filter_map(|event| event.get("message").or(event.get("decrypted"))).find(is_it);
+    let message =
+        seen.cloned().unwrap_or_else(|| chat.wait_until_any(&["message", "decrypted"], |one| is_it(&one)));
     assert_eq!((&message["encrypted"], &message["doubtful"]), (&json!(true), &Value::Null), "{message}");
 }
 
@@ -61,7 +67,8 @@ fn history(chat: &mut Chat, with: &Value) -> Vec<String> {
     chat.ask("history", question, "history_end");
     let messages = chat.seen[from..].iter().filter_map(|event| event.get("message"));
     let old = messages.filter(|message| message["history"] == true);
-    old.map(|message| message["text"].as_str().or(message["unreadable"].as_str()).unwrap().to_owned()).collect()
+    old.map(|message| message["text"].as_str().or(message["unreadable"].as_str()).unwrap().to_owned())
+        .collect()
 }
 
 fn group(owner: &mut Chat, members: &[&str]) -> Value {
@@ -113,7 +120,9 @@ fn new_devices_read_the_history_after_an_approval_or_with_the_recovery_key() {
     say(&mut tablet, &tea, "from the tablet");
     let mut bob = start(&server, "bob", "b");
     hear(&mut bob, "from the tablet");
-    let number = |chat: &mut Chat, user| chat.ask("contact", json!({"user": user}), "contact")["safety_number"].clone();
+    let number = |chat: &mut Chat, user| {
+        chat.ask("contact", json!({"user": user}), "contact")["safety_number"].clone()
+    };
     assert_eq!(number(&mut bob, "alice").as_str().unwrap(), number(&mut tablet, "bob"));
     assert_no_alarm(&[&tablet, &bob]);
 }
@@ -155,7 +164,10 @@ fn group_goes_on_after_kills_and_without_a_removed_member() {
     say(&mut bob, &tea, "without carol");
     hear(&mut alice, "without carol");
     assert_eq!(history(&mut carol, &tea), before);
-    assert_eq!(carol.ask("send", json!({"group": tea["group"], "text": "hello?"}), "sent")["name"], "not_member");
+    assert_eq!(
+        carol.ask("send", json!({"group": tea["group"], "text": "hello?"}), "sent")["name"],
+        "not_member"
+    );
     done(&mut alice, "group_add", json!({"group": tea["group"], "user": "carol"}));
     say(&mut bob, &tea, "with carol again");
     hear(&mut carol, "with carol again");
@@ -180,7 +192,10 @@ fn terminal_says_why_it_waits_and_is_approved_with_its_code() {
     writeln!(terminal.stdin.take().unwrap(), "before bob has keys").unwrap();
     let ended = terminal.wait_with_output().unwrap();
     let errors = String::from_utf8(ended.stderr).unwrap();
-    assert!(ended.status.code() == Some(1) && errors.contains("bob has no device that can decrypt"), "{errors}");
+    assert!(
+        ended.status.code() == Some(1) && errors.contains("bob has no device that can decrypt"),
+        "{errors}"
+    );
 
     let mut bob = synced(start(&server, "bob", "b"));
     assert_eq!(run(client(&server, "alice", "terminal").stdin(Stdio::null())).0, Some(0));
@@ -198,7 +213,8 @@ fn bot_that_has_lost_its_state_comes_back_with_its_recovery_file() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));
     let file = folder.path().join("bot.key");
-    let bot = || synced(Chat::spawn(client(&server, "bot", "b").args(["--json", "--recovery-file"]).arg(&file)));
+    let bot =
+        || synced(Chat::spawn(client(&server, "bot", "b").args(["--json", "--recovery-file"]).arg(&file)));
     let (mut first, mut alice) = (bot(), synced(start(&server, "alice", "a")));
     assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
     say(&mut alice, &json!({"to": "bot"}), "remember me");
@@ -216,12 +232,17 @@ fn bot_that_has_lost_its_state_comes_back_with_its_recovery_file() {
 /// Sends a text with the client in Python, which does not encrypt. Returns its exit code and its errors.
 fn send_in_python(server: &DevServer, to: &str, text: &str) -> (Option<i32>, String) {
     let (ready, token) = (server.ready(), server.directory().join("python.token"));
-    std::fs::write(&token, run(iris().args(["token", "--user", "python", "--dir"]).arg(server.directory())).1).unwrap();
+    std::fs::write(
+        &token,
+        run(iris().args(["token", "--user", "python", "--dir"]).arg(server.directory())).1,
+    )
+    .unwrap();
     let mut python = Command::new("python3");
     python.env("PYTHONDONTWRITEBYTECODE", "1");
     python.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/python/iris_client.py"));
     python.args(["--server", ready["address"].as_str().unwrap(), "--ca", ready["ca_file"].as_str().unwrap()]);
-    let (code, _, errors) = run(python.args(["--user", "python", "--to", to, "send", text, "--token-file"]).arg(token));
+    let (code, _, errors) =
+        run(python.args(["--user", "python", "--to", to, "send", text, "--token-file"]).arg(token));
     (code, errors)
 }
 

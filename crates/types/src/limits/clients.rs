@@ -55,6 +55,8 @@ pub const CLIENT_BUSY_RETRY_AFTER_MS: u32 = 1_000;
 /// Maximum number of an application's calls that are queued for the client library. Further callers wait until there is
 /// room.
 pub const CLIENT_CALLS_MAX: usize = 256;
+/// Minimum time between two additions of entropy to a client's keys during a connection.
+pub const ENTROPY_INTERVAL_MS: u64 = 60_000;
 /// Maximum number of events about the connection, presence and typing that wait for the application. With more, the
 /// oldest are dropped, presence and typing first. The number is twice that of the users whose presence a connection can
 /// watch.
@@ -62,6 +64,8 @@ pub const DROPPABLE_EVENTS_MAX: usize = 512;
 /// Maximum number of messages of one conversation that the full-screen terminal client keeps in memory. It requests
 /// older ones again when needed.
 pub const SCREEN_MESSAGES_MAX: usize = 2_000;
+/// Maximum number of warnings that the full-screen terminal client keeps until the user dismisses them.
+pub const SCREEN_WARNINGS_MAX: usize = 64;
 /// Messages in each page of history that the full-screen terminal client requests.
 pub const SCREEN_PAGE_MAX: u64 = 64;
 /// Maximum number of lines in the input history of the full-screen terminal client.

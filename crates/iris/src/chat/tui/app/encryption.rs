@@ -6,15 +6,13 @@ use iris_client::{
     Contact, ConversationId, DeviceId, EncryptionEvent, EncryptionQuery, EncryptionStatus, InboxMessage,
     MessageNumber, Target, WaitReason,
 };
+use iris_types::limits::SCREEN_WARNINGS_MAX;
 
 use super::super::effect::{Effect, Purpose};
 use super::super::panel::Panel;
 use super::super::thread::{Protection, ShownContent, ShownMessage, Thread};
 use super::App;
 use crate::chat::encryption::{self, Command};
-
-/// Maximum number of warnings that are kept until the user dismisses them. Further ones are dropped.
-const WARNINGS_MAX: usize = 64; // layout
 
 /// The screen's knowledge about the encryption of this device.
 #[derive(Debug, Default)]
@@ -80,7 +78,7 @@ impl App {
     pub(super) fn encryption_event(&mut self, event: EncryptionEvent) {
         if let Some(warning) = encryption::warning(&event, &self.device) {
             let warnings = &mut self.encryption.warnings;
-            if !warnings.contains(&warning) && warnings.len() < WARNINGS_MAX {
+            if !warnings.contains(&warning) && warnings.len() < SCREEN_WARNINGS_MAX {
                 warnings.push_back(warning);
             }
         }
