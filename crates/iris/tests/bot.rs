@@ -64,9 +64,9 @@ fn a_bot_answers_in_direct_chats_and_in_groups_that_invite_it() {
     let server = DevServer::start(&folder.path().join("dev"));
     let mut alice = server.chat("alice", "a");
     alice.wait_for("synced");
-    // This message is sent before the bot is started for the first time. The bot answers when it starts.
+    // This message waits until the bot is started for the first time, and has keys.
     alice.send("dicebot", "!help");
-    alice.wait_for("sent");
+    alice.wait_for("send_waits");
     let _bot = Bot::start(&server, folder.path());
     assert!(answer(&mut alice).contains("!roll"));
     alice.send("dicebot", "!roll 3d6");

@@ -13,7 +13,7 @@ use std::process::{Command, Stdio};
 use iris_store::encryption::decrypt_file;
 use iris_store::keys::{DataKey, MasterKey, WRAPPED_KEY_BYTES};
 use serde_json::json;
-use support::{Chat, DevServer, iris, run};
+use support::{DevServer, iris, run};
 
 const DIRECT: &str = "Qv7kZp2Xw9Lm4Rt8";
 const IN_GROUP: &str = "Hj3nB6yFd1Gs5Ca0";
@@ -92,7 +92,7 @@ fn server_has_no_encrypted_text_in_its_memory_its_log_or_its_data() {
     laptop.wait_for("synced");
     laptop.command(&json!({"history": {"with": "alice", "limit": 1}}));
     laptop.wait_until("message", |message| message["text"] == DIRECT);
-    let mut carol = Chat::with(&["--plain", "--as", "carol", "--dir", server.directory().to_str().unwrap()]);
+    let mut carol = server.plain_chat("carol", "c");
     carol.send("dave", CONTROL);
     carol.wait_for("sent");
 

@@ -37,6 +37,8 @@ fn chat_with(server: &DevServer, folder: &Path, device: &str, token: &str) -> Ch
     let (address, authority) = (text("address"), text("ca_file"));
     let mut arguments = vec!["--as", "alice", "--device", device, "--server", &address, "--ca", &authority];
     arguments.extend(["--token-file", file.to_str().unwrap(), "--state", state.to_str().unwrap()]);
+    let recovery = server.directory().join("clients/alice.recovery-key");
+    arguments.extend(["--recovery-file", recovery.to_str().unwrap()]);
     Chat::with(&arguments)
 }
 

@@ -223,6 +223,7 @@ fn backup_as_documented_is_served_again() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = Configured::new(&folder.path().join("etc"), &[]);
     server.start();
+    server.chat("bob", "phone").quit();
     let mut alice = server.chat("alice", "phone");
     alice.send("bob", "before the backup");
     alice.wait_for("sent");

@@ -25,6 +25,8 @@ fn delivered_and_read_are_shown_in_both_versions() {
         let mut server = DevServer::start(&folder.path().join("dev"));
         let [mut alice, mut phone] =
             ["laptop", "phone"].map(|device| server.chat_in(version, "alice", device));
+        server.introduce("bob", "laptop");
+        server.introduce("bob", "phone");
         let to_bob = json!({"to": "bob"});
         for text in ["one", "two", "three"] {
             say(&mut alice, &to_bob, text);
@@ -126,13 +128,14 @@ fn list(chat: &mut Chat) -> Vec<Value> {
 fn the_list_of_conversations_is_the_same_on_every_device() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = DevServer::start(&folder.path().join("dev"));
-    let mut alice = server.chat_in("2", "alice", "laptop");
+    // The server has previews only of plain text.
+    let mut alice = server.plain_chat("alice", "laptop");
     let users: Vec<String> = (0..12).map(|number| format!("user-{number}")).collect();
     for user in &users {
-        say(&mut server.chat_in("2", user, "laptop"), &json!({"to": "alice"}), &format!("I am {user}"));
+        say(&mut server.plain_chat(user, "laptop"), &json!({"to": "alice"}), &format!("I am {user}"));
     }
     let long = "x".repeat(500);
-    let sent = say(&mut server.chat_in("2", "user-3", "laptop"), &json!({"to": "alice"}), &long);
+    let sent = say(&mut server.plain_chat("user-3", "laptop"), &json!({"to": "alice"}), &long);
     let conversation = &sent["conversation"];
     alice.wait_until("message", |message| message["text"] == json!(long));
     for (flags, muted) in [(json!({"mute": true, "pin": true}), true), (json!({"mute": false}), false)] {
@@ -145,7 +148,7 @@ fn the_list_of_conversations_is_the_same_on_every_device() {
     read(&mut alice, conversation, 1);
     server.kill();
     server.restart();
-    let mut phone = server.chat_in("2", "alice", "phone");
+    let mut phone = server.plain_chat("alice", "phone");
     let items = list(&mut phone);
     assert_eq!(items, list(&mut alice));
     assert_eq!(items.len(), 12);

@@ -141,6 +141,7 @@ fn two_people_chat_on_whole_screens() {
 fn lines_are_for_pipes_and_for_who_wants_them() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));
+    server.introduce("bob", "b");
     let mut child = iris()
         .args(["chat", "--as", "alice", "--to", "bob", "--dir"])
         .arg(server.directory())

@@ -62,6 +62,7 @@ impl Script {
 }
 
 fn with_messages(server: &DevServer, count: usize) {
+    server.introduce("bot", "terminal");
     let mut alice = server.chat("alice", "a");
     for number in 0..count {
         alice.send("bot", &number.to_string());
@@ -142,6 +143,7 @@ fn client_refused_for_good_ends_with_an_error_code() {
 fn commands_of_other_platforms_are_taken() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));
+    server.introduce("bob", "b");
     let mut bot = iris()
         .args(["chat", "--json", "--as", "bot", "--dir"])
         .arg(server.directory())
@@ -171,6 +173,8 @@ fn commands_of_other_platforms_are_taken() {
 fn lines_show_the_local_time_and_go_to_the_user_who_is_known() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));
+    server.introduce("alice", "one");
+    server.introduce("alice", "two");
     let mut bob = server.chat("bob", "b");
     let sent_at = |bob: &mut Chat| {
         bob.ask("send", json!({"to": "alice", "text": "what time is it?"}), "sent");

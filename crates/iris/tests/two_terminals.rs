@@ -42,6 +42,7 @@ fn a_chat_survives_kill_9_of_the_server() {
 fn a_message_waits_for_its_recipient_over_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = DevServer::start(&folder.path().join("dev"));
+    server.introduce("bob", "b");
     let mut alice = server.chat("alice", "a");
     alice.send("bob", "are you there?");
     let sent = alice.wait_for("sent");
@@ -60,6 +61,7 @@ fn a_message_waits_for_its_recipient_over_a_restart() {
 fn a_second_device_and_history_show_the_same_conversation() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));
+    server.introduce("bob", "b");
     let (mut phone, mut laptop) = (server.chat("alice", "phone"), server.chat("alice", "laptop"));
     phone.wait_for("synced");
     laptop.wait_for("synced");

@@ -53,7 +53,7 @@ fn check_signed_in(server: &Configured, session: &Value) {
     let (user, renewed) = (session["user"].as_str().unwrap(), renew(server, session).unwrap());
     std::fs::write(server.file("token"), renewed["token"].as_str().unwrap()).unwrap();
     let mut client = iris();
-    client.args(["chat", "--json", "--as", user, "--device", "phone", "--server"]);
+    client.args(["chat", "--json", "--plain", "--as", user, "--device", "phone", "--server"]);
     client.arg(server.addresses[0].to_string()).envs(server.environment.clone());
     for (option, file) in [("--ca", "ca.pem"), ("--token-file", "token"), ("--state", user)] {
         client.arg(option).arg(server.file(file));

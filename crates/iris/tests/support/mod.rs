@@ -19,6 +19,23 @@ use serde_json::{Value, json};
 /// Maximum time to wait for a single event.
 pub const PATIENCE: Duration = Duration::from_secs(30);
 
+/// Test programs whose [`Chat::with`] gives `--plain`. They are about the server's storage and operation, and write to
+/// users who have never signed in, or count requests. The clients of all others encrypt.
+const PLAIN_TESTS: &[&str] = &[
+    "accounts",
+    "backup",
+    "damage",
+    "database",
+    "disk_faults",
+    "doctor_database",
+    "isolation",
+    "metrics",
+    "operator",
+    "scheduled_backups",
+    "upgrade",
+    "web",
+];
+
 /// Returns a command that runs the tested binary.
 pub fn iris() -> Command {
     Command::new(env!("CARGO_BIN_EXE_iris"))
@@ -190,6 +207,21 @@ impl DevServer {
         Chat::start(&self.directory, user, device)
     }
 
+    /// Starts a client that does not encrypt, and waits until it is synced.
+    pub fn plain_chat(&self, user: &str, device: &str) -> Chat {
+        let arguments = ["chat", "--json", "--plain", "--as", user, "--device", device, "--dir"];
+        let mut chat = Chat::spawn(iris().args(arguments).arg(&self.directory));
+        chat.wait_for("synced");
+        chat
+    }
+
+    /// Lets a device sign in and end, so that messages can be encrypted for it.
+    pub fn introduce(&self, user: &str, device: &str) {
+        let mut chat = self.chat(user, device);
+        chat.wait_for("synced");
+        assert_eq!(chat.quit().1, Some(0));
+    }
+
     /// Starts a client that uses only one version of the protocol.
     pub fn start_in(&self, version: &str, user: &str, device: &str) -> Chat {
         let directory = self.directory.to_str().unwrap();
@@ -226,7 +258,8 @@ impl Chat {
     }
 
     pub fn with(arguments: &[&str]) -> Self {
-        Self::spawn(iris().args(["chat", "--json"]).args(arguments))
+        let plain = PLAIN_TESTS.contains(&env!("CARGO_CRATE_NAME")).then_some("--plain");
+        Self::spawn(iris().args(["chat", "--json"]).args(plain).args(arguments))
     }
 
     /// Starts a client with a whole command line.
