@@ -136,8 +136,9 @@ fn a_device_is_renamed_and_another_revoked_for_ever() {
     assert_eq!((&error["code"], &error["retryable"]), (&json!(208), &json!(false)));
     phone.wait_for("synced");
     assert_eq!(names(&devices(&mut phone)), ["phone"]);
-    // A device that revokes itself gets the answer before it stops.
+    // A device that revokes itself gets the answer, too. With keys it can come last, because it waits for a store.
     phone.command(&json!({"device_revoke": {"device": "phone"}, "ref": 4}));
-    assert_eq!(phone.wait_for("done"), json!({"ref": 4}));
-    assert_eq!(phone.wait_for("error")["name"], "device_revoked");
+    let both = [(); 2].map(|()| phone.wait_until_any(&["done", "error"], |_| true));
+    assert!(both.contains(&json!({"ref": 4})), "{both:?}");
+    assert!(both.iter().any(|event| event["name"] == "device_revoked"), "{both:?}");
 }
