@@ -183,6 +183,11 @@ fn options(arguments: &Chat) -> Result<Options> {
     })
 }
 
+/// Returns `true` if a file has the recovery key, so that the user need not make one.
+const fn has_recovery_file(arguments: &Chat) -> bool {
+    arguments.recovery_file.is_some() || arguments.server.is_none()
+}
+
 /// Returns the encryption that the arguments ask for. `default` is the file with the recovery key if they name none.
 fn encryption(arguments: &Chat, default: Option<PathBuf>) -> Result<Encryption> {
     if arguments.plain {

@@ -213,16 +213,27 @@ fn bot_that_has_lost_its_state_comes_back_with_its_recovery_file() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));
     let file = folder.path().join("bot.key");
-    let bot =
-        || synced(Chat::spawn(client(&server, "bot", "b").args(["--json", "--recovery-file"]).arg(&file)));
-    let (mut first, mut alice) = (bot(), synced(start(&server, "alice", "a")));
+    let start_bot =
+        || Chat::spawn(client(&server, "bot", "b").args(["--json", "--recovery-file"]).arg(&file));
+    let bot = || synced(start_bot());
+    // A script that gives one command at the very start, and ends.
+    let once = || {
+        let mut chat = start_bot();
+        chat.command(&json!({"history": {"with": "alice", "limit": 9}}));
+        chat.end().0
+    };
+    once();
+    let mut alice = synced(start(&server, "alice", "a"));
     assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
     say(&mut alice, &json!({"to": "bot"}), "remember me");
+    let mut first = bot();
     hear(&mut first, "remember me");
     assert_eq!(first.quit().1, Some(0));
     std::fs::remove_dir_all(server.directory().join("bot-b")).unwrap();
+    let events = once();
+    let old = events.iter().map(|event| &event["message"]).find(|message| message["history"] == true);
+    assert_eq!(old.map(|message| &message["text"]), Some(&json!("remember me")), "{events:?}");
     let mut second = bot();
-    assert_eq!(history(&mut second, &json!({"with": "alice"})), ["remember me"]);
     say(&mut second, &json!({"to": "alice"}), "I do");
     hear(&mut alice, "I do");
     assert!(alice.seen.iter().all(|event| event.get("identity_changed").is_none()));

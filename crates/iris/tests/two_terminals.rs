@@ -98,9 +98,11 @@ fn a_chat_goes_on_when_an_old_copy_of_the_data_is_put_back() {
     let mut server = DevServer::start(&folder.path().join("dev"));
     let (mut alice, mut bob) = (server.chat("alice", "a"), server.chat("bob", "b"));
     bob.wait_for("synced");
+    // After the restore, a message can arrive before its keys.
+    const TEXTS: [&str; 2] = ["message", "decrypted"];
     let say = |from: &mut support::Chat, to: &mut support::Chat, user: &str, text: &str| {
         from.send(user, text);
-        to.wait_until("message", |message| message["text"] == json!(text));
+        to.wait_until_any(&TEXTS, |message| message["text"] == json!(text));
     };
     say(&mut alice, &mut bob, "bob", "before");
     assert_eq!(server.stop(), Some(0));
@@ -121,14 +123,21 @@ fn a_chat_goes_on_when_an_old_copy_of_the_data_is_put_back() {
     let after: Vec<String> = (0..8).map(|number| format!("after {number}")).collect();
     let mut carol = server.chat("carol", "c");
     after.iter().for_each(|text| say(&mut carol, &mut bob, "bob", text));
-    let seen = bob.texts();
+    let arrived =
+        bob.seen.iter().filter_map(|event| TEXTS.iter().find_map(|name| event[name]["text"].as_str()));
+    let seen: Vec<&str> = arrived.collect();
     assert_eq!(seen, [&["before", "lost 1", "lost 2", "lost 3"].map(String::from)[..], &after].concat());
     say(&mut bob, &mut alice, "alice", "still here");
     say(&mut alice, &mut bob, "bob", "so am I");
     let mut phone = server.chat("bob", "phone");
-    phone.wait_until("message", |message| message["text"] == "so am I");
-    let texts: Vec<String> = phone.texts().into_iter().filter(|text| text.starts_with("after")).collect();
-    assert_eq!(texts, after);
+    let is_new = |message: &serde_json::Value| {
+        message["text"].as_str().is_some_and(|text| text.starts_with("after") || text == "so am I")
+    };
+    let mut texts: Vec<String> = (0..=after.len())
+        .map(|_| phone.wait_until_any(&TEXTS, is_new)["text"].as_str().unwrap().to_owned())
+        .collect();
+    texts.sort();
+    assert_eq!(texts, [&after[..], &["so am I".to_owned()]].concat());
     for chat in [&bob, &phone] {
         let told = chat.seen.iter().filter(|event| event.get("restored").is_some()).count();
         assert_eq!(told, 1, "{:#?}", chat.seen);

@@ -67,7 +67,7 @@ impl Served {
             device: DeviceId::new(device).unwrap(),
             state_dir: self.state_dir(name, device),
             versions: Versions::ALL,
-            // This server keeps no keys. `crates/iris/tests` test encryption with the real one.
+            // `crates/iris/tests` test encryption, with the real server.
             encryption: Encryption::PlainText,
         }
     }

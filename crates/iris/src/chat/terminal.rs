@@ -43,6 +43,7 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
         asked: None,
         corrected: None,
         encrypts: !arguments.plain,
+        has_recovery_file: super::has_recovery_file(arguments),
         status: None,
         contact: None,
     };
@@ -92,6 +93,7 @@ struct Screen {
     /// used unchanged.
     corrected: Option<UserId>,
     encrypts: bool,
+    has_recovery_file: bool,
     status: Option<EncryptionStatus>,
     /// The contact whose safety number was shown last.
     contact: Option<Contact>,
@@ -295,7 +297,7 @@ impl Screen {
         }
         match event {
             EncryptionEvent::Status(status) => {
-                let words = encryption::status(&status, self.status.as_ref());
+                let words = encryption::status(&status, self.status.as_ref(), self.has_recovery_file);
                 words.iter().for_each(|words| print_line!("* {words}"));
                 self.status = Some(status);
             }

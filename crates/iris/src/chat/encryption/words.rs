@@ -31,7 +31,11 @@ pub(crate) fn obstacle(status: &EncryptionStatus) -> Option<String> {
 }
 
 /// Returns the sentence for a status that follows `former`, with the commands that help. `None` if there is no news.
-pub(crate) fn status(status: &EncryptionStatus, former: Option<&EncryptionStatus>) -> Option<String> {
+pub(crate) fn status(
+    status: &EncryptionStatus,
+    former: Option<&EncryptionStatus>,
+    has_recovery_file: bool,
+) -> Option<String> {
     let ways = match status {
         EncryptionStatus::WaitingForApproval { has_recovery_key: true, .. } => {
             "Or here: /recover KEY, or /reset"
@@ -43,7 +47,7 @@ pub(crate) fn status(status: &EncryptionStatus, former: Option<&EncryptionStatus
             return match former {
                 Some(EncryptionStatus::Ready { .. }) => None,
                 Some(former) if obstacle(former).is_some() => Some("This device is approved.".to_owned()),
-                _ if *has_recovery_key => None,
+                _ if *has_recovery_key || has_recovery_file => None,
                 _ => Some(
                     "If you lose all devices, you lose your history. /recovery prevents that.".to_owned(),
                 ),

@@ -19,6 +19,7 @@ use crate::chat::encryption::{self, Command};
 pub(crate) struct EncryptionState {
     /// `true` with `--plain`.
     pub(crate) is_off: bool,
+    pub(crate) has_recovery_file: bool,
     status: Option<EncryptionStatus>,
     /// Devices that ask for approval.
     asking: BTreeSet<DeviceId>,
@@ -41,7 +42,9 @@ impl App {
     pub(crate) fn banner(&self) -> Vec<String> {
         let state = &self.encryption;
         let blocked = state.status.as_ref().filter(|status| encryption::obstacle(status).is_some());
-        let mut sentences = Vec::from_iter(blocked.and_then(|status| encryption::status(status, None)));
+        let mut sentences = Vec::from_iter(
+            blocked.and_then(|status| encryption::status(status, None, state.has_recovery_file)),
+        );
         sentences.extend(state.asking.iter().map(encryption::asks));
         let open = self.thread().map(|thread| &thread.target).filter(|_| blocked.is_none());
         let waiting = state.waits.values().find(|(to, _)| Some(to) == open);
@@ -86,7 +89,11 @@ impl App {
             EncryptionEvent::Status(status) => {
                 if encryption::obstacle(&status).is_some() {
                     self.encryption.asking.clear();
-                } else if let Some(news) = encryption::status(&status, self.encryption.status.as_ref()) {
+                } else if let Some(news) = encryption::status(
+                    &status,
+                    self.encryption.status.as_ref(),
+                    self.encryption.has_recovery_file,
+                ) {
                     self.show_notice(news);
                 }
                 self.encryption.status = Some(status);
