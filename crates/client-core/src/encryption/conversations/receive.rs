@@ -18,7 +18,7 @@ use super::state::{Conversation, Halt, Step, Work};
 use super::stored::{encode, put};
 use crate::encryption::users::Moment;
 use crate::inbox::MissingEntries;
-use crate::{Alarm, ClientCore, Now, StoreOperation};
+use crate::{Alarm, ClientCore, EncryptionStatus, Now, StoreOperation};
 
 /// Something that the connection has reported about the inbox.
 #[derive(Debug)]
@@ -115,8 +115,10 @@ impl Conversation {
             }
             result => result,
         };
+        // A device that is being set up may be about to approve itself with its recovery key.
+        let is_setting_up = *w.users.status() == EncryptionStatus::SettingUp;
         match result {
-            Err(halt) if w.cx.now < patience.until && w.users.own().is_some() => Err(halt),
+            Err(halt) if w.cx.now < patience.until && (w.users.own().is_some() || is_setting_up) => Err(halt),
             result => Ok(result.ok()),
         }
     }
