@@ -73,7 +73,8 @@ pub struct Summary {
 /// Returns the planted bug with a name, such as `AckBeforeCommit`.
 #[must_use]
 pub fn bug_named(name: &str) -> Option<Bug> {
-    BUGS.iter().chain(SURVIVED).copied().find(|bug| format!("{bug:?}") == name)
+    let of_encryption = crate::encryption::campaign::BUGS.iter().map(|(bug, ..)| bug);
+    BUGS.iter().chain(SURVIVED).chain(of_encryption).copied().find(|bug| format!("{bug:?}") == name)
 }
 
 /// Runs `count` seeds, beginning with `from`. If `until_failure` is `true`, starts no further seed after the first
@@ -127,7 +128,7 @@ impl Summary {
 }
 
 #[allow(clippy::disallowed_methods)] // worlds share nothing: a thread each
-fn in_threads(threads: usize, work: impl Fn() + Sync) {
+pub(crate) fn in_threads(threads: usize, work: impl Fn() + Sync) {
     std::thread::scope(|scope| {
         for _ in 0..threads.max(1) {
             scope.spawn(&work);

@@ -20,11 +20,13 @@ use iris_types::request::HistoryFrom;
 use iris_types::{Body, BodyKind, DeviceId, MessageId, Seq, Target, UserId};
 
 use self::revocation::RevocationState;
-use crate::frame_recorder::Connection;
 use crate::inventory::Inventory;
 use crate::network::LinkId;
 use crate::recorder::hash_of;
 use crate::world::{Event, World};
+
+/// Maximum number of turns in a row that have outputs.
+const TURNS_MAX: u32 = 1_000;
 
 /// A simulated device. Its database and its recording continue when the application is restarted.
 pub(crate) struct DeviceProcess {
@@ -139,7 +141,8 @@ impl World {
         let seed = self.random.u64(..);
         let window = self.options.window;
         let process = &mut self.devices[index];
-        if process.core.is_some() || process.revocation.is_revoked && !self.is_traffic {
+        let is_gone = process.revocation.is_revoked && !self.is_traffic || self.encryption.is_off(index);
+        if process.core.is_some() || is_gone {
             return;
         }
         let config = Config {
@@ -147,7 +150,12 @@ impl World {
             window,
             ..Config::new(process.user.clone(), process.name.clone())
         };
-        process.core = Some(ClientCore::new(config, process.database.restored(), seed));
+        let restored = process.database.restored();
+        process.core = Some(if self.encryption.is_on {
+            self.encryption.client(index, config, restored, seed)
+        } else {
+            ClientCore::new(config, restored, seed)
+        });
         self.device_turn(index);
     }
 
@@ -228,10 +236,10 @@ impl World {
     }
 
     pub(crate) fn device_stored(&mut self, index: usize, incarnation: u32) {
-        let process = &mut self.devices[index];
-        if process.incarnation != incarnation {
+        if self.devices[index].incarnation != incarnation || self.crashes_at_store(index) {
             return;
         }
+        let process = &mut self.devices[index];
         let before = process.database.cursor();
         let Some((token, repeated)) = process.database.apply_next() else {
             return self.defect(|| format!("device {index} has stored something that it never wrote"));
@@ -244,26 +252,6 @@ impl World {
             self.recorder.fact(device, incarnation, Fact::Stored { up_to: cursor.0 });
         }
         self.device_turn(index);
-    }
-
-    pub(crate) fn device_receives(&mut self, link: LinkId, bytes: &[u8]) {
-        let open = self.network.links.get(&link).filter(|open| !open.cut && open.device_open);
-        // The connection is broken or closed, so nobody receives the bytes.
-        let Some(index) = open.map(|open| open.device) else { return };
-        let now = self.device_now(index);
-        let process = &mut self.devices[index];
-        let Some(open) = self.network.links.get_mut(&link) else { unreachable!("it was there above") };
-        let connection = Connection {
-            device: process.device,
-            incarnation: process.incarnation,
-            user: &process.user,
-            issued_at: open.issued_at,
-        };
-        open.frame_recorder.incoming(bytes, &connection, &mut self.recorder);
-        if let Some(core) = &mut process.core {
-            core.received(bytes, now);
-            self.device_turn(index);
-        }
     }
 
     pub(crate) fn device_sees_end(&mut self, link: LinkId) {
@@ -286,6 +274,9 @@ impl World {
         let pace = self.options.pace_ms;
         let next = self.now + self.random.u64(1..=2 * pace);
         self.schedule(next, Event::Act { device: index });
+        if self.encryption.is_on {
+            return self.act_encrypted(index);
+        }
         if self.random.u8(..100) < self.options.social_per_cent {
             self.act_beyond_messages(index);
             return self.device_turn(index);
@@ -353,7 +344,11 @@ impl World {
     pub(crate) fn device_turn(&mut self, index: usize) {
         let now = self.device_now(index);
         let mut outputs = Vec::new();
-        loop {
+        for round in 0.. {
+            if round == TURNS_MAX {
+                return self
+                    .defect(|| format!("device {index} has outputs in every turn, without any input"));
+            }
             // The application is not running. The last output may have stopped it.
             let Some(core) = self.devices.get_mut(index).and_then(|process| process.core.as_mut()) else {
                 return;
@@ -399,6 +394,9 @@ impl World {
     fn device_output(&mut self, index: usize, output: Output) {
         let disk_ms = self.options.disk_ms_max.min(20);
         let delay = self.random.u64(0..=disk_ms);
+        if let (Output::Store { operations, .. }, true) = (&output, self.encryption.is_on) {
+            self.observe_store(index, operations);
+        }
         let process = &mut self.devices[index];
         let incarnation = process.incarnation;
         match output {
@@ -421,6 +419,7 @@ impl World {
                 process.database.queue(token, operations);
                 self.schedule(at, Event::DeviceStored { device: index, incarnation });
             }
+            Output::Event(event) if self.encryption.is_on => self.encrypted_event(index, event),
             Output::Event(event) => self.device_event(index, event),
         }
     }

@@ -108,9 +108,8 @@ impl World {
             Fault::VnodeMove => self.change_plan(),
             Fault::Member => self.harm_some_member(),
             Fault::Days => {
-                // No connection survives several days without data, so all are closed.
-                let links: Vec<LinkId> = self.network.links.keys().copied().collect();
-                links.into_iter().for_each(|link| self.cut_link(link));
+                // No connection survives several days without data.
+                self.cut_all_links();
                 let days = [1, 8, 20, 31, 40][self.random.usize(..5)];
                 self.days_ms += days * DAY_MS + self.random.u64(..DAY_MS);
             }
@@ -186,6 +185,11 @@ impl World {
         // Only the device learns that the connection has ended. So it connects again while the server is still
         // processing its earlier requests.
         self.schedule(self.now, Event::DeviceSees { link: id });
+    }
+
+    pub(crate) fn cut_all_links(&mut self) {
+        let links: Vec<LinkId> = self.network.links.keys().copied().collect();
+        links.into_iter().for_each(|link| self.cut_link(link));
     }
 
     fn cut_link(&mut self, id: LinkId) {

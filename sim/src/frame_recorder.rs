@@ -28,7 +28,7 @@ pub(crate) struct FrameRecorder {
 
 /// Bytes of an incomplete frame.
 #[derive(Default)]
-struct PartialFrame(Vec<u8>);
+pub(crate) struct PartialFrame(Vec<u8>);
 
 /// A request that has no answer yet.
 #[derive(Clone, Copy, Debug)]
@@ -146,7 +146,7 @@ impl Connection<'_> {
 }
 
 impl PartialFrame {
-    fn frames(&mut self, bytes: &[u8]) -> Vec<(u8, Vec<u8>)> {
+    pub(crate) fn frames(&mut self, bytes: &[u8]) -> Vec<(u8, Vec<u8>)> {
         self.0.extend_from_slice(bytes);
         let mut frames = Vec::new();
         let mut rest: &[u8] = &self.0;

@@ -14,11 +14,13 @@
 //!
 //! - [`run()`] runs one seed. [`Options`] contains the choices that depend on the seed, and [`Report`] the result.
 //! - [`campaign`] runs many seeds, searches for planted bugs, and checks that a seed always gives the same trace.
+//! - [`encryption`] runs worlds whose devices encrypt, also against a hostile server.
 //! - `world.rs` contains the event loop, `server.rs`, `device.rs` and `network.rs` its parts, `faults.rs` the faults,
 //!   and `inventory.rs` the last phase.
 
 pub mod campaign;
 mod device;
+pub mod encryption;
 mod faults;
 mod frame_recorder;
 mod inventory;

@@ -4,6 +4,7 @@
 use std::process::ExitCode;
 
 use clap::Parser;
+use iris_sim::encryption::{self, Server};
 use iris_sim::{Report, campaign, run};
 
 /// Runs the production crates in a simulated world, seed by seed, and checks what the clients saw
@@ -16,6 +17,15 @@ struct Arguments {
     /// First seed
     #[arg(long, default_value_t = 1)]
     from: u64,
+    /// Take the first seed from the clock, so that nobody has run these seeds before
+    #[arg(long, conflicts_with = "from")]
+    fresh: bool,
+    /// Run worlds whose devices encrypt
+    #[arg(long)]
+    encryption: bool,
+    /// With --encryption: let the server attack the devices
+    #[arg(long, requires = "encryption")]
+    hostile: bool,
     /// Plant a bug, by its name in iris_types::planted::Bug
     #[arg(long)]
     bug: Option<String>,
@@ -44,16 +54,28 @@ struct Arguments {
 
 /// Number of seeds among which at least one must detect a planted bug.
 const PLANTED_SEEDS_MAX: u64 = 200;
+/// Number of failed seeds of the worlds with encryption that are printed.
+const FAILURES_PRINTED: usize = 60;
+/// Number of seeds by which `--fresh` moves on each second. It is more than a machine can run in that time.
+const FRESH_SEEDS_PER_SECOND: u64 = 10_000;
 
 fn main() -> anyhow::Result<ExitCode> {
-    let arguments = Arguments::parse();
+    let mut arguments = Arguments::parse();
+    if arguments.fresh {
+        #[allow(clippy::disallowed_methods, reason = "any seed will do, and it is printed")]
+        let since_1970 = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH)?;
+        arguments.from = since_1970.as_secs() * FRESH_SEEDS_PER_SECOND;
+        println!("base seed {}", arguments.from);
+    }
     let bug = match &arguments.bug {
         Some(name) => Some(
             campaign::bug_named(name).ok_or_else(|| anyhow::anyhow!("no planted bug is called {name}"))?,
         ),
         None => None,
     };
-    let passed = if let Some(seed) = arguments.replay {
+    let passed = if arguments.encryption {
+        encrypted(&arguments, bug)
+    } else if let Some(seed) = arguments.replay {
         replay(&run(seed, bug, arguments.lines), &arguments)?
     } else if arguments.planted {
         planted(&arguments)
@@ -107,7 +129,43 @@ fn replay(report: &Report, arguments: &Arguments) -> anyhow::Result<bool> {
 
 fn replay_command(seed: u64, arguments: &Arguments) -> String {
     let bug = arguments.bug.as_ref().map_or_else(String::new, |name| format!(" --bug {name}"));
-    format!("cargo xtask sim --replay {seed}{bug}")
+    let encryption = if arguments.encryption { " --encryption" } else { "" };
+    let hostile = if arguments.hostile { " --hostile" } else { "" };
+    format!("cargo xtask sim{encryption}{hostile} --replay {seed}{bug}")
+}
+
+fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bool {
+    let server = if arguments.hostile { Server::Hostile } else { Server::Honest };
+    let seeds = arguments.from..arguments.from + arguments.seeds;
+    if let Some(seed) = arguments.replay {
+        let report = encryption::run(seed, server, bug, arguments.lines);
+        report.lines.iter().for_each(|line| println!("{line}"));
+        println!("{}\ntrace {:016x}\n{}", report.choices, report.trace, report.totals);
+        report.problems.iter().for_each(|(check, text)| println!("violated: {check:?}: {text}"));
+        report.problems.is_empty()
+    } else if arguments.planted {
+        let missed = encryption::campaign::BUGS.iter().filter(|planted| {
+            let caught = encryption::campaign::catch(**planted, PLANTED_SEEDS_MAX);
+            match &caught {
+                Some((seed, problem)) => println!("{:?}: caught by seed {seed}: {problem}", planted.0),
+                None => println!("{:?}: NOT caught within {PLANTED_SEEDS_MAX} seeds", planted.0),
+            }
+            caught.is_none()
+        });
+        missed.count() == 0
+    } else if arguments.determinism {
+        let trace = |seed, lines| encryption::run(seed, server, None, lines).trace;
+        let different: Vec<u64> = seeds.filter(|seed| trace(*seed, 0) != trace(*seed, 9)).collect();
+        println!("seeds whose two runs differ: {different:?}");
+        different.is_empty()
+    } else {
+        let summary = encryption::campaign::seeds(seeds, server, bug, arguments.threads);
+        for (seed, problem) in summary.failures.iter().take(FAILURES_PRINTED) {
+            println!("seed {seed}: {problem}\n  replay: {}", replay_command(*seed, arguments));
+        }
+        println!("{}\n{} seeds failed", summary.totals, summary.failures.len());
+        summary.failures.is_empty()
+    }
 }
 
 fn planted(arguments: &Arguments) -> bool {

@@ -80,6 +80,10 @@ impl ObservedChunks {
 }
 
 impl ObservedChunk {
+    pub(crate) fn bytes(&self) -> &[u8] {
+        &self.bytes
+    }
+
     pub(crate) fn record(self, recorder: &mut Recorder) {
         let log = recorder.log(self.log);
         let position = self.position.0;

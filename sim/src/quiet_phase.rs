@@ -59,7 +59,7 @@ impl World {
         true
     }
 
-    fn pass(&mut self, until: u64) {
+    pub(crate) fn pass(&mut self, until: u64) {
         while self.can_continue() && self.step(until) {}
     }
 

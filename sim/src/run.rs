@@ -94,7 +94,7 @@ impl World {
         }
     }
 
-    fn add_device(&mut self, user: UserId, name: &str, versions: Versions, fresh: bool) -> usize {
+    pub(crate) fn add_device(&mut self, user: UserId, name: &str, versions: Versions, fresh: bool) -> usize {
         let name = DeviceId::new(name).unwrap_or_else(|_| unreachable!("a valid name"));
         let recording = &mut self.recorder.recording;
         let device =

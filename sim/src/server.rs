@@ -272,7 +272,11 @@ impl World {
         let result = execute(call, &process.opened.engine, &process.cache);
         let observed = process.opened.observed.take();
         process.promises.durable_chunks += observed.len();
-        observed.into_iter().for_each(|chunk| chunk.record(&mut self.recorder));
+        if self.encryption.is_on {
+            observed.iter().for_each(|chunk| self.encryption.observe_chunk(chunk.bytes()));
+        } else {
+            observed.into_iter().for_each(|chunk| chunk.record(&mut self.recorder));
+        }
         if self.storage.is_power_off() {
             return self.crash_server(true);
         }

@@ -13,6 +13,7 @@ use iris_worker::{Call, CallId, CallQueue, CallResult, Input, WorkerMessage};
 
 use crate::Options;
 use crate::device::DeviceProcess;
+use crate::encryption::Scenario;
 use crate::faults::Fault;
 use crate::network::{LinkId, Network};
 use crate::recorder::Recorder;
@@ -49,6 +50,7 @@ pub(crate) struct World {
     pub(crate) groups: Vec<ConversationId>,
     /// Recipient and body of each message, so that it can be sent again at the end.
     pub(crate) sent: BTreeMap<Message, (Target, Body)>,
+    pub(crate) encryption: Scenario,
     /// The first problem that the checkers cannot detect.
     pub(crate) defect: Option<String>,
 }
@@ -185,6 +187,7 @@ impl World {
             kinds: [0; Event::KINDS],
             groups: Vec::new(),
             sent: BTreeMap::new(),
+            encryption: Scenario::default(),
             defect: None,
         };
         world.schedule(0, Event::ServerStart { life: 0 });

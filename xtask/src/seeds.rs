@@ -48,6 +48,19 @@ pub(crate) fn determinism(root: &Path) -> Result<Outcome> {
     simulate(root, &["--determinism"])
 }
 
+/// Runs worlds whose devices encrypt: with an honest and with a hostile server, with planted bugs, and twice.
+pub(crate) fn encryption(root: &Path) -> Result<Outcome> {
+    let runs: [&[&str]; 3] =
+        [&["--seeds", "200"], &["--hostile", "--seeds", "60"], &["--determinism", "--seeds", "5"]];
+    for arguments in runs {
+        let outcome = simulate(root, &[&["--encryption"], arguments].concat())?;
+        if outcome.is_failed() {
+            return Ok(outcome);
+        }
+    }
+    simulate(root, &["--encryption", "--planted"])
+}
+
 fn simulate(root: &Path, arguments: &[&str]) -> Result<Outcome> {
     let mut command = Command::new(build::simulator(root)?);
     command.current_dir(root).args(arguments);

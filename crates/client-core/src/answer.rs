@@ -4,6 +4,7 @@ use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
 use iris_protocol::queued::{QueuedRefused, QueuedSent};
 use iris_protocol::read_inbox::OwnSent;
 use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
 use iris_types::{
     Body, BodyKind, Cursor, Durability, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
@@ -414,7 +415,7 @@ impl ClientCore {
 
 /// Returns `true` for a kind that only a client gives a body. A server could pass off its own text as a decrypted one.
 fn is_forged(kind: BodyKind) -> bool {
-    kind.is_local() && kind != BodyKind::UNREADABLE
+    kind.is_local() && kind != BodyKind::UNREADABLE && !is_planted(Bug::LocalKindTrusted)
 }
 
 fn reject_if_forged(body: &mut Body) {

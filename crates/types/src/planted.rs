@@ -90,6 +90,34 @@ pub enum Bug {
     ClientRenamesRetry,
     /// Planted bug: the client shows a message a second time.
     ClientShowsTwice,
+    /// Planted bug: the server keeps a one-time prekey that it has given out.
+    PrekeyGivenTwice,
+    /// Planted bug: the client passes on a text that the server has marked as decrypted.
+    LocalKindTrusted,
+    /// Planted bug: the client leaves the devices of a removed user in the MLS group.
+    FormerMemberKept,
+    /// Planted bug: the client leaves a device in the MLS group that has left its device list.
+    FormerDeviceKept,
+    /// Planted bug: the client admits users because the server lists them as members.
+    RosterTrusted,
+    /// Planted bug: the client takes a key event whose author is not admitted.
+    KeyEventNotValidated,
+    /// Planted bug: the client takes another device list of a contact without telling its user.
+    DeviceListReplaced,
+    /// Planted bug: the client stores root keys although the key backup is turned off.
+    RootKeyKept,
+    /// Planted bug: the client does not answer requests for old root keys.
+    RootKeysNotShared,
+    /// Planted bug: the client encrypts a message again after a restart.
+    RetryEncryptedAnew,
+    /// Planted bug: the client stores a ciphertext without the sender key that follows its own.
+    SenderKeyNotStored,
+    /// Planted bug: the client applies its own key event although another one has won.
+    LostReKeyApplied,
+    /// Planted bug: the client sends plain text while a conversation has no MLS group.
+    PlainTextSent,
+    /// Planted bug: the client does not compare the transcript hashes of messages.
+    TranscriptIgnored,
     /// Planted bug: a worker goes on, instead of stopping, if a recipient's inbox that has to be loaded is missing from
     /// memory.
     DefectIgnored,

@@ -111,6 +111,14 @@ impl World {
         }
     }
 
+    /// Passes a message to the workers as if a connection had sent it.
+    pub(crate) fn submit(&mut self, message: ToCore) {
+        if let Some(process) = &mut self.server.process {
+            process.gathered.to_core.push(message);
+            self.deliver_gathered();
+        }
+    }
+
     pub(super) fn deliver_gathered(&mut self) {
         // The server is down.
         let Some(process) = &mut self.server.process else { return };

@@ -61,6 +61,7 @@ impl World {
             Answer::Refused { refusal, .. } if was_read && refusal.code == ErrorCode::StorageFull => {
                 self.recorder.observe(Observation::ReadRefused);
             }
+            Answer::Keys(answer) => self.encryption.observe_key_answer(answer),
             Answer::Attached(_)
             | Answer::Conversations(_)
             | Answer::Devices(_)
@@ -70,7 +71,6 @@ impl World {
             | Answer::Receipts(_)
             | Answer::Settings(_)
             | Answer::Presence(_)
-            | Answer::Keys(_)
             | Answer::Refused { .. } => {}
         }
     }

@@ -16,7 +16,7 @@ mod users;
 
 use iris_e2ee::{Random, SecretBytes};
 use iris_types::keys::KeyNotice;
-use iris_types::limits::QUERIES_MAX;
+use iris_types::limits::{ONE_TIME_PREKEYS_MAX, QUERIES_MAX};
 use iris_types::request::{Answer, Attached};
 use iris_types::{ErrorCode, InboxMessage, Monotonic, Refusal, Timestamp};
 
@@ -156,6 +156,17 @@ impl ClientCore {
             asked: Vec::new(),
         }));
         core
+    }
+
+    /// Lets the device leave only `count` one-time prekeys at the server, in place of [`ONE_TIME_PREKEYS_MAX`]. It is meant
+    /// for tests with many devices, because making prekeys takes time. A device that joins an MLS group without a one-time
+    /// prekey has no forward secrecy until its first re-key.
+    #[must_use]
+    pub fn with_one_time_prekeys(mut self, count: usize) -> Self {
+        if let Some(encryption) = &mut self.encryption {
+            encryption.users.prekey_pool = count.min(ONE_TIME_PREKEYS_MAX);
+        }
+        self
     }
 
     /// Adds bytes from the operating system's generator, so that a thief of the client's memory cannot compute the keys

@@ -9,6 +9,7 @@ use iris_types::limits::{
     DEVICE_IDLE_MS, DEVICE_LIST_DEVICES_MAX, ONE_TIME_PREKEYS_MAX, PREKEY_CLAIM_COUNTED_MS,
     PREKEY_CLAIMS_MAX, PREKEY_CLAIMS_PER_USER_MAX,
 };
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{DeviceId, ErrorCode, Timestamp, UserId};
 use sha2::{Digest, Sha256};
 
@@ -107,7 +108,9 @@ pub(super) fn claim(
         write_refusal.map_or(Ok(()), |refusal| Err(Undecided::Refused(refusal)))?;
         let keys = change(state, situation.chunk);
         for prekeys in &mut keys.devices {
-            if claimed.iter().any(|one| one.device == prekeys.device && one.one_time.is_some()) {
+            if claimed.iter().any(|one| one.device == prekeys.device && one.one_time.is_some())
+                && !is_planted(Bug::PrekeyGivenTwice)
+            {
                 prekeys.delete_below(prekeys.one_time.start + 1, user, &mut events);
             }
         }

@@ -11,6 +11,7 @@ use iris_e2ee::{
     Member, MlsGroup, NewEpoch, Place,
 };
 use iris_types::keys::{KeyEvent, KeyEventKind};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, BodyKind, Change, KeyEventNumber, Seq, Target, UserId};
 
 use super::follow::{begins_epoch, slot};
@@ -169,7 +170,7 @@ impl Conversation {
             self.read_list(w, user)?;
         }
         let lists = lists_of(w.users, user);
-        require(match before {
+        require(match before.filter(|_| !is_planted(Bug::KeyEventNotValidated)) {
             Some(before) => before.check_next(&admissions, event.number, signer, &lists).is_ok(),
             None => admissions.check_signer(signer, &lists).is_ok(),
         })?;
@@ -204,11 +205,12 @@ impl Conversation {
     ) -> Result<Option<NewEpoch>, Failure> {
         let event = signed.event;
         let place = Place { conversation: self.id, number: event.number, applied: self.last() };
-        if let Some(own) = self.own_event.as_mut().filter(|own| own.is(event))
+        if let Some(own) =
+            self.own_event.as_mut().filter(|own| own.is(event) || is_planted(Bug::LostReKeyApplied))
             && let Some(pending) = own.pending.take()
         {
-            let renews = own.renews;
-            let epoch = pending.confirm(place, KeyEventHash(event.hash)).map_err(|_| Failure::Invalid)?;
+            let (renews, hash) = (own.renews, KeyEventHash(own.hash));
+            let epoch = pending.confirm(place, hash).map_err(|_| Failure::Invalid)?;
             self.own_re_key_applied(w, renews);
             return Ok(Some(epoch));
         }
@@ -247,7 +249,8 @@ impl Conversation {
         require(author == *signed.header.signer() && epoch.as_ref().is_none_or(is_sound))?;
         if let Some(prekeys) = prekeys {
             w.users.set_prekey_secrets(prekeys, &mut w.cx);
-            self.change().re_keyed = (w.cx.time, 0);
+            // The leaf has the keys of a prekey, which may have been stolen at any time since the Welcome was made.
+            self.change().re_keyed = (w.cx.time.min(event.at), 0);
         }
         Ok(epoch)
     }

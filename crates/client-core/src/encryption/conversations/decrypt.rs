@@ -5,6 +5,7 @@ use iris_e2ee::{
     ContentKind, DecryptError, Decrypted, Header, Incoming, RootKey, TranscriptMark, Withdrawal,
 };
 use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, MessageId, Seq, UserId};
 
 use super::apply::lists_of;
@@ -78,10 +79,14 @@ impl Conversation {
         if let (Source::Inbox { has_read_log }, true) = (source, named < self.record.named) {
             return Ok(if has_read_log { self.reject(w, message) } else { Decryption::Withheld });
         }
-        if let Some(epoch) = (source != Source::History).then(|| self.epoch_of(named)).flatten() {
+        let number = self.epoch_number(named).filter(|_| source != Source::History);
+        if let Some(epoch) = number.and_then(|number| self.epochs.get_mut(&number)) {
             let is_repeated = epoch.has_had(message.id, message.seq);
             let steps = epoch.keys.steps_to(header);
-            match with_lists(w, message, (since, steps), |incoming| epoch.keys.decrypt(incoming))? {
+            let attempt = with_lists(w, message, (since, steps), |incoming| epoch.keys.decrypt(incoming))?;
+            // A message that waits is tried in every turn. It must store nothing, because each store causes a turn.
+            self.unsaved.epochs.extend(number.filter(|_| attempt.is_ok()));
+            match attempt {
                 // Messages that got new ids can overtake each other, so a deleted key alone proves nothing.
                 Err(DecryptError::KeyDeleted) if !is_repeated => {}
                 Err(DecryptError::WrongKey) if source == (Source::Inbox { has_read_log: false }) => {
@@ -111,7 +116,13 @@ impl Conversation {
 
     fn conclude(&self, w: &mut Work<'_>, message: &Encrypted<'_>, attempt: Attempt) -> Decryption {
         match attempt {
-            Ok(decrypted) => Decryption::Final(body_of(&decrypted), Some(decrypted.seen)),
+            Ok(mut decrypted) => {
+                // The server can invent an identity, and the user wants to confirm this author's new one first.
+                if w.users.blocks_sending(message.from) {
+                    decrypted.withdrawn = Some(Withdrawal::Lost);
+                }
+                Decryption::Final(body_of(&decrypted), Some(decrypted.seen))
+            }
             Err(DecryptError::DeviceListBehind { .. }) => Decryption::Withheld,
             Err(DecryptError::DeviceListForked) => {
                 w.alarm(Alarm::DeviceListForked { user: message.from.clone() });
@@ -129,7 +140,8 @@ impl Conversation {
     /// Replaces plain text that comes after the conversation was encrypted.
     pub(super) fn check_plain_text(&self, w: &mut Work<'_>, seq: Seq, from: &UserId, body: &mut Body) {
         let is_plain = !matches!(body.kind(), BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::UNREADABLE);
-        if is_plain && self.record.encrypted_after.is_some_and(|after| seq > after) {
+        let is_trusted = body.kind().is_local() && is_planted(Bug::LocalKindTrusted);
+        if is_plain && !is_trusted && self.record.encrypted_after.is_some_and(|after| seq > after) {
             w.alarm(Alarm::PlainText { conversation: self.id, seq, from: from.clone() });
             *body = placeholder(BodyKind::REJECTED);
         }

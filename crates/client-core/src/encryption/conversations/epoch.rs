@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use iris_e2ee::{KeyEpoch, NewEpoch, SecretBytes, Transcript, TranscriptMark};
 use iris_types::keys::KeyEvent;
 use iris_types::limits::{EPOCH_KEPT_MS, KEPT_EPOCHS_MAX, TRANSCRIPT_MARKS_MAX};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{KeyEventNumber, MessageId, Seq, Timestamp, UserId};
 
 use super::state::{Conversation, Work};
@@ -43,6 +44,7 @@ impl Epoch {
         let is_forgotten = self.marks.len() == TRANSCRIPT_MARKS_MAX
             && self.marks.front().is_some_and(|(seq, _)| mark.seq < *seq);
         let is_own = self.marks.iter().any(|(seq, (hash, _))| (*seq, *hash) == (mark.seq, mark.hash));
+        let is_own = is_own || is_planted(Bug::TranscriptIgnored);
         mark.seq != Seq::ZERO && self.whole_transcript(gap_at).is_some() && !is_forgotten && !is_own
     }
 
@@ -69,7 +71,8 @@ impl Epoch {
     }
 
     pub(super) fn save(&mut self, name: &str, cx: &mut Context<'_>) {
-        for (part, bytes) in self.keys.take_changed_parts() {
+        let is_skipped = self.parts > 0 && is_planted(Bug::SenderKeyNotStored);
+        for (part, bytes) in self.keys.take_changed_parts().into_iter().filter(|_| !is_skipped) {
             self.parts = self.parts.max(part + 1);
             cx.put(format!("{name}/{part}"), bytes);
         }
@@ -119,10 +122,15 @@ impl Conversation {
 
     /// Returns the key epoch of a message that names the key event `named`, for a change.
     pub(super) fn epoch_of(&mut self, named: KeyEventNumber) -> Option<&mut Epoch> {
-        let last = self.last();
-        let (number, epoch) = self.epochs.range_mut(..=named).next_back()?;
-        let is_within = named <= last && epoch.end.is_none_or(|(end, _)| named < end);
-        is_within.then(|| self.unsaved.epochs.insert(*number)).map(|_| epoch)
+        let number = self.epoch_number(named)?;
+        self.unsaved.epochs.insert(number);
+        self.epochs.get_mut(&number)
+    }
+
+    /// Returns the key event that began the key epoch of such a message, if the device has its sender keys.
+    pub(super) fn epoch_number(&self, named: KeyEventNumber) -> Option<KeyEventNumber> {
+        let (number, epoch) = self.epochs.range(..=named).next_back()?;
+        (named <= self.last() && epoch.end.is_none_or(|(end, _)| named < end)).then_some(*number)
     }
 
     /// Gives up the transcripts of the key epochs in which the message `seq` can be.

@@ -29,6 +29,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{Member, SecretBytes};
 use iris_types::keys::KeyAnswer;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_types::{
     Body, ConversationId, ErrorCode, KeyEventNumber, MessageId, Monotonic, Policy, Refusal, Target,
@@ -129,6 +130,7 @@ impl ConversationKeys {
         for (number, bytes) in stored.take_all(send::CIPHERTEXTS) {
             keys.ciphertexts.extend(number.parse().ok().map(MessageNumber).zip(decode(&bytes)));
         }
+        keys.ciphertexts.retain(|_, _| !is_planted(Bug::RetryEncryptedAnew));
         let mut values: BTreeMap<u128, BTreeMap<String, SecretBytes>> = BTreeMap::new();
         for (name, bytes) in stored.take_all("c/") {
             if let Some((Ok(id), end)) =

@@ -17,7 +17,7 @@ use super::stored::{decode, encode, put};
 pub(super) struct OwnKeyEvent {
     kind: KeyEventKind,
     pub(super) bytes: Bytes,
-    hash: [u8; 32],
+    pub(super) hash: [u8; 32],
     notify: Vec<UserId>,
     /// The secrets of a `CREATED` or `REKEYED`. Only these kinds are stored, because the others can be made again.
     pub(super) pending: Option<Pending>,

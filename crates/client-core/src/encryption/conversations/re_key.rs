@@ -8,6 +8,7 @@ use iris_types::limits::{
     DEVICES_PER_USER_MAX, MLS_GROUP_DEVICES_MAX, RE_KEY_PERIODS, SMALL_CONVERSATION_USERS_MAX,
     WELCOME_WAIT_MS,
 };
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Target, UserId};
 
 use super::Asked;
@@ -107,6 +108,10 @@ impl Conversation {
         let mut add = self.claim(w, &missing, true)?;
         add.truncate((MLS_GROUP_DEVICES_MAX + surplus.len()).saturating_sub(leaves.len().max(1)));
         surplus.extend(add.iter().map(Prekey::member).filter(|device| leaves.contains(device)).cloned());
+        surplus.retain(|device| match next.users.contains_key(&device.user) {
+            true => !is_planted(Bug::FormerDeviceKept),
+            false => !is_planted(Bug::FormerMemberKept),
+        });
         let is_due = self.planning.is_regular || self.record.must_re_key;
         if self.group.is_some() && !has_changed && add.is_empty() && surplus.is_empty() && !is_due {
             return Ok(());
@@ -132,6 +137,9 @@ impl Conversation {
             let stays = if admission.since.is_some() { roster.is_member(user) } else { !is_withdrawn };
             stays && !self.record.departed.contains(user)
         });
+        if is_planted(Bug::RosterTrusted) {
+            roster.users.keys().for_each(|user| _ = next.users.entry(user.clone()).or_default());
+        }
         // The first admissions have nobody but the founders, so that the group's creator recognises them.
         let admitting = self.record.admitting.keys().filter(|_| self.admissions.is_some());
         for user in admitting.filter(|user| self.is_admitting(user, roster)) {

@@ -5,6 +5,7 @@
 
 use iris_e2ee::{Content, ContentKind, EncryptError, Outgoing, Transcript};
 use iris_types::limits::OWN_HASHES_MAX;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Target, Timestamp};
 
 use super::state::{Conversation, Halt, Step, Work};
@@ -61,7 +62,9 @@ impl ClientCore {
         let (id, version, gap_at) = (to.conversation(&self.config.user), keys.version, keys.gap_at);
         let before = before.map(|before| keys.ciphertext(before).and_then(Body::key_event));
         let conversation = keys.conversation(id, &to);
-        if conversation.writes_plain_text() {
+        if conversation.writes_plain_text()
+            || is_planted(Bug::PlainTextSent) && conversation.admissions.is_none()
+        {
             return Outbound::Plain;
         }
         let is_ready = conversation.planning.ready == Some(version) && encryption.users.own().is_some();

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use iris_e2ee::{DeviceList, EpochHeader, KeysRequested, KeysShared, ListMark, Member, RootKey};
 use iris_types::keys::{KeyEvent, KeyEventKind, KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::{ASKED_ROOT_KEYS_MAX, KEY_EVENT_NOTIFIED_MAX, OPEN_KEY_REQUESTS_MAX};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{KeyEventNumber, UserId};
 
 use super::Asked;
@@ -199,6 +200,7 @@ impl Conversation {
                     .is_some_and(|old| !old.has_other_identity(Some(ListMark::of(list))))
             });
         is_current.is_some_and(|admission| admission.entitles(list, epoch))
+            && !is_planted(Bug::RootKeysNotShared)
             && is_trusted
             && !self.record.departed.contains(user)
     }

@@ -143,6 +143,8 @@ pub(super) struct Conversation {
     pub(super) unsaved: Unsaved,
 
     // The fields below are not stored.
+    /// Hash of the last value that was stored for `record`.
+    pub(super) stored_record: Option<[u8; 32]>,
     pub(super) reading: Reading,
     pub(super) roster: RosterState,
     pub(super) planning: Planning,
@@ -186,6 +188,7 @@ impl Conversation {
             own_event: None,
             waiting: WaitingMessages::default(),
             unsaved: Unsaved::default(),
+            stored_record: None,
             reading: Reading::default(),
             roster: RosterState::default(),
             planning: Planning::default(),

@@ -14,8 +14,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 use iris_e2ee::{
-    Admissions, KeysRequested, ListMark, Malformed, Member, MlsGroup, Pending, PublicKey, Reader,
-    SecretBytes, Stored, Transcript, Writer,
+    Admissions, KeyEventHash, KeysRequested, ListMark, Malformed, Member, MlsGroup, Pending, PublicKey,
+    Reader, SecretBytes, Stored, Transcript, Writer,
 };
 use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, GroupTitle, InboxMessage, KeyEventNumber, MessageId,
@@ -70,7 +70,11 @@ impl Conversation {
                 self.target.put(writer);
                 self.record.put(writer);
             });
-            store(self.name("record"), Some(record));
+            // A step that waits may run in every turn. It must store nothing, because each store causes a turn.
+            let hash = KeyEventHash::of(&record).0;
+            if self.stored_record.replace(hash) != Some(hash) {
+                store(self.name("record"), Some(record));
+            }
         }
         if unsaved.admissions {
             store(self.name("admissions"), self.admissions.as_ref().map(|value| encode(|w| value.put(w))));

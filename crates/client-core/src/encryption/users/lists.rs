@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 
 use iris_e2ee::{DeviceList, DeviceLists, Malformed, Reader, Stored, Writer};
 use iris_types::keys::{DeviceListPage, KeyAnswer, KeyRequest, ReadDeviceList};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
 
@@ -234,7 +235,7 @@ impl Users {
             if has_other_devices {
                 cx.event(EncryptionEvent::OwnDevicesChanged { added, removed });
             }
-        } else if list.identity() != before.identity() {
+        } else if list.identity() != before.identity() && !is_planted(Bug::DeviceListReplaced) {
             self.identity_changed(user, cx);
         } else if has_other_devices {
             let (user, trust) = (user.clone(), self.trust(user));

@@ -30,6 +30,7 @@ mod trust;
 use std::collections::VecDeque;
 
 use iris_e2ee::{DeviceKey, DeviceList, PrekeySecrets};
+use iris_types::limits::ONE_TIME_PREKEYS_MAX;
 use iris_types::request::Answer;
 use iris_types::{ConversationId, DeviceId, KeyEventNumber, Monotonic, Offset, Refusal, UserId};
 
@@ -120,6 +121,8 @@ pub(crate) struct Users {
     membership: Membership,
     removals: Removals,
     prekeys: Prekeys,
+    /// Number of one-time prekeys that the device leaves at the server.
+    pub(super) prekey_pool: usize,
     root_keys: RootKeys,
     queries: Vec<Waiting>,
     changes: VecDeque<Change>,
@@ -143,6 +146,7 @@ impl Users {
             membership: Membership::default(),
             removals: Removals::default(),
             prekeys: Prekeys::default(),
+            prekey_pool: ONE_TIME_PREKEYS_MAX,
             root_keys: RootKeys::restore(stored),
             queries: Vec::new(),
             changes: VecDeque::new(),

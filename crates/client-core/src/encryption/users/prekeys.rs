@@ -70,7 +70,7 @@ impl Users {
             return; // The next step uploads the signed prekey.
         }
         let state = &mut self.keys.state;
-        let is_full = usize::from(count.left) >= ONE_TIME_PREKEYS_MAX;
+        let is_full = usize::from(count.left) >= self.prekey_pool;
         if state.signed_prekey != count.signed || (is_full && !state.has_filled_prekeys) {
             state.signed_prekey = count.signed;
             state.has_filled_prekeys |= is_full;
@@ -119,13 +119,16 @@ impl Users {
         // The device lacks the secrets of the one-time prekeys that have come with a signed prekey that it does not know.
         let drops_earlier = !has_signed && count.signed != state.signed_prekey;
         let left = if drops_earlier { 0 } else { count.left };
-        if state.is_listed && !self.prekeys.is_refilling && PrekeySecrets::is_low(left.into()) {
+        let missing = self.prekey_pool.saturating_sub(left.into());
+        if state.is_listed && !self.prekeys.is_refilling && missing > 0 && PrekeySecrets::is_low(left.into())
+        {
             self.prekeys.is_refilling = true;
             if state.has_filled_prekeys {
                 cx.event(EncryptionEvent::PrekeysLow { left });
             }
         }
-        let made = self.prekeys.is_refilling.then(|| prekeys.refill(key, left.into(), cx.random));
+        let made =
+            self.prekeys.is_refilling.then(|| prekeys.refill(key, ONE_TIME_PREKEYS_MAX - missing, cx.random));
         let one_time: Vec<Bytes> = made.into_iter().flatten().flatten().map(Bytes::from).collect();
         let signed = if has_signed { Bytes::new() } else { Bytes::copy_from_slice(prekeys.signed_prekey()) };
         if !one_time.is_empty() {

@@ -11,6 +11,7 @@ use iris_types::limits::{
     KEY_BACKUP_CACHED_PAGES_MAX, KEY_BACKUP_PAGE_MAX, KEY_BACKUP_PAGE_RECORDS, KEY_PAUSE_MS,
     WAITING_ROOT_KEYS_MAX,
 };
+use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_types::{ConversationId, KeyEventNumber, Monotonic, Refusal};
 
@@ -88,6 +89,8 @@ impl Users {
             cx.put(name(place(root)), root.to_stored());
             self.root_keys.waiting.insert(place(root), root.clone());
             self.is_touched = true;
+        } else if is_planted(Bug::RootKeyKept) {
+            cx.put(name(place(root)), root.to_stored());
         }
     }
 

@@ -1,0 +1,63 @@
+//! Runs many seeds of the worlds with encryption.
+
+use std::ops::Range;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Mutex, PoisonError};
+
+use iris_types::planted::Bug;
+
+use super::{Check, Report, Server, Totals, run};
+use crate::campaign::in_threads;
+
+/// Planted bugs, each with the server under which it shows and the check that has to detect it.
+pub const BUGS: &[(Bug, Server, Check)] = &[
+    (Bug::LocalKindTrusted, Server::Hostile, Check::E1),
+    (Bug::FormerMemberKept, Server::Honest, Check::E2),
+    (Bug::FormerDeviceKept, Server::Honest, Check::E2),
+    (Bug::RootKeyKept, Server::Honest, Check::E2),
+    (Bug::RosterTrusted, Server::Hostile, Check::E2),
+    (Bug::KeyEventNotValidated, Server::Hostile, Check::E1),
+    (Bug::DeviceListReplaced, Server::Hostile, Check::E2),
+    (Bug::RootKeysNotShared, Server::Honest, Check::E3),
+    (Bug::RetryEncryptedAnew, Server::Honest, Check::E4),
+    (Bug::SenderKeyNotStored, Server::Honest, Check::E4),
+    (Bug::LostReKeyApplied, Server::Honest, Check::E5),
+    (Bug::PrekeyGivenTwice, Server::Honest, Check::E6),
+    (Bug::PlainTextSent, Server::Honest, Check::E7),
+    (Bug::TranscriptIgnored, Server::Hostile, Check::Alarm),
+];
+
+/// Summary of running many seeds.
+#[derive(Debug, Default)]
+pub struct Summary {
+    pub totals: Totals,
+    /// Seeds that failed, each with its first problem, in ascending order.
+    pub failures: Vec<(u64, String)>,
+}
+
+#[must_use]
+pub fn seeds(seeds: Range<u64>, server: Server, bug: Option<Bug>, threads: usize) -> Summary {
+    let (summary, next) = (Mutex::new(Summary::default()), AtomicU64::new(seeds.start));
+    in_threads(threads, || {
+        while let Some(seed) = Some(next.fetch_add(1, Ordering::Relaxed)).filter(|seed| *seed < seeds.end) {
+            let Report { totals, problems, .. } = run(seed, server, bug, 0);
+            let mut summary = summary.lock().unwrap_or_else(PoisonError::into_inner);
+            summary.totals.add(&totals);
+            summary
+                .failures
+                .extend(problems.first().map(|(check, text)| (seed, format!("{check:?}: {text}"))));
+        }
+    });
+    let mut summary = summary.into_inner().unwrap_or_else(PoisonError::into_inner);
+    summary.failures.sort();
+    summary
+}
+
+/// Returns the first seed from 1 on in which `check` detects a planted bug, and the problem.
+#[must_use]
+pub fn catch((bug, server, check): (Bug, Server, Check), seeds_max: u64) -> Option<(u64, String)> {
+    (1..=seeds_max).find_map(|seed| {
+        let mut problems = run(seed, server, Some(bug), 0).problems.into_iter();
+        problems.find(|(found, _)| *found == check).map(|(_, text)| (seed, format!("{check:?}: {text}")))
+    })
+}

@@ -1,0 +1,76 @@
+//! The choices that depend on the seed of a world with encryption.
+
+use super::hostile::Attack;
+use crate::Options;
+
+/// Behaviour of the server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Server {
+    #[default]
+    Honest,
+    /// The server changes frames and invents requests. The last user is its accomplice.
+    Hostile,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Choices {
+    pub(super) server: Server,
+    /// `false` in the worlds in which thieves copy the state of devices. No devices come or go there.
+    pub(super) key_backup: bool,
+    /// Number of times that a device comes, goes, or gets another storage.
+    pub(super) device_changes: u8,
+    /// Percentage of a device's actions that concern groups.
+    pub(super) groups_per_cent: u8,
+    /// Percentage of the users who sign in late.
+    pub(super) late_per_cent: u8,
+    /// Number of one-time prekeys that a device leaves at the server. It is small, so that they run out.
+    pub(super) prekeys: usize,
+    /// Number of stores in a thousand at which the application crashes.
+    pub(super) crashes_per_mille: u16,
+    pub(super) attacks: Vec<Attack>,
+}
+
+impl Choices {
+    /// Returns the choices, and those for the server and the faults. The worlds are small, because keys cost time.
+    pub(super) fn draw(seed: u64, server: Server) -> (Self, Options) {
+        let mut random = fastrand::Rng::with_seed(seed ^ 0x656e_6372_7970_7421);
+        let (usual, is_hostile) = (Options::draw(seed), server == Server::Hostile);
+        let key_backup = random.u8(..8) > 0;
+        let has_changes = key_backup && !is_hostile;
+        let mut choices = Self {
+            server,
+            key_backup,
+            device_changes: if has_changes { random.u8(..=4) } else { 0 },
+            groups_per_cent: [0, 20, 35, 50][random.usize(..4)],
+            late_per_cent: if has_changes { [0, 0, 40][random.usize(..3)] } else { 0 },
+            prekeys: [0, 1, 3][random.usize(..3)],
+            crashes_per_mille: [0, 0, 10, 40][random.usize(..4)],
+            attacks: if is_hostile { Attack::draw(&mut random) } else { Vec::new() },
+        };
+        let mut options = Options {
+            users: [2, 3, 3, 4][random.usize(..4)].max(if is_hostile { 3 } else { 2 }),
+            traffic_ms: random.u64(4_000..=9_000),
+            pace_ms: random.u64(400..=1_200),
+            burst_max: random.u64(1..=4),
+            disk_ms_max: usual.disk_ms_max.min(60),
+            slow_read_ms_max: usual.slow_read_ms_max / 4,
+            slow_log_ms_max: usual.slow_log_ms_max / 3,
+            crash_every_ms: 2 * usual.crash_every_ms,
+            flush_bytes: 8 * usual.flush_bytes,
+            log_tail_bytes_max: 4 * usual.log_tail_bytes_max,
+            uncommitted_bytes_max: 2 * usual.uncommitted_bytes_max,
+            days_every_ms: if has_changes && random.bool() { 2 * usual.days_every_ms } else { 0 },
+            revoke_device_every_ms: 0,
+            ..usual
+        };
+        if choices.attacks == [Attack::Withhold] {
+            // An alarm is not repeated after a restart.
+            (choices.crashes_per_mille, options.device_crash_every_ms, options.revoke_every_ms) = (0, 0, 0);
+        }
+        (choices, options)
+    }
+
+    pub(super) fn is_hostile(&self) -> bool {
+        self.server == Server::Hostile
+    }
+}

@@ -1,0 +1,237 @@
+//! Handles the outputs of a client core, and checks E1 for each message that it shows.
+
+use iris_client_core::{
+    Alarm, ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, Outcome,
+    Query, SettledMessage, StoreOperation,
+};
+use iris_types::{Body, BodyKind, ConversationId, ErrorCode, InboxMessage, MessageId, Refusal, Seq, UserId};
+
+use super::Check;
+use super::messages::number_of;
+use super::wire::shortened;
+use crate::world::World;
+
+/// A message as an application gets it.
+pub(super) struct Sighting<'a> {
+    pub(super) conversation: ConversationId,
+    pub(super) seq: Seq,
+    pub(super) id: MessageId,
+    pub(super) from: &'a UserId,
+    pub(super) body: &'a Body,
+}
+
+impl<'a> Sighting<'a> {
+    const fn of(message: &'a InboxMessage) -> Self {
+        let InboxMessage { conversation, seq, id, from, body, .. } = message;
+        Self { conversation: *conversation, seq: *seq, id: *id, from, body }
+    }
+}
+
+impl World {
+    /// Records the changes of a store when the client core asks for them.
+    pub(crate) fn observe_store(&mut self, index: usize, operations: &[StoreOperation]) {
+        self.recorder.note(|| shortened(format!("d{index} stores {operations:?}")));
+        for operation in operations {
+            match operation {
+                StoreOperation::PutUnsent(unsent) => self.encryption.messages.note_unsent(unsent),
+                StoreOperation::PutKeys { bytes: Some(bytes), .. } => self.encryption.note_keys(index, bytes),
+                StoreOperation::PutSent(own) => {
+                    let (conversation, from) = (own.conversation, &self.devices[index].user.clone());
+                    self.check_shown(
+                        index,
+                        &Sighting { conversation, seq: own.seq, id: own.id, from, body: &own.body },
+                    );
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns `true` if the application has crashed, just before a store was durable or just after it.
+    pub(crate) fn crashes_at_store(&mut self, index: usize) -> bool {
+        let per_mille = self.encryption.choices.crashes_per_mille;
+        let crashes = per_mille > 0 && self.is_traffic && self.random.u16(..1_000) < per_mille;
+        if crashes {
+            if self.random.bool() {
+                self.devices[index].database.apply_next();
+            }
+            let back_in_ms = self.random.u64(1..500);
+            self.crash_device(index, back_in_ms);
+        }
+        crashes
+    }
+
+    pub(crate) fn encrypted_event(&mut self, index: usize, event: ClientEvent) {
+        self.recorder.note(|| shortened(format!("d{index} shows {event:?}")));
+        let (mark, device) = (event.mark(), &mut self.encryption.devices[index]);
+        let asked = event.answers().and_then(|query| device.asked.1.remove(&query));
+        match event {
+            ClientEvent::Message { message, .. } => self.show(index, &message),
+            ClientEvent::Settled(settled) => self.settled(index, &settled),
+            ClientEvent::HistoryPage { conversation, entries, .. } => {
+                for entry in &entries {
+                    let (seq, id, from, body) = (entry.seq, entry.id, &entry.from, &entry.body);
+                    self.check_shown(index, &Sighting { conversation, seq, id, from, body });
+                    self.encryption.devices[index].read.insert(id, body.kind());
+                }
+            }
+            ClientEvent::Synced => {
+                self.devices[index].synced = true;
+                device.complete_from.get_or_insert(self.now);
+            }
+            ClientEvent::Gap { .. } => device.complete_from = None,
+            ClientEvent::ServerRestored { .. } if self.encryption.attacker.is_active => {
+                device.last_shown.clear();
+                self.encryption.attacker.alarmed.insert(index);
+            }
+            ClientEvent::ServerRestored { .. } => {
+                self.encryption
+                    .problems
+                    .add(Check::Calm, format!("d{index} believes that the server was restored"));
+            }
+            ClientEvent::Stopped(refusal) => return self.stopped(index, refusal),
+            ClientEvent::Done { .. } => self.query_ended(index, asked, None),
+            ClientEvent::QueryFailed { refusal, .. } => self.query_refused(index, asked, refusal),
+            ClientEvent::Encryption(event) => self.encryption_event(index, event, asked),
+            _ => {}
+        }
+        if let (Some(mark), Some(core)) = (mark, &mut self.devices[index].core) {
+            core.handled(mark);
+        }
+    }
+
+    fn encryption_event(&mut self, index: usize, event: EncryptionEvent, asked: Option<Query>) {
+        let device = &mut self.encryption.devices[index];
+        match event {
+            EncryptionEvent::Status(status) => {
+                device.was_ready |= matches!(status, EncryptionStatus::Ready { .. });
+                device.status = Some(status);
+            }
+            EncryptionEvent::Decrypted { message, .. } => {
+                for kinds in [&mut device.shown, &mut device.read] {
+                    kinds.entry(message.id).and_modify(|kind| *kind = message.body.kind());
+                }
+                self.check_shown(index, &Sighting::of(&message));
+            }
+            EncryptionEvent::Summary { undecrypted, .. } => device.undecrypted = undecrypted,
+            EncryptionEvent::RecoveryKey { key, .. } => {
+                self.encryption.people[device.person].recovery_key = Some(key)
+            }
+            EncryptionEvent::Failed { failure, .. } => self.query_ended(index, asked, Some(failure)),
+            EncryptionEvent::Alarm(alarm) => self.alarm(index, &alarm),
+            _ => {}
+        }
+    }
+
+    fn alarm(&mut self, index: usize, alarm: &Alarm) {
+        let scenario = &mut self.encryption;
+        scenario.totals.alarms += 1;
+        if scenario.attacker.is_active {
+            scenario.attacker.alarmed.insert(index);
+        } else {
+            scenario.problems.add(Check::Calm, format!("d{index} raises {alarm:?}"));
+        }
+    }
+
+    fn query_ended(&mut self, index: usize, asked: Option<Query>, failure: Option<EncryptionFailure>) {
+        let person = &mut self.encryption.people[self.encryption.devices[index].person];
+        match (asked, failure) {
+            (Some(Query::Encryption(EncryptionQuery::RemoveDevice { device, .. })), None) => {
+                person.to_remove.remove(&device);
+                for other in self.encryption.live_devices() {
+                    if self.devices[other].name == device {
+                        self.switch_off(other);
+                    }
+                }
+            }
+            (Some(Query::Encryption(EncryptionQuery::Admit { group, user })), _) => {
+                person.to_admit.remove(&(group, user));
+            }
+            (_, Some(EncryptionFailure::WrongRecoveryKey)) => person.recovery_key = None,
+            _ => {}
+        }
+    }
+
+    fn query_refused(&mut self, index: usize, asked: Option<Query>, refusal: Refusal) {
+        // A device that has never signed in need not be removed.
+        if refusal.code == ErrorCode::UnknownDevice {
+            self.query_ended(index, asked, None);
+        }
+    }
+
+    fn stopped(&mut self, index: usize, refusal: Refusal) {
+        if refusal.code == ErrorCode::DeviceRevoked {
+            return self.switch_off(index);
+        }
+        let back_in_ms = self.random.u64(50..1_500);
+        self.crash_device(index, back_in_ms);
+    }
+
+    fn settled(&mut self, index: usize, settled: &SettledMessage) {
+        let scenario = &mut self.encryption;
+        let Some(number) = number_of(settled.reference.as_ref()) else {
+            return scenario
+                .problems
+                .add(Check::E1, format!("d{index} has lost the reference of {settled:?}"));
+        };
+        let is_excused = match settled.outcome {
+            Outcome::Sent { .. } | Outcome::Accepted => {
+                scenario.devices[index].shown.extend(settled.id.map(|id| (id, BodyKind::DECRYPTED_TEXT)));
+                true
+            }
+            Outcome::Failed(refusal) => match refusal.code {
+                ErrorCode::NotMember | ErrorCode::UnknownUser => true,
+                ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
+                ErrorCode::IdTooOld => self.days_ms > 0,
+                _ => false,
+            },
+        };
+        if !is_excused && !scenario.attacker.is_active {
+            scenario
+                .problems
+                .add(Check::E3, format!("text {number} of d{index} ends with {:?}", settled.outcome));
+        }
+    }
+
+    fn show(&mut self, index: usize, message: &InboxMessage) {
+        let (scenario, sighting) = (&mut self.encryption, Sighting::of(message));
+        let device = &mut scenario.devices[index];
+        let is_repeated = device.shown.insert(message.id, message.body.kind()).is_some();
+        let is_late = device.last_shown.insert(message.conversation, message.seq) >= Some(message.seq);
+        if (is_repeated || is_late) && !scenario.attacker.is_active {
+            let text =
+                format!("d{index} shows message {} in {} twice or late", message.seq.0, message.conversation);
+            scenario.problems.add(Check::E1, text);
+        }
+        self.check_shown(index, &sighting);
+        self.encryption.attacker.note_shown(index, &sighting);
+    }
+
+    /// Checks that a message has the text, the author and the conversation with which it was written.
+    fn check_shown(&mut self, index: usize, sighting: &Sighting<'_>) {
+        let Sighting { conversation, seq, id, from, body } = *sighting;
+        let scenario = &mut self.encryption;
+        let written = scenario.messages.text(id).filter(|written| {
+            written.text == *body.bytes() && written.author == *from && written.conversation == conversation
+        });
+        let is_attacked = scenario.attacker.is_active;
+        let is_right = match body.kind() {
+            BodyKind::CHANGE | BodyKind::ENCRYPTED => true,
+            BodyKind::DECRYPTED_TEXT => written.is_some(),
+            BodyKind::DOUBTFUL_TEXT if !is_attacked => written.is_some_and(|written| {
+                scenario.people[scenario.devices[written.device].person].has_lost_keys
+            }),
+            // The application marks such a text, but only a change of the author's keys can be the reason.
+            BodyKind::DOUBTFUL_TEXT => written.is_some() || scenario.attacker.has_reset(from),
+            BodyKind::REJECTED => is_attacked,
+            _ => is_attacked && !scenario.attacker.has_shown_encrypted_before(index, conversation, seq),
+        };
+        if !is_right {
+            let text = format!("d{index} shows {body:?} as message {} of {from} in {conversation}", seq.0);
+            scenario.problems.add(Check::E1, text);
+        }
+        if !is_attacked {
+            scenario.messages.places.insert((id, conversation, seq));
+        }
+    }
+}

@@ -1,0 +1,262 @@
+//! A hostile server. It changes the frames that the real server sends (`hostile/frames.rs`), and gives the real server
+//! requests in the names of users (`hostile/requests.rs`). It makes keys of its own, and has those of the last user.
+//!
+//! The attacker must decrypt nothing, and must get no Welcome. `events.rs` checks that no forged text is shown.
+
+mod frames;
+mod requests;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_e2ee::{DeviceKey, PrekeySecrets, Random};
+use iris_types::{BodyKind, ConversationId, DeviceId, InboxMessage, MessageId, Seq, Timestamp, UserId};
+
+use super::device_lists::States;
+use super::events::Sighting;
+use super::holdings::Holdings;
+use super::thief::Thief;
+use super::wire::SentKeyEvent;
+use super::{Check, Scenario};
+use crate::device::user_name;
+use crate::world::World;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Attack {
+    /// Gives out the attacker's prekeys, or those of another device.
+    SwapPrekeys,
+    /// Shows a device list that is cut, empty, extended, forked or replaced.
+    ChangeDeviceLists,
+    /// Shows a key log that is empty, or in which key events are missing, swapped, repeated or damaged.
+    ChangeKeyLogs,
+    /// Shows the accomplice in rosters.
+    ChangeRosters,
+    /// Replaces messages by plain text, by local kinds, by damaged ones, and by others that it has seen.
+    ChangeMessages,
+    /// Withholds messages from one device. It is the only attack of its world, so that it has to cause the alarm.
+    Withhold,
+    /// Makes the accomplice a member of a group.
+    InventMember,
+    /// Begins a new device list for a user, or appends a forged entry.
+    InventIdentity,
+    /// Creates an MLS group with the attacker in it, and writes there.
+    InventKeyEvent,
+}
+
+impl Attack {
+    pub(super) fn draw(random: &mut fastrand::Rng) -> Vec<Self> {
+        use Attack::{
+            ChangeDeviceLists, ChangeKeyLogs, ChangeMessages, ChangeRosters, InventIdentity, InventKeyEvent,
+            InventMember, SwapPrekeys,
+        };
+        if random.u8(..8) == 0 {
+            return vec![Self::Withhold];
+        }
+        let mut all = vec![
+            SwapPrekeys,
+            ChangeDeviceLists,
+            ChangeKeyLogs,
+            ChangeRosters,
+            ChangeMessages,
+            InventMember,
+            InventIdentity,
+            InventKeyEvent,
+        ];
+        random.shuffle(&mut all);
+        all.truncate(random.usize(1..=5));
+        all
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Attacker {
+    /// `true` from the first attack on.
+    pub(super) is_active: bool,
+    /// Devices that have warned their users.
+    pub(super) alarmed: BTreeSet<usize>,
+    /// The attacker's keys for devices of other users.
+    forged: BTreeMap<(UserId, DeviceId), (DeviceKey, PrekeySecrets)>,
+    /// Secrets of the MLS groups that the attacker has created.
+    holdings: Holdings,
+    /// Users whose identity the attacker has reset.
+    reset: BTreeSet<UserId>,
+    /// Messages that the real server has delivered.
+    delivered: Vec<InboxMessage>,
+    /// The device from which messages are withheld, and these messages.
+    victim: usize,
+    withheld: BTreeSet<(ConversationId, Seq)>,
+    /// The messages that have reached the attacker on their way to each device.
+    passed: BTreeSet<(usize, (ConversationId, Seq))>,
+    /// The texts that each device has shown as decrypted, from its inbox.
+    shown: BTreeSet<(usize, ConversationId, Seq, MessageId)>,
+}
+
+impl Attacker {
+    pub(super) fn has_reset(&self, user: &UserId) -> bool {
+        self.reset.contains(user)
+    }
+
+    pub(super) fn note_shown(&mut self, index: usize, sighting: &Sighting<'_>) {
+        if sighting.body.kind() == BodyKind::DECRYPTED_TEXT {
+            self.shown.insert((index, sighting.conversation, sighting.seq, sighting.id));
+        }
+    }
+
+    /// Returns `true` if the device has shown an encrypted message before `seq`, so that no plain text can follow.
+    pub(super) fn has_shown_encrypted_before(
+        &self,
+        index: usize,
+        conversation: ConversationId,
+        seq: Seq,
+    ) -> bool {
+        self.shown.iter().any(|(device, of, at, _)| (*device, *of) == (index, conversation) && *at < seq)
+    }
+}
+
+impl Scenario {
+    pub(super) fn is_accomplice(&self, user: &UserId) -> bool {
+        self.choices.is_hostile() && *user == self.accomplice()
+    }
+
+    fn accomplice(&self) -> UserId {
+        user_name(self.people.len() - 1)
+    }
+
+    /// Returns `true` if the conversation is a direct one of the accomplice.
+    fn is_open_to_attacker(&self, conversation: ConversationId) -> bool {
+        (0..self.people.len())
+            .any(|person| ConversationId::direct(&user_name(person), &self.accomplice()) == conversation)
+    }
+
+    fn check_attacker(&mut self) {
+        let mut holdings = self.holdings_of(self.people.len() - 1);
+        holdings.merge(&self.attacker.holdings);
+        let (mut thief, lists) = (Thief::new(holdings), self.lists());
+        let mut events: Vec<&SentKeyEvent> = self.wire.key_events.values().collect();
+        events.retain(|event| !self.is_open_to_attacker(event.conversation));
+        events.sort_by_key(|event| event.number);
+        let (members, accomplice) = (thief.members(), self.accomplice());
+        for event in events.iter().filter(|event| event.author != accomplice) {
+            if event.welcomes(&members) {
+                let text = format!(
+                    "{} welcomes the attacker to {} in {:?}",
+                    event.author, event.conversation, event.number
+                );
+                self.problems.add(Check::E2, text);
+            }
+        }
+        thief.follow(events.into_iter());
+        let mut keys = BTreeMap::new();
+        for ((conversation, id, named), (author, body)) in &self.wire.bodies {
+            let list = lists.states.get(author).and_then(States::newest);
+            if !self.is_open_to_attacker(*conversation) && *author != self.accomplice() {
+                self.totals.attempts += 1;
+                let keys = keys.entry(*conversation).or_insert_with(|| thief.keys(*conversation));
+                if list.is_some_and(|list| keys.decrypt(*id, list, body)) {
+                    let text =
+                        format!("the attacker decrypts {id} of {author} in {conversation}, after {named:?}");
+                    self.problems.add(Check::E2, text);
+                }
+            }
+        }
+    }
+
+    /// Checks that no device has shown a text twice, or has missed a withheld message, without an alarm.
+    fn check_alarms(&mut self) {
+        let (attacker, mut ids) = (&self.attacker, BTreeSet::new());
+        let epoch = |conversation, seq| {
+            let message = self.messages.at(conversation, seq)?;
+            self.wire.epoch_of(conversation, &message.body).map(|event| event.number)
+        };
+        for (index, conversation, seq, id) in
+            attacker.shown.iter().filter(|shown| !attacker.alarmed.contains(&shown.0))
+        {
+            if !ids.insert((index, id)) {
+                self.problems.add(Check::Alarm, format!("d{index} shows {id} twice without an alarm"));
+            }
+            // The author had seen the withheld message, and so has signed a transcript with it.
+            let seen = self.messages.text(*id).map(|text| text.seen).unwrap_or_default();
+            let reveals = |(of, at): &&(ConversationId, Seq)| {
+                of == conversation && *at <= seen && epoch(*of, *at) == epoch(*of, *seq)
+            };
+            if let Some((_, at)) =
+                attacker.withheld.iter().find(reveals).filter(|_| *index == attacker.victim)
+            {
+                let text =
+                    format!("d{index} does not notice at {seq:?} that {at:?} in {conversation} is withheld");
+                self.problems.add(Check::Alarm, text);
+            }
+        }
+    }
+}
+
+impl World {
+    pub(super) fn begin_attacks(&mut self) {
+        self.recorder.note(|| "phase: attacks".to_owned());
+        self.encryption.attacker.is_active = true;
+        self.encryption.attacker.victim = self.random.usize(..self.devices.len());
+    }
+
+    pub(super) fn check_attacks(&mut self) {
+        let scenario = &mut self.encryption;
+        scenario.totals.sent = scenario.messages.encrypted().count() as u64;
+        scenario.totals.decrypted = scenario.attacker.shown.len() as u64;
+        scenario.totals.key_events = scenario.wire.key_logs.len() as u64;
+        scenario.check_received();
+        scenario.check_attacker();
+        scenario.check_alarms();
+    }
+
+    /// Returns `true` if this attack is one of the world's, and happens now. It does so once in `rarity` times.
+    fn attacks(&mut self, attack: Attack, rarity: u8) -> bool {
+        let scenario = &mut self.encryption;
+        let attacks = scenario.attacker.is_active
+            && self.is_traffic
+            && scenario.choices.attacks.contains(&attack)
+            && self.random.u8(..rarity) == 0;
+        scenario.totals.attacks += u64::from(attacks);
+        attacks
+    }
+
+    /// Returns the attacker's key and prekeys for a device of another user.
+    fn forged_device(&mut self, user: &UserId, device: &DeviceId) -> (DeviceKey, PrekeySecrets) {
+        let (mut random, now) = (Random::from_seed(&self.random_bytes()), self.wall(0));
+        let attacker = &mut self.encryption.attacker;
+        let forged = attacker.forged.entry((user.clone(), device.clone())).or_insert_with(|| {
+            let key = DeviceKey::generate(user.clone(), device.clone(), &mut random);
+            let Ok(prekeys) = PrekeySecrets::generate(&key, now, &mut random) else {
+                unreachable!("a valid key")
+            };
+            attacker.holdings.add(&key.to_stored());
+            attacker.holdings.add(&prekeys.to_stored());
+            (key, prekeys)
+        });
+        forged.clone()
+    }
+
+    /// Returns the attacker's key for a user's first device, and a device list that begins with it.
+    fn forged_identity(&mut self, user: &UserId) -> (DeviceKey, iris_e2ee::DeviceList) {
+        let first =
+            self.devices.iter().find(|process| process.user == *user).map(|process| process.name.clone());
+        let (key, _) = self.forged_device(user, &first.unwrap_or_else(ghost));
+        let list = iris_e2ee::DeviceList::create(&key, Timestamp(0));
+        (key, list)
+    }
+
+    /// Returns an entry that adds a device of the attacker to the user's real list. Only its signature is wrong.
+    fn forged_entry(&mut self, user: &UserId) -> Option<Vec<u8>> {
+        let ((key, list), (added, _)) = (self.forged_identity(user), self.forged_device(user, &ghost()));
+        let change = iris_e2ee::ListChange::Add(added.credential());
+        let mut entry = list.next_entry(change, iris_e2ee::Signer::Device(&key), self.wall(0)).ok()?;
+        let states = self.encryption.wire.device_lists.get(user)?.states(user);
+        let real = states.newest()?;
+        let before = iris_e2ee::KeyEventHash::of(real.entries().last()?).0;
+        let at = 2 + user.as_bytes().len();
+        entry.splice(at..at + 36, (real.newest() + 1).to_be_bytes().into_iter().chain(before));
+        Some(entry)
+    }
+}
+
+/// Returns the name of the device that the attacker adds to device lists.
+fn ghost() -> DeviceId {
+    DeviceId::new("ghost").unwrap_or_else(|_| unreachable!("a valid name"))
+}

@@ -1,0 +1,207 @@
+//! The facts against which devices are checked: what users have written, and what the server's logs have committed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bytes::Bytes;
+use iris_client_core::{Restored, UnsentMessage};
+use iris_types::{
+    Body, BodyKind, Change, ConversationId, CreateGroup, MessageId, Policy, Seq, Target, UserId,
+};
+use iris_vnode::Side;
+use iris_vnode::events::{Authorship, MessageEvent};
+
+/// Part of a run in which a text is written.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Phase {
+    #[default]
+    Traffic,
+    /// The victims of thefts write, and so re-key.
+    ReKey,
+    /// All changes of devices and groups are over, and everybody has had time to learn of them.
+    Last,
+}
+
+/// A text that a user has written. Its number is its place in `Messages::written`, and the reference of its message.
+pub(super) struct Written {
+    pub(super) device: usize,
+    pub(super) author: UserId,
+    pub(super) conversation: ConversationId,
+    pub(super) text: Bytes,
+    pub(super) at: u64,
+    /// The last message of the conversation that the device had shown.
+    pub(super) seen: Seq,
+    pub(super) phase: Phase,
+    /// `true` if the text was in an outbox that was copied. Both copies send it.
+    pub(super) is_copied: bool,
+}
+
+/// A message in the server's log.
+pub(super) struct Committed {
+    pub(super) conversation: ConversationId,
+    pub(super) seq: Seq,
+    pub(super) id: MessageId,
+    pub(super) author: UserId,
+    pub(super) body: Body,
+}
+
+impl std::fmt::Display for Committed {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let Self { conversation, seq, author, body, .. } = self;
+        write!(f, "message {} of {author} in {conversation}, after {:?}", seq.0, body.key_event())
+    }
+}
+
+#[derive(Default)]
+struct Conversation {
+    messages: BTreeMap<Seq, Committed>,
+    /// The two users of a direct conversation.
+    pair: Option<(UserId, UserId)>,
+}
+
+/// Place of a user in a group.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Standing {
+    Outside,
+    Invited,
+    Member,
+}
+
+#[derive(Default)]
+pub(super) struct Messages {
+    pub(super) phase: Phase,
+    pub(super) written: Vec<Written>,
+    /// Number of the text that each message has.
+    numbers: BTreeMap<MessageId, usize>,
+    /// The place that devices have shown for each message.
+    pub(super) places: BTreeSet<(MessageId, ConversationId, Seq)>,
+    pub(super) groups_asked: usize,
+    /// The requests that create groups, because the log's message does not name the first members.
+    pub(super) creations: BTreeMap<MessageId, CreateGroup>,
+    conversations: BTreeMap<ConversationId, Conversation>,
+}
+
+/// Returns the number of the text that has this reference.
+pub(super) fn number_of(reference: Option<&Bytes>) -> Option<usize> {
+    std::str::from_utf8(reference?).ok()?.parse().ok()
+}
+
+impl Messages {
+    pub(super) fn note_unsent(&mut self, unsent: &UnsentMessage) {
+        self.numbers.extend(unsent.id.zip(number_of(unsent.reference.as_ref())));
+    }
+
+    pub(super) fn note_copy(&mut self, storage: &Restored) {
+        for number in storage.unsent.iter().filter_map(|unsent| number_of(unsent.reference.as_ref())) {
+            self.written[number].is_copied = true;
+        }
+    }
+
+    pub(super) fn note_committed(&mut self, event: MessageEvent) {
+        let MessageEvent { conversation, authorship, seq, id, body, .. } = event;
+        let known = self.conversations.entry(conversation).or_default();
+        let author = match authorship {
+            Authorship::Group { author } => author,
+            Authorship::Direct { lower, higher, side } => {
+                known.pair = Some((lower.clone(), higher.clone()));
+                if side == Side::Lower { lower } else { higher }
+            }
+        };
+        known.messages.insert(seq, Committed { conversation, seq, id, author, body });
+    }
+
+    pub(super) fn number(&self, id: MessageId) -> Option<usize> {
+        self.numbers.get(&id).copied()
+    }
+
+    pub(super) fn text(&self, id: MessageId) -> Option<&Written> {
+        self.written.get(self.number(id)?)
+    }
+
+    pub(super) fn at(&self, conversation: ConversationId, seq: Seq) -> Option<&Committed> {
+        self.conversations.get(&conversation)?.messages.get(&seq)
+    }
+
+    /// Returns the committed encrypted messages, by conversation and `seq`.
+    pub(super) fn encrypted(&self) -> impl Iterator<Item = &Committed> {
+        let all = self.conversations.values().flat_map(|conversation| conversation.messages.values());
+        all.filter(|message| message.body.kind() == BodyKind::ENCRYPTED)
+    }
+
+    pub(super) fn groups(&self) -> impl Iterator<Item = ConversationId> {
+        self.conversations.iter().filter(|(_, known)| known.pair.is_none()).map(|(group, _)| *group)
+    }
+
+    /// Returns the conversations of which the user is a member, and also those of the past unless `is_current` is set.
+    pub(super) fn targets_of(&self, user: &UserId, is_current: bool) -> Vec<Target> {
+        let target = |(id, known): (&ConversationId, &Conversation)| match &known.pair {
+            Some((one, other)) if one == user => Some(Target::User(other.clone())),
+            Some((one, other)) => (other == user).then(|| Target::User(one.clone())),
+            None if is_current => self.is_member(*id, user).then_some(Target::Group(*id)),
+            None => self.is_member_after(*id, user, Seq(0)).then_some(Target::Group(*id)),
+        };
+        self.conversations.iter().filter_map(target).collect()
+    }
+
+    pub(super) fn is_member(&self, conversation: ConversationId, user: &UserId) -> bool {
+        self.was_member(conversation, user, Seq(u64::MAX))
+    }
+
+    pub(super) fn is_invited(&self, group: ConversationId, user: &UserId) -> bool {
+        self.standings(group, user).last().is_some_and(|(_, standing)| standing == Standing::Invited)
+    }
+
+    /// Returns `true` if the user was a member when the message `seq` was committed.
+    pub(super) fn was_member(&self, conversation: ConversationId, user: &UserId, seq: Seq) -> bool {
+        if let Some((one, other)) =
+            self.conversations.get(&conversation).and_then(|known| known.pair.as_ref())
+        {
+            return user == one || user == other;
+        }
+        let before = self.standings(conversation, user).take_while(|(at, _)| *at <= seq);
+        before.last().is_some_and(|(_, standing)| standing == Standing::Member)
+    }
+
+    /// Returns `true` if the user has become a member of the group after the message `seq`.
+    pub(super) fn is_member_after(&self, group: ConversationId, user: &UserId, seq: Seq) -> bool {
+        self.standings(group, user).any(|(at, standing)| at > seq && standing == Standing::Member)
+    }
+
+    /// Returns for each policy that the group has had if its history is open. A direct conversation has none.
+    pub(super) fn open_histories(&self, group: ConversationId) -> Vec<bool> {
+        let policies = self.changes(group).filter_map(|(message, change)| match change {
+            Change::Created(_) => self.creations.get(&message.id).map(|creation| creation.policy),
+            Change::Policy(policy) => Some(policy),
+            _ => None,
+        });
+        policies.map(|policy| policy.allows(Policy::OPEN_HISTORY)).collect()
+    }
+
+    fn changes(&self, group: ConversationId) -> impl Iterator<Item = (&Committed, Change)> {
+        let messages = self.conversations.get(&group).into_iter().flat_map(|known| known.messages.values());
+        messages.filter_map(|message| Some((message, Change::from_body(&message.body).ok()?)))
+    }
+
+    /// Returns each change of the user's place in a group.
+    fn standings(&self, group: ConversationId, user: &UserId) -> impl Iterator<Item = (Seq, Standing)> {
+        self.changes(group).filter_map(move |(message, change)| {
+            let is_author = message.author == *user;
+            let standing = match change {
+                Change::Created(_) | Change::Joined if is_author => Standing::Member,
+                Change::Created(_) => {
+                    let creation =
+                        self.creations.get(&message.id).filter(|asked| asked.members.contains(user))?;
+                    let adds = [Policy::ADMINS_ADD, Policy::MEMBERS_ADD]
+                        .iter()
+                        .any(|bit| creation.policy.allows(*bit));
+                    if adds { Standing::Member } else { Standing::Invited }
+                }
+                Change::Added(other) if other == *user => Standing::Member,
+                Change::Invited(other) if other == *user => Standing::Invited,
+                Change::Removed(other) if other == *user => Standing::Outside,
+                Change::Left(_) if is_author => Standing::Outside,
+                _ => return None,
+            };
+            Some((message.seq, standing))
+        })
+    }
+}

@@ -1,0 +1,159 @@
+//! Worlds whose devices encrypt. They have the server, the network and the faults of the other worlds, but their own
+//! application, phases and checkers.
+//!
+//! The checkers see only what leaves the product: events, stored values, frames, and the chunks of the server's logs.
+//!
+//! | check | property | file |
+//! |---|---|---|
+//! | E1 | a device shows what was written, once and in order | `events.rs`, `delivery.rs` |
+//! | E2 | nobody decrypts a message without the right to it | `secrecy.rs`, `thief.rs` |
+//! | E3 | in the end, every device has decrypted all that it may | `delivery.rs` |
+//! | E4 | no key encrypts two texts, and a retry has the same bytes | `wire.rs` |
+//! | E5 | the same key event gives all devices the same keys | `holdings.rs` |
+//! | E6 | a one-time prekey is given out once | `wire.rs` |
+//! | E7 | the server gets no text and no key | `wire.rs` |
+//! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
+//! | alarm | a device notices that the server has withheld a message | `hostile.rs` |
+
+mod actions;
+pub mod campaign;
+mod choices;
+mod delivery;
+mod device_lists;
+mod devices;
+mod events;
+mod holdings;
+mod hostile;
+mod messages;
+mod phases;
+mod secrecy;
+mod thief;
+mod wire;
+
+pub use choices::Server;
+pub use phases::run;
+
+use self::choices::Choices;
+use self::devices::{Device, Person};
+use self::holdings::Agreement;
+use self::hostile::Attacker;
+use self::messages::Messages;
+use self::secrecy::Theft;
+use self::wire::Wire;
+
+/// Maximum number of problems that a report has.
+const PROBLEMS_MAX: usize = 20;
+
+/// The part of a world that concerns encryption. It stays empty in the other worlds.
+#[derive(Default)]
+pub(crate) struct Scenario {
+    pub(crate) is_on: bool,
+    choices: Choices,
+    /// The devices, in the order of `World::devices`.
+    devices: Vec<Device>,
+    people: Vec<Person>,
+    messages: Messages,
+    wire: Wire,
+    agreement: Agreement,
+    thefts: Vec<Theft>,
+    attacker: Attacker,
+    totals: Totals,
+    problems: Problems,
+}
+
+/// A property that a checker verifies. The module's documentation describes each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Check {
+    E1,
+    E2,
+    E3,
+    E4,
+    E5,
+    E6,
+    E7,
+    Calm,
+    Alarm,
+    /// A machine has stopped without a reason, or is in an endless loop.
+    Defect,
+}
+
+/// The first violations of a run.
+#[derive(Debug, Default)]
+struct Problems(Vec<(Check, String)>);
+
+impl Problems {
+    fn add(&mut self, check: Check, text: String) {
+        if self.0.len() < PROBLEMS_MAX {
+            self.0.push((check, text));
+        }
+    }
+}
+
+/// Counters of one run, or of many.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Totals {
+    pub seeds: u64,
+    /// Encrypted messages that the server has committed.
+    pub sent: u64,
+    /// Pairs of a message and a device that has decrypted it.
+    pub decrypted: u64,
+    /// Pairs of a message and a device that may decrypt it, and has not.
+    pub waiting: u64,
+    /// Pairs in which the device has the ciphertext, but has no right to the key.
+    pub without_right: u64,
+    /// Pairs in which no device that can be asked has the key any more.
+    pub keys_gone: u64,
+    pub alarms: u64,
+    pub key_events: u64,
+    /// Pairs of a message and somebody who has tried to decrypt it without the right.
+    pub attempts: u64,
+    /// Frames that a hostile server has changed, and requests that it has invented.
+    pub attacks: u64,
+}
+
+impl Totals {
+    fn add(&mut self, other: &Self) {
+        self.seeds += other.seeds;
+        self.sent += other.sent;
+        self.decrypted += other.decrypted;
+        self.waiting += other.waiting;
+        self.without_right += other.without_right;
+        self.keys_gone += other.keys_gone;
+        self.alarms += other.alarms;
+        self.key_events += other.key_events;
+        self.attempts += other.attempts;
+        self.attacks += other.attacks;
+    }
+}
+
+impl std::fmt::Display for Totals {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let Self { seeds, sent, decrypted, waiting, alarms, .. } = self;
+        writeln!(
+            f,
+            "{seeds} seeds: {sent} messages sent, {decrypted} decrypted, {waiting} still waiting, {alarms} alarms"
+        )?;
+        let Self { without_right, keys_gone, key_events, attempts, attacks, .. } = self;
+        writeln!(
+            f,
+            "not readable by design: {without_right} without the right, {keys_gone} whose keys are gone"
+        )?;
+        write!(
+            f,
+            "{key_events} key events, {attempts} attempts to decrypt without the right, {attacks} attacks"
+        )
+    }
+}
+
+/// Result of running a seed.
+#[derive(Debug)]
+pub struct Report {
+    /// The choices of the seed, as text.
+    pub choices: String,
+    /// Hash of all events. It is always the same for a seed.
+    pub trace: u64,
+    pub totals: Totals,
+    pub problems: Vec<(Check, String)>,
+    /// The last events as text. Empty unless the caller has asked for them.
+    pub lines: Vec<String>,
+}

@@ -1,0 +1,347 @@
+//! Reads the frames between devices and the real server, and checks E4, E6 and E7.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use bytes::Bytes;
+use iris_e2ee::{Admissions, EpochHeader, Header, KeyEventIndex, KeysRequested, ListMark, Member, Slot};
+use iris_protocol::{ClientFrame, ServerFrame};
+use iris_types::keys::{KeyAnswer, KeyEventKind, KeyRequest, PutKeyEvent};
+use iris_types::request::{Answer, Request, RequestId, SendMessage};
+use iris_types::{Body, ConversationId, DeviceId, KeyEventNumber, MessageId, UserId};
+use iris_vnode::{ChunkReader, Event};
+
+use super::device_lists::Entries;
+use super::{Check, Scenario};
+use crate::device::CANARY;
+use crate::frame_recorder::PartialFrame;
+use crate::network::LinkId;
+use crate::world::World;
+
+/// A key event that a device has sent. The worlds are so small that none has parts.
+#[derive(Clone)]
+pub(super) struct SentKeyEvent {
+    pub(super) conversation: ConversationId,
+    pub(super) number: KeyEventNumber,
+    pub(super) kind: KeyEventKind,
+    pub(super) author: UserId,
+    pub(super) bytes: Bytes,
+}
+
+impl SentKeyEvent {
+    pub(super) const fn slot(&self) -> Slot<'_> {
+        Slot { conversation: self.conversation, number: self.number, kind: self.kind, author: &self.author }
+    }
+
+    pub(super) const fn begins_epoch(&self) -> bool {
+        matches!(self.kind, KeyEventKind::CREATED | KeyEventKind::REKEYED)
+    }
+
+    /// Returns the place of the admissions. The MLS content follows them.
+    pub(super) fn admissions_range(&self) -> Option<Range<usize>> {
+        EpochHeader::decode(self.slot(), &self.bytes).ok().map(|header| header.admissions_range())
+    }
+
+    /// Returns `true` if the key event has a Welcome for one of these devices.
+    pub(super) fn welcomes(&self, devices: &[Member]) -> bool {
+        let content =
+            self.admissions_range().and_then(|range| self.bytes.get(range.end..)).unwrap_or_default();
+        let index = KeyEventIndex::decode(content, content.len());
+        index.is_ok_and(|index| devices.iter().any(|device| index.welcome(&device.key).is_some()))
+    }
+
+    /// Returns the states of device lists that the key event names.
+    pub(super) fn marks(&self) -> Vec<(UserId, ListMark)> {
+        if self.kind == KeyEventKind::KEYS_REQUESTED {
+            let request = KeysRequested::decode(self.slot(), &self.bytes).ok();
+            return request.map(|(_, request)| (self.author.clone(), request.list)).into_iter().collect();
+        }
+        let admissions =
+            self.admissions_range().and_then(|range| Admissions::decode(self.bytes.get(range)?).ok());
+        let users = admissions.unwrap_or_default().users.into_iter();
+        users.filter_map(|(user, admission)| Some((user, admission.list?))).collect()
+    }
+}
+
+#[derive(Default)]
+struct Connection {
+    to_server: PartialFrame,
+    to_device: PartialFrame,
+    requests: BTreeMap<RequestId, Request>,
+}
+
+/// All that a server can learn from its connections.
+#[derive(Default)]
+pub(super) struct Wire {
+    connections: BTreeMap<LinkId, Connection>,
+    received: Vec<u8>,
+    /// Time of the last frame that was not a ping or a pong.
+    pub(super) active_at: u64,
+    /// Time of the last request that a device has made by itself.
+    pub(super) asked_at: u64,
+    /// All encrypted bodies with their authors, also those that were refused.
+    pub(super) bodies: BTreeMap<(ConversationId, MessageId, KeyEventNumber), (UserId, Body)>,
+    /// The body that was made with each sender key, by conversation, key event, leaf and generation.
+    used_keys: BTreeMap<(ConversationId, KeyEventNumber, u32, u32), Vec<Body>>,
+    /// All key events by their hashes, also those that were refused.
+    pub(super) key_events: BTreeMap<[u8; 32], SentKeyEvent>,
+    /// The hashes in each key log.
+    pub(super) key_logs: BTreeMap<(ConversationId, KeyEventNumber), [u8; 32]>,
+    pub(super) device_lists: BTreeMap<UserId, Entries>,
+    pub(super) signed_prekeys: BTreeMap<(UserId, DeviceId), Bytes>,
+    given_prekeys: BTreeSet<Bytes>,
+    /// All records of key backups, each with `true` if the server has confirmed it.
+    pub(super) records: BTreeMap<(UserId, ConversationId, KeyEventNumber, Bytes), bool>,
+    pub(super) shared_values: BTreeSet<(UserId, Bytes)>,
+}
+
+impl Wire {
+    /// Returns the key events that clients have written into a key log, ascending.
+    pub(super) fn key_log(
+        &self,
+        conversation: ConversationId,
+    ) -> impl DoubleEndedIterator<Item = &SentKeyEvent> {
+        let all = (conversation, KeyEventNumber(0))..=(conversation, KeyEventNumber(u64::MAX));
+        self.key_logs.range(all).filter_map(|(_, hash)| self.key_events.get(hash))
+    }
+
+    /// Returns the key event that began the key epoch of a body.
+    pub(super) fn epoch_of(&self, conversation: ConversationId, body: &Body) -> Option<&SentKeyEvent> {
+        let named = body.key_event()?;
+        self.key_log(conversation).rfind(|event| event.number <= named && event.begins_epoch())
+    }
+}
+
+impl World {
+    /// Reads the bytes that a device sends.
+    pub(crate) fn observe_outgoing(&mut self, index: usize, link: LinkId, bytes: &[u8]) {
+        let wire = &mut self.encryption.wire;
+        wire.received.extend_from_slice(bytes);
+        for (opcode, payload) in wire.connections.entry(link).or_default().to_server.frames(bytes) {
+            let requests = match ClientFrame::decode(opcode, &payload) {
+                Ok(ClientFrame::Request(id, request)) => vec![(id, request)],
+                Ok(ClientFrame::SendBatch(items)) => items
+                    .into_iter()
+                    .filter_map(|(id, send)| Some((id, Request::SendMessage(send.ok()?))))
+                    .collect(),
+                _ => Vec::new(),
+            };
+            for (id, request) in requests {
+                self.recorder.note(|| shortened(format!("d{index} sends #{} {}", id.0, describe(&request))));
+                self.observe_request(index, &request);
+                self.encryption.wire.connections.entry(link).or_default().requests.insert(id, request);
+            }
+        }
+    }
+
+    fn observe_request(&mut self, index: usize, request: &Request) {
+        let (user, scenario) = (self.devices[index].user.clone(), &mut self.encryption);
+        let wire = &mut scenario.wire;
+        wire.active_at = self.now;
+        // The server causes these when it moves a vnode.
+        if !matches!(request, Request::ReadInbox { .. } | Request::Acknowledge { .. }) {
+            wire.asked_at = self.now;
+        }
+        match request {
+            Request::SendMessage(send) => scenario.observe_message(index, user, send),
+            Request::CreateGroup(create) => {
+                drop(scenario.messages.creations.insert(create.id, create.clone()))
+            }
+            Request::Keys(KeyRequest::PutKeyEvent(PutKeyEvent {
+                target, after, kind, hash, rest, ..
+            })) => {
+                let (conversation, number) = (target.conversation(&user), KeyEventNumber(after.0 + 1));
+                let event =
+                    SentKeyEvent { conversation, number, kind: *kind, author: user, bytes: rest.clone() };
+                wire.key_events.insert(*hash, event);
+            }
+            Request::Keys(KeyRequest::PutKeyEventPart(_)) => {
+                self.defect(|| "a key event has parts".to_owned())
+            }
+            Request::Keys(KeyRequest::PutPrekeys(put)) if !put.signed.is_empty() => {
+                wire.signed_prekeys.insert((user, self.devices[index].name.clone()), put.signed.clone());
+            }
+            Request::Keys(KeyRequest::PutKeyBackup(records)) => {
+                for record in records {
+                    let key = (user.clone(), record.conversation, record.key_event, record.bytes.clone());
+                    wire.records.entry(key).or_default();
+                }
+            }
+            Request::Keys(KeyRequest::PutSharedValue(value)) => {
+                wire.shared_values.insert((user, value.bytes.clone()));
+            }
+            _ => {}
+        }
+    }
+
+    /// Reads the bytes that the real server sends to a device. Returns the bytes that the device gets.
+    pub(crate) fn observe_incoming(&mut self, index: usize, link: LinkId, bytes: &[u8]) -> Vec<u8> {
+        let mut passed = Vec::new();
+        for (opcode, payload) in
+            self.encryption.wire.connections.entry(link).or_default().to_device.frames(bytes)
+        {
+            let Ok(mut frame) = ServerFrame::decode(opcode, &payload) else {
+                self.defect(|| format!("the server sends an invalid frame {opcode}"));
+                continue;
+            };
+            let wire = &mut self.encryption.wire;
+            let request = match &frame {
+                ServerFrame::Answer(id, _) => wire.connections.entry(link).or_default().requests.remove(id),
+                _ => None,
+            };
+            if let (Some(Request::Keys(request)), ServerFrame::Answer(_, answer)) = (&request, &frame) {
+                wire.observe_answer(&self.devices[index].user, request, answer);
+            }
+            let is_changed = self.tamper(index, request.as_ref(), &mut frame);
+            if !matches!(frame, ServerFrame::Pong(_)) {
+                self.encryption.wire.active_at = self.now;
+                let lie = if is_changed { "THE LIE " } else { "" };
+                self.recorder.note(|| shortened(format!("d{index} gets {lie}{}", describe_frame(&frame))));
+            }
+            if !is_changed || frame.encode(&mut passed).is_err() {
+                let length = u16::try_from(payload.len()).unwrap_or(u16::MAX).to_be_bytes();
+                passed.extend([opcode].iter().chain(&length).chain(&payload));
+            }
+        }
+        if self.encryption.choices.is_hostile() { passed } else { bytes.to_vec() }
+    }
+}
+
+impl Wire {
+    fn observe_answer(&mut self, user: &UserId, request: &KeyRequest, answer: &Answer) {
+        match (request, answer) {
+            (KeyRequest::ReadKeyLog(read), Answer::Keys(KeyAnswer::KeyLog(page))) => {
+                let conversation = read.target.conversation(user);
+                self.key_logs
+                    .extend(page.events.iter().map(|event| ((conversation, event.number), event.hash)));
+            }
+            (KeyRequest::PutKeyEvent(put), Answer::Done) => {
+                self.key_logs
+                    .insert((put.target.conversation(user), KeyEventNumber(put.after.0 + 1)), put.hash);
+            }
+            (KeyRequest::ReadDeviceList(read), Answer::Keys(KeyAnswer::DeviceList(page))) => {
+                self.device_lists.entry(read.user.clone()).or_default().add(page);
+            }
+            (KeyRequest::AppendDeviceList(append), Answer::Done) => {
+                self.device_lists.entry(user.clone()).or_default().insert(append.after + 1, &append.entry);
+            }
+            (KeyRequest::PutKeyBackup(records), Answer::Done) => {
+                for record in records {
+                    self.records.insert(
+                        (user.clone(), record.conversation, record.key_event, record.bytes.clone()),
+                        true,
+                    );
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Scenario {
+    /// Checks E4 for an attempt to send a message.
+    fn observe_message(&mut self, index: usize, user: UserId, send: &SendMessage) {
+        let (conversation, id, body) = (send.to.conversation(&user), send.id, &send.body);
+        let (Some(named), Ok(header)) = (body.key_event(), Header::of(body.bytes())) else {
+            return self.problems.add(Check::E7, format!("d{index} sends {body:?}, which is not encrypted"));
+        };
+        let (_, first) = self.wire.bodies.entry((conversation, id, named)).or_insert((user, body.clone()));
+        // A hostile server can use the number of a key event twice.
+        if self.attacker.is_active {
+            return;
+        }
+        if first != body && !self.messages.text(id).is_some_and(|written| written.is_copied) {
+            self.problems.add(Check::E4, format!("d{index} sends other bytes for {id} after {named:?}"));
+        }
+        let epoch = self.wire.epoch_of(conversation, body).map_or(named, |event| event.number);
+        let bodies =
+            self.wire.used_keys.entry((conversation, epoch, header.leaf, header.generation)).or_default();
+        if !bodies.contains(body) {
+            // Two copies of a storage have the same sender keys. Then the salts have to differ.
+            let salt = |body: &Body| body.bytes().get(17..29).map(<[u8]>::to_vec);
+            let person = self.devices[index].person;
+            let is_copied = self.devices.iter().any(|device| device.is_copy && device.person == person);
+            if bodies.iter().any(|other| !is_copied || salt(other) == salt(body)) {
+                self.problems
+                    .add(Check::E4, format!("d{index} uses the key {header:?} in {conversation} twice"));
+            }
+            bodies.push(body.clone());
+        }
+    }
+
+    /// Checks E6 for an answer that leaves a worker.
+    pub(crate) fn observe_key_answer(&mut self, answer: &KeyAnswer) {
+        let KeyAnswer::Prekeys(items) = answer else { return }; // Only prekeys are of interest.
+        for item in items {
+            if item.one_time.as_ref().is_some_and(|prekey| !self.wire.given_prekeys.insert(prekey.clone())) {
+                self.problems.add(Check::E6, format!("a prekey of {} is given out twice", item.device));
+            }
+        }
+    }
+
+    /// Reads a durable chunk of the server's log, before the storage encrypts it.
+    pub(crate) fn observe_chunk(&mut self, bytes: &[u8]) {
+        if has_canary(bytes) {
+            self.problems.add(Check::E7, "the server stores a text".to_owned());
+        }
+        let Ok(mut events) = ChunkReader::new(Bytes::copy_from_slice(bytes)) else {
+            unreachable!("a worker wrote the chunk")
+        };
+        while let Ok(Some((_, _, event))) = events.next_event() {
+            if let Event::Message(event) = event {
+                self.messages.note_committed(event);
+            }
+        }
+    }
+
+    /// Checks that the server has received no text, no root key and no sender key.
+    pub(super) fn check_received(&mut self) {
+        if has_canary(&self.wire.received) {
+            self.problems.add(Check::E7, "the server has received a text".to_owned());
+        }
+        let keys: BTreeSet<&[u8]> = self.agreement.keys().map(|key| key.as_slice()).collect();
+        let start = |bytes: &[u8]| usize::from(u16::from_be_bytes([bytes[0], bytes[1]]));
+        let mut is_start = vec![false; 1 << 16];
+        keys.iter().for_each(|key| is_start[start(key)] = true);
+        if self.wire.received.windows(32).any(|window| is_start[start(window)] && keys.contains(window)) {
+            self.problems.add(Check::E7, "the server has received a key".to_owned());
+        }
+    }
+}
+
+fn has_canary(bytes: &[u8]) -> bool {
+    bytes.windows(CANARY.len()).any(|window| window == CANARY.as_bytes())
+}
+
+fn describe(request: &Request) -> String {
+    match request {
+        Request::SendMessage(send) => format!("{send:?} {:?}", Header::of(send.body.bytes())),
+        other => format!("{other:?}"),
+    }
+}
+
+fn describe_frame(frame: &ServerFrame) -> String {
+    let ServerFrame::Answer(id, Answer::Keys(KeyAnswer::KeyLog(page))) = frame else {
+        return format!("{frame:?}");
+    };
+    let events =
+        page.events.iter().map(|event| format!("{}:{}:{}", event.number.0, event.kind.0, event.author));
+    format!("#{} key log up to {}: {:?}", id.0, page.last.0, events.collect::<Vec<_>>())
+}
+
+/// Returns a line for the report, without the contents of long byte strings.
+pub(super) fn shortened(line: String) -> String {
+    let (mut short, mut rest) = (String::new(), line.as_str());
+    while let Some((before, bytes)) = rest.split_once("b\"") {
+        let mut is_escaped = false;
+        let end = bytes.find(|letter| {
+            let is_end = letter == '"' && !is_escaped;
+            is_escaped = letter == '\\' && !is_escaped;
+            is_end
+        });
+        let (content, behind) = bytes.split_at(end.unwrap_or(bytes.len()));
+        short.extend([before, "\"", if content.len() > 30 { "…" } else { content }]);
+        rest = behind;
+    }
+    short.chars().chain(rest.chars()).take(600).collect()
+}
