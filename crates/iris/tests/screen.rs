@@ -127,7 +127,8 @@ fn two_people_chat_on_whole_screens() {
         bob.resize(columns, rows);
     }
     server.kill();
-    alice.wait_for("connect");
+    // The words after this sign depend on whether the client has tried to connect again before it draws.
+    alice.wait_for("○");
     alice.type_in("are you still there?\r");
     server.restart();
     bob.wait_for("are you still there?");
