@@ -241,6 +241,17 @@ impl ClientCore {
         let Sent { id, offset, .. } = sent;
         match self.requests.answered(request) {
             Some(RequestPurpose::Send(number)) => self.settle_sent(number, &sent),
+            // Otherwise a server could pass off another conversation, with its members, as the new group.
+            Some(RequestPurpose::Query(query))
+                if self.encryption.is_some()
+                    && self
+                        .queries
+                        .created_by(query, &self.config.user)
+                        .is_some_and(|id| id != sent.conversation) =>
+            {
+                self.group_query_ended(query, false, None);
+                self.queries.refused(query, ErrorCode::BadFrame.into(), &mut self.outputs);
+            }
             Some(RequestPurpose::Query(query)) => {
                 self.group_query_ended(query, true, Some(&sent));
                 self.queries.answered(query, Answer::Sent(sent), &self.config.user, &mut self.outputs);

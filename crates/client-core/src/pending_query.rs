@@ -168,6 +168,16 @@ impl PendingQueries {
         self.queries.remove(&number);
     }
 
+    /// Returns the id of the group that a query of `user` creates.
+    pub(crate) fn created_by(&self, number: QueryNumber, user: &UserId) -> Option<ConversationId> {
+        match &self.queries.get(&number)?.kind {
+            QueryKind::IdempotentChange { id, change: IdempotentChange::Create(_) } => {
+                Some(ConversationId::group(user, (*id)?))
+            }
+            _ => None,
+        }
+    }
+
     /// Returns the conversation whose history a query reads, and the message of the outbox if it searches for one.
     pub(crate) fn history_of(&self, number: QueryNumber) -> Option<(Target, Option<InDoubt>)> {
         match &self.queries.get(&number)?.kind {

@@ -209,7 +209,8 @@ impl DeviceList {
     }
 
     /// Returns `true` if the entry `number` or an earlier one has withdrawn the device's key.
-    pub(crate) fn was_withdrawn_by(&self, member: &Member, number: u32) -> bool {
+    #[must_use]
+    pub fn was_withdrawn_by(&self, member: &Member, number: u32) -> bool {
         let is_withdrawn = |listed: &Listed| listed.withdrawn.is_some_and(|(at, _)| at <= number);
         self.keys.iter().any(|listed| listed.member == *member && is_withdrawn(listed))
     }

@@ -10,7 +10,7 @@ use crate::chat::*;
 use crate::world::{World, user};
 
 /// Returns the users whom the last `CREATED` or `REKEYED` admits.
-fn admitted(world: &mut World, conversation: ConversationId) -> Vec<String> {
+pub(crate) fn admitted(world: &mut World, conversation: ConversationId) -> Vec<String> {
     let mut events = world.server.key_log(conversation).events.iter();
     let (event, bytes) = events.rfind(|(event, _)| [CREATED, REKEYED].contains(&event.kind)).unwrap();
     let slot = Slot { conversation, number: event.number, kind: event.kind, author: &event.author };

@@ -13,7 +13,13 @@ use crate::chat::*;
 use crate::world::{World, user};
 
 /// Returns a `CREATED` of the device `by` that admits `users`, and has Welcomes for their devices.
-fn created(world: &mut World, by: usize, conversation: ConversationId, after: u64, users: &[&str]) -> Bytes {
+pub(crate) fn created(
+    world: &mut World,
+    by: usize,
+    conversation: ConversationId,
+    after: u64,
+    users: &[&str],
+) -> Bytes {
     let (key, mut admissions, mut add) = (device_key(world, by), Admissions::default(), Vec::new());
     for name in users {
         let list = list(world, name);

@@ -7,6 +7,7 @@ mod approval;
 mod attacks;
 mod chance;
 mod chat;
+mod collusion;
 mod contacts;
 mod devices;
 mod direct;

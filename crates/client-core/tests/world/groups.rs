@@ -54,6 +54,14 @@ impl Server {
     }
 
     pub(super) fn create_group(&mut self, user: &UserId, create: CreateGroup, pushes: &mut Pushes) -> Answer {
+        match (self.commit_group(user, create, pushes), self.false_creation) {
+            (Answer::Sent(sent), Some(Ok(conversation))) => Answer::Sent(Sent { conversation, ..sent }),
+            (_, Some(Err(code))) => self.refused(code),
+            (answer, _) => answer,
+        }
+    }
+
+    fn commit_group(&mut self, user: &UserId, create: CreateGroup, pushes: &mut Pushes) -> Answer {
         self.received.ids.push(create.id);
         if create.id.timestamp() > self.now.plus_millis(ID_AHEAD_MS_MAX) {
             return self.refused(ErrorCode::IdInFuture);

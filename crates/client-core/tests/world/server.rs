@@ -42,7 +42,7 @@ pub(crate) struct Server {
     cursors: BTreeMap<(UserId, DeviceId), Offset>,
     history: BTreeMap<ConversationId, Vec<HistoryEntry>>,
     members: BTreeMap<ConversationId, [UserId; 2]>,
-    groups: BTreeMap<ConversationId, Group>,
+    pub(crate) groups: BTreeMap<ConversationId, Group>,
     /// Messages of groups that the asking user may not see, by seq.
     pub(crate) hidden: BTreeMap<ConversationId, RangeInclusive<u64>>,
     dedup: BTreeMap<Key, (Sent, Body)>,
@@ -65,6 +65,8 @@ pub(crate) struct Server {
     pub(crate) acknowledged: Vec<(DeviceId, Offset)>,
     /// Keys and sessions of the users who have a device that encrypts.
     pub(crate) keys: BTreeMap<UserId, UserKeys>,
+    /// The group's id or the refusal with which a creation is answered, although it is committed.
+    pub(crate) false_creation: Option<Result<ConversationId, ErrorCode>>,
     pub(crate) key_logs: BTreeMap<ConversationId, KeyLog>,
 }
 

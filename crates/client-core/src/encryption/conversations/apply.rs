@@ -12,10 +12,9 @@ use iris_e2ee::{
 };
 use iris_types::keys::{KeyEvent, KeyEventKind};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, BodyKind, Change, KeyEventNumber, Seq, Target, UserId};
+use iris_types::{KeyEventNumber, Seq, Target, UserId};
 
 use super::follow::{begins_epoch, slot};
-use super::groups::GroupQuery;
 use super::state::{Conversation, Halt, Step, Work};
 use crate::encryption::users::{Moment, Users};
 use crate::{Alarm, EncryptionEvent, WaitReason};
@@ -90,31 +89,6 @@ impl Conversation {
             number: event.number,
             author: event.author.clone(),
         });
-    }
-
-    fn membership_changed(&mut self, event: &KeyEvent) {
-        self.roster.forget();
-        let body = Body::new(BodyKind::CHANGE, event.head.clone()).ok();
-        let user = match body.and_then(|body| Change::from_body(&body).ok()) {
-            Some(Change::Removed(user)) => user,
-            Some(Change::Left(_)) => event.author.clone(),
-            _ => return,
-        };
-        if self.record.admitting.get(&user).is_some_and(|seq| seq.is_some_and(|seq| seq < event.seq)) {
-            self.change().admitting.remove(&user);
-        }
-        self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
-        self.depart(user);
-    }
-
-    /// Records that a user gets no further keys.
-    pub(super) fn depart(&mut self, user: UserId) {
-        self.planning.ready = None;
-        let is_admitted =
-            self.admissions.as_ref().is_some_and(|admissions| admissions.users.contains_key(&user));
-        if is_admitted && matches!(self.target, Target::Group(_)) {
-            self.change().departed.insert(user);
-        }
     }
 
     /// Has the device list of `user` read, unless that was done after the key event was.
@@ -266,8 +240,7 @@ impl Conversation {
                 self.distrust(w);
             }
         }
-        let since = |any: Option<&Admissions>, user: &UserId| any?.users.get(user)?.since;
-        // An honest author drops a departed user or admits them anew. The server may have hidden the departure from it.
+        self.carry_departures(w, header.signer(), &admissions);
         let before = self.admissions.take();
         if let Some(founders) =
             self.trusted.as_mut().filter(|it| it.last == KeyEventNumber::ZERO && before.is_none())
@@ -275,11 +248,7 @@ impl Conversation {
             founders.is_applied |=
                 admissions.users.keys().all(|user| founders.admissions.users.contains_key(user));
         }
-        let stays = |user: &UserId| {
-            since(Some(&admissions), user).is_some_and(|at| since(before.as_ref(), user) == Some(at))
-        };
         let record = self.change();
-        record.departed.retain(stays);
         record.doubted.insert(event.author.clone());
         record.doubted.retain(|user| w.users.blocks_sending(user));
         if record.encrypted_after.is_none() {

@@ -6,7 +6,7 @@ use iris_e2ee::{
 };
 use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, MessageId, Seq, UserId};
+use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, MessageId, Seq, Target, UserId};
 
 use super::apply::lists_of;
 use super::state::{Conversation, Halt, Step, Work};
@@ -71,6 +71,9 @@ impl Conversation {
         source: Source,
     ) -> Step<Decryption> {
         let Ok(header) = Header::of(message.body.bytes()) else { return Ok(self.reject(w, message)) };
+        if matches!(&self.target, Target::User(other) if message.from != other && message.from != w.me) {
+            return Ok(self.reject(w, message));
+        }
         let named = header.last_key_event;
         if named > self.last() {
             return Ok(Decryption::Withheld);
@@ -132,16 +135,25 @@ impl Conversation {
         }
     }
 
-    fn reject(&self, w: &mut Work<'_>, message: &Encrypted<'_>) -> Decryption {
+    pub(super) fn reject(&self, w: &mut Work<'_>, message: &Encrypted<'_>) -> Decryption {
         w.alarm(Alarm::ForgedMessage { conversation: self.id, seq: message.seq, from: message.from.clone() });
         Decryption::Final(placeholder(BodyKind::REJECTED), None)
     }
 
-    /// Replaces plain text that comes after the conversation was encrypted.
-    pub(super) fn check_plain_text(&self, w: &mut Work<'_>, seq: Seq, from: &UserId, body: &mut Body) {
+    /// Replaces plain text that comes after the conversation was encrypted. In the inbox, that is all after a decrypted
+    /// message, because the server chooses each `seq`.
+    pub(super) fn check_plain_text(
+        &self,
+        w: &mut Work<'_>,
+        (seq, from): (Seq, &UserId),
+        body: &mut Body,
+        is_inbox: bool,
+    ) {
+        let follows_decrypted = is_inbox && self.record.named > KeyEventNumber::ZERO;
         let is_plain = !matches!(body.kind(), BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::UNREADABLE);
         let is_trusted = body.kind().is_local() && is_planted(Bug::LocalKindTrusted);
-        if is_plain && !is_trusted && self.record.encrypted_after.is_some_and(|after| seq > after) {
+        let is_late = follows_decrypted || self.record.encrypted_after.is_some_and(|after| seq > after);
+        if is_plain && !is_trusted && is_late {
             w.alarm(Alarm::PlainText { conversation: self.id, seq, from: from.clone() });
             *body = placeholder(BodyKind::REJECTED);
         }

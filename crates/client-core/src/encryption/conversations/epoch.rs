@@ -70,6 +70,13 @@ impl Epoch {
         self.marks.clear();
     }
 
+    /// Returns the names of the stored values of the key epoch `name`.
+    pub(super) fn names(&self, name: String) -> Vec<String> {
+        let mut names: Vec<String> = (0..self.parts).map(|part| format!("{name}/{part}")).collect();
+        names.push(name);
+        names
+    }
+
     pub(super) fn save(&mut self, name: &str, cx: &mut Context<'_>) {
         let is_skipped = self.parts > 0 && is_planted(Bug::SenderKeyNotStored);
         for (part, bytes) in self.keys.take_changed_parts().into_iter().filter(|_| !is_skipped) {
@@ -171,8 +178,6 @@ impl Conversation {
 
     fn drop_epoch(&mut self, w: &mut Work<'_>, number: KeyEventNumber) {
         let Some(epoch) = self.epochs.remove(&number) else { return }; // It is deleted already.
-        let name = self.name(format_args!("epoch/{number}"));
-        (0..epoch.parts).for_each(|part| w.cx.delete(format!("{name}/{part}")));
-        w.cx.delete(name);
+        epoch.names(self.name(format_args!("epoch/{number}"))).into_iter().for_each(|name| w.cx.delete(name));
     }
 }

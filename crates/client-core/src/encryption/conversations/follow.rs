@@ -1,6 +1,6 @@
 //! Reads the key log: finds the place where this device begins, then gets pages and ranges of large key events.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
 use bytes::Bytes;
@@ -9,7 +9,7 @@ use iris_types::keys::{
     KeyEvent, KeyEventKind, KeyLogFrom, KeyLogPage, KeyRequest, ReadKeyEvent, ReadKeyLog,
 };
 use iris_types::limits::{KEY_CLOCK_SLACK_MS, KEY_EVENT_BYTES_MAX, KEY_EVENT_PART_BYTES, PAGE_ITEMS_MAX};
-use iris_types::{ConversationId, KeyEventNumber, Target};
+use iris_types::{ConversationId, KeyEventNumber, Target, UserId};
 
 use super::Asked;
 use super::state::{Conversation, Halt, Record, Step, Trusted, Work};
@@ -38,6 +38,8 @@ pub(super) struct Reading {
     /// The newest root key in the key backup, until the key log has reached it.
     pub(super) anchor: Option<RootKey>,
     has_read_for_anchor: bool,
+    /// Users whom this user has just removed. Their unread key events may be from before that.
+    pub(super) removed: BTreeSet<UserId>,
 }
 
 pub(super) const fn slot(conversation: ConversationId, event: &KeyEvent) -> Slot<'_> {
@@ -191,6 +193,7 @@ impl Conversation {
         }
         if self.record.is_behind {
             self.change().is_behind = false;
+            self.settle_departures(w);
         }
         if let (Some(trusted), Some(admissions)) = (&mut self.trusted, &self.admissions)
             && !std::mem::replace(&mut trusted.is_applied, true)
@@ -221,6 +224,7 @@ impl Conversation {
         let is_checked = self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied);
         if let Some(mut admissions) = self.admissions.take().filter(|_| is_checked) {
             admissions.users.retain(|user, _| !self.record.departed.contains(user));
+            self.trusted.iter().for_each(|trusted| trusted.limit(&mut admissions));
             self.trusted = Some(Trusted { admissions, last, is_applied: false });
         }
         let old = std::mem::take(self.change());

@@ -227,6 +227,10 @@ impl Conversation {
                 if let Some(trusted) = self.trusted.as_mut().filter(|trusted| !trusted.is_applied) {
                     self.unsaved.admissions |= trusted.admissions.users.remove(&user).is_some();
                 }
+                if !self.has_query_about(&user) {
+                    self.change().admitting.remove(&user);
+                }
+                self.reading.removed.insert(user.clone());
                 self.depart(user);
             }
             Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),
@@ -287,17 +291,16 @@ impl ClientCore {
         }
         let Some(((members, policy), sent)) = keys.founders.remove(&number).zip(sent) else { return }; // No group was created.
         let conversation = keys.conversation(sent.conversation, &Target::Group(sent.conversation));
-        if conversation.admissions.is_none() && conversation.trusted.is_none() {
-            let users =
-                members.into_iter().chain([me.clone()]).map(|user| (user, Default::default())).collect();
-            let admissions = Admissions { history_from: None, users };
-            (conversation.trusted, conversation.unsaved.admissions) =
-                (Some(Trusted { admissions, ..Trusted::default() }), true);
-            // The creator admits itself. That creates the MLS group at once, so that nobody takes the roster on trust.
-            conversation.change().admitting.insert(me.clone(), None);
-            conversation.record.opens_history = Some(policy.allows(Policy::OPEN_HISTORY));
-            keys.due.insert(sent.conversation);
-        }
+        // The server knows the id from the request on, so the device may already have followed a false key log.
+        let users = members.into_iter().chain([me.clone()]).map(|user| (user, Default::default())).collect();
+        let admissions = Admissions { history_from: None, users };
+        (conversation.trusted, conversation.unsaved.admissions) =
+            (Some(Trusted { admissions, ..Trusted::default() }), true);
+        // The creator admits itself. That creates the MLS group at once, so that nobody takes the roster on trust.
+        conversation.change().admitting.insert(me.clone(), None);
+        conversation.record.opens_history = Some(policy.allows(Policy::OPEN_HISTORY));
+        conversation.planning.ready = None;
+        keys.due.insert(sent.conversation);
     }
 
     pub(in crate::encryption) fn conversation_query(

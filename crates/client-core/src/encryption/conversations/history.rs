@@ -44,7 +44,7 @@ impl Conversation {
                     entry.body = body;
                 }
                 Some(result) => self.wait_in_history(w, entry, result?.as_ref(), &held.patience)?,
-                None => self.check_plain_text(w, entry.seq, &entry.from, &mut entry.body),
+                None => self.check_plain_text(w, (entry.seq, &entry.from), &mut entry.body, false),
             }
             held.done += 1;
         }

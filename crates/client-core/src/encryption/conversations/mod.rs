@@ -4,7 +4,7 @@
 //! halted. Answers only record facts and make the conversation due. This file schedules the steps.
 //!
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
-//! - `follow.rs`, `apply.rs`: the key log is read, and its key events are checked.
+//! - `follow.rs`, `apply.rs`, `departures.rs`: the key log is read, and its key events are checked.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
 //! - `share.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`: messages.
@@ -12,6 +12,7 @@
 mod announce;
 mod apply;
 mod decrypt;
+mod departures;
 mod epoch;
 mod follow;
 mod groups;
@@ -174,7 +175,12 @@ impl ConversationKeys {
     /// Returns a conversation for a change, which is stored at the end of the turn.
     fn conversation(&mut self, id: ConversationId, target: &Target) -> &mut Conversation {
         self.touched.insert(id);
-        self.all.entry(id).or_insert_with(|| Conversation::new(id, target.clone()))
+        let conversation = self.all.entry(id).or_insert_with(|| Conversation::new(id, target.clone()));
+        // Two names prove a direct conversation's id. A group with that id, and so its roster, is the server's invention.
+        if matches!((&conversation.target, target), (Target::Group(_), Target::User(_))) {
+            *conversation = conversation.replacement(target.clone());
+        }
+        conversation
     }
 
     fn ciphertext(&self, unsent: &UnsentMessage) -> Option<&Body> {

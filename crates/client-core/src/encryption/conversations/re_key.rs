@@ -142,7 +142,10 @@ impl Conversation {
         }
         // The first admissions have nobody but the founders, so that the group's creator recognises them.
         let admitting = self.record.admitting.keys().filter(|_| self.admissions.is_some());
-        for user in admitting.filter(|user| self.is_admitting(user, roster)) {
+        // A departed user is first dropped, so that all members see that the admission is a new one.
+        for user in
+            admitting.filter(|user| self.is_admitting(user, roster) && !self.record.departed.contains(*user))
+        {
             if next.users.len() < Admissions::USERS_MAX && user != w.me {
                 next.users.entry(user.clone()).or_default();
             }
@@ -206,8 +209,7 @@ impl Conversation {
         next.history_from = history_from;
         for (user, admission) in &mut next.users {
             let before = old.and_then(|old| old.users.get(user)).copied();
-            // A departed user is first admitted as invited, so that all members see that the admission is a new one.
-            let is_member = roster.is_member(user) && !self.record.departed.contains(user);
+            let is_member = roster.is_member(user);
             let is_unknown = admission.list.is_some_and(|mark| !knows(w.users, user, mark));
             let list =
                 w.users.lists().get(user).filter(|_| !is_unknown && (is_member || admission.list.is_none()));
@@ -225,8 +227,7 @@ impl Conversation {
                         .is_none_or(|old| !old.names(list) || list.has_withdrawn_after(old.entry));
                 admission.list = Some(mark);
             }
-            has_changed |= before.is_none_or(|before| before.since != admission.since)
-                || self.record.departed.contains(user);
+            has_changed |= before.is_none_or(|before| before.since != admission.since);
         }
         has_changed
     }

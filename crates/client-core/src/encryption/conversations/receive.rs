@@ -134,6 +134,8 @@ impl Conversation {
         let encrypted = Encrypted::of(message);
         let result = self.decrypt_patiently(w, &encrypted, patience, false)?;
         let (named, conversation, seq) = (encrypted.named(), self.id, message.seq);
+        // A later try does not know the order of the inbox. A server must not get around it by holding back an answer.
+        let result = result.or_else(|| (named < self.record.named).then(|| self.reject(w, &encrypted)));
         if let Some(Decryption::Final(_, Some(mark))) = result {
             self.change().named = self.record.named.max(named);
             if let Some(epoch) = self.epoch_of(named).filter(|epoch| epoch.contradicts(mark, gap_at)) {
@@ -165,6 +167,9 @@ impl Conversation {
     ) {
         match body.filter(|(named, _)| *named <= self.last()) {
             Some((named, hash)) => {
+                // The `seq` of a key event is not signed.
+                let after = &mut self.change().encrypted_after;
+                *after = after.map(|after| after.min(Seq(seq.0.saturating_sub(1))));
                 self.epoch_of(named).into_iter().for_each(|epoch| epoch.add(seq, id, author, &hash))
             }
             None => self.miss_message(seq),
@@ -252,7 +257,7 @@ impl ClientCore {
             if is_polling {
                 conversation.poll();
             }
-            conversation.check_plain_text(w, message.seq, &message.from, &mut message.body);
+            conversation.check_plain_text(w, (message.seq, &message.from), &mut message.body, true);
             (
                 is_polling,
                 if is_encrypted { conversation.receive(w, message, patience, gap_at) } else { Ok(()) },

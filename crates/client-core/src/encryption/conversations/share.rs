@@ -44,6 +44,7 @@ impl Conversation {
         if !w.users.lists().get(&device.user).is_some_and(|list| list.has(&device)) {
             return Ok(());
         }
+        self.list_stated(&device.user, wishes.list);
         self.planning.prekeys.retain(|(claimed, _), _| claimed.user != device.user);
         let (is_own, epoch) =
             (w.users.own().is_some_and(|own| *own.key.member() == device), self.record.epoch);
@@ -191,14 +192,10 @@ impl Conversation {
     fn entitles(&self, list: &DeviceList, epoch: KeyEventNumber) -> bool {
         let user = list.user();
         let is_current = self.admissions.as_ref().and_then(|admissions| admissions.users.get(user));
-        let is_trusted =
-            self.trusted.as_ref().filter(|trusted| epoch <= trusted.last).is_none_or(|trusted| {
-                trusted
-                    .admissions
-                    .users
-                    .get(user)
-                    .is_some_and(|old| !old.has_other_identity(Some(ListMark::of(list))))
-            });
+        let is_trusted = self
+            .trusted
+            .as_ref()
+            .is_none_or(|trusted| trusted.first_epoch(user, Some(ListMark::of(list))) <= epoch);
         is_current.is_some_and(|admission| admission.entitles(list, epoch))
             && !is_planted(Bug::RootKeysNotShared)
             && is_trusted

@@ -89,7 +89,7 @@ pub(super) struct Record {
     /// Time of this device's last change of its own keys in the MLS group, and the number of its messages since.
     pub(super) re_keyed: (Timestamp, u32),
     pub(super) must_re_key: bool,
-    /// Admitted users who have left or were removed.
+    /// Admitted users who get no keys: see `departures.rs`.
     pub(super) departed: BTreeSet<UserId>,
     /// Users whom this user invites or adds, with the `seq` of the change once it is known.
     pub(super) admitting: BTreeMap<UserId, Option<Seq>>,
@@ -104,6 +104,8 @@ pub(super) struct Record {
     pub(super) asked: (BTreeSet<KeyEventNumber>, u32),
     /// The key epoch in which the inbox has shown that this device needs a Welcome, and the one in which it has asked.
     pub(super) welcome: (KeyEventNumber, KeyEventNumber),
+    /// Device lists that are newer than the admissions state, and that were known before the next key event was written.
+    pub(super) newer_lists: BTreeMap<UserId, ListMark>,
 }
 
 /// A request of another device that this one has yet to consider.
@@ -125,6 +127,31 @@ pub(super) struct Trusted {
     pub(super) last: KeyEventNumber,
     /// `true` once all other users count as departed.
     pub(super) is_applied: bool,
+}
+
+impl Trusted {
+    /// Returns the first key epoch whose root key a user may get with the identity `list`, whatever a key log says.
+    pub(super) fn first_epoch(&self, user: &UserId, list: Option<ListMark>) -> KeyEventNumber {
+        let admission = self.admissions.users.get(user).copied().unwrap_or_default();
+        self.or_later(
+            admission.since.or(self.admissions.history_from).filter(|_| !admission.has_other_identity(list)),
+        )
+    }
+
+    /// Takes from `admissions` the grants of root keys that these do not have.
+    pub(super) fn limit(&self, admissions: &mut Admissions) {
+        for (user, admission) in &mut admissions.users {
+            admission.since = admission.since.map(|since| since.max(self.first_epoch(user, admission.list)));
+        }
+        admissions.history_from =
+            admissions.history_from.map(|from| from.max(self.or_later(self.admissions.history_from)));
+    }
+
+    /// Returns `from`, or the first key epoch about which these admissions say nothing if that is earlier.
+    fn or_later(&self, from: Option<KeyEventNumber>) -> KeyEventNumber {
+        let later = KeyEventNumber(self.last.0.saturating_add(1));
+        from.map_or(later, |from| from.min(later))
+    }
 }
 
 #[derive(Debug)]

@@ -36,6 +36,8 @@ pub(super) struct Unsaved {
     pub(super) admissions: bool,
     pub(super) group: bool,
     pub(super) epochs: BTreeSet<KeyEventNumber>,
+    /// Names of values that are to be deleted.
+    obsolete: Vec<String>,
 }
 
 /// A value with a stored layout. Fields follow each other, and collections follow their count.
@@ -58,6 +60,19 @@ impl Conversation {
         format!("c/{:032x}/{end}", u128::from_be_bytes(self.id.0))
     }
 
+    /// Returns a conversation with the same id and without state, which deletes the values of this one when it is stored.
+    pub(super) fn replacement(&self, target: Target) -> Self {
+        let epochs = self
+            .epochs
+            .iter()
+            .flat_map(|(number, epoch)| epoch.names(self.name(format_args!("epoch/{number}"))));
+        let waiting = self.waiting.seqs().map(|seq| self.name(format_args!("waiting/{seq}")));
+        let obsolete = epochs.chain(waiting).chain([self.name("own")]).collect();
+        let unsaved =
+            Unsaved { record: true, admissions: true, group: true, epochs: BTreeSet::new(), obsolete };
+        Self { unsaved, ..Self::new(self.id, target) }
+    }
+
     /// Stores the values that have changed.
     pub(super) fn save(&mut self, cx: &mut Context<'_>) {
         let unsaved = std::mem::take(&mut self.unsaved);
@@ -65,6 +80,7 @@ impl Conversation {
             Some(bytes) => cx.put(name, bytes),
             None => cx.delete(name),
         };
+        unsaved.obsolete.into_iter().for_each(|name| store(name, None));
         if unsaved.record {
             let record = encode(|writer| {
                 self.target.put(writer);
@@ -194,7 +210,8 @@ macro_rules! structs {
 structs! {
     Record {
         followed, is_behind, is_anchored, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
-        re_keyed, must_re_key, departed, admitting, opens_history, doubted, announced, requests, asked, welcome
+        re_keyed, must_re_key, departed, admitting, opens_history, doubted, announced, requests, asked, welcome,
+        newer_lists
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }

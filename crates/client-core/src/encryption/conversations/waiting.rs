@@ -36,6 +36,10 @@ impl WaitingMessages {
         self.messages.contains_key(&seq)
     }
 
+    pub(super) fn seqs(&self) -> impl Iterator<Item = Seq> {
+        self.messages.keys().copied()
+    }
+
     pub(super) const fn is_retrying(&self) -> bool {
         self.pass.is_some()
     }

@@ -1,0 +1,96 @@
+//! Admitted users who get no further keys, and signers who can no longer admit anybody.
+//!
+//! A removed user or a lost device stays in the admissions until somebody re-keys, and again if the server goes back to an
+//! earlier key log. Their key events are valid, because all members have to agree on that. But a device that knows better
+//! counts the users whom they admit as departed, too. A user stays departed until a key event drops them.
+
+use iris_e2ee::{Admissions, ListMark, Member};
+use iris_types::keys::KeyEvent;
+use iris_types::{Body, BodyKind, Change, Target, UserId};
+
+use super::apply::lists_of;
+use super::groups::GroupQuery;
+use super::state::{Conversation, Work};
+
+impl Conversation {
+    pub(super) fn membership_changed(&mut self, event: &KeyEvent) {
+        self.roster.forget();
+        let body = Body::new(BodyKind::CHANGE, event.head.clone()).ok();
+        let user = match body.and_then(|body| Change::from_body(&body).ok()) {
+            Some(Change::Removed(user)) => user,
+            Some(Change::Left(_)) => event.author.clone(),
+            _ => return,
+        };
+        if self.record.admitting.get(&user).is_some_and(|seq| seq.is_some_and(|seq| seq < event.seq)) {
+            self.change().admitting.remove(&user);
+        }
+        self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
+        self.reading.removed.remove(&user);
+        self.depart(user);
+    }
+
+    /// Records that a user gets no further keys.
+    pub(super) fn depart(&mut self, user: UserId) {
+        self.planning.ready = None;
+        let is_admitted =
+            self.admissions.as_ref().is_some_and(|admissions| admissions.users.contains_key(&user));
+        if is_admitted && matches!(self.target, Target::Group(_)) {
+            self.change().departed.insert(user);
+        }
+    }
+
+    /// Updates the departed users for a key event of `signer` that replaces the admissions by `next`.
+    pub(super) fn carry_departures(&mut self, w: &Work<'_>, signer: &Member, next: &Admissions) {
+        let is_out = self.is_out(w, signer) && matches!(self.target, Target::Group(_));
+        self.change().departed.retain(|user| next.users.contains_key(user));
+        let Some(before) = self.admissions.as_ref().filter(|_| is_out) else { return }; // The signer may admit.
+        for (user, admission) in &next.users {
+            match before.users.get(user).map(|old| old.list) {
+                None if user != w.me => drop(self.record.departed.insert(user.clone())),
+                // An older mark would bring back a lost device.
+                Some(Some(mark)) if admission.list != Some(mark) => {
+                    self.record.newer_lists.entry(user.clone()).or_insert(mark);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns `true` if `signer` had left the group or its device list before the key event that is being applied.
+    fn is_out(&self, w: &Work<'_>, signer: &Member) -> bool {
+        let user = &signer.user;
+        let is_withdrawn = self.record.newer_lists.get(user).is_some_and(|mark| {
+            let lists = lists_of(w.users, user);
+            match lists.iter().find(|list| mark.names(list) && list.has_had(signer)) {
+                Some(list) => list.was_withdrawn_by(signer, mark.entry),
+                None => lists.iter().take_while(|list| !mark.names(list)).any(|list| list.has_had(signer)),
+            }
+        });
+        is_withdrawn || self.record.departed.contains(user) && !self.reading.removed.contains(user)
+    }
+
+    /// Records the device list that a request in the key log states.
+    pub(super) fn list_stated(&mut self, user: &UserId, mark: ListMark) {
+        let is_admitted =
+            self.admissions.as_ref().is_some_and(|admissions| admissions.users.contains_key(user));
+        let known = self.record.newer_lists.get(user);
+        if is_admitted
+            && known.is_none_or(|known| known.identity != mark.identity || known.entry < mark.entry)
+        {
+            self.change().newer_lists.insert(user.clone(), mark);
+        }
+    }
+
+    /// Records what is known at the end of the key log. All further key events come after it.
+    pub(super) fn settle_departures(&mut self, w: &Work<'_>) {
+        std::mem::take(&mut self.reading.removed).into_iter().for_each(|user| self.depart(user));
+        let Some(admissions) = &self.admissions else { return }; // Nobody is admitted.
+        let newer = admissions.users.iter().filter_map(|(user, admission)| {
+            let list = w.users.lists().get(user)?;
+            let is_newer =
+                admission.list.is_none_or(|mark| !mark.names(list) || list.has_withdrawn_after(mark.entry));
+            is_newer.then(|| (user.clone(), ListMark::of(list)))
+        });
+        (self.record.newer_lists, self.unsaved.record) = (newer.collect(), true);
+    }
+}
