@@ -32,6 +32,18 @@ fn notify(world: &mut World, group: ConversationId) {
     world.drain();
 }
 
+/// Lets the device `by` ask Alice's devices for the root key of a key epoch.
+fn ask_alice(world: &mut World, by: usize, group: ConversationId, epoch: u64) {
+    let author = &world.devices[by].user.clone();
+    let (list, wanted) = (ListMark::of(&list(world, &author.to_string())), vec![KeyEventNumber(epoch)]);
+    let request = KeysRequested { list, wants_welcome: false, wanted, helpers: vec![user("alice")] };
+    let number = KeyEventNumber(world.server.key_log(group).events.len() as u64 + 1);
+    let bytes =
+        request.sign(Slot { conversation: group, number, kind: REQUESTED, author }, &device_key(world, by));
+    world.server.append_key_event(group, REQUESTED, author, bytes.into());
+    notify(world, group);
+}
+
 fn new_group(members: &[&str]) -> Query {
     let (title, description) = (GroupTitle::new("Tea").unwrap(), GroupDescription::new("").unwrap());
     let members = members.iter().map(|name| user(name)).collect();
@@ -137,15 +149,30 @@ fn false_key_log_gives_a_member_no_root_keys_from_before_their_admission() {
         *world.server.key_log(group) = Default::default();
         force(&mut world, 1, group, &["alice", "bob"]);
         notify(&mut world, group);
-        let (list, wanted) = (ListMark::of(&list(&world, "bob")), vec![KeyEventNumber(1)]);
-        let request = KeysRequested { list, wants_welcome: false, wanted, helpers: vec![user("alice")] };
-        let author = &user("bob");
-        let slot = Slot { conversation: group, number: KeyEventNumber(2), kind: REQUESTED, author };
-        let bytes = request.sign(slot, &device_key(&world, 1));
-        world.server.append_key_event(group, REQUESTED, author, bytes.into());
-        notify(&mut world, group);
+        ask_alice(&mut world, 1, group, 1);
         assert_eq!(world.server.key_log(group).kinds(), [CREATED, REQUESTED]);
     }
+}
+
+#[test]
+fn device_that_has_missed_a_removal_shares_no_later_root_key_from_the_key_backup() {
+    let mut world = world_of(&["alice", "carol"]);
+    let laptop = approved(&mut world, 0, "laptop");
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["carol"]);
+    say(&mut world, 0, &target, "before");
+    world.turn_off(laptop);
+    world.turn_off(1);
+    let earlier = world.server.key_log(group).clone();
+    change(&mut world, 0, group, GroupChange::Remove(user("carol")));
+    say(&mut world, 0, &target, "after");
+    assert_eq!(world.server.key_log(group).kinds()[2], REKEYED);
+    world.turn_off(0);
+    *world.server.key_log(group) = earlier;
+    (0..2).for_each(|_| force(&mut world, 1, group, &["alice", "carol"]));
+    world.restart(laptop);
+    world.calm();
+    ask_alice(&mut world, 1, group, 3);
+    assert!(!world.server.key_log(group).kinds().contains(&SHARED));
 }
 
 #[test]

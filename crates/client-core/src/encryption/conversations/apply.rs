@@ -234,6 +234,7 @@ impl Conversation {
         if let Some(anchor) = self.reading.anchor.as_ref().filter(|anchor| anchor.key_event() <= event.number)
         {
             if header.is_proven_by(anchor) {
+                self.known_roots.trusted_up_to = anchor.key_event();
                 (self.reading.anchor, self.change().is_anchored) = (None, true);
             } else {
                 self.report_invalid(w, event);
@@ -242,6 +243,9 @@ impl Conversation {
         }
         self.carry_departures(w, header.signer(), &admissions);
         let before = self.admissions.take();
+        if before.is_none() && self.trusted.is_none() {
+            self.known_roots.trusted_up_to = self.known_roots.trusted_up_to.max(event.number);
+        }
         if let Some(founders) =
             self.trusted.as_mut().filter(|it| it.last == KeyEventNumber::ZERO && before.is_none())
         {

@@ -116,6 +116,7 @@ impl Conversation {
         self.planning.is_regular &= next.is_some();
         if let Some(NewEpoch { group, keys, root }) = next {
             w.users.back_up(&root, &mut w.cx);
+            self.known_roots.add(&root);
             let transcript =
                 (self.record.unplaced <= event.seq).then(|| Transcript::new(self.id, event.number));
             let epoch =

@@ -6,7 +6,7 @@
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
 //! - `follow.rs`, `apply.rs`, `departures.rs`: the key log is read, and its key events are checked.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
-//! - `share.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
+//! - `share.rs`, `known_roots.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`: messages.
 
 mod announce;
@@ -17,6 +17,7 @@ mod epoch;
 mod follow;
 mod groups;
 mod history;
+mod known_roots;
 mod put;
 mod re_key;
 mod receive;

@@ -181,9 +181,11 @@ impl Conversation {
             .lists()
             .get(user)
             .filter(|list| list.has(&request.device) && !w.users.blocks_sending(user));
-        roots.retain(|epoch, _| {
+        roots.retain(|epoch, root| {
             !request.shared.contains(epoch)
-                && list.is_some_and(|list| user == w.me || self.entitles(list, *epoch))
+                && list.is_some_and(|list| {
+                    user == w.me || self.known_roots.has(root) && self.entitles(list, *epoch)
+                })
         });
         Ok(roots.into_values().collect())
     }

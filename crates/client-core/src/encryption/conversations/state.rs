@@ -13,6 +13,7 @@ use iris_types::{
 use super::epoch::Epoch;
 use super::follow::Reading;
 use super::groups::{GroupQuery, RosterState};
+use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
 use super::re_key::Planning;
 use super::stored::Unsaved;
@@ -162,6 +163,8 @@ pub(super) struct Conversation {
     /// The admissions of the current key epoch.
     pub(super) admissions: Option<Admissions>,
     pub(super) trusted: Option<Trusted>,
+    /// Stored with the admissions.
+    pub(super) known_roots: KnownRoots,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
     pub(super) epochs: BTreeMap<KeyEventNumber, Epoch>,
@@ -210,6 +213,7 @@ impl Conversation {
             record: Record::default(),
             admissions: None,
             trusted: None,
+            known_roots: KnownRoots::default(),
             group: None,
             epochs: BTreeMap::new(),
             own_event: None,

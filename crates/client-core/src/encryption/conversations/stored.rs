@@ -3,7 +3,7 @@
 //! | end of the name | value |
 //! |---|---|
 //! | `/record` | the target and the [`Record`] |
-//! | `/admissions`, `/trusted` | the current admissions, and [`Trusted`] |
+//! | `/admissions`, `/trusted`, `/known` | the current admissions, [`Trusted`] and [`KnownRoots`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet |
@@ -23,6 +23,7 @@ use iris_types::{
 };
 
 use super::epoch::Epoch;
+use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
 use super::state::{Conversation, OpenRequest, Record, Trusted};
 use crate::encryption::Context;
@@ -95,6 +96,7 @@ impl Conversation {
         if unsaved.admissions {
             store(self.name("admissions"), self.admissions.as_ref().map(|value| encode(|w| value.put(w))));
             store(self.name("trusted"), self.trusted.as_ref().map(|value| encode(|w| value.put(w))));
+            store(self.name("known"), Some(encode(|w| self.known_roots.put(w))));
         }
         if unsaved.group {
             store(self.name("group"), self.group.as_ref().map(MlsGroup::to_stored));
@@ -113,6 +115,7 @@ impl Conversation {
         let mut this = Self { record, ..Self::new(id, target) };
         this.admissions = take(values, "admissions", decode);
         this.trusted = take(values, "trusted", decode);
+        this.known_roots = take(values, "known", decode).unwrap_or_default();
         if this.admissions.is_none() && this.record.epoch != KeyEventNumber::ZERO {
             (this.record.followed, this.record.epoch) = (None, KeyEventNumber::ZERO);
             this.record.is_anchored = false;
@@ -215,6 +218,7 @@ structs! {
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
+    KnownRoots { trusted_up_to, hashes }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
 

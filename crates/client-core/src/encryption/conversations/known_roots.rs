@@ -1,0 +1,37 @@
+//! The root keys that belong to the key log that this device has followed. It shares no others with other users.
+//!
+//! The key backup can have more. A server that hides a removal from one device could otherwise let the removed member ask it
+//! for the root keys that the user's other devices have stored since.
+
+use std::collections::BTreeMap;
+
+use iris_e2ee::{RootKey, Transcript};
+use iris_types::KeyEventNumber;
+use iris_types::limits::WAITING_ROOT_KEYS_MAX;
+
+#[derive(Debug, Default)]
+pub(super) struct KnownRoots {
+    /// The key epoch at which the device has begun, or which its key backup has proved. Those up to it count as known.
+    pub(super) trusted_up_to: KeyEventNumber,
+    /// The beginning of the hash of each root key that the device has had from MLS. There are at most as many as root
+    /// keys may wait for the key backup.
+    pub(super) hashes: BTreeMap<KeyEventNumber, [u8; 8]>,
+}
+
+impl KnownRoots {
+    pub(super) fn add(&mut self, root: &RootKey) {
+        self.hashes.insert(root.key_event(), hash(root));
+        if self.hashes.len() > WAITING_ROOT_KEYS_MAX {
+            self.hashes.pop_first();
+        }
+    }
+
+    pub(super) fn has(&self, root: &RootKey) -> bool {
+        root.key_event() <= self.trusted_up_to || self.hashes.get(&root.key_event()) == Some(&hash(root))
+    }
+}
+
+fn hash(root: &RootKey) -> [u8; 8] {
+    let whole = Transcript::body_hash(&root.to_stored());
+    std::array::from_fn(|at| whole[at])
+}
