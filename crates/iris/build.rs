@@ -1,9 +1,12 @@
-//! Writes a list of the web client's files in `web/app/dist`, so that they become part of the binary. The file `x.gz`
-//! contains the compressed contents of `x`.
+//! Writes a list of the web client's files in `web/app/dist`, so that they become part of the binary. The files `x.gz`
+//! and `x.br` contain the compressed contents of `x`.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
+
+/// Endings of the files that are compressed with gzip and with Brotli.
+const ENDINGS: [&str; 2] = ["gz", "br"];
 
 fn main() -> io::Result<()> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/app/dist").canonicalize()?;
@@ -14,14 +17,15 @@ fn main() -> io::Result<()> {
     let mut list = String::from("&[\n");
     for file in files.iter().filter(|file| !is_variant(file)) {
         let name = file.strip_prefix(&folder).map_err(io::Error::other)?.to_string_lossy().into_owned();
-        let gzip = compressed(file);
-        let variant = if gzip.exists() {
+        let [gzip, brotli] = ENDINGS.map(|ending| file.with_added_extension(ending));
+        if gzip.exists() {
             check(file, &gzip)?;
-            format!("Some(include_bytes!({gzip:?}))")
-        } else {
-            "None".to_owned()
-        };
-        writeln!(list, "    ({name:?}, include_bytes!({file:?}), {variant}),").map_err(io::Error::other)?;
+        }
+        let [gzip, brotli] = [gzip, brotli].map(|path| {
+            if path.exists() { format!("Some(include_bytes!({path:?}))") } else { "None".to_owned() }
+        });
+        writeln!(list, "    ({name:?}, include_bytes!({file:?}), {gzip}, {brotli}),")
+            .map_err(io::Error::other)?;
     }
     list.push(']');
     let out = env::var_os("OUT_DIR").ok_or_else(|| io::Error::other("no OUT_DIR: cargo sets it"))?;
@@ -40,14 +44,9 @@ fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> io::Result<()> {
     Ok(())
 }
 
-fn compressed(file: &Path) -> PathBuf {
-    let mut name = file.as_os_str().to_owned();
-    name.push(".gz");
-    name.into()
-}
-
 fn is_variant(file: &Path) -> bool {
-    file.extension().is_some_and(|ending| ending == "gz") && file.with_extension("").exists()
+    file.extension().is_some_and(|ending| ENDINGS.iter().any(|known| ending == *known))
+        && file.with_extension("").exists()
 }
 
 /// Checks that a file and its compressed variant come from the same build, by comparing lengths. A gzip file ends with

@@ -26,8 +26,12 @@ struct Outcome {
 }
 
 fn outcome(bytes: &[u8], piece: usize) -> Outcome {
-    let file =
-        Asset { path: "index.html".to_owned(), bytes: Bytes::from_static(BODY.as_bytes()), gzip: None };
+    let file = Asset {
+        path: "index.html".to_owned(),
+        bytes: Bytes::from_static(BODY.as_bytes()),
+        gzip: None,
+        brotli: None,
+    };
     let site = Site {
         assets: Arc::new(Assets::new([file])),
         allowed_origins: AllowedOrigins::secure(Vec::new()),

@@ -31,7 +31,12 @@ pub enum Door {
 pub const DOORS: [Door; 2] = [Door::Https, Door::Http];
 
 pub fn listeners() -> Vec<WebListener> {
-    let file = |path: &str, bytes: Vec<u8>| Asset { path: path.to_owned(), bytes: bytes.into(), gzip: None };
+    let file = |path: &str, bytes: Vec<u8>| Asset {
+        path: path.to_owned(),
+        bytes: bytes.into(),
+        gzip: None,
+        brotli: None,
+    };
     let page = file("index.html", b"<p>Iris".to_vec());
     let assets = Arc::new(Assets::new([page, file("assets/large.wasm", large())]));
     let tls = WebAddress::Tls { address: ([127, 0, 0, 1], 0).into(), origins: vec![OTHER_ORIGIN.to_owned()] };

@@ -33,6 +33,8 @@ pub struct Asset {
     /// The file's content compressed with gzip, `None` if there is no compressed copy. It is sent instead of `bytes` if
     /// it is smaller and the browser accepts gzip.
     pub gzip: Option<Bytes>,
+    /// The same with Brotli, which is preferred.
+    pub brotli: Option<Bytes>,
 }
 
 /// All files of the web client by path. `/` returns `index.html`.
@@ -44,7 +46,8 @@ struct PreparedAsset {
     content_type: &'static str,
     cache: &'static str,
     plain: Variant,
-    gzip: Option<Variant>,
+    /// Variants with the names of their encodings, the preferred one first.
+    compressed: Vec<(&'static str, Variant)>,
 }
 
 #[derive(Clone, Debug)]
@@ -116,14 +119,17 @@ impl Response {
 impl PreparedAsset {
     fn new(file: Asset) -> Self {
         let name = file.path.rsplit('/').next().unwrap_or_default();
-        // The entity tags of both variants contain the digest of the uncompressed file, because the variants always
+        // The entity tags of all variants contain the digest of the uncompressed file, because the variants always
         // change together.
         let digest = hexadecimal(&Sha1::digest(&file.bytes));
-        let gzip = file.gzip.filter(|gzip| gzip.len() < file.bytes.len());
+        let variant = |(encoding, bytes): (&'static str, Option<Bytes>)| {
+            let bytes = bytes.filter(|bytes| bytes.len() < file.bytes.len())?;
+            Some((encoding, Variant { bytes, etag: format!("\"{digest}-{encoding}\"") }))
+        };
         Self {
             content_type: content_type(name),
             cache: if has_digest(name) { IMMUTABLE } else { REVALIDATE },
-            gzip: gzip.map(|bytes| Variant { bytes, etag: format!("\"{digest}-gzip\"") }),
+            compressed: [("br", file.brotli), ("gzip", file.gzip)].into_iter().filter_map(variant).collect(),
             plain: Variant { bytes: file.bytes, etag: format!("\"{digest}\"") },
         }
     }
@@ -156,18 +162,19 @@ impl ResponseWriter {
     }
 
     fn asset(mut self, asset: &PreparedAsset, head: &RequestHead, is_head: bool) -> Response {
-        let compressed = asset.gzip.as_ref().filter(|_| head.lists("accept-encoding", "gzip"));
-        let variant = compressed.unwrap_or(&asset.plain);
+        let compressed =
+            asset.compressed.iter().find(|(encoding, _)| head.lists("accept-encoding", encoding));
+        let variant = compressed.map_or(&asset.plain, |(_, variant)| variant);
         self.header("ETag", &variant.etag);
         self.header("Cache-Control", asset.cache);
-        if asset.gzip.is_some() {
+        if !asset.compressed.is_empty() {
             self.header("Vary", "Accept-Encoding");
         }
         if is_known(head, &variant.etag) {
             return self.finish(NOT_MODIFIED, Bytes::new());
         }
-        if compressed.is_some() {
-            self.header("Content-Encoding", "gzip");
+        if let Some((encoding, _)) = compressed {
+            self.header("Content-Encoding", encoding);
         }
         self.header("Content-Type", asset.content_type);
         self.header("Content-Length", &variant.bytes.len().to_string());

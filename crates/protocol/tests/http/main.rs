@@ -39,9 +39,14 @@ fn site() -> Site {
         path: path.to_owned(),
         bytes: Bytes::from_static(bytes.as_bytes()),
         gzip: gzip.map(|gzip| Bytes::from_static(gzip.as_bytes())),
+        brotli: None,
     };
     let assets = Assets::new([
         file("index.html", "<p>", None),
+        Asset {
+            brotli: Some(Bytes::from_static(b"(br)")),
+            ..file("both.js", "let application;", Some("(short)"))
+        },
         file("assets/app-7XQ2MN4K.js", "let application;", Some("(short)")),
         file("assets/terminal-listener.css", "p{}", Some("longer than plain")),
         file("assets/core_bg.wasm", "\0asm", None),
@@ -88,6 +93,15 @@ fn file_is_served_with_all_headers() {
     check(&get("/index.html", ""), "200 OK", &headers, "<p>");
     check(&get("/?a=b", "Accept-Encoding: gzip\r\n"), "200 OK", &headers, "<p>");
     check(&get("/", "").replace("GET", "HEAD"), "200 OK", &headers, "");
+}
+
+#[test]
+fn brotli_is_preferred_to_gzip() {
+    for (accepted, encoding, body) in [("gzip, br", "br", "(br)"), ("gzip", "gzip", "(short)")] {
+        let (told, _) = answered(&get("/both.js", &format!("Accept-Encoding: {accepted}\r\n")), 9);
+        let headers = [format!("Content-Encoding: {encoding}\r\n"), format!("-{encoding}\"\r\n")];
+        assert!(told.ends_with(body) && headers.iter().all(|header| told.contains(header)), "{told}");
+    }
 }
 
 #[test]
