@@ -1,10 +1,13 @@
 // Builds the SDK and the app into their `dist` directories; `cargo xtask web` runs it after the WebAssembly module is
 // in `sdk/src/wasm`.
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
+
+/** Size of the WebAssembly module as browsers load it: with Brotli, which all accept where the web client runs. */
+const MODULE_BYTES_MAX = 500_000;
 
 const here = import.meta.dirname;
 const out = process.argv[2] ?? here;
@@ -61,8 +64,14 @@ await build({
   charset: 'utf8',
 });
 
-// What is worth it goes over the wire compressed; the server takes `x.gz` as the variant of `x`.
+// What is worth it goes over the wire compressed; the server takes `x.gz` and `x.br` as variants of `x`.
 const assets = join(app, 'assets');
 for (const file of readdirSync(assets).filter((name) => /\.(css|js|wasm)$/.test(name))) {
   writeFileSync(join(assets, `${file}.gz`), gzipSync(readFileSync(join(assets, file)), { level: 9 }));
 }
+const module = join(assets, 'iris_client_web_bg.wasm');
+writeFileSync(`${module}.br`, brotliCompressSync(readFileSync(module)));
+
+const [brotli, gzip] = ['br', 'gz'].map((ending) => statSync(`${module}.${ending}`).size);
+console.log(`WebAssembly module: ${brotli} bytes with Brotli, of at most ${MODULE_BYTES_MAX}; ${gzip} with gzip`);
+if (brotli > MODULE_BYTES_MAX) process.exitCode = 1;

@@ -13,13 +13,13 @@ before(history);
 /** Chats in all states: read, unread, a group, a draft, somebody who is there. */
 async function history() {
   const profile = await browser.profile();
+  const alice = await browser.open(profile, server, 'alice');
   for (const user of ['bob', 'carol']) {
     const page = await browser.open(profile, server, user);
     await openChat(page, 'alice');
     await say(page, `From ${user}: https://example.org/`);
     await waitForTicks(page, 'sent', 1);
   }
-  const alice = await browser.open(profile, server, 'alice');
   await openChat(alice, 'bob');
   await say(alice, 'An answer');
   await waitForTicks(alice, 'delivered', 1);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FIELD, openChat, say, texts, waitForText, waitForTicks } from './pages.mjs';
+import { giveKeys } from './sdkclient.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
 test('two people chat in two windows of one browser: ticks, typing, unread', LIMIT, async () => {
@@ -30,7 +31,7 @@ test('two people chat in two windows of one browser: ticks, typing, unread', LIM
 
 test('a new device has the conversations, and both devices agree', LIMIT, async () => {
   const [first, second, other] = [await browser.profile(), await browser.profile(), await browser.profile()];
-  const alice = await browser.open(first, server, 'alice2');
+  const [alice, bob] = [await browser.open(first, server, 'alice2'), await browser.open(other, server, 'bob2')];
   await openChat(alice, 'bob2');
   await say(alice, 'From my first device');
   await waitForTicks(alice, 'sent', 1);
@@ -40,7 +41,6 @@ test('a new device has the conversations, and both devices agree', LIMIT, async 
   await waitForText(again, 'From my first device');
   await say(again, 'And from my second');
   await waitForText(alice, 'And from my second');
-  const bob = await browser.open(other, server, 'bob2');
   await openChat(bob, 'alice2');
   await waitForText(bob, 'And from my second');
   const expected = ['From my first device', 'And from my second'];
@@ -229,6 +229,7 @@ test('a link that has run out says so, and a new one goes on with what was kept'
 
 test('keyboard alone is enough, and roles are there for those who do not see', LIMIT, async () => {
   const profile = await browser.profile();
+  await giveKeys(server, 'bob8');
   const page = await browser.open(profile, server, 'alice8');
   await openChat(page, 'bob8');
   await page.keyboard.type('typed without a mouse');

@@ -19,9 +19,9 @@ export function launch(directory) {
   return directory === undefined ? chromium.launch(options) : chromium.launchPersistentContext(directory, options);
 }
 
-/** A link that signs in. */
-export function link(origin, user, token) {
-  return `${origin}/#user=${encodeURIComponent(user)}&token=${encodeURIComponent(token)}`;
+/** A link that signs in. With a recovery key it also approves the browser, as the links of `iris dev` do. */
+export function link(origin, user, token, recovery) {
+  return `${origin}/#${new URLSearchParams({ user, token, ...(recovery && { recovery }) })}`;
 }
 
 /** Gives a page a device for passkeys, on which the fingerprint is always right. */

@@ -148,7 +148,7 @@ async function appOf(server) {
   const nothing = async () => [];
   const flags = { muted: false, pinned: false, archived: false, blocked: false, standing: 'member' };
   const iris = {
-    state: { status: 'live', reason: null, leads: true },
+    state: { status: 'live', reason: null, leads: true, encryption: null },
     on: (name, handler) => handlers.set(name, handler),
     page: (of, question) => server.page(of, question),
     conversations: async () => {
@@ -159,7 +159,7 @@ async function appOf(server) {
     replaceFormerDevices: nothing,
     presence: { watch: nothing },
   };
-  const profile = { listen: () => undefined, preferences: async () => ({}), marks: nothing, drafts: nothing };
+  const profile = { listen: () => undefined, preferences: async () => ({}), marks: nothing, drafts: nothing, warnings: nothing };
   const listen = () => undefined;
   Object.assign(globalThis, {
     addEventListener: listen,

@@ -1,11 +1,9 @@
 // Long histories: paged by the SDK, scrolled in the web client.
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import 'fake-indexeddb/auto';
-import { WebSocket } from 'ws';
-import { Iris } from '../sdk/dist/index.js';
 import { fill } from './fill.mjs';
 import { openChat } from './pages.mjs';
+import { connect } from './sdkclient.mjs';
 import { browser, server } from './world.mjs';
 
 const LIMIT = { timeout: 400_000 };
@@ -19,15 +17,7 @@ before(async () => {
 }, LIMIT);
 
 test('100,000 messages are paged to their first', LIMIT, async () => {
-  const token = await server.token('long-alice');
-  const iris = await Iris.connect({
-    url: server.socket,
-    user: 'long-alice',
-    device: 'pager',
-    token: () => token,
-    locks: null,
-    openSocket: (url) => new WebSocket(url),
-  });
+  const iris = await connect(server, 'long-alice', 'pager');
   let expected = MESSAGES;
   const begin = performance.now();
   for await (const page of iris.history({ with: 'long-bob' })) {

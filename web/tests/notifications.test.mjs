@@ -3,11 +3,8 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { after, describe, test } from 'node:test';
-import 'fake-indexeddb/auto';
-import { IDBFactory } from 'fake-indexeddb';
-import { WebSocket } from 'ws';
-import { Iris } from '../sdk/dist/index.js';
 import { PushService } from './pushservice.mjs';
+import { connect, live } from './sdkclient.mjs';
 
 const LIMIT = { timeout: 90_000 };
 const PASSWORD = 'green tea at five';
@@ -65,10 +62,10 @@ class World {
   /** Connects the device of a session, or a user without an account. */
   async connect(who) {
     const { user, device, token } = who.token ? who : { user: who, device: 'd', token: this.server.deviceToken(who, 'd') };
-    const openSocket = (url) => new WebSocket(url);
-    const client = await Iris.connect({ url: this.server.socket, user, device, token: () => token, indexedDB: new IDBFactory(), locks: null, openSocket });
+    // Most recipients here never connect, and so have no keys. `notifications.browser.test.mjs` has encrypted messages.
+    const client = await connect(this.server, user, device, { token: () => token, encryption: false });
     this.#clients.push(client);
-    if (client.state.status !== 'live') await new Promise((resolve) => client.on('state', ({ status }) => status === 'live' && resolve()));
+    await live(client);
     return client;
   }
 }

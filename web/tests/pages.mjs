@@ -1,6 +1,7 @@
 // What the browser tests do with pages of the web client.
 import assert from 'node:assert/strict';
 import { launch, link } from './browser.mjs';
+import { recoveryKey } from './server.mjs';
 
 export const FIELD = '.composer textarea';
 
@@ -30,8 +31,8 @@ export class Browser {
       const isExpected = /ERR_CONNECTION_REFUSED|WebSocket connection to/.test(text);
       if (message.type() === 'error' && !isExpected) this.#errors.push(`${user}: ${text}`);
     });
-    await page.goto(link(server.origin, user, token ?? (await server.token(user))));
-    await page.waitForSelector('.sidebar');
+    await page.goto(link(server.origin, user, token ?? (await server.token(user)), recoveryKey(user)));
+    await waitForKeys(page);
     return page;
   }
 
@@ -43,6 +44,29 @@ export class Browser {
   async close() {
     await this.#browser.close();
   }
+}
+
+/** Waits until a page is connected and can encrypt. */
+export async function waitForKeys(page) {
+  await page.waitForSelector('.sidebar:not(:has(.banner .spinner))', { state: 'attached' });
+}
+
+/** Fills in the dialog for a new group. */
+export async function describeGroup(page, name, members) {
+  await page.bringToFront();
+  await page.click('[aria-label="New chat"]');
+  await page.click('.dialog >> text=New group');
+  await page.fill('[aria-label="Name of the group"]', name);
+  for (const member of members) {
+    await page.fill('[aria-label="Add people"]', member);
+    await page.press('[aria-label="Add people"]', 'Enter');
+  }
+}
+
+export async function createGroup(page, name, members) {
+  await describeGroup(page, name, members);
+  await page.click('text=Create group');
+  await page.locator('.bar h2', { hasText: name }).waitFor();
 }
 
 export async function openChat(page, name) {

@@ -1,6 +1,7 @@
 // People with accounts in the browser of a test file. They use the keyboard alone.
 import assert from 'node:assert/strict';
 import { AXE, faults } from './axe.mjs';
+import { waitForKeys } from './pages.mjs';
 import { browser, server } from './world.mjs';
 
 export const PASSWORD = 'green tea at five';
@@ -34,7 +35,7 @@ export async function enter(page, selector, text = '') {
 export async function join(t, user, name, ...more) {
   const page = await visit(t, await server.admin('invite', '--user', user, '--name', name, ...more));
   await enter(page, '[name=password]', PASSWORD);
-  await page.waitForSelector('.sidebar');
+  await waitForKeys(page);
   return page;
 }
 

@@ -38,7 +38,8 @@ async function connect(context, factory) {
   });
   const accepted = new Promise((resolve) => server.on('connection', (socket) => resolve([socket, on(socket, 'message')])));
   const [url, openSocket] = [`ws://127.0.0.1:${server.address().port}/ws`, (address) => new WebSocket(address)];
-  const iris = await Iris.connect({ url, user: 'alice', device: 'phone', token: () => 't', indexedDB: factory, locks: null, openSocket });
+  // The scripted server knows nothing of keys.
+  const iris = await Iris.connect({ url, user: 'alice', device: 'phone', token: () => 't', encryption: false, indexedDB: factory, locks: null, openSocket });
   const [socket, messages] = await accepted;
   const frames = framesOf(messages);
   /** Returns the payload of the next frame with this opcode. A message must not come unexpectedly. */

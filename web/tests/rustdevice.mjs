@@ -7,6 +7,8 @@ import { BINARY } from './server.mjs';
 
 export class RustDevice {
   #child;
+  /** A device that was revoked ends by itself. */
+  #exit;
   #events = new EventQueue();
 
   static async start(server, user, name) {
@@ -14,6 +16,7 @@ export class RustDevice {
     const state = join(server.directory, `state-${user}-${name}`);
     const options = ['chat', '--json', '--as', user, '--device', name, '--dir', server.directory, '--state', state];
     device.#child = spawn(BINARY, options, { stdio: ['pipe', 'pipe', 'ignore'] });
+    device.#exit = new Promise((resolve) => device.#child.once('exit', resolve));
     createInterface({ input: device.#child.stdout }).on('line', (line) => {
       const [[event, fields]] = Object.entries(JSON.parse(line));
       device.#events.push(event, fields);
@@ -34,10 +37,14 @@ export class RustDevice {
     return this.#events.describe();
   }
 
+  /** Lets it finish what it has begun, and end. */
+  quit() {
+    this.#child.stdin.end();
+    return this.#exit;
+  }
+
   stop() {
-    return new Promise((resolve) => {
-      this.#child.once('exit', resolve);
-      this.#child.kill('SIGKILL');
-    });
+    this.#child.kill('SIGKILL');
+    return this.#exit;
   }
 }

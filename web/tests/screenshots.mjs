@@ -1,8 +1,8 @@
 // `cargo xtask screenshots`: pictures of the web client for the README, of the real server with people who chat.
 import { mkdirSync } from 'node:fs';
 import { launch, link } from './browser.mjs';
-import { openChat, say, waitForText, waitForTicks, FIELD } from './pages.mjs';
-import { Server } from './server.mjs';
+import { openChat, say, waitForKeys, waitForText, waitForTicks, FIELD } from './pages.mjs';
+import { Server, recoveryKey } from './server.mjs';
 
 const OUT = new URL('../../docs/screenshots/', import.meta.url).pathname;
 const DESKTOP = { width: 1200, height: 760 };
@@ -18,8 +18,8 @@ const browser = await launch();
 async function open(user, options = {}) {
   const context = await browser.newContext({ viewport: DESKTOP, deviceScaleFactor: 1.5, reducedMotion: 'reduce', ...options });
   const page = await context.newPage();
-  await page.goto(link(server.origin, user, await server.token(user)));
-  await page.waitForSelector('.sidebar');
+  await page.goto(link(server.origin, user, await server.token(user), recoveryKey(user)));
+  await waitForKeys(page);
   return page;
 }
 
@@ -91,7 +91,7 @@ await alice.emulateMedia({ colorScheme: 'dark' });
 await picture(alice, 'group-dark');
 
 const phone = await open('alice', { viewport: PHONE, colorScheme: 'light', isMobile: true, hasTouch: true, deviceScaleFactor: 2 });
-await phone.waitForSelector('.chat-row:has-text("Summer party")');
+for (const text of ['chairs and lights', '🚀', 'No hurry', 'Monday', 'invoice']) await phone.waitForSelector(`.chat-row:has-text("${text}")`);
 await picture(phone, 'phone-list-light');
 await phone.emulateMedia({ colorScheme: 'dark' });
 await openChat(phone, 'bob');

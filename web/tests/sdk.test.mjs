@@ -3,10 +3,8 @@ import assert from 'node:assert/strict';
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
-import { WebSocket } from 'ws';
-import { Iris } from '../sdk/dist/index.js';
+import { connect, giveKeys, live, next } from './sdkclient.mjs';
 import { Server } from './server.mjs';
 
 const LIMIT = { timeout: 60_000 };
@@ -21,32 +19,9 @@ after(async () => {
 });
 
 /** One device. `factory`: its browser profile. */
-async function device(user, name, factory = new IDBFactory(), more = {}) {
-  const token = await server.token(user);
-  return Iris.connect({
-    url: server.socket,
-    user,
-    device: name,
-    token: () => token,
-    indexedDB: factory,
-    locks: null,
-    openSocket: (url) => new WebSocket(url),
-    ...more,
-  });
+function device(user, name, factory = new IDBFactory(), more = {}) {
+  return connect(server, user, name, { indexedDB: factory, ...more });
 }
-
-/** The next event of that name for which the condition holds. */
-function next(iris, name, holds = () => true) {
-  return new Promise((resolve) => {
-    const off = iris.on(name, (value) => {
-      if (!holds(value)) return;
-      off();
-      resolve(value);
-    });
-  });
-}
-
-const live = (iris) => (iris.state.status === 'live' ? Promise.resolve() : next(iris, 'state', ({ status }) => status === 'live'));
 
 test('a message travels, is sent once, and reaches the other devices of both', LIMIT, async () => {
   const [phone, laptop, bob] = await Promise.all([device('a1', 'phone'), device('a1', 'laptop'), device('b1', 'phone')]);
@@ -110,6 +85,7 @@ test('a message that no handler was done with comes again', LIMIT, async () => {
 });
 
 test('history pages in both directions and ends', LIMIT, async () => {
+  await giveKeys(server, 'b4');
   const alice = await device('a4', 'phone');
   const sends = await Promise.all(Array.from({ length: 600 }, (_, at) => alice.send({ to: 'b4', text: `m${at + 1}` })));
   await Promise.all(sends.map(({ done }) => done));
@@ -176,6 +152,10 @@ test('a client goes on, and says so once, when the server is put back to an earl
     await arrived;
   };
   await say('kept');
+  // The copy has to have the key of this message, which a client uploads before it closes.
+  await bob.close(30_000);
+  bob = await device('b8', 'phone', profile);
+  listen();
   await server.kill();
   cpSync(data, copy, { recursive: true });
   await server.start();

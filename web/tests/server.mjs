@@ -1,6 +1,6 @@
 // The real server, started by the tests in a directory of its own.
 import { execFile, spawn } from 'node:child_process';
-import { createHmac, randomUUID } from 'node:crypto';
+import { createHash, createHmac, randomUUID } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +8,11 @@ import { promisify } from 'node:util';
 
 export const BINARY = process.env.IRIS_BINARY ?? new URL('../../target/release/iris', import.meta.url).pathname;
 const START_MS_MAX = 30_000;
+
+/** Returns the recovery key with which the tests approve a user's further devices. */
+export function recoveryKey(user) {
+  return `${createHash('sha256').update(user).digest('hex').slice(0, 51)}0`;
+}
 
 export class Server {
   #child;

@@ -5,6 +5,8 @@ import { link } from './browser.mjs';
 import { loseMessage } from './damage.mjs';
 import { FIELD, openChat, say, texts, waitForText, waitForTicks } from './pages.mjs';
 import { Relay } from './relay.mjs';
+import { giveKeys } from './sdkclient.mjs';
+import { recoveryKey } from './server.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
 const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true };
@@ -50,6 +52,7 @@ test('a connection that died in silence is noticed when somebody looks', LIMIT, 
 
 test('a line stands for a message that the server has lost, and all others are shown', LIMIT, async () => {
   const [own, other] = [await browser.profile(), await browser.profile()];
+  await giveKeys(server, 'alice-lost');
   const bob = await browser.open(other, server, 'bob-lost');
   await openChat(bob, 'alice-lost');
   for (const text of ['one', 'two', 'three', 'four', 'five']) await say(bob, text);
@@ -119,6 +122,7 @@ test('the count of a group that one was removed from goes for good', LIMIT, asyn
 
 test('signing out leaves nothing in the browser, and ends the other tabs', LIMIT, async () => {
   const profile = await browser.profile();
+  await giveKeys(server, 'bob5');
   const [page, second] = [await browser.open(profile, server, 'alice5'), await browser.open(profile, server, 'alice5')];
   await openChat(page, 'bob5');
   await say(page, 'the code is 4711');
@@ -127,6 +131,7 @@ test('signing out leaves nothing in the browser, and ends the other tabs', LIMIT
   await second.waitForSelector('.chat-row:has-text("a draft for nobody else")');
   await page.click('[aria-label="Settings"]');
   await page.click('text=Sign out of this browser');
+  await page.click('text=Delete and sign out');
   await page.waitForSelector('text=Welcome to Iris');
   await second.waitForSelector('text=Welcome to Iris');
   const left = await page.evaluate(async () => {
@@ -147,6 +152,7 @@ test('signing out leaves nothing in the browser, and ends the other tabs', LIMIT
 
 test('messages that were not sent are not deleted without a question', LIMIT, async () => {
   const profile = await browser.profile();
+  await giveKeys(server, 'bob6');
   const page = await browser.open(profile, server, 'alice6');
   await openChat(page, 'bob6');
   await page.waitForSelector('.banner', { state: 'detached' });
@@ -163,6 +169,7 @@ test('messages that were not sent are not deleted without a question', LIMIT, as
 
 test('a link that names its device replaces the former one, and what that had not sent goes out once', LIMIT, async () => {
   const profile = await browser.profile();
+  await giveKeys(server, 'bob11');
   const first = await browser.open(profile, server, 'alice11');
   await openChat(first, 'bob11');
   await first.waitForSelector('.banner', { state: 'detached' });
@@ -183,6 +190,7 @@ test('a link that names its device replaces the former one, and what that had no
 });
 
 test('the server decides about a link, whatever the clock of the device says', LIMIT, async () => {
+  await giveKeys(server, 'alice7');
   for (const days of [2, -2]) {
     const profile = await browser.profile();
     await profile.addInitScript((ms) => {
@@ -215,11 +223,10 @@ test('a screen reader is told of each message once', LIMIT, async () => {
 
 test('on a phone Back closes what was opened last, and Forward opens it again', LIMIT, async () => {
   const [own, other] = [await browser.profile(PHONE), await browser.profile()];
-  const bob = await browser.open(other, server, 'bob9');
+  const [alice, bob] = [await browser.open(own, server, 'alice9'), await browser.open(other, server, 'bob9')];
   await openChat(bob, 'alice9');
   await say(bob, 'hi');
   await waitForTicks(bob, 'sent', 1);
-  const alice = await browser.open(own, server, 'alice9');
   await alice.tap('.chat-row');
   await alice.tap('[aria-label="Info"]');
   await alice.waitForSelector('.panel');
@@ -251,6 +258,7 @@ test('a browser that keeps nothing is told in a sentence; storage that is delete
   await refused.goto(link(server.origin, 'alice10', await server.token('alice10')));
   await refused.waitForSelector('text=Storage is switched off for this page');
   const profile = await browser.profile();
+  await giveKeys(server, 'bob10');
   const page = await browser.open(profile, server, 'alice10');
   await openChat(page, 'bob10');
   await page.waitForSelector('.banner', { state: 'detached' });
@@ -261,7 +269,9 @@ test('a browser that keeps nothing is told in a sentence; storage that is delete
   await page.waitForSelector('.notice:has-text("This browser could not keep your messages")');
   assert.equal(await page.inputValue(FIELD), 'written afterwards');
   await page.click('.notice button');
-  await page.waitForSelector('.notice', { state: 'detached' });
+  // The keys are gone too.
+  await page.fill('[name=key]', recoveryKey('alice10'));
+  await page.click('text=Use the recovery key');
   await page.waitForSelector(FIELD);
   assert.equal(await page.inputValue(FIELD), 'written afterwards');
   await page.press(FIELD, 'Enter');

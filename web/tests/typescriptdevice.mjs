@@ -1,8 +1,6 @@
 // A device of the TypeScript SDK that takes the commands of `iris chat --json`. Its events are those of the SDK, unchanged.
-import { IDBFactory } from 'fake-indexeddb';
-import { WebSocket } from 'ws';
-import { Iris } from '../sdk/dist/index.js';
 import { EventQueue } from './eventqueue.mjs';
+import { connect } from './sdkclient.mjs';
 
 const EVENTS = [
   'message',
@@ -67,16 +65,7 @@ export class TypeScriptDevice {
 
   static async start(server, user, name) {
     const device = new TypeScriptDevice();
-    const token = await server.token(user);
-    device.#iris = await Iris.connect({
-      url: server.socket,
-      user,
-      device: name,
-      token: () => token,
-      indexedDB: new IDBFactory(),
-      locks: null,
-      openSocket: (url) => new WebSocket(url),
-    });
+    device.#iris = await connect(server, user, name);
     device.#listen();
     await device.#events.next('synced');
     return device;

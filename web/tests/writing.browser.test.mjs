@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FIELD, openChat, say, texts, waitForText, waitForTicks } from './pages.mjs';
+import { giveKeys } from './sdkclient.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
 const PERSON = '[aria-label="Name of a person"]';
@@ -87,6 +88,7 @@ test('texts arrive as they were pasted, and half an emoji does not hold them up'
 
 test('a draft is the same in all tabs, and gone from all once it is sent', LIMIT, async () => {
   const profile = await browser.profile();
+  await giveKeys(server, 'bob4');
   const one = await browser.open(profile, server, 'alice4');
   await openChat(one, 'bob4');
   await one.fill(FIELD, 'see you at eight');
@@ -130,6 +132,7 @@ test('a message that the server queues is shown as queued, also after a reload',
       }
     });
   });
+  await giveKeys(server, 'far-away');
   const page = await browser.open(profile, server, 'alice-queued');
   await openChat(page, 'far-away');
   await say(page, 'over the ocean');

@@ -55,7 +55,8 @@ enum Task {
     Sim(Passed),
     /// Run the fuzz targets: `cargo xtask fuzz --target client_frames --seconds 600`.
     Fuzz(fuzz::Arguments),
-    /// Run a benchmark of `iris bench`, or one of this repository: backup, cluster, crash, fill, document.
+    /// Run a benchmark of `iris bench`, or one of this repository: backup, cluster, crash, fill, document,
+    /// large-group.
     Bench(Passed),
     /// Cause faults in a cluster of real processes, as root: `cargo xtask chaos --minutes 10 --seed 1`.
     #[command(disable_help_flag = true)]
@@ -136,6 +137,11 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
 /// Runs a benchmark. Those of `iris bench` run in the release binary, and the others in a program that starts this
 /// binary.
 fn bench(root: &Path, arguments: &[String]) -> anyhow::Result<Outcome> {
+    if let Some(([scenario], rest)) = arguments.split_first_chunk()
+        && scenario == "large-group"
+    {
+        return web::large_group(root, rest);
+    }
     if arguments.first().is_some_and(|scenario| soak::SCENARIOS.contains(&scenario.as_str())) {
         return run_program(&build::shipped_program(root, "iris-soak")?, root, arguments);
     }

@@ -35,6 +35,7 @@ const BROWSER_TESTS: &[&str] = &[
     "notifications.browser",
     "accounts.browser",
     "console.browser",
+    "encryption.browser",
 ];
 
 /// Builds the SDK and the web client. With `check`, builds them into a temporary directory and compares them with the
@@ -70,8 +71,10 @@ pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
     }
     let vectors = root.join("target/web/vectors");
     let prepared = packages(root)?.and(module(root, &["--features", "vectors"], &vectors)?);
-    Ok(prepared
-        .and(tests(root, &["model", "gaps", "sdk", "queued", "vectors", "scenarios", "notifications"])?))
+    Ok(prepared.and(tests(
+        root,
+        &["model", "gaps", "sdk", "encryption", "queued", "vectors", "scenarios", "notifications"],
+    )?))
 }
 
 /// Tests the SDK and the web client in Chromium without a window.
@@ -88,6 +91,16 @@ pub(crate) fn screenshots(root: &Path) -> Result<Outcome> {
         Some(missing) => Ok(missing),
         None => Ok(packages(root)?.and(node(root, &["web/tests/screenshots.mjs"], TEST_LIMIT)?)),
     }
+}
+
+/// Measures how long the web client takes to create a large encrypted group, with a release build.
+pub(crate) fn large_group(root: &Path, arguments: &[String]) -> Result<Outcome> {
+    if let Some(missing) = missing().or_else(no_browser) {
+        return Ok(missing);
+    }
+    let mut command = node_command(root, &["web/tests/large-group.mjs"]);
+    command.args(arguments).env("IRIS_BINARY", rust::shipped_program(root, "iris")?);
+    Ok(packages(root)?.and(if command.status()?.success() { Outcome::PASSED } else { Outcome::FAILED }))
 }
 
 const TSC: &str = "web/node_modules/typescript/bin/tsc";
@@ -177,8 +190,8 @@ fn tests(root: &Path, names: &[&str]) -> Result<Outcome> {
 }
 
 /// Returns the names of the files that differ between the committed and the new build. Compressed files are not
-/// compared, because they depend on the version of the compression library. The build of the server checks that they
-/// have the right contents.
+/// compared, because they depend on the version of the compression library. `web/build.mjs` makes them together,
+/// and the build of the server checks that those of gzip have the right length.
 fn differences(committed: &Path, built: &Path) -> Result<Vec<String>> {
     let (mut one, mut other) = (BTreeMap::new(), BTreeMap::new());
     for directory in BUILT {
@@ -186,7 +199,7 @@ fn differences(committed: &Path, built: &Path) -> Result<Vec<String>> {
         read(built, Path::new(directory), &mut other)?;
     }
     let all = one.keys().chain(other.keys().filter(|name| !one.contains_key(*name)));
-    let names = all.filter(|name| !name.ends_with(".gz"));
+    let names = all.filter(|name| !name.ends_with(".gz") && !name.ends_with(".br"));
     Ok(names.filter(|name| one.get(*name) != other.get(*name)).cloned().collect())
 }
 

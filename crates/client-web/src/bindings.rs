@@ -6,6 +6,9 @@
 use iris_client_json::ErrorEvent;
 use serde_json::json;
 use wasm_bindgen::prelude::wasm_bindgen;
+use zeroize::Zeroizing;
+
+use crate::Encryption;
 
 /// Returns the names of all commands that [`Machine::command`] accepts.
 #[wasm_bindgen]
@@ -22,10 +25,29 @@ pub struct Machine(crate::Machine);
 #[wasm_bindgen]
 impl Machine {
     /// Creates the client. `restored` is the content of its local database as JSON, and `seed` is a new random number.
-    /// Throws a string if the user or device name is invalid, or if the database is damaged.
+    /// `encryption` has the options of encryption as JSON; without it the client sends plain text. `entropy` is 32 new
+    /// random bytes for keys. Throws a string if an argument is invalid, or if the database is damaged.
     #[wasm_bindgen(constructor)]
-    pub fn new(user: &str, device: &str, restored: &str, seed: u64) -> Result<Self, String> {
-        crate::Machine::new(user, device, restored, seed).map(Self).map_err(|error| error.to_string())
+    pub fn new(
+        user: &str,
+        device: &str,
+        restored: &str,
+        seed: u64,
+        encryption: Option<String>,
+        entropy: Vec<u8>,
+    ) -> Result<Self, String> {
+        let (options, entropy) = (encryption.map(Zeroizing::new), Zeroizing::new(entropy));
+        let keys_seed = entropy_of(&entropy)?;
+        let encryption = options.as_ref().map(|options| Encryption { options, keys_seed });
+        crate::Machine::new(user, device, restored, seed, encryption)
+            .map(Self)
+            .map_err(|error| error.to_string())
+    }
+
+    #[wasm_bindgen(js_name = addEntropy)]
+    pub fn add_entropy(&mut self, entropy: Vec<u8>) -> Result<(), String> {
+        self.0.add_entropy(entropy_of(&Zeroizing::new(entropy))?);
+        Ok(())
     }
 
     pub fn connected(&mut self, token: &str, wall: f64, monotonic: f64) {
@@ -93,4 +115,8 @@ impl Machine {
     pub fn is_stopped(&self) -> bool {
         self.0.is_stopped()
     }
+}
+
+fn entropy_of(bytes: &[u8]) -> Result<&[u8; 32], String> {
+    bytes.try_into().map_err(|_| "entropy has 32 bytes".to_owned())
 }

@@ -28,6 +28,7 @@ mod items;
 #[path = "../../protocol/tests/vectors/key_fields.rs"]
 mod key_fields;
 mod machine;
+mod options;
 mod output;
 mod rows;
 #[cfg(feature = "vectors")]
@@ -39,5 +40,6 @@ mod vectors;
 
 pub use command::{CommandError, commands};
 pub use machine::{InvalidJson, Machine, StartError};
+pub use options::{Encryption, InvalidOptions};
 pub use output::{AnswerJson, MarkJson, OutputJson};
 pub use rows::{OperationRow, RestoredRows, SettledRow, UndeliveredRow};

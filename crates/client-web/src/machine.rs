@@ -6,6 +6,7 @@ use iris_client_json::{EventCodec, InvalidRow};
 use iris_types::{DeviceId, InvalidName, Monotonic, Offset, Timestamp, UserId};
 
 use crate::command::{self, CommandError};
+use crate::options::{Encryption, InvalidOptions};
 use crate::output::{MarkJson, OutputJson};
 use crate::rows::RestoredRows;
 
@@ -22,6 +23,8 @@ pub struct Machine {
 pub enum StartError {
     #[error("{0}")]
     Name(#[from] InvalidName),
+    #[error("{0}")]
+    Options(#[from] InvalidOptions),
     /// A row of the local database is damaged.
     #[error("the local database is damaged: {0}")]
     Row(#[from] InvalidRow),
@@ -40,16 +43,33 @@ pub struct InvalidJson {
 
 impl Machine {
     /// Creates the state machine from the content of the local database. `restored` is a [`RestoredRows`] in JSON.
-    /// `seed` has to be random, and new at each start.
+    /// `seed` has to be random, and new at each start. Without `encryption` the client sends plain text.
     ///
     /// # Errors
-    /// [`StartError`] if a name is not valid or the database is damaged.
-    pub fn new(user: &str, device: &str, restored: &str, seed: u64) -> Result<Self, StartError> {
+    /// [`StartError`] if a name or an option is not valid or the database is damaged.
+    pub fn new(
+        user: &str,
+        device: &str,
+        restored: &str,
+        seed: u64,
+        encryption: Option<Encryption<'_>>,
+    ) -> Result<Self, StartError> {
         let (user, device) = (UserId::new(user)?, DeviceId::new(device)?);
         let restored: RestoredRows = serde_json::from_str(restored).map_err(invalid_json)?;
         let codec = EventCodec::new(user.clone(), device.clone());
-        let core = ClientCore::new(Config::new(user, device), restored.try_into()?, seed);
+        let (config, restored) = (Config::new(user, device), restored.try_into()?);
+        let core = match encryption {
+            Some(given) => {
+                ClientCore::with_encryption(config, restored, seed, given.config()?, given.keys_seed)
+            }
+            None => ClientCore::new(config, restored, seed),
+        };
         Ok(Self { core, codec, outputs: Vec::new() })
+    }
+
+    /// Mixes random bytes from the browser into future keys.
+    pub fn add_entropy(&mut self, entropy: &[u8; 32]) {
+        self.core.add_entropy(entropy);
     }
 
     /// Starts the login, after the browser has opened a connection. `token` is the JWT that authenticates the user.

@@ -3,7 +3,8 @@
 
 use iris_client_core::{MessageNumber, Restored, StoreOperation};
 use iris_client_json::{
-    Event, EventCodec, InvalidRow, UnsentRow, With, known_target, settled_send, undelivered_entry,
+    Event, EventCodec, InvalidRow, UnsentRow, With, from_hexadecimal, hexadecimal, known_target,
+    settled_send, undelivered_entry,
 };
 use iris_types::{Cursor, Fingerprint, Offset, Seq};
 use serde::{Deserialize, Serialize};
@@ -52,8 +53,15 @@ pub enum OperationRow {
     DropReadMark {
         target: With,
     },
-    /// Does not occur, because this driver does not start a client that encrypts.
-    Keys,
+    /// Stores hexadecimal `bytes` under a name, or deletes the name.
+    PutKeys {
+        name: String,
+        bytes: Option<String>,
+    },
+    /// Replaces a message of a conversation that waited for its keys.
+    PutDecrypted {
+        event: Event,
+    },
 }
 
 /// Result of a message that this device has sent, stored as the event `sent`, `accepted` or `error`.
@@ -83,6 +91,8 @@ pub struct RestoredRows {
     pub undelivered: Vec<UndeliveredRow>,
     pub targets: Vec<(String, With)>,
     pub read_marks: Vec<(With, u64)>,
+    /// Names and hexadecimal bytes.
+    pub keys: Vec<(String, String)>,
 }
 
 impl OperationRow {
@@ -110,7 +120,10 @@ impl OperationRow {
                 Self::PutReadMark { target: target.into(), up_to: up_to.0 }
             }
             StoreOperation::DropReadMark(target) => Self::DropReadMark { target: target.into() },
-            StoreOperation::PutKeys { .. } | StoreOperation::PutDecrypted(_) => Self::Keys,
+            StoreOperation::PutKeys { name, bytes } => {
+                Self::PutKeys { name: name.clone(), bytes: bytes.as_deref().map(hexadecimal) }
+            }
+            StoreOperation::PutDecrypted(message) => Self::PutDecrypted { event: codec.message(message) },
         }
     }
 }
@@ -124,6 +137,7 @@ impl TryFrom<RestoredRows> for Restored {
             rows.undelivered.into_iter().map(|row| undelivered_entry(Offset(row.offset), row.event));
         let targets = rows.targets.into_iter().map(|(id, with)| known_target(&id, with));
         let read_marks = rows.read_marks.into_iter().map(|(with, up_to)| Ok((with.try_into()?, Seq(up_to))));
+        let keys = rows.keys.into_iter().map(|(name, bytes)| Ok((name, from_hexadecimal(&bytes)?.into())));
         Ok(Self {
             cursor: Cursor {
                 offset: Offset(rows.cursor),
@@ -135,7 +149,7 @@ impl TryFrom<RestoredRows> for Restored {
             settled: settled.collect::<Result<_, _>>()?,
             undelivered: undelivered.collect::<Result<_, _>>()?,
             targets: targets.collect::<Result<_, InvalidRow>>()?,
-            keys: Vec::new(),
+            keys: keys.collect::<Result<_, InvalidRow>>()?,
             read_marks: read_marks.collect::<Result<_, InvalidRow>>()?,
         })
     }

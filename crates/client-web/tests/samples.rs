@@ -5,6 +5,8 @@
 
 #![allow(clippy::unwrap_used)]
 
+#[path = "../../client-json/tests/samples/encryption.rs"]
+mod encryption;
 #[path = "../../client-json/tests/samples/mod.rs"]
 mod samples;
 
@@ -51,7 +53,10 @@ fn operations() -> Vec<StoreOperation> {
         StoreOperation::StartOver { at: Offset(5) },
         StoreOperation::PutReadMark { target: group, up_to: Seq(3) },
         StoreOperation::DropReadMark(to),
+        StoreOperation::PutKeys { name: "c/sample".to_owned(), bytes: Some(vec![0, 255].into()) },
+        StoreOperation::PutKeys { name: "c/sample".to_owned(), bytes: None },
     ];
+    operations.extend(encryption::messages().into_iter().map(StoreOperation::PutDecrypted));
     operations.extend(settled().into_iter().map(StoreOperation::Settle));
     operations
         .extend(items().into_iter().map(|item| StoreOperation::PutReceived { offset: Offset(5), item }));
@@ -84,6 +89,7 @@ fn restored() -> Value {
         "undelivered": undelivered,
         "targets": [[GROUP.to_string(), bob]],
         "read_marks": [[bob, 3]],
+        "keys": [["c/sample", "00ff"]],
     })
 }
 
@@ -93,7 +99,7 @@ fn written() -> String {
         Output::Disconnect,
         Output::Store { token: StoreToken(1), operations: operations() },
     ];
-    outputs.extend(client_events().into_iter().map(Output::Event));
+    outputs.extend(client_events().into_iter().chain(encryption::client_events()).map(Output::Event));
     let lines = outputs.iter().map(|output| format!("  {},\n", json_of(output))).collect::<String>();
     let restored = restored();
     format!(
@@ -117,7 +123,7 @@ fn typescript_samples_are_current() {
 
 #[test]
 fn sampled_database_is_accepted() {
-    let machine = Machine::new("alice", "laptop", &restored().to_string(), 1).unwrap();
+    let machine = Machine::new("alice", "laptop", &restored().to_string(), 1, None).unwrap();
     assert_eq!(machine.unsettled(), 1, "both rows of the outbox have the same number");
 }
 
@@ -129,9 +135,10 @@ fn damaged_database_is_refused_without_its_values() {
         r#"{"undelivered": [{"offset": 1, "event": {"done": {}}}]}"#,
         r#"{"undelivered": [{"offset": 1, "event": {"settings": {"read_receipts": true, "last_seen": "secret", "typing": true, "at": 1}}}]}"#,
         r#"{"targets": [["secret", {"with": "bob"}]]}"#,
+        r#"{"keys": [["name", "secret"]]}"#,
         r#"{"read_marks": [[{"with": "a secret"}, 1]]}"#,
     ] {
-        let error = Machine::new("alice", "laptop", damaged, 1).unwrap_err().to_string();
+        let error = Machine::new("alice", "laptop", damaged, 1, None).unwrap_err().to_string();
         assert!(error.starts_with("the local database is damaged") && !error.contains("secret"), "{error}");
     }
 }

@@ -6,9 +6,10 @@ import { recallSessions } from './model/account.js';
 import { App } from './model/app.js';
 import { labelDevice } from './model/device.js';
 import { Profile, StorageMissing, type Session } from './model/profile.js';
-import { chooseUser, hasLink, signIn, takeAccountLink } from './model/signin.js';
+import { chooseUser, hasLink, signIn, takeAccountLink, type LinkKey } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
 import { Welcome } from './ui/account.js';
+import { ApprovalNotice, NotApproved } from './ui/approval.js';
 import { Conversation, NoConversation } from './ui/conversation.js';
 import { Dialogs } from './ui/dialogs.js';
 import { Logo } from './ui/icons.js';
@@ -40,7 +41,7 @@ function Page({ app }: { app: App }) {
   const panel = app.panel.value;
   const ended = app.tokens.ended.value;
   const code = ended || (reason?.code ?? '');
-  if (status === 'closed') return <Loading />;
+  if (status === 'closed' || app.isSigningOut.value) return <Loading />;
   // What is being written can still be copied, and is kept when the page is loaded again.
   const hasNoStorage = app.hasNoStorage.value;
   const { isAccount } = app.session;
@@ -49,6 +50,8 @@ function Page({ app }: { app: App }) {
   if (!hasNoStorage && (status === 'stopped' || ended !== '' || (code === 'token_expired' && !isAccount))) {
     return <Stopped session={app.session} code={code} profile={app.profile} />;
   }
+  const keys = app.keys.status.value;
+  if (!hasNoStorage && (keys?.status === 'waiting_for_approval' || keys?.status === 'removed')) return <NotApproved app={app} status={keys} />;
   return (
     <main class={`page${open ? ' has-open' : ''}${panel === 'none' ? '' : ' has-panel'}`} aria-label={`Iris: ${app.user}`}>
       <h1 class="unseen">Iris</h1>
@@ -57,14 +60,14 @@ function Page({ app }: { app: App }) {
       <Panels app={app} />
       <Dialogs app={app} />
       <Reauthentication />
-      {hasNoStorage && <StorageNotice app={app} />}
+      {hasNoStorage ? <StorageNotice app={app} /> : <ApprovalNotice app={app} />}
       {app.dialog.value === 'none' && <Voice />}
     </main>
   );
 }
 
-async function start(session: Session, profile: Profile): Promise<void> {
-  const app = await App.start(session, profile);
+async function start(session: Session, profile: Profile, recovery?: LinkKey): Promise<void> {
+  const app = await App.start(session, profile, recovery);
   root.value = <Page app={app} />;
   followNotifications(app);
   effect(() => {
@@ -72,9 +75,10 @@ async function start(session: Session, profile: Profile): Promise<void> {
     const name = app.open.value?.name.value;
     document.title = `${unread.value > 0 ? `(${unread.value}) ` : ''}${name === undefined ? 'Iris' : `${name} · Iris`}`;
   });
-  const isLive = computed(() => app.state.value.status === 'live');
+  // A device that waits for approval needs its name most, and does not get further than `syncing`.
+  const isConnected = computed(() => ['syncing', 'live'].includes(app.state.value.status));
   // After a failure the next connection tries again.
-  if (session.isAccount) effect(() => void (isLive.value && labelDevice(app.iris).catch(() => undefined)));
+  if (session.isAccount) effect(() => void (isConnected.value && labelDevice(app.iris).catch(() => undefined)));
   addEventListener('keydown', (event) => {
     if (event.key === 'Escape' && !document.querySelector('dialog[open]')) app.closeTop();
     if (event.key === 'k' && (event.ctrlKey || event.metaKey)) {
@@ -99,8 +103,8 @@ async function main(): Promise<void> {
     root.value = <Welcome link={link} profile={profile} signedIn={signedIn} />;
     return;
   }
-  const session = await signIn(profile);
-  if (session) return start(session, profile);
+  const signed = await signIn(profile);
+  if (signed) return start(signed.session, profile, signed.recovery);
   const choose = async (user: string) => {
     chooseUser(user);
     const chosen = await profile.session(user);

@@ -1,33 +1,19 @@
 /**
- * The local database of one device, in IndexedDB: outbox, cursor, messages, and entries that the application has not
+ * The local database of one device, in IndexedDB: outbox, cursor, messages, keys, and entries that the application has not
  * processed.
  *
  * Each list of operations is one transaction with durability `strict`, so it is on the disk when `apply` resolves. All
- * tabs of a browser profile share the database. Only the tab that holds the connection writes the machine's part.
+ * tabs of a browser profile share the database. Only the tab that holds the connection writes, and only it reads the keys.
  */
-import { type Entry, type Failed } from './events.js';
-import type { Outcome, Restored, StoreOperation, Unsent } from './machine.js';
-/** A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. */
-export type StoredEntry = Entry & {
-    offset?: number;
-};
-/** A send that has failed for good, until the application sends it again or discards it. */
-export interface FailedSend {
-    unsent: Unsent;
-    refusal: Failed;
-}
-/** A send by the key that its tab gave it. `outcome` is null until it is settled. */
-export interface KnownSend {
-    number: number;
-    key: string;
-    outcome: Outcome | null;
-}
+import type { Entry } from './events.js';
+import type { Restored, StoreOperation, Unsent } from './machine.js';
+import type { FailedSend, KnownSend, StoredEntry } from './stores.js';
 export declare class Database {
     #private;
     private constructor();
     /** Opens the database of a device, or creates it. */
     static open(factory: IDBFactory, user: string, device: string): Promise<Database>;
-    /** Returns the contents for a machine that starts. */
+    /** Makes this tab the only one that can write, and returns the contents for its machine. */
     restore(): Promise<Restored>;
     /**
      * Applies all operations in order and durably, or none. Returns the offsets of messages that the database had before the

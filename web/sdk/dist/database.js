@@ -1,31 +1,18 @@
 /**
- * The local database of one device, in IndexedDB: outbox, cursor, messages, and entries that the application has not
+ * The local database of one device, in IndexedDB: outbox, cursor, messages, keys, and entries that the application has not
  * processed.
  *
  * Each list of operations is one transaction with durability `strict`, so it is on the disk when `apply` resolves. All
- * tabs of a browser profile share the database. Only the tab that holds the connection writes the machine's part.
+ * tabs of a browser profile share the database. Only the tab that holds the connection writes, and only it reads the keys.
  */
 import { IrisError } from './error.js';
-import { withOf } from './events.js';
-import { SETTLED_KEYS_MAX } from './limits.js';
-const LAYOUT = 3;
-const STORES = [
-    'counters',
-    'unsent',
-    'settled',
-    'messages',
-    'targets',
-    'readMarks',
-    'waiting',
-    'failed',
-    'sends',
-    /** Ids of messages that were received before the server was restored to an earlier state. */
-    'former',
-];
+import { decryptKey, encryptKey, makeStorageKey } from './keys.js';
+import { applyOne, eventOf, LAYOUT, plain, skipFormer, STORES, upgrade, withFrom } from './stores.js';
 export class Database {
     #engine;
     /** `former` may have ids. */
     #hasFormer = true;
+    #leadership;
     constructor(engine) {
         this.#engine = engine;
         // Lets another version of the SDK change the layout.
@@ -34,14 +21,15 @@ export class Database {
     /** Opens the database of a device, or creates it. */
     static async open(factory, user, device) {
         const opening = factory.open(databaseName(user, device), LAYOUT);
-        opening.onupgradeneeded = () => create(opening.result);
+        opening.onupgradeneeded = ({ oldVersion }) => upgrade(opening.result, oldVersion);
         return new Database(await answer(opening));
     }
-    /** Returns the contents for a machine that starts. */
+    /** Makes this tab the only one that can write, and returns the contents for its machine. */
     async restore() {
+        const { storageKey } = await this.#lead();
         const transaction = this.#transaction(STORES, 'readonly');
         const store = (name) => transaction.objectStore(name);
-        const [cursor, fingerprint, base, lastNumber, unsent, settled, waiting, targets, readMarks] = await Promise.all([
+        const [cursor, fingerprint, base, lastNumber, unsent, settled, waiting, targets, readMarks, keys] = await Promise.all([
             answer(store('counters').get('cursor')),
             answer(store('counters').get('fingerprint')),
             answer(store('counters').get('base')),
@@ -51,6 +39,7 @@ export class Database {
             answer(store('waiting').getAll()),
             entries(store('targets')),
             entries(store('readMarks')),
+            entries(store('keys')),
         ]);
         this.#hasFormer = base !== undefined;
         const undelivered = await Promise.all(waiting.map(async (entry) => {
@@ -71,7 +60,27 @@ export class Database {
             undelivered,
             targets,
             read_marks: readMarks.map(([key, upTo]) => [withFrom(key), upTo]),
+            keys: await Promise.all(keys.map(async ([name, key]) => [name, await decryptKey(storageKey, name, key)])),
         };
+    }
+    async #lead() {
+        // A transaction cannot wait for WebCrypto, so a key is made before it is known whether one is needed.
+        const leadership = { number: 0, storageKey: await makeStorageKey() };
+        const transaction = this.#transaction(['counters'], 'readwrite');
+        const counters = transaction.objectStore('counters');
+        const number = counters.get('leader');
+        const key = counters.get('storageKey');
+        key.onsuccess = () => {
+            leadership.number = (number.result ?? 0) + 1;
+            counters.put(leadership.number, 'leader');
+            if (key.result === undefined)
+                counters.put(leadership.storageKey, 'storageKey');
+            else
+                leadership.storageKey = key.result;
+        };
+        await completion(transaction);
+        this.#leadership = leadership;
+        return leadership;
     }
     /**
      * Applies all operations in order and durably, or none. Returns the offsets of messages that the database had before the
@@ -79,8 +88,17 @@ export class Database {
      */
     async apply(operations) {
         const repeated = [];
+        const keys = await this.#encrypted(operations);
         await this.#write((transaction) => {
+            for (const [name, key] of keys) {
+                if (key)
+                    transaction.objectStore('keys').put(key, name);
+                else
+                    transaction.objectStore('keys').delete(name);
+            }
             for (const operation of operations) {
+                if (operation.type === 'put_keys')
+                    continue;
                 applyOne(transaction, operation);
                 if (operation.type === 'start_over')
                     this.#hasFormer = true;
@@ -89,6 +107,14 @@ export class Database {
             }
         });
         return repeated.sort((one, other) => one - other);
+    }
+    /** Returns the last value that the operations give to each key, encrypted. Null stands for a deletion. */
+    async #encrypted(operations) {
+        const storageKey = this.#leadership?.storageKey;
+        if (!storageKey)
+            throw replaced();
+        const last = new Map(operations.flatMap((operation) => (operation.type === 'put_keys' ? [[operation.name, operation.bytes]] : [])));
+        return Promise.all([...last].map(async ([name, bytes]) => [name, bytes === null ? null : await encryptKey(storageKey, name, bytes)]));
     }
     /** Returns the offset at which the server was last restored to an earlier state. 0: never. */
     async restoredAt() {
@@ -157,21 +183,37 @@ export class Database {
             throw new IrisError('database_failed', error instanceof Error ? error.message : String(error));
         }
     }
-    #write(work) {
-        return new Promise((resolve, reject) => {
-            const transaction = this.#transaction(STORES, 'readwrite');
-            const failed = () => reject(new IrisError('database_failed', transaction.error?.message ?? 'aborted'));
-            transaction.oncomplete = () => resolve();
-            transaction.onabort = failed;
-            try {
-                work(transaction);
-            }
-            catch (error) {
+    /**
+     * Fails, and changes nothing, if another tab has begun to lead. A tab that was frozen and wakes late would otherwise use a
+     * sender key a second time, because the machine sends nothing before it is stored.
+     */
+    async #write(work) {
+        const transaction = this.#transaction(STORES, 'readwrite');
+        const leader = transaction.objectStore('counters').get('leader');
+        let isReplaced = false;
+        leader.onsuccess = () => {
+            isReplaced = leader.result !== this.#leadership?.number;
+            if (isReplaced)
                 transaction.abort();
-                throw error;
-            }
-        });
+        };
+        try {
+            work(transaction);
+        }
+        catch (error) {
+            transaction.abort();
+            throw error;
+        }
+        await completion(transaction).catch((error) => Promise.reject(isReplaced ? replaced() : error));
     }
+}
+function replaced() {
+    return new IrisError('replaced', 'another tab has taken over this device');
+}
+function completion(transaction) {
+    return new Promise((resolve, reject) => {
+        transaction.oncomplete = () => resolve();
+        transaction.onabort = () => reject(new IrisError('database_failed', transaction.error?.message ?? 'aborted'));
+    });
 }
 /** Returns the name of a device's database. */
 export function databaseName(user, device) {
@@ -192,197 +234,10 @@ export function deleteDatabase(factory, user, device) {
         request.onerror = () => reject(new IrisError('database_failed', request.error?.message ?? 'failed'));
     });
 }
-function create(engine) {
-    // Stores of another layout, which was never released.
-    for (const name of [...engine.objectStoreNames])
-        engine.deleteObjectStore(name);
-    engine.createObjectStore('counters');
-    engine.createObjectStore('unsent', { keyPath: 'number' });
-    engine.createObjectStore('settled', { keyPath: 'number' });
-    engine.createObjectStore('messages', { keyPath: ['conversation', 'seq'] }).createIndex('offset', 'offset');
-    engine.createObjectStore('former');
-    engine.createObjectStore('targets');
-    engine.createObjectStore('readMarks');
-    engine.createObjectStore('waiting', { keyPath: 'offset' });
-    engine.createObjectStore('failed', { keyPath: 'unsent.number' });
-    engine.createObjectStore('sends', { keyPath: 'number' }).createIndex('key', 'key');
-}
-function applyOne(transaction, operation) {
-    const store = (name) => transaction.objectStore(name);
-    switch (operation.type) {
-        case 'put_unsent': {
-            const { unsent } = operation;
-            raise(store('counters'), 'lastNumber', unsent.number);
-            store('unsent').put(unsent);
-            const key = unsent.ref?.key;
-            if (key !== undefined)
-                store('sends').put({ number: unsent.number, key, outcome: null });
-            break;
-        }
-        case 'settle':
-            settle(transaction, operation.settled);
-            break;
-        case 'drop_settled':
-            store('settled').delete(operation.number);
-            break;
-        case 'put_sent':
-            putEntry(transaction, operation.event);
-            break;
-        case 'put_received': {
-            const { offset, event } = operation;
-            const entry = putEntry(transaction, event, offset);
-            const waiting = entry ? { offset, conversation: entry.conversation, seq: entry.seq } : { offset, event };
-            store('waiting').put(waiting);
-            break;
-        }
-        case 'put_read_mark':
-            store('readMarks').put(operation.up_to, keyOf(operation.target));
-            break;
-        case 'drop_read_mark':
-            store('readMarks').delete(keyOf(operation.target));
-            break;
-        case 'set_shown':
-            store('waiting').delete(IDBKeyRange.upperBound(operation.offset));
-            break;
-        case 'set_cursor':
-            store('counters').put(operation.offset, 'cursor');
-            store('counters').put(operation.fingerprint, 'fingerprint');
-            break;
-        case 'start_over':
-            startOver(transaction, operation.at);
-            break;
-    }
-}
-/** Adds a message or a change of a group to its conversation. Returns undefined for other events. */
-function putEntry(transaction, event, offset) {
-    const entry = entryOf(event);
-    if (!entry)
-        return undefined;
-    const stored = offset === undefined ? entry : { ...entry, offset };
-    transaction.objectStore('messages').put(stored);
-    transaction.objectStore('targets').put(withOf(entry), entry.conversation);
-    return entry;
-}
-/**
- * Drops what the server may have lost. Entries that the application has not processed stay whole. Nothing is received
- * before this is committed, so no newer message is dropped.
- */
-function startOver(transaction, at) {
-    const [messages, waiting] = [transaction.objectStore('messages'), transaction.objectStore('waiting')];
-    transaction.objectStore('counters').put(at, 'base');
-    transaction.objectStore('readMarks').clear();
-    const request = waiting.getAll();
-    request.onsuccess = () => {
-        for (const entry of request.result) {
-            if ('event' in entry)
-                continue;
-            const found = messages.get([entry.conversation, entry.seq]);
-            found.onsuccess = () => {
-                if (found.result)
-                    waiting.put({ offset: entry.offset, event: eventOf(found.result) });
-            };
-        }
-        waiting.put({ offset: at, event: { restored: {} } });
-        rememberIds(transaction);
-    };
-}
-/** Drops all messages but keeps their ids. */
-function rememberIds(transaction) {
-    const messages = transaction.objectStore('messages');
-    const request = messages.openCursor();
-    request.onsuccess = () => {
-        const cursor = request.result;
-        if (cursor) {
-            transaction.objectStore('former').put(true, cursor.value.id);
-            cursor.continue();
-        }
-        else {
-            messages.clear();
-        }
-    };
-}
-/** Removes a message from those that wait for the application if it was received before the server was restored. */
-function skipFormer(transaction, { offset, event }, repeated) {
-    const entry = entryOf(event);
-    if (!entry)
-        return;
-    const request = transaction.objectStore('former').getKey(entry.id);
-    request.onsuccess = () => {
-        if (request.result === undefined)
-            return;
-        repeated.push(offset);
-        transaction.objectStore('waiting').delete(offset);
-        transaction.objectStore('messages').put(entry);
-    };
-}
-/** Moves a send from the outbox to the outcomes. One that has failed is also kept to be sent again. */
-function settle(transaction, settled) {
-    const { number, event } = settled;
-    const unsent = transaction.objectStore('unsent');
-    if ('error' in event) {
-        const request = unsent.get(number);
-        request.onsuccess = () => {
-            if (request.result) {
-                const failed = { unsent: request.result, refusal: event.error };
-                transaction.objectStore('failed').put(failed);
-            }
-            unsent.delete(number);
-        };
-    }
-    else {
-        unsent.delete(number);
-    }
-    transaction.objectStore('settled').put(settled);
-    const key = ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
-    const sends = transaction.objectStore('sends');
-    if (key !== undefined)
-        sends.put({ number, key, outcome: event });
-    if (number > SETTLED_KEYS_MAX)
-        forgetSends(sends, number - SETTLED_KEYS_MAX);
-}
-/** Removes the settled sends up to a number. */
-function forgetSends(sends, upTo) {
-    const request = sends.openCursor(IDBKeyRange.upperBound(upTo));
-    request.onsuccess = () => {
-        const cursor = request.result;
-        if (!cursor)
-            return;
-        if (cursor.value.outcome)
-            cursor.delete();
-        cursor.continue();
-    };
-}
-function raise(counters, name, value) {
-    const request = counters.get(name);
-    request.onsuccess = () => {
-        if (value > (request.result ?? 0))
-            counters.put(value, name);
-    };
-}
-function keyOf(target) {
-    return 'with' in target ? `u:${target.with}` : `g:${target.group}`;
-}
-function withFrom(key) {
-    const name = key.slice(2);
-    return key.startsWith('u:') ? { with: name } : { group: name };
-}
 /** All keys and values of a store. */
 async function entries(store) {
     const [keys, values] = await Promise.all([answer(store.getAllKeys()), answer(store.getAll())]);
     return values.map((value, at) => [String(keys[at]), value]);
-}
-function plain(stored) {
-    const { offset: _, ...entry } = stored;
-    return entry;
-}
-function entryOf(event) {
-    if ('message' in event)
-        return event.message;
-    return 'member' in event ? event.member : undefined;
-}
-function eventOf(stored) {
-    const entry = plain(stored);
-    return 'change' in entry ? { member: entry } : { message: entry };
 }
 function answer(request) {
     return new Promise((resolve, reject) => {

@@ -18,7 +18,7 @@ export interface DriverOptions {
     turned: () => void;
     /** Called if there was no token or no connection. The machine tries again. */
     connectFailed: (error: IrisError) => void;
-    /** Called when the local database has failed and the driver has stopped. */
+    /** Called when the local database has failed, or another tab has taken it over, and the driver has stopped. */
     databaseFailed: (error: IrisError) => void;
 }
 export declare class Driver {

@@ -1,6 +1,6 @@
 /** Connects the machine with socket, clock and database, and carries out its outputs. */
 import { asIrisError, IrisError } from './error.js';
-import { ATTEMPT_MS_MIN, CONNECT_MS_MAX, NUDGE_MS_MIN, SLEPT_MS_MIN, SOCKET_BUFFER_LOOK_MS, TIMER_MS_MAX, } from './limits.js';
+import { ATTEMPT_MS_MIN, CONNECT_MS_MAX, ENTROPY_MS, NUDGE_MS_MIN, SLEPT_MS_MIN, SOCKET_BUFFER_LOOK_MS, TIMER_MS_MAX, } from './limits.js';
 import { makeTicker } from './ticker.js';
 import { Transport } from './transport.js';
 export class Driver {
@@ -11,12 +11,14 @@ export class Driver {
     #connecting;
     #unstored = [];
     #unstoredToken = 0;
+    /** The commit that is under way. Resolves with `false` if it fails. */
     #storing;
     #ticker;
     #isTurning = false;
     #turnAgain = false;
     #isStopped = false;
     #nudgedAt = Number.NEGATIVE_INFINITY;
+    #entropyAt = now().monotonic;
     constructor(options) {
         this.#options = options;
         this.#machine = options.machine;
@@ -77,8 +79,9 @@ export class Driver {
         this.#isStopped = true;
         this.#disconnect();
         this.#ticker.end();
-        await this.#storing;
-        if (this.#unstored.length > 0)
+        // Operations must not be stored if earlier ones were not: a sender key could be missing behind its cursor.
+        const isStored = (await this.#storing) ?? true;
+        if (isStored && this.#unstored.length > 0)
             await this.#options.database.apply(this.#unstored);
         this.#machine.free();
     }
@@ -91,6 +94,8 @@ export class Driver {
             return;
         }
         this.#isTurning = true;
+        if (now().monotonic >= this.#entropyAt + ENTROPY_MS)
+            this.#addEntropy();
         try {
             do {
                 this.#turnAgain = false;
@@ -108,6 +113,10 @@ export class Driver {
         this.#wakeUp();
         this.#options.turned();
     }
+    #addEntropy() {
+        this.#entropyAt = now().monotonic;
+        this.#machine.addEntropy();
+    }
     #act(output) {
         switch (output.type) {
             case 'connect':
@@ -117,7 +126,8 @@ export class Driver {
                 this.#disconnect();
                 break;
             case 'store':
-                this.#unstored.push(...output.operations);
+                for (const operation of output.operations)
+                    this.#unstored.push(operation);
                 this.#unstoredToken = output.token;
                 break;
             default:
@@ -133,12 +143,14 @@ export class Driver {
         this.#storing = this.#options.database.apply(operations).then((repeated) => {
             this.#storing = undefined;
             if (this.#isStopped)
-                return;
+                return true;
             this.#machine.stored(token, repeated);
             this.#turn();
+            return true;
         }, (error) => {
             this.#storing = undefined;
             this.#fail(error);
+            return false;
         });
     }
     #fail(error) {
@@ -147,8 +159,8 @@ export class Driver {
         this.#isStopped = true;
         this.#disconnect();
         this.#ticker.end();
-        const message = asIrisError(error).message;
-        this.#options.databaseFailed(new IrisError('database_failed', message));
+        const { code, message } = asIrisError(error);
+        this.#options.databaseFailed(new IrisError(code === 'replaced' ? code : 'database_failed', message));
     }
     #transmit() {
         if (!this.#transport?.hasRoom)
@@ -192,6 +204,7 @@ export class Driver {
             this.#transport = new Transport(this.#options.openSocket, this.#options.url, {
                 opened: () => {
                     this.#connecting = undefined;
+                    this.#addEntropy();
                     this.#machine.connected(token, now());
                     this.#turn();
                 },

@@ -1,6 +1,7 @@
 /** The tab that holds the connection: carries out the calls of all tabs, and sends them all events in order. */
 import type { Database } from './database.js';
 import { type DriverOptions } from './driver.js';
+import type { EncryptionOptions, SendWaits } from './encryption.js';
 import { type MachineEvent } from './machine.js';
 import { type NamedEvent, type NewMessage, type State } from './types.js';
 /** Events that a tab has received already. A new leader continues from there. */
@@ -18,6 +19,7 @@ export interface HostOptions {
     token: DriverOptions['token'];
     openSocket: DriverOptions['openSocket'];
     ticker: DriverOptions['ticker'];
+    encryption: EncryptionOptions | false;
     told: Told;
     /** Sends an event to every tab. Resolves when this tab's application has processed it. `offset`: of an inbox entry. */
     tell: (event: NamedEvent, offset: number | undefined) => Promise<void>;
@@ -60,6 +62,10 @@ export interface Calls {
             number: number;
         };
         result: null;
+    };
+    waits: {
+        arguments: Record<string, never>;
+        result: SendWaits[];
     };
     nudge: {
         arguments: Record<string, never>;

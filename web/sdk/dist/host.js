@@ -5,16 +5,20 @@ import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
 import { entryEvent } from './events.js';
 import { Machine, } from './machine.js';
 import { messageOf, outcomeEvent } from './types.js';
+/** Events of the moment that are dropped last. */
+const MAJOR = ['alarm', 'identity_changed', 'approval_requested', 'send_waits'];
 export class Host {
     #options;
     #driver;
     #questions = new Map();
     #accepting = new Map();
+    /** The reasons why messages of the outbox wait, for tabs that come later. */
+    #waits = new Map();
     #queue = [];
     #idling = [];
     #passing = 0;
     #isTelling = false;
-    #state = { status: 'connecting', reason: null, leads: true };
+    #state = { status: 'connecting', reason: null, leads: true, encryption: null };
     constructor(options, machine) {
         this.#options = options;
         this.#driver = new Driver({
@@ -30,8 +34,7 @@ export class Host {
     static async start(options) {
         const { database, told } = options;
         const restored = await database.restore();
-        const seed = crypto.getRandomValues(new BigUint64Array(1))[0] ?? 0n;
-        const machine = new Machine(options.user, options.device, restored, seed);
+        const machine = new Machine(options.user, options.device, restored, options.encryption);
         const host = new Host(options, machine);
         host.#queueEvent({ name: 'state', value: host.#state }, undefined, null);
         // An application has processed everything up to here: this one, or one before it.
@@ -71,6 +74,8 @@ export class Host {
             case 'discard':
                 await this.#takeFailed(given.number);
                 return null;
+            case 'waits':
+                return [...this.#waits.values()];
             case 'nudge':
                 this.#driver.nudge();
                 return null;
@@ -173,12 +178,16 @@ export class Host {
             question?.resolve(question.events);
     }
     #tellEvent(event, mark) {
+        if ('send_waits' in event)
+            this.#waits.set(event.send_waits.outbox_number, event.send_waits);
         if ('ready' in event)
             this.#change({ status: 'syncing', reason: null });
         else if ('synced' in event)
             this.#change({ status: 'live' });
         else if ('disconnected' in event)
             this.#change({ status: 'connecting' });
+        else if ('encryption' in event)
+            this.#change({ encryption: event.encryption });
         else if (mark?.type === 'send')
             this.#tellOutcome(mark.number, event, mark);
         else
@@ -198,6 +207,7 @@ export class Host {
     #tellOutcome(number, outcome, mark) {
         const { outcomes } = this.#options.told;
         const isTold = outcomes.has(number);
+        this.#waits.delete(number);
         rememberOutcome(outcomes, number);
         this.#queueEvent(isTold ? undefined : outcomeEvent(number, outcome), undefined, mark);
     }
@@ -223,7 +233,8 @@ export class Host {
     }
     #queueEvent(event, offset, mark) {
         if (isPassing({ offset, mark }) && ++this.#passing > PASSING_EVENTS_MAX) {
-            const oldest = this.#queue.findIndex(isPassing);
+            const minor = this.#queue.findIndex((queued) => isPassing(queued) && !MAJOR.includes(queued.event?.name));
+            const oldest = minor >= 0 ? minor : this.#queue.findIndex(isPassing);
             if (oldest >= 0)
                 this.#queue.splice(oldest, 1);
             this.#passing -= 1;

@@ -1,5 +1,6 @@
 /** The client of an application. */
 import { type Handler } from './emitter.js';
+import { Encryption, type EncryptionOptions } from './encryption.js';
 import { Groups, Presence } from './features.js';
 import type { Entry } from './events.js';
 import type { OpenSocket } from './transport.js';
@@ -12,6 +13,11 @@ export interface Options {
     device: string;
     /** Returns a token that is valid now. Called before each connection. */
     token: () => string | Promise<string>;
+    /**
+     * Messages are encrypted end to end unless this is `false`. Such a client writes plain text, and can neither read nor write
+     * in encrypted conversations. Among tabs, the option of the one that holds the connection counts.
+     */
+    encryption?: EncryptionOptions | false;
     /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
     wasm?: BufferSource | URL | string;
     /** Address of `ticker.js`. The default is the file beside this one. */
@@ -35,6 +41,7 @@ export declare class Iris {
     /** Groups and their administration. */
     readonly groups: Groups;
     readonly presence: Presence;
+    readonly encryption: Encryption;
     /** The user's devices. */
     readonly devices: {
         list: () => Promise<Device[]>;
@@ -56,7 +63,8 @@ export declare class Iris {
     static forget(user: string, device: string, factory?: IDBFactory): Promise<void>;
     /**
      * Sends what other devices of this user in this browser have not sent, and deletes their databases. For a browser that
-     * got another device name. Devices that run in other tabs are left alone.
+     * got another device name. Devices that run in other tabs are left alone. Waits until this device is approved, because
+     * the former ones may have the only keys.
      */
     replaceFormerDevices(): Promise<void>;
     /** Returns true if this client knows a command of `docs/chat-json.md`, for example `group_create`. */

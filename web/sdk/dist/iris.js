@@ -1,6 +1,7 @@
 /** The client of an application. */
 import { Database, deleteDatabase, devicesOf } from './database.js';
 import { Emitter } from './emitter.js';
+import { Encryption } from './encryption.js';
 import { IrisError } from './error.js';
 import { Groups, Presence } from './features.js';
 import { takeOver } from './former.js';
@@ -17,6 +18,7 @@ export class Iris {
     /** Groups and their administration. */
     groups;
     presence;
+    encryption;
     /** The user's devices. */
     devices = {
         list: async () => (await this.#ask('devices', 'devices', {})).items,
@@ -37,6 +39,7 @@ export class Iris {
     #leave;
     #factory;
     #locks;
+    #wantsPersistence;
     constructor(user, device, options, database) {
         this.user = user;
         this.device = device;
@@ -44,6 +47,8 @@ export class Iris {
         this.#commands = machineCommands();
         this.groups = new Groups((event, command, fields) => this.#ask(event, command, fields));
         this.presence = new Presence((event, command, fields) => this.#ask(event, command, fields), (users, group) => this.#presenceOf(users, group));
+        this.encryption = new Encryption((event, command, fields) => this.#ask(event, command, fields), () => this.#tab.call('waits', {}));
+        this.#wantsPersistence = options.encryption !== false;
         this.#emitter.on('sent', (sent) => this.#settle(sent.number, { sent }));
         this.#emitter.on('accepted', (accepted) => this.#settle(accepted.number, { accepted }));
         this.#emitter.on('error', (error) => this.#settle(error.number, { error }));
@@ -53,6 +58,7 @@ export class Iris {
         this.#tab = new Tab({
             ...options,
             database,
+            encryption: options.encryption ?? {},
             locks: locks ?? undefined,
             channel: locks ? new BroadcastChannel(`iris:${user}:${device}`) : undefined,
             openSocket: options.openSocket ?? ((url) => new WebSocket(url)),
@@ -81,9 +87,20 @@ export class Iris {
     }
     /**
      * Sends what other devices of this user in this browser have not sent, and deletes their databases. For a browser that
-     * got another device name. Devices that run in other tabs are left alone.
+     * got another device name. Devices that run in other tabs are left alone. Waits until this device is approved, because
+     * the former ones may have the only keys.
      */
     async replaceFormerDevices() {
+        await new Promise((resolve) => {
+            const look = ({ status, encryption }) => {
+                if (status !== 'live' && encryption?.status !== 'ready')
+                    return;
+                off();
+                resolve();
+            };
+            const off = this.on('state', look);
+            look(this.state);
+        });
         const { user, device } = this;
         const send = (given) => this.#tab.call('send', given);
         await takeOver({ factory: this.#factory, locks: this.#locks, user, device, send });
@@ -111,6 +128,7 @@ export class Iris {
         if (ref !== undefined && encoder.encode(JSON.stringify(ref)).length > REFERENCE_BYTES_MAX) {
             throw new IrisError('bad_command', `ref: at most ${REFERENCE_BYTES_MAX} bytes of JSON`);
         }
+        this.#askForPersistence();
         const whole = text === undefined ? message : { ...message, text: wellFormed(text) };
         const number = await this.#tab.call('send', { key, message: whole });
         return { number, done: this.#done(number, key) };
@@ -136,7 +154,8 @@ export class Iris {
     async page(of, question = {}) {
         const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);
         const events = await this.#events('history', { ...of, ...question, limit });
-        return { entries: events.flatMap(entriesOf), more: fieldsOf('history_end', events).more };
+        const entries = await Promise.all(events.flatMap(entriesOf).map((entry) => this.#withStoredText(entry)));
+        return { entries, more: fieldsOf('history_end', events).more };
     }
     /**
      * Reads pages of history: from the newest or from `before` back, or forward from `after`. Each page ascends. `limit`
@@ -208,6 +227,21 @@ export class Iris {
         this.#emitter.end();
         this.#database.close();
         return unsettled;
+    }
+    /** Asks the browser not to delete the keys when space is short. Some ask the user, so it waits for the first message. */
+    #askForPersistence() {
+        if (!this.#wantsPersistence)
+            return;
+        this.#wantsPersistence = false;
+        // Everything works without it.
+        globalThis.navigator?.storage?.persist?.().catch(() => undefined);
+    }
+    /** Returns what this device has stored of a message whose keys it no longer has. Other entries stay as they are. */
+    async #withStoredText(entry) {
+        if ('change' in entry || entry.unreadable !== 'waiting')
+            return entry;
+        const [stored] = await this.stored(entry.conversation, entry.seq + 1, 1);
+        return stored?.seq === entry.seq && stored.id === entry.id ? { ...stored, history: true } : entry;
     }
     /** Runs a command. Returns the fields of the event that answers it. */
     async #ask(event, command, fields) {

@@ -13,6 +13,8 @@ export declare const NUDGE_MS_MIN = 1000;
 export declare const ATTEMPT_MS_MIN = 3000;
 /** Milliseconds by which a timer has to be late to show that the device slept. */
 export declare const SLEPT_MS_MIN = 5000;
+/** Milliseconds after which a machine that is at work gets new randomness. */
+export declare const ENTROPY_MS = 60000;
 /** Longest wait of one timer: browsers cut longer ones to 32 bits. */
 export declare const TIMER_MS_MAX = 60000;
 /** News without a mark that wait for listeners; the oldest make room. */

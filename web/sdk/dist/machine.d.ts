@@ -4,6 +4,7 @@
  * The shapes are those of `crates/client-web/src/output.rs` and `rows.rs`, around the events of `events.ts`.
  * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
  */
+import type { EncryptionOptions } from './encryption.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
 /** Kept with a send. */
 export interface SendReference {
@@ -47,7 +48,13 @@ export interface Undelivered {
     offset: number;
     event: MachineEvent;
 }
-export type StoreOperation = {
+/** Stores hexadecimal `bytes` under a name, or deletes the name. */
+export interface KeyOperation {
+    type: 'put_keys';
+    name: string;
+    bytes: string | null;
+}
+export type StoreOperation = KeyOperation | {
     type: 'put_unsent';
     unsent: Unsent;
 } | {
@@ -61,7 +68,12 @@ export type StoreOperation = {
     event: MachineEvent;
 } | ({
     type: 'put_received';
-} & Undelivered) | {
+} & Undelivered)
+/** Replaces a message that waited for its keys. */
+ | {
+    type: 'put_decrypted';
+    event: MachineEvent;
+} | {
     type: 'set_shown';
     offset: number;
 }
@@ -95,6 +107,8 @@ export interface Restored {
     undelivered: Undelivered[];
     targets: [string, With][];
     read_marks: [With, number][];
+    /** Names and hexadecimal bytes. */
+    keys: [string, string][];
 }
 /** Events that the application has processed. */
 export type Mark = {
@@ -105,6 +119,9 @@ export type Mark = {
     number: number;
 } | {
     type: 'query';
+    number: number;
+} | {
+    type: 'decrypted';
     number: number;
 };
 /** Events for the application. `answer` names the question that they answer. */
@@ -170,7 +187,10 @@ export declare function machineCommands(): ReadonlySet<string>;
 /** One device of a user. */
 export declare class Machine {
     #private;
-    constructor(user: string, device: string, restored: Restored, seed: bigint);
+    /** With `encryption: false` the machine has no keys, and sends plain text. */
+    constructor(user: string, device: string, restored: Restored, encryption: EncryptionOptions | false);
+    /** Mixes new randomness into future keys, so that a thief of the memory cannot predict them for long. */
+    addEntropy(): void;
     connected(token: string, now: Now): void;
     received(bytes: Uint8Array, now: Now): void;
     disconnected(now: Now): void;

@@ -5,6 +5,7 @@
  * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
  */
 import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
+const ENTROPY_BYTES = 32;
 let loading;
 /** Loads the module once. `source`: its bytes or its address. The default is the file beside this one. */
 export function loadMachine(source) {
@@ -28,11 +29,27 @@ async function load(source) {
 export function machineCommands() {
     return new Set(commands());
 }
+function withEntropy(use) {
+    const bytes = crypto.getRandomValues(new Uint8Array(ENTROPY_BYTES));
+    try {
+        return use(bytes);
+    }
+    finally {
+        bytes.fill(0);
+    }
+}
 /** One device of a user. */
 export class Machine {
     #bound;
-    constructor(user, device, restored, seed) {
-        this.#bound = new Bound(user, device, JSON.stringify(restored), seed);
+    /** With `encryption: false` the machine has no keys, and sends plain text. */
+    constructor(user, device, restored, encryption) {
+        const seed = crypto.getRandomValues(new BigUint64Array(1))[0] ?? 0n;
+        const options = encryption === false ? undefined : JSON.stringify(encryption);
+        this.#bound = withEntropy((bytes) => new Bound(user, device, JSON.stringify(restored), seed, options, bytes));
+    }
+    /** Mixes new randomness into future keys, so that a thief of the memory cannot predict them for long. */
+    addEntropy() {
+        withEntropy((bytes) => this.#bound.addEntropy(bytes));
     }
     connected(token, now) {
         this.#bound.connected(token, now.wall, now.monotonic);

@@ -2,7 +2,7 @@
  * Tabs of one browser profile with the same user and device. The tab that has the Web Lock leads: it holds the connection.
  * The others send it their calls and receive its events over a BroadcastChannel. When the leader is closed, another tab
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
- * entries after it are in the shared database.
+ * entries after it are in the shared database. Only the leader has keys: the others get texts.
  */
 import { type Calls, type HostOptions } from './host.js';
 import { type NamedEvent, type State } from './types.js';

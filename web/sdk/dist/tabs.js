@@ -2,7 +2,7 @@
  * Tabs of one browser profile with the same user and device. The tab that has the Web Lock leads: it holds the connection.
  * The others send it their calls and receive its events over a BroadcastChannel. When the leader is closed, another tab
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
- * entries after it are in the shared database.
+ * entries after it are in the shared database. Only the leader has keys: the others get texts.
  */
 import { asIrisError, IrisError } from './error.js';
 import { entryEvent } from './events.js';
@@ -18,7 +18,7 @@ export class Tab {
     #lastCall = 0;
     #leader;
     #host;
-    #state = { status: 'connecting', reason: null, leads: false };
+    #state = { status: 'connecting', reason: null, leads: false, encryption: null };
     #heard = [];
     #hearing;
     #release;
@@ -115,7 +115,7 @@ export class Tab {
         });
     }
     async #stopped(error) {
-        const stopped = { status: 'stopped', reason: error.plain(), leads: true };
+        const stopped = { status: 'stopped', reason: error.plain(), leads: true, encryption: null };
         await this.#tell({ name: 'state', value: stopped });
         for (const { reject } of this.#calls.values())
             reject(error);

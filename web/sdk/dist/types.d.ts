@@ -1,7 +1,9 @@
 /** What applications see beside the events of `docs/chat-json.md`. */
+import type { EncryptionEvents, EncryptionStatus } from './encryption.js';
 import type { Content, Durability, Entry, Failed, JsonEvents, Refusal, Sent, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
 import type { Outcome as StoredOutcome, Unsent } from './machine.js';
+export type { Alarm, Contact, ConversationEncryption, DeviceKeys, EncryptionOptions, EncryptionStatus, EncryptionSummary, SendWaits, Trust, } from './encryption.js';
 export type { Change, Content, Device, Durability, Entry, Failed, Flags, Group, Last, Marks, Member, Message, Policy, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Taken, Target, With, } from './events.js';
 /** A message to send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
 export type NewMessage = Target & Content & {
@@ -39,7 +41,7 @@ export interface HistoryQuestion {
 export type Status = 
 /** Not connected. The next attempt follows by itself. */
 'connecting'
-/** Logged in. What waited at the server is coming in. */
+/** Logged in. What waited at the server is coming in, or waits until this device is approved. */
  | 'syncing'
 /** Up to date. */
  | 'live'
@@ -53,11 +55,13 @@ export interface State {
     reason: PlainError | null;
     /** This tab holds the connection. */
     leads: boolean;
+    /** Null without encryption, and for a moment whenever a tab begins to lead. */
+    encryption: EncryptionStatus | null;
 }
 /** Events that have the same name and fields in `docs/chat-json.md`. */
-type SharedEvents = Pick<JsonEvents, 'message' | 'member' | 'conversation' | 'receipt' | 'group_receipt' | 'presence' | 'typing' | 'settings' | 'gap' | 'restored'>;
+type SharedEvents = Pick<JsonEvents, 'message' | 'decrypted' | 'member' | 'conversation' | 'receipt' | 'group_receipt' | 'presence' | 'typing' | 'settings' | 'gap' | 'restored'>;
 /** Events for the application, by name. `number` is that of a send in the outbox. */
-export interface Events extends SharedEvents {
+export interface Events extends SharedEvents, EncryptionEvents {
     /** A message is in the outbox, sent by this tab or another one. */
     stored: Outgoing;
     /** The server has a message, which waits for another region. It stays in the outbox until `sent` or `error`. */

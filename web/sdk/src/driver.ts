@@ -5,6 +5,7 @@ import { asIrisError, IrisError } from './error.js';
 import {
   ATTEMPT_MS_MIN,
   CONNECT_MS_MAX,
+  ENTROPY_MS,
   NUDGE_MS_MIN,
   SLEPT_MS_MIN,
   SOCKET_BUFFER_LOOK_MS,
@@ -29,7 +30,7 @@ export interface DriverOptions {
   turned: () => void;
   /** Called if there was no token or no connection. The machine tries again. */
   connectFailed: (error: IrisError) => void;
-  /** Called when the local database has failed and the driver has stopped. */
+  /** Called when the local database has failed, or another tab has taken it over, and the driver has stopped. */
   databaseFailed: (error: IrisError) => void;
 }
 
@@ -43,12 +44,14 @@ export class Driver {
   #connecting: { at: number; timer: Timer | undefined } | undefined;
   #unstored: StoreOperation[] = [];
   #unstoredToken = 0;
-  #storing: Promise<void> | undefined;
+  /** The commit that is under way. Resolves with `false` if it fails. */
+  #storing: Promise<boolean> | undefined;
   readonly #ticker: Ticker;
   #isTurning = false;
   #turnAgain = false;
   #isStopped = false;
   #nudgedAt = Number.NEGATIVE_INFINITY;
+  #entropyAt = now().monotonic;
 
   constructor(options: DriverOptions) {
     this.#options = options;
@@ -111,8 +114,9 @@ export class Driver {
     this.#isStopped = true;
     this.#disconnect();
     this.#ticker.end();
-    await this.#storing;
-    if (this.#unstored.length > 0) await this.#options.database.apply(this.#unstored);
+    // Operations must not be stored if earlier ones were not: a sender key could be missing behind its cursor.
+    const isStored = (await this.#storing) ?? true;
+    if (isStored && this.#unstored.length > 0) await this.#options.database.apply(this.#unstored);
     this.#machine.free();
   }
 
@@ -124,6 +128,7 @@ export class Driver {
       return;
     }
     this.#isTurning = true;
+    if (now().monotonic >= this.#entropyAt + ENTROPY_MS) this.#addEntropy();
     try {
       do {
         this.#turnAgain = false;
@@ -139,6 +144,11 @@ export class Driver {
     this.#options.turned();
   }
 
+  #addEntropy(): void {
+    this.#entropyAt = now().monotonic;
+    this.#machine.addEntropy();
+  }
+
   #act(output: Output): void {
     switch (output.type) {
       case 'connect':
@@ -148,7 +158,7 @@ export class Driver {
         this.#disconnect();
         break;
       case 'store':
-        this.#unstored.push(...output.operations);
+        for (const operation of output.operations) this.#unstored.push(operation);
         this.#unstoredToken = output.token;
         break;
       default:
@@ -164,13 +174,15 @@ export class Driver {
     this.#storing = this.#options.database.apply(operations).then(
       (repeated) => {
         this.#storing = undefined;
-        if (this.#isStopped) return;
+        if (this.#isStopped) return true;
         this.#machine.stored(token, repeated);
         this.#turn();
+        return true;
       },
       (error: unknown) => {
         this.#storing = undefined;
         this.#fail(error);
+        return false;
       },
     );
   }
@@ -180,8 +192,8 @@ export class Driver {
     this.#isStopped = true;
     this.#disconnect();
     this.#ticker.end();
-    const message = asIrisError(error).message;
-    this.#options.databaseFailed(new IrisError('database_failed', message));
+    const { code, message } = asIrisError(error);
+    this.#options.databaseFailed(new IrisError(code === 'replaced' ? code : 'database_failed', message));
   }
 
   #transmit(): void {
@@ -225,6 +237,7 @@ export class Driver {
       this.#transport = new Transport(this.#options.openSocket, this.#options.url, {
         opened: () => {
           this.#connecting = undefined;
+          this.#addEntropy();
           this.#machine.connected(token, now());
           this.#turn();
         },

@@ -3,6 +3,8 @@
  * name. Times are milliseconds since 1970 by the server's clock.
  */
 
+import type { EncryptionAnswers, EncryptionEvents } from './encryption.js';
+
 export type Role = 'owner' | 'admin' | 'member';
 
 /** An action that a group allows to more than its owner and admins. */
@@ -33,6 +35,15 @@ export interface Content {
 
 /** A message of a conversation. */
 export interface Message extends Content {
+  /** The text was encrypted end to end, and a device of its author has signed it. */
+  encrypted?: true;
+  /** The device that signed the text has left the device list since, or has an identity that was not accepted. A thief may be the author. */
+  doubtful?: true;
+  /**
+   * There is no content. `waiting`: its keys have not come; a `decrypted` event follows if they do. `rejected`: it is forged,
+   * or is plain text in an encrypted conversation. `unsupported`: this version cannot show it.
+   */
+  unreadable?: 'waiting' | 'rejected' | 'unsupported';
   id: string;
   /** Opaque, and the same for all members. */
   conversation: string;
@@ -102,7 +113,10 @@ export interface Flags {
   blocked: boolean;
 }
 
-/** The start of a conversation's last message: a text, a message of another kind, or a change of a group. */
+/**
+ * The start of a conversation's last message: a text, a message of another kind, or a change of a group. An encrypted
+ * message has the kind 2.
+ */
 export type Last = { from: string; sent_at: number } & (
   | { text: string }
   | { text: null; kind: number }
@@ -185,13 +199,15 @@ export interface Device {
 }
 
 /** All events, by name. `Reference` is the type of what comes back with the outcome of a send. */
-export interface JsonEvents<Reference = unknown> {
+export interface JsonEvents<Reference = unknown> extends EncryptionEvents, EncryptionAnswers {
   ready: { user: string; device: string };
   synced: Record<string, never>;
   sent: Sent & { ref?: Reference };
   accepted: Taken & { ref?: Reference };
   queued: Taken & { ref?: Reference };
   message: Message;
+  /** A message that was `waiting` has its final content. It comes again after a restart until it is processed. */
+  decrypted: Message;
   member: Member;
   history_end: With & { count: number; more: boolean };
   conversations: { items: Summary[]; next: string | null };

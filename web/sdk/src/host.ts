@@ -1,7 +1,8 @@
 /** The tab that holds the connection: carries out the calls of all tabs, and sends them all events in order. */
 
-import type { Database, FailedSend } from './database.js';
+import type { Database } from './database.js';
 import { Driver, type DriverOptions } from './driver.js';
+import type { EncryptionOptions, SendWaits } from './encryption.js';
 import { IrisError } from './error.js';
 import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
 import { entryEvent } from './events.js';
@@ -13,6 +14,7 @@ import {
   type Outcome,
   type Report,
 } from './machine.js';
+import type { FailedSend } from './stores.js';
 import { messageOf, outcomeEvent, type NamedEvent, type NewMessage, type State } from './types.js';
 
 /** Events that a tab has received already. A new leader continues from there. */
@@ -31,6 +33,7 @@ export interface HostOptions {
   token: DriverOptions['token'];
   openSocket: DriverOptions['openSocket'];
   ticker: DriverOptions['ticker'];
+  encryption: EncryptionOptions | false;
   told: Told;
   /** Sends an event to every tab. Resolves when this tab's application has processed it. `offset`: of an inbox entry. */
   tell: (event: NamedEvent, offset: number | undefined) => Promise<void>;
@@ -49,6 +52,7 @@ export interface Calls {
   say: { arguments: { command: string; fields: Record<string, unknown> }; result: null };
   resend: { arguments: { number: number }; result: number | null };
   discard: { arguments: { number: number }; result: null };
+  waits: { arguments: Record<string, never>; result: SendWaits[] };
   nudge: { arguments: Record<string, never>; result: null };
 }
 
@@ -65,16 +69,21 @@ interface Queued {
   mark: Mark | null;
 }
 
+/** Events of the moment that are dropped last. */
+const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'approval_requested', 'send_waits'];
+
 export class Host {
   readonly #options: HostOptions;
   readonly #driver: Driver;
   readonly #questions = new Map<number, Question>();
   readonly #accepting = new Map<number, { resolve: (number: number) => void; reject: (error: IrisError) => void }>();
+  /** The reasons why messages of the outbox wait, for tabs that come later. */
+  readonly #waits = new Map<number, SendWaits>();
   readonly #queue: Queued[] = [];
   #idling: (() => void)[] = [];
   #passing = 0;
   #isTelling = false;
-  #state: State = { status: 'connecting', reason: null, leads: true };
+  #state: State = { status: 'connecting', reason: null, leads: true, encryption: null };
 
   private constructor(options: HostOptions, machine: Machine) {
     this.#options = options;
@@ -92,8 +101,7 @@ export class Host {
   static async start(options: HostOptions): Promise<Host> {
     const { database, told } = options;
     const restored = await database.restore();
-    const seed = crypto.getRandomValues(new BigUint64Array(1))[0] ?? 0n;
-    const machine = new Machine(options.user, options.device, restored, seed);
+    const machine = new Machine(options.user, options.device, restored, options.encryption);
     const host = new Host(options, machine);
     host.#queueEvent({ name: 'state', value: host.#state }, undefined, null);
     // An application has processed everything up to here: this one, or one before it.
@@ -134,6 +142,8 @@ export class Host {
       case 'discard':
         await this.#takeFailed((given as Calls['discard']['arguments']).number);
         return null;
+      case 'waits':
+        return [...this.#waits.values()];
       case 'nudge':
         this.#driver.nudge();
         return null;
@@ -234,9 +244,11 @@ export class Host {
   }
 
   #tellEvent(event: MachineEvent, mark: Mark | null): void {
+    if ('send_waits' in event) this.#waits.set(event.send_waits.outbox_number, event.send_waits);
     if ('ready' in event) this.#change({ status: 'syncing', reason: null });
     else if ('synced' in event) this.#change({ status: 'live' });
     else if ('disconnected' in event) this.#change({ status: 'connecting' });
+    else if ('encryption' in event) this.#change({ encryption: event.encryption });
     else if (mark?.type === 'send') this.#tellOutcome(mark.number, event as Outcome, mark);
     else this.#tellEntry(named(event), mark?.type === 'entries' ? mark.offset : undefined, mark);
   }
@@ -256,6 +268,7 @@ export class Host {
   #tellOutcome(number: number, outcome: Outcome, mark: Mark): void {
     const { outcomes } = this.#options.told;
     const isTold = outcomes.has(number);
+    this.#waits.delete(number);
     rememberOutcome(outcomes, number);
     this.#queueEvent(isTold ? undefined : outcomeEvent(number, outcome), undefined, mark);
   }
@@ -284,7 +297,8 @@ export class Host {
 
   #queueEvent(event: NamedEvent | undefined, offset: number | undefined, mark: Mark | null): void {
     if (isPassing({ offset, mark }) && ++this.#passing > PASSING_EVENTS_MAX) {
-      const oldest = this.#queue.findIndex(isPassing);
+      const minor = this.#queue.findIndex((queued) => isPassing(queued) && !MAJOR.includes(queued.event?.name));
+      const oldest = minor >= 0 ? minor : this.#queue.findIndex(isPassing);
       if (oldest >= 0) this.#queue.splice(oldest, 1);
       this.#passing -= 1;
     }

@@ -12,6 +12,8 @@
  *
  * Guarantees, the same as those of the Rust SDK, because both run the same rules:
  *
+ * - Messages are encrypted end to end, unless the option `encryption` is `false`. A user's first device needs nothing for
+ *   that. A further one waits until it is approved: see `iris.state.encryption` and `iris.encryption`.
  * - A send that resolved is in the local database. It is tried with the same id until the server has answered for good,
  *   over reconnects and reloads.
  * - A message is stored before it is acknowledged to the server. The application gets it once, and has processed it when
@@ -22,6 +24,7 @@
  *   also when the tab that holds the connection is closed.
  */
 
+export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';
 export type { Groups, NewGroup, Presence } from './features.js';
 export { Iris, type Options, type Sending } from './iris.js';

@@ -2,6 +2,7 @@
 
 import { Database, deleteDatabase, devicesOf } from './database.js';
 import { Emitter, type Handler } from './emitter.js';
+import { Encryption, type EncryptionOptions } from './encryption.js';
 import { IrisError } from './error.js';
 import { Groups, Presence } from './features.js';
 import { takeOver } from './former.js';
@@ -38,6 +39,11 @@ export interface Options {
   device: string;
   /** Returns a token that is valid now. Called before each connection. */
   token: () => string | Promise<string>;
+  /**
+   * Messages are encrypted end to end unless this is `false`. Such a client writes plain text, and can neither read nor write
+   * in encrypted conversations. Among tabs, the option of the one that holds the connection counts.
+   */
+  encryption?: EncryptionOptions | false;
   /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
   wasm?: BufferSource | URL | string;
   /** Address of `ticker.js`. The default is the file beside this one. */
@@ -67,6 +73,7 @@ export class Iris {
   /** Groups and their administration. */
   readonly groups: Groups;
   readonly presence: Presence;
+  readonly encryption: Encryption;
   /** The user's devices. */
   readonly devices = {
     list: async (): Promise<Device[]> => (await this.#ask('devices', 'devices', {})).items,
@@ -88,6 +95,7 @@ export class Iris {
   readonly #leave: () => void;
   readonly #factory: IDBFactory;
   readonly #locks: LockManager | undefined;
+  #wantsPersistence: boolean;
 
   private constructor(
     readonly user: string,
@@ -102,6 +110,11 @@ export class Iris {
       (event, command, fields) => this.#ask(event, command, fields),
       (users, group) => this.#presenceOf(users, group),
     );
+    this.encryption = new Encryption(
+      (event, command, fields) => this.#ask(event, command, fields),
+      () => this.#tab.call('waits', {}),
+    );
+    this.#wantsPersistence = options.encryption !== false;
     this.#emitter.on('sent', (sent) => this.#settle(sent.number, { sent }));
     this.#emitter.on('accepted', (accepted) => this.#settle(accepted.number, { accepted }));
     this.#emitter.on('error', (error) => this.#settle(error.number, { error }));
@@ -111,6 +124,7 @@ export class Iris {
     this.#tab = new Tab({
       ...options,
       database,
+      encryption: options.encryption ?? {},
       locks: locks ?? undefined,
       channel: locks ? new BroadcastChannel(`iris:${user}:${device}`) : undefined,
       openSocket: options.openSocket ?? ((url) => new WebSocket(url) as unknown as SocketLike),
@@ -142,9 +156,19 @@ export class Iris {
 
   /**
    * Sends what other devices of this user in this browser have not sent, and deletes their databases. For a browser that
-   * got another device name. Devices that run in other tabs are left alone.
+   * got another device name. Devices that run in other tabs are left alone. Waits until this device is approved, because
+   * the former ones may have the only keys.
    */
   async replaceFormerDevices(): Promise<void> {
+    await new Promise<void>((resolve) => {
+      const look = ({ status, encryption }: State) => {
+        if (status !== 'live' && encryption?.status !== 'ready') return;
+        off();
+        resolve();
+      };
+      const off = this.on('state', look);
+      look(this.state);
+    });
     const { user, device } = this;
     const send = (given: Calls['send']['arguments']) => this.#tab.call('send', given);
     await takeOver({ factory: this.#factory, locks: this.#locks, user, device, send });
@@ -177,6 +201,7 @@ export class Iris {
     if (ref !== undefined && encoder.encode(JSON.stringify(ref)).length > REFERENCE_BYTES_MAX) {
       throw new IrisError('bad_command', `ref: at most ${REFERENCE_BYTES_MAX} bytes of JSON`);
     }
+    this.#askForPersistence();
     const whole = text === undefined ? message : { ...message, text: wellFormed(text) };
     const number = await this.#tab.call('send', { key, message: whole });
     return { number, done: this.#done(number, key) };
@@ -206,7 +231,8 @@ export class Iris {
   async page(of: With, question: HistoryQuestion = {}): Promise<Page> {
     const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);
     const events = await this.#events('history', { ...of, ...question, limit });
-    return { entries: events.flatMap(entriesOf), more: fieldsOf('history_end', events).more };
+    const entries = await Promise.all(events.flatMap(entriesOf).map((entry) => this.#withStoredText(entry)));
+    return { entries, more: fieldsOf('history_end', events).more };
   }
 
   /**
@@ -288,6 +314,21 @@ export class Iris {
     this.#emitter.end();
     this.#database.close();
     return unsettled;
+  }
+
+  /** Asks the browser not to delete the keys when space is short. Some ask the user, so it waits for the first message. */
+  #askForPersistence(): void {
+    if (!this.#wantsPersistence) return;
+    this.#wantsPersistence = false;
+    // Everything works without it.
+    globalThis.navigator?.storage?.persist?.().catch(() => undefined);
+  }
+
+  /** Returns what this device has stored of a message whose keys it no longer has. Other entries stay as they are. */
+  async #withStoredText(entry: Entry): Promise<Entry> {
+    if ('change' in entry || entry.unreadable !== 'waiting') return entry;
+    const [stored] = await this.stored(entry.conversation, entry.seq + 1, 1);
+    return stored?.seq === entry.seq && stored.id === entry.id ? { ...stored, history: true } : entry;
   }
 
   /** Runs a command. Returns the fields of the event that answers it. */

@@ -14,6 +14,8 @@ export const NUDGE_MS_MIN = 1_000;
 export const ATTEMPT_MS_MIN = 3_000;
 /** Milliseconds by which a timer has to be late to show that the device slept. */
 export const SLEPT_MS_MIN = 5_000;
+/** Milliseconds after which a machine that is at work gets new randomness. */
+export const ENTROPY_MS = 60_000;
 /** Longest wait of one timer: browsers cut longer ones to 32 bits. */
 export const TIMER_MS_MAX = 60_000;
 /** News without a mark that wait for listeners; the oldest make room. */

@@ -5,6 +5,7 @@
  * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
  */
 
+import type { EncryptionOptions } from './encryption.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
 import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
 
@@ -48,12 +49,22 @@ export interface Undelivered {
   event: MachineEvent;
 }
 
+/** Stores hexadecimal `bytes` under a name, or deletes the name. */
+export interface KeyOperation {
+  type: 'put_keys';
+  name: string;
+  bytes: string | null;
+}
+
 export type StoreOperation =
+  | KeyOperation
   | { type: 'put_unsent'; unsent: Unsent }
   | { type: 'settle'; settled: Settled }
   | { type: 'drop_settled'; number: number }
   | { type: 'put_sent'; event: MachineEvent }
   | ({ type: 'put_received' } & Undelivered)
+  /** Replaces a message that waited for its keys. */
+  | { type: 'put_decrypted'; event: MachineEvent }
   | { type: 'set_shown'; offset: number }
   /** `fingerprint` distinguishes the entry from another one at the same offset. Null if it is unknown. */
   | { type: 'set_cursor'; offset: number; fingerprint: number | null }
@@ -74,13 +85,16 @@ export interface Restored {
   undelivered: Undelivered[];
   targets: [string, With][];
   read_marks: [With, number][];
+  /** Names and hexadecimal bytes. */
+  keys: [string, string][];
 }
 
 /** Events that the application has processed. */
 export type Mark =
   | { type: 'entries'; offset: number }
   | { type: 'send'; number: number }
-  | { type: 'query'; number: number };
+  | { type: 'query'; number: number }
+  | { type: 'decrypted'; number: number };
 
 /** Events for the application. `answer` names the question that they answer. */
 export interface EventsOutput {
@@ -121,6 +135,8 @@ export interface Now {
   monotonic: number;
 }
 
+const ENTROPY_BYTES = 32;
+
 let loading: Promise<unknown> | undefined;
 
 /** Loads the module once. `source`: its bytes or its address. The default is the file beside this one. */
@@ -148,12 +164,29 @@ export function machineCommands(): ReadonlySet<string> {
   return new Set(commands());
 }
 
+function withEntropy<T>(use: (bytes: Uint8Array) => T): T {
+  const bytes = crypto.getRandomValues(new Uint8Array(ENTROPY_BYTES));
+  try {
+    return use(bytes);
+  } finally {
+    bytes.fill(0);
+  }
+}
+
 /** One device of a user. */
 export class Machine {
   readonly #bound: Bound;
 
-  constructor(user: string, device: string, restored: Restored, seed: bigint) {
-    this.#bound = new Bound(user, device, JSON.stringify(restored), seed);
+  /** With `encryption: false` the machine has no keys, and sends plain text. */
+  constructor(user: string, device: string, restored: Restored, encryption: EncryptionOptions | false) {
+    const seed = crypto.getRandomValues(new BigUint64Array(1))[0] ?? 0n;
+    const options = encryption === false ? undefined : JSON.stringify(encryption);
+    this.#bound = withEntropy((bytes) => new Bound(user, device, JSON.stringify(restored), seed, options, bytes));
+  }
+
+  /** Mixes new randomness into future keys, so that a thief of the memory cannot predict them for long. */
+  addEntropy(): void {
+    withEntropy((bytes) => this.#bound.addEntropy(bytes));
   }
 
   connected(token: string, now: Now): void {

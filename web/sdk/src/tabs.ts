@@ -2,14 +2,14 @@
  * Tabs of one browser profile with the same user and device. The tab that has the Web Lock leads: it holds the connection.
  * The others send it their calls and receive its events over a BroadcastChannel. When the leader is closed, another tab
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
- * entries after it are in the shared database.
+ * entries after it are in the shared database. Only the leader has keys: the others get texts.
  */
 
-import type { StoredEntry } from './database.js';
 import { asIrisError, IrisError, type PlainError } from './error.js';
 import { entryEvent } from './events.js';
 import { Host, rememberOutcome, type Calls, type HostOptions, type Told } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
+import type { StoredEntry } from './stores.js';
 import { isOutcome, type NamedEvent, type State } from './types.js';
 
 export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
@@ -47,7 +47,7 @@ export class Tab {
   #lastCall = 0;
   #leader: string | undefined;
   #host: Host | undefined;
-  #state: State = { status: 'connecting', reason: null, leads: false };
+  #state: State = { status: 'connecting', reason: null, leads: false, encryption: null };
   #heard: Heard[] = [];
   #hearing: Promise<void> | undefined;
   #release: (() => void) | undefined;
@@ -140,7 +140,7 @@ export class Tab {
   }
 
   async #stopped(error: IrisError): Promise<void> {
-    const stopped: State = { status: 'stopped', reason: error.plain(), leads: true };
+    const stopped: State = { status: 'stopped', reason: error.plain(), leads: true, encryption: null };
     await this.#tell({ name: 'state', value: stopped });
     for (const { reject } of this.#calls.values()) reject(error);
     this.#calls.clear();

@@ -1,6 +1,6 @@
 #![allow(clippy::unwrap_used)]
 
-use iris_client_core::{Config, Output, Restored, StoreOperation};
+use iris_client_core::{Config, EncryptionConfig, Output, Restored, StoreOperation};
 use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
 
 use bytes::Bytes;
@@ -10,7 +10,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 26] = [
+const EACH: [&str; 41] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -37,11 +37,26 @@ const EACH: [&str; 26] = [
     r#"{"devices":{}}"#,
     r#"{"device_rename":{"device":"phone","name":"Phone"}}"#,
     r#"{"device_revoke":{"device":"phone"}}"#,
+    r#"{"encryption":{}}"#,
+    r#"{"device_keys":{}}"#,
+    r#"{"device_approve":{"code":"0000-0000-0000"}}"#,
+    r#"{"device_refuse":{"device":"phone"}}"#,
+    r#"{"device_remove":{"device":"phone","lost":true}}"#,
+    r#"{"recovery_create":{}}"#,
+    r#"{"recover":{"key":"0000000000000000000000000000000000000000000000000000"}}"#,
+    r#"{"approval_request":{}}"#,
+    r#"{"identity_reset":{}}"#,
+    r#"{"contact":{"user":"bob"}}"#,
+    r#"{"contact_compared":{"user":"bob","safety_number":"12345","on":true}}"#,
+    r#"{"contact_accept":{"user":"bob"}}"#,
+    r#"{"conversation_encryption":{"with":"bob"}}"#,
+    r#"{"allow_plain":{"with":"bob","on":true}}"#,
+    r#"{"group_admit":{"group":"G","user":"bob"}}"#,
 ];
 
 fn core() -> ClientCore {
     let config = Config::new(UserId::new("alice").unwrap(), DeviceId::new("web").unwrap());
-    ClientCore::new(config, Restored::default(), 7)
+    ClientCore::with_encryption(config, Restored::default(), 7, EncryptionConfig::default(), &[7; 32])
 }
 
 /// Runs a command. Returns the name of the error if it was refused.

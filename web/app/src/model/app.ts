@@ -7,27 +7,30 @@ import { post } from './api.js';
 import { Arrivals } from './arrivals.js';
 import { Chat, directKey, groupKey, type ChatKey } from './chat.js';
 import { openDirectory } from './directory.js';
-import { authorOf } from './entry.js';
 import { explain } from './errors.js';
+import { Keys } from './keys.js';
+import { layersOf, showLayers } from './layers.js';
 import { listed } from './list.js';
 import { Memory } from './memory.js';
-import { followHistory, type Layers } from './navigation.js';
+import { followHistory } from './navigation.js';
 import { withdraw } from './notify.js';
 import { Pages } from './pages.js';
+import { Previews } from './previews.js';
 import type { Change, ChatMarks, Preferences, Profile, Session } from './profile.js';
-import { forgetUser } from './signin.js';
+import { lookAtMarks } from './receipts.js';
+import { forgetUser, type LinkKey } from './signin.js';
 import { announce, say } from './voice.js';
 
 /** People whose presence is watched at once: those at the top of the list. */
 const WATCHED_MAX = 64;
 
-export type Panel = 'none' | 'info' | 'settings' | 'devices';
-export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut';
+export type Panel = 'none' | 'info' | 'settings' | 'devices' | 'encryption';
+export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'approve' | 'recoveryKey' | 'resetIdentity';
 /** What is open in a chat. */
 export type Tool = 'none' | 'emoji' | 'find';
 
 export class App {
-  readonly state = signal<State>({ status: 'connecting', reason: null, leads: false });
+  readonly state = signal<State>({ status: 'connecting', reason: null, leads: false, encryption: null });
   readonly chats = signal<ReadonlyMap<ChatKey, Chat>>(new Map());
   readonly open = signal<Chat | undefined>(undefined);
   readonly panel = signal<Panel>('none');
@@ -39,6 +42,7 @@ export class App {
   readonly isListed = signal(false);
   /** The browser keeps nothing any more: its storage is full, or was deleted. */
   readonly hasNoStorage = signal(false);
+  readonly isSigningOut = signal(false);
   readonly preferences = signal<Preferences>({ notifications: false, sendWithEnter: true });
   readonly list = computed(() => listed(this.chats.value.values(), { filter: this.filter.value, archived: this.showArchived.value }));
   readonly hasArchived = computed(() => [...this.chats.value.values()].some((chat) => chat.archived.value));
@@ -48,6 +52,8 @@ export class App {
   });
 
   readonly pages: Pages;
+  readonly keys: Keys;
+  readonly #previews: Previews;
   readonly #memory: Memory;
   #watched: string | undefined;
   #refreshing: Promise<void> | undefined;
@@ -60,12 +66,15 @@ export class App {
     readonly session: Session,
     readonly profile: Profile,
     readonly tokens: Tokens,
+    linkKey: string | undefined,
   ) {
+    this.keys = new Keys(this, linkKey);
+    this.#previews = new Previews(iris);
     this.#memory = new Memory(profile, session.user);
     this.pages = new Pages(iris, (error) => this.#failed(error));
   }
 
-  static async start(session: Session, profile: Profile): Promise<App> {
+  static async start(session: Session, profile: Profile, recovery?: LinkKey): Promise<App> {
     const { user, device } = session;
     const url = `${location.protocol === 'https:' ? 'wss:' : 'ws:'}//${location.host}/ws`;
     const tokens = new Tokens(session, profile);
@@ -75,18 +84,19 @@ export class App {
       user,
       device,
       token: () => tokens.get(),
+      encryption: recovery?.isFirstSignIn ? { recoveryKey: recovery.key } : {},
       wasm: new URL('iris_client_web_bg.wasm', import.meta.url),
       ticker: new URL('ticker.js', import.meta.url),
     });
     // The link may have named another device than the former one.
     iris.replaceFormerDevices().catch((error: unknown) => console.error('iris: a former device was not replaced', error));
-    const app = new App(iris, session, profile, tokens);
+    const app = new App(iris, session, profile, tokens, recovery?.isFirstSignIn ? undefined : recovery?.key);
     profile.listen((change) => app.#heard(change));
     app.preferences.value = await profile.preferences(user);
     const [marks, drafts] = await Promise.all([profile.marks(user), profile.drafts(user)]);
     app.#recall(marks, drafts);
     await app.#listen();
-    followHistory({ user, read: () => app.#layers(), show: (layers) => app.#show(layers) });
+    followHistory({ user, read: () => layersOf(app), show: (layers) => showLayers(app, layers) });
     return app;
   }
 
@@ -101,11 +111,11 @@ export class App {
 
   #recall(marks: Map<ChatKey, ChatMarks>, drafts: Map<ChatKey, string>): void {
     for (const [key, { read, delivered, readByOthers }] of marks) {
-      const chat = this.#chatOf(key);
+      const chat = this.chatOf(key);
       chat.read.value = read;
       chat.marks(delivered, readByOthers);
     }
-    for (const [key, text] of drafts) this.#chatOf(key).draft.value = text;
+    for (const [key, text] of drafts) this.chatOf(key).draft.value = text;
   }
 
   async #listen(): Promise<void> {
@@ -114,6 +124,7 @@ export class App {
     const arrivals = new Arrivals(this);
     iris.on('message', (message) => arrivals.take(message));
     iris.on('member', (change) => arrivals.take(change));
+    iris.on('decrypted', (message) => arrivals.replace(message));
     iris.on('stored', (outgoing) => this.#waits(outgoing));
     iris.on('queued', ({ number }) => this.chats.value.forEach((chat) => chat.markQueued(number)));
     // This page sends no best-effort messages, but another program of the same origin may.
@@ -160,7 +171,7 @@ export class App {
     if (change.user !== this.user) return;
     switch (change.kind) {
       case 'draft':
-        this.#memory.heard(this.#chatOf(change.chat), change.text);
+        this.#memory.heard(this.chatOf(change.chat), change.text);
         break;
       case 'preferences':
         this.preferences.value = change.preferences;
@@ -172,7 +183,7 @@ export class App {
         break;
       }
       case 'signedOut':
-        this.#leave();
+        if (!this.isSigningOut.value) this.#leave();
         break;
     }
   }
@@ -197,6 +208,8 @@ export class App {
   #stateIs(state: State): void {
     const was = this.state.value;
     this.state.value = state;
+    // What was loaded before the approval has no texts.
+    if (this.keys.take(state, was)) this.#startOver();
     if (state.reason?.code === 'token_expired') this.tokens.forget();
     if (state.status === 'stopped' && state.reason?.code === 'database_failed') this.hasNoStorage.value = true;
     // Nobody knows who is there, until the server says it again; a tab that takes over has to ask anew.
@@ -238,6 +251,7 @@ export class App {
         }
         this.isListed.value = true;
       });
+      if (this.keys.isReady.value) this.#previews.fill(this.chats.value.values());
       const open = this.open.value;
       if (open?.timeline.isLoaded && open.timeline.last < open.lastSeq.value) await this.pages.newer(open);
     } catch (error) {
@@ -246,14 +260,14 @@ export class App {
   }
 
   chatWith(user: string): Chat {
-    return this.#chatOf(directKey(user));
+    return this.chatOf(directKey(user));
   }
 
   chatIn(group: string): Chat {
-    return this.#chatOf(groupKey(group));
+    return this.chatOf(groupKey(group));
   }
 
-  #chatOf(key: ChatKey): Chat {
+  chatOf(key: ChatKey): Chat {
     const found = this.chats.value.get(key);
     if (found) return found;
     const name = key.slice(2);
@@ -354,23 +368,7 @@ export class App {
     const hasLine = from === 0 ? timeline.atEnd : timeline.first <= from && from <= timeline.last;
     if (!timeline.isLoaded || !hasLine) await this.pages.load(chat, from);
     else if (timeline.last < chat.lastSeq.value) await this.pages.newer(chat);
-    await Promise.all([this.watch(), this.#lookAtMarks(chat)]);
-  }
-
-  /** Asks how far the others are with the user's last message: what was told while this page was away. */
-  async #lookAtMarks(chat: Chat): Promise<void> {
-    const own = chat.timeline.entries.findLast((entry) => !('change' in entry) && authorOf(entry) === this.user);
-    if (!own || own.seq <= chat.readByOthers.value || chat.standing.value !== 'member') return;
-    try {
-      const { by, delivered, read, members } = await this.iris.receipts(chat.target, own.seq);
-      const [first] = by;
-      const isChanged = chat.isGroup
-        ? chat.marks(delivered >= members ? own.seq : 0, read >= members ? own.seq : 0)
-        : first !== undefined && chat.marks(first.delivered, first.read);
-      if (isChanged) this.remember(chat);
-    } catch {
-      // Shown or not: nobody asked for it.
-    }
+    await Promise.all([this.watch(), lookAtMarks(this, chat)]);
   }
 
   async send(chat: Chat, text: string): Promise<void> {
@@ -426,14 +424,19 @@ export class App {
     }
   }
 
-  /** Signs out of this browser, unless messages would be lost by it: then the person is asked. */
+  /** Signs out of this browser, unless messages or the last keys would be lost by it: then the person is asked. */
   async signOut(isSure = false): Promise<void> {
-    if (!isSure && this.unsent > 0) {
+    if (!isSure && (this.unsent > 0 || this.keys.isLastDevice)) {
       this.dialog.value = 'signOut';
       return;
     }
+    this.isSigningOut.value = true;
+    await this.keys.leave();
     // Only the server can end a session and delete its cookie.
-    if (this.session.isAccount && !(await this.run(() => post('sign-out', { user: this.user })))) return;
+    if (this.session.isAccount && !(await this.run(() => post('sign-out', { user: this.user })))) {
+      this.isSigningOut.value = false;
+      return;
+    }
     this.#memory.close();
     await this.iris.close(0);
     if (await this.run(() => this.profile.signOut(this.session))) this.#leave();
@@ -458,35 +461,14 @@ export class App {
   #leave(): void {
     this.#memory.close();
     forgetUser();
+    // The next sign-in must not open the question about signing out again.
+    history.replaceState(null, '');
     location.reload();
   }
 
   /** Closes what was opened last. */
   closeTop(): void {
-    this.#show(this.#layers().slice(0, -1));
-  }
-
-  /** What is open, for the browser's history. */
-  #layers(): Layers {
-    const { open, tool, panel, dialog } = this;
-    const layers = [
-      ['chat', open.value?.key ?? 'none'],
-      ['tool', tool.value],
-      ['panel', panel.value],
-      ['dialog', dialog.value],
-    ];
-    return layers.filter(([, value]) => value !== 'none').map((layer) => layer.join(' '));
-  }
-
-  #show(layers: Layers): void {
-    const value = (kind: string) => layers.find((layer) => layer.startsWith(`${kind} `))?.slice(kind.length + 1);
-    const chat = value('chat');
-    this.openChat(chat === undefined ? undefined : this.#chatOf(chat));
-    batch(() => {
-      this.tool.value = (value('tool') ?? 'none') as Tool;
-      this.panel.value = (value('panel') ?? 'none') as Panel;
-      this.dialog.value = (value('dialog') ?? 'none') as Dialog;
-    });
+    showLayers(this, layersOf(this).slice(0, -1));
   }
 
   #failed(error: unknown): void {

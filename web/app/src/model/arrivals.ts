@@ -1,13 +1,13 @@
 /** What comes in: shown first, then told. */
 
 import { batch } from '@preact/signals';
-import type { Entry } from '@iris/sdk';
+import type { Entry, Message } from '@iris/sdk';
 import type { App } from './app.js';
 import { isLookedAt } from './attention.js';
 import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
-import { authorOf } from './entry.js';
+import { authorOf, placeholderOf } from './entry.js';
 import { NAMELESS } from './notices.js';
 import { hasReceived, notify } from './notify.js';
 import { announce } from './voice.js';
@@ -51,6 +51,18 @@ export class Arrivals {
     }, SHOW_MS);
   }
 
+  /** Puts a decrypted message in the place of the one that waited, which may not be shown yet. */
+  replace(message: Message): void {
+    const at = this.#incoming.findIndex(({ conversation, seq }) => conversation === message.conversation && seq === message.seq);
+    if (at >= 0) this.#incoming[at] = message;
+    else this.#chatOf(message).replace(message);
+  }
+
+  #chatOf(entry: Entry): Chat {
+    if ('change' in entry) return this.#app.chatIn(entry.group);
+    return entry.group === undefined ? this.#app.chatWith(entry.to ?? entry.from) : this.#app.chatIn(entry.group);
+  }
+
   /** Drops what is not shown yet: the server has it no more. */
   forget(): void {
     this.#incoming.length = 0;
@@ -61,8 +73,7 @@ export class Arrivals {
     const app = this.#app;
     const isChange = 'change' in entry;
     const author = authorOf(entry);
-    const other = isChange ? undefined : (entry.to ?? entry.from);
-    const chat = entry.group === undefined ? app.chatWith(other ?? author) : app.chatIn(entry.group);
+    const chat = this.#chatOf(entry);
     const isNew = chat.conversation === undefined;
     chat.conversation = entry.conversation;
     if (entry.group_name !== undefined) chat.name.value = entry.group_name;
@@ -78,7 +89,7 @@ export class Arrivals {
     const title = chat.isGroup ? `${chat.name.value}, ${displayName(author)}` : displayName(author);
     const text = isChange
       ? changeText(entry, author, app.user)
-      : (entry.text ?? 'sent something this client cannot show');
+      : (entry.text ?? placeholderOf(entry.kind));
     return { chat, title, text };
   }
 

@@ -1,9 +1,9 @@
 /** One chat: what the list shows of it, and its timeline. */
 
 import { signal, type Signal } from '@preact/signals';
-import type { Entry, Flags, Last, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
+import type { ConversationEncryption, Entry, Flags, Last, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
 import { nameSignal } from './directory.js';
-import { lastOf } from './entry.js';
+import { isUndecrypted, lastOf } from './entry.js';
 import { Timeline } from './timeline.js';
 
 export type ChatKey = string;
@@ -15,8 +15,8 @@ export class Chat {
   readonly timeline = new Timeline();
   /** Counts changes of the timeline and of what waits to be sent. */
   readonly changed = signal(0);
-  /** What the list shows of the last message. A text may be only its beginning. */
-  readonly last = signal<(Last & { seq: number }) | undefined>(undefined);
+  /** What the list shows of the last message. A text may be only its beginning. `isAwaited`: its text is being looked for. */
+  readonly last = signal<(Last & { seq: number; isAwaited?: boolean }) | undefined>(undefined);
   readonly lastSeq = signal(0);
   /** Up to where this user has read. */
   readonly read = signal(0);
@@ -40,6 +40,7 @@ export class Chat {
   readonly size = signal<number | undefined>(undefined);
   readonly online = signal(false);
   readonly lastSeen = signal<number | null>(null);
+  readonly encryption = signal<ConversationEncryption | undefined>(undefined);
   conversation: string | undefined;
   /** Where in the list a chat belongs in which nothing is said yet. */
   openedAt = 0;
@@ -69,6 +70,10 @@ export class Chat {
 
   get unread(): number {
     return this.unreadTold.value ?? Math.max(0, this.lastSeq.value - this.read.value);
+  }
+
+  get lacksPreview(): boolean {
+    return this.last.value !== undefined && isUndecrypted(this.last.value);
   }
 
   /** For the order of the list. */
@@ -105,7 +110,7 @@ export class Chat {
     this.readOnServer(item.read, item.unread);
     this.flag(item);
     const { last, seq } = item;
-    if (seq > (this.last.value?.seq ?? 0)) this.last.value = { seq, ...last };
+    if (seq > (this.last.value?.seq ?? 0)) this.last.value = { seq, ...last, isAwaited: isUndecrypted(last) };
   }
 
   /** The server was put back to an earlier state: what it told is asked for anew. What is being written is kept. */
@@ -114,6 +119,7 @@ export class Chat {
     this.last.value = undefined;
     this.unreadTold.value = undefined;
     this.members.value = undefined;
+    this.encryption.value = undefined;
     this.size.value = undefined;
     for (const mark of [this.lastSeq, this.read, this.delivered, this.readByOthers]) mark.value = 0;
     this.touch();
@@ -153,6 +159,12 @@ export class Chat {
     if (own) this.readUpTo(entry.seq);
     this.timeline.add(entry);
     this.touch();
+  }
+
+  /** Puts a message in the place of one that was not decrypted. */
+  replace(entry: Entry): void {
+    if (this.lacksPreview && this.last.value?.seq === entry.seq) this.last.value = { seq: entry.seq, ...lastOf(entry) };
+    if (this.timeline.replace(entry)) this.touch();
   }
 
   /** As the server counts. It may not have heard yet what was read here. */

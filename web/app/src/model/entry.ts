@@ -4,6 +4,25 @@ import type { Entry, Last } from '@iris/sdk';
 
 /** The kind that the list of conversations gives to a last message that the server has lost. Nobody is its author. */
 const LOST = 255;
+/** The kind of a message that is not decrypted. */
+const ENCRYPTED = 2;
+
+/** The words in place of a message without a text, by its kind. */
+const PLACEHOLDERS: Record<number, string> = {
+  [ENCRYPTED]: 'Waiting for this message',
+  251: 'This version of Iris cannot show this message.',
+  252: 'Not shown: this message may be forged.',
+};
+
+/** Returns the words that stand for a message without a text. */
+export function placeholderOf(kind = 0): string {
+  return PLACEHOLDERS[kind] ?? `Message of kind ${kind}; this client cannot show it.`;
+}
+
+/** Returns `true` for a message whose keys have not come, and for its line in the list of conversations. */
+export function isUndecrypted(message: Entry | Last): boolean {
+  return 'kind' in message && message.kind === ENCRYPTED;
+}
 
 /** Returns the user who wrote a message or changed a group. */
 export function authorOf(entry: Entry): string {

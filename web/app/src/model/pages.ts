@@ -3,6 +3,7 @@
 import type { Iris, Page } from '@iris/sdk';
 import type { Chat } from './chat.js';
 import { readPast } from './damage.js';
+import { isUndecrypted } from './entry.js';
 
 /** Entries that one look at the server brings. */
 export const PAGE_ENTRIES = 100;
@@ -106,6 +107,22 @@ export class Pages {
       if (timeline.last > last) this.mendHoles(chat);
     } catch (error) {
       this.#failed(error);
+    }
+  }
+
+  /**
+   * Reads the messages again that the history brought without their keys, the newest first. No event tells when those have
+   * come. Stops at the first page that has nothing new, and is silent about failures, because nobody has asked.
+   */
+  async retryUndecrypted(chat: Chat): Promise<void> {
+    const missing = () => chat.timeline.entries.filter(isUndecrypted);
+    for (let before = Number.POSITIVE_INFINITY, count = missing().length; ; count = missing().length) {
+      const newest = missing().findLast(({ seq }) => seq < before);
+      if (!newest) return;
+      const page = await this.#iris.page(chat.with, { before: newest.seq + 1, limit: PAGE_ENTRIES }).catch(() => undefined);
+      page?.entries.forEach((entry) => chat.replace(entry));
+      if (missing().length >= count) return;
+      before = page?.entries[0]?.seq ?? 0;
     }
   }
 

@@ -5,10 +5,11 @@
 
 import { Iris } from '@iris/sdk';
 import { withdraw } from './notify.js';
+import type { Warning } from './warnings.js';
 
 const NAME = 'iris-app';
-const LAYOUT = 2;
-const STORES = ['chats', 'drafts', 'preferences'] as const;
+const LAYOUT = 3;
+const STORES = ['chats', 'drafts', 'preferences', 'warnings'] as const;
 
 /** A user's sign-in on this browser profile. */
 export interface Session {
@@ -26,6 +27,8 @@ export interface Preferences {
   hideNames?: boolean;
   /** The person has said yes or no to notifications, and is not asked again. */
   wasAsked?: boolean;
+  /** The person has declined the offer of a recovery key. */
+  wasOfferedRecoveryKey?: boolean;
   sendWithEnter: boolean;
 }
 
@@ -108,6 +111,7 @@ export class Profile {
     await this.#write('chats', (store) => store.delete(ofUser(user)));
     await this.#write('drafts', (store) => store.delete(ofUser(user)));
     await this.#write('preferences', (store) => store.delete(user));
+    await this.#write('warnings', (store) => store.delete(user));
     await Iris.forget(user, device);
   }
 
@@ -159,6 +163,14 @@ export class Profile {
   async prefer(user: string, preferences: Preferences): Promise<void> {
     this.#tell({ kind: 'preferences', user, preferences });
     await this.#write('preferences', (store) => store.put(preferences, user));
+  }
+
+  async warnings(user: string): Promise<Warning[]> {
+    return (await answer<Warning[] | undefined>((await this.#read('warnings')).get(user))) ?? [];
+  }
+
+  async keepWarnings(user: string, warnings: readonly Warning[]): Promise<void> {
+    await this.#write('warnings', (store) => store.put(warnings, user));
   }
 
   async #all<T>(name: (typeof STORES)[number], user: string): Promise<Map<string, T>> {

@@ -6,8 +6,18 @@ import type { Profile, Session } from './profile.js';
 const TAB_USER = 'iris.user';
 const ACCOUNT_LINK = '#link=';
 
-/** Reads `#user=…&token=…` and drops it from the address at once: it must not stay in history or be shared. */
-export async function signIn(profile: Profile): Promise<Session | undefined> {
+/** The recovery key in a link of `iris dev`. */
+export interface LinkKey {
+  key: string;
+  /**
+   * The link has brought its user to this browser. Only then may the key become the user's recovery key. Otherwise a link
+   * from a thief of a token would make an approved device hand over all messages.
+   */
+  isFirstSignIn: boolean;
+}
+
+/** Reads `#user=…&token=…&recovery=…` and drops it from the address at once: it must not stay in history or be shared. */
+export async function signIn(profile: Profile): Promise<{ session: Session; recovery?: LinkKey } | undefined> {
   const given = fragment();
   if (given) {
     const { subject, device } = claimsOf(given.token);
@@ -15,10 +25,13 @@ export async function signIn(profile: Profile): Promise<Session | undefined> {
     chooseUser(user);
     // Anybody can make such a link, so it must not replace the session of an account.
     const former = await profile.session(user);
-    return former?.isAccount ? former : profile.signIn(user, given.token, device);
+    if (former?.isAccount) return { session: former };
+    const session = await profile.signIn(user, given.token, device);
+    return given.key ? { session, recovery: { key: given.key, isFirstSignIn: !former } } : { session };
   }
   const user = chosenUser();
-  return user === null ? undefined : profile.session(user);
+  const session = user === null ? undefined : await profile.session(user);
+  return session && { session };
 }
 
 export function chosenUser(): string | null {
@@ -47,12 +60,12 @@ export function takeAccountLink(): string | undefined {
   return link;
 }
 
-function fragment(): { user: string; token: string } | undefined {
+function fragment(): { user: string; token: string; key: string | null } | undefined {
   const parameters = new URLSearchParams(location.hash.slice(1));
   const [user, token] = [parameters.get('user'), parameters.get('token')];
-  if (!user || !token) return undefined;
-  history.replaceState(null, '', location.pathname + location.search);
-  return { user, token };
+  const key = parameters.get('recovery');
+  if (key !== null || (user && token)) history.replaceState(null, '', location.pathname + location.search);
+  return user && token ? { user, token, key } : undefined;
 }
 
 interface Claims {

@@ -1,6 +1,7 @@
 /** The loaded part of a conversation: nothing that can be read is missing in it, and both ends know what lies beyond. */
 
 import type { Entry, Page } from '@iris/sdk';
+import { isUndecrypted } from './entry.js';
 
 /** Entries that may wait for the ones before them. */
 const AHEAD_MAX = 512;
@@ -91,10 +92,22 @@ export class Timeline {
 
   /** A message that has just come or was just sent. */
   add(entry: Entry): void {
-    if (!this.isLoaded || entry.seq <= this.last) return;
+    // The history may have brought it before its keys were there.
+    if (this.replace(entry) || !this.isLoaded || entry.seq <= this.last) return;
     if (this.#ahead.size < AHEAD_MAX) this.#ahead.set(entry.seq, entry);
     else this.atEnd = false;
     this.#takeAhead();
+  }
+
+  /** Puts a message in the place of one that was not decrypted. Returns `false` if there is none. */
+  replace(entry: Entry): boolean {
+    if (isUndecrypted(entry)) return false;
+    const at = this.indexOf(entry.seq);
+    const former = this.#ahead.get(entry.seq) ?? this.entries[at];
+    if (former?.seq !== entry.seq || !isUndecrypted(former)) return false;
+    if (this.#ahead.has(entry.seq)) this.#ahead.set(entry.seq, entry);
+    else this.entries = this.entries.with(at, entry);
+    return true;
   }
 
   /** Something came whose predecessors did not. */

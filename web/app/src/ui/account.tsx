@@ -139,7 +139,7 @@ export function AddDevice({ user }: { user: string }) {
           ? result.message
           : result && (
               <>
-                Type <code>{result.code}</code> into <code>iris sign-in</code> within 10 minutes. Give it to nobody: it opens all your messages.
+                Type <code>{result.code}</code> into <code>iris sign-in</code> within 10 minutes. Give it to nobody: it signs in as you. Then approve the terminal here with the code that it shows.
               </>
             )}
       </p>

@@ -9,6 +9,7 @@ import { lastSeen } from '../model/format.js';
 import { fold } from '../model/names.js';
 import { Composer } from './composer.js';
 import { Icon, Logo } from './icons.js';
+import { Lock } from './lock.js';
 import { Avatar, IconButton } from './parts.js';
 import { Timeline } from './timeline.js';
 
@@ -31,6 +32,7 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
             <Presence chat={chat} />
           </span>
         </button>
+        <Lock app={app} chat={chat} />
         <IconButton icon="search" label="Search in this chat" pressed={isSearching} onClick={() => search(!isSearching)} />
         <IconButton icon="info" label="Info" onClick={() => (app.panel.value = app.panel.value === 'info' ? 'none' : 'info')} />
       </header>

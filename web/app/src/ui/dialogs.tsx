@@ -1,13 +1,16 @@
-/** Begin a chat or a group; sign out. */
+/** The dialog that is open; begin a chat or a group. */
 
 import { useState } from 'preact/hooks';
 import type { Policy } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
+import { Approve } from './approval.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar, Dialog, IconButton, Switch } from './parts.js';
+import { RecoveryKey, ResetIdentity } from './recovery.js';
+import { SignOut } from './signout.js';
 
 export function Dialogs({ app }: { app: App }) {
   const close = () => (app.dialog.value = 'none');
@@ -18,6 +21,12 @@ export function Dialogs({ app }: { app: App }) {
       return <NewGroup app={app} close={close} />;
     case 'signOut':
       return <SignOut app={app} close={close} />;
+    case 'approve':
+      return <Approve app={app} close={close} />;
+    case 'recoveryKey':
+      return <RecoveryKey app={app} close={close} />;
+    case 'resetIdentity':
+      return <ResetIdentity app={app} close={close} />;
     default:
       return null;
   }
@@ -79,27 +88,6 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
           ))}
         </div>
       </form>
-    </Dialog>
-  );
-}
-
-/** Only shown when something would be lost. */
-function SignOut({ app, close }: { app: App; close: () => void }) {
-  const { unsent } = app;
-  return (
-    <Dialog title="Sign out?" close={close}>
-      <p>
-        {unsent === 1 ? 'One message has' : `${unsent} messages have`} not been sent yet. Signing out deletes everything that this browser
-        keeps for {app.user}, also what was not sent.
-      </p>
-      <div class="dialog-buttons">
-        <button type="button" class="button" onClick={close}>
-          Stay signed in
-        </button>
-        <button type="button" class="button button-danger" onClick={() => void app.signOut(true)}>
-          Delete and sign out
-        </button>
-      </div>
     </Dialog>
   );
 }

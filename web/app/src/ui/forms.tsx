@@ -62,7 +62,7 @@ export function Problem({ text }: { text: string }) {
 }
 
 /** A dialog that gives the focus back also when its work closes it. If the element is gone, the page's heading gets it. */
-export function FormDialog(props: { title: string; close: () => void; children: ComponentChildren }) {
+export function FormDialog(props: { title: string; close: () => void; isKept?: boolean; children: ComponentChildren }) {
   const [before] = useState(document.activeElement);
   useEffect(() => () => queueMicrotask(() => focus(before)), []);
   return <Dialog {...props} />;

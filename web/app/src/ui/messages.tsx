@@ -1,15 +1,16 @@
 /** Messages, lines between them, and those that wait to be sent. */
 
-import type { Entry, Outgoing } from '@iris/sdk';
+import type { Entry, Outgoing, SendWaits } from '@iris/sdk';
 import { memo } from './memo.js';
 import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { authorOf } from '../model/entry.js';
+import { authorOf, placeholderOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { colourOf, dayName, dayOf, fullTime, timeOfDay } from '../model/format.js';
 import { partsOf } from '../model/links.js';
+import type { Line } from '../model/warnings.js';
 import { Icon, Ticks } from './icons.js';
 import { tickOf } from './sidebar.js';
 
@@ -59,6 +60,17 @@ export function Lost() {
   return <div class="change">Messages are missing here: the server cannot read them any more</div>;
 }
 
+/** Lines about the keys of a chat. */
+export function Lines({ lines = [] }: { lines: readonly Line[] | undefined }) {
+  return (
+    <>
+      {lines.map(({ text, isAlarm }) => (
+        <div class={`change about-keys${isAlarm ? ' is-alarm' : ''}`}>{text}</div>
+      ))}
+    </>
+  );
+}
+
 export const Row = memo(function Row({ entry, place, own, tick, showsName, found, isAfterLoss, me }: Props) {
   return (
     <>
@@ -84,6 +96,7 @@ export const Row = memo(function Row({ entry, place, own, tick, showsName, found
         >
           <div class="bubble">
             {showsName && place.opens && <span class={`bubble-name ink-${colourOf(entry.from)}`}>{displayName(entry.from)}</span>}
+            {entry.doubtful && <span class="bubble-doubt">From a removed device, or with keys that you had not accepted. Somebody else may have written this.</span>}
             <Content text={entry.text} kind={entry.kind} />
             <span class="bubble-meta">
               <time title={fullTime(entry.sent_at)}>{timeOfDay(entry.sent_at)}</time>
@@ -100,7 +113,7 @@ const EMOJI_ONLY = /^(?:\p{Extended_Pictographic}(?:\p{Emoji_Modifier}|\uFE0F|\u
 
 /** Text is text: links are made of what it says, nothing is read as HTML. */
 function Content({ text, kind }: { text: string | undefined; kind: number | undefined }) {
-  if (text === undefined) return <span class="bubble-other">Message of kind {kind}; this client cannot show it.</span>;
+  if (text === undefined) return <span class="bubble-other">{placeholderOf(kind)}</span>;
   if (EMOJI_ONLY.test(text.trim())) return <span class="bubble-emoji">{text.trim()}</span>;
   return (
     <span class="bubble-text" dir="auto">
@@ -118,8 +131,11 @@ function Content({ text, kind }: { text: string | undefined; kind: number | unde
 }
 
 /** A message that is not at the server yet, or was refused. */
-export function Waiting({ app, outgoing, opens }: { app: App; outgoing: Outgoing; opens: boolean }) {
+export function Waiting({ app, chat, outgoing, opens }: { app: App; chat: Chat; outgoing: Outgoing; opens: boolean }) {
   const { number, text, kind, queued, failed } = outgoing;
+  // The reason is the same for all messages of a chat, so it stands below the last one.
+  const waits = chat.waiting.value.filter((one) => !one.failed);
+  const wait = waits.at(-1) === outgoing ? waits.map((one) => app.keys.waits.value.get(one.number)).findLast(Boolean) : undefined;
   return (
     <div class={`message is-own is-waiting closes${opens ? ' opens' : ''}${failed ? ' is-failed' : ''}`}>
       <div class="bubble">
@@ -129,6 +145,7 @@ export function Waiting({ app, outgoing, opens }: { app: App; outgoing: Outgoing
           <Ticks state={failed ? 'failed' : queued ? 'queued' : 'waiting'} />
         </span>
       </div>
+      {wait && <Wait app={app} chat={chat} wait={wait} />}
       {failed && (
         <div class="failure" role="alert">
           <span>Not sent. {explainCode(failed.name)}</span>
@@ -139,6 +156,38 @@ export function Waiting({ app, outgoing, opens }: { app: App; outgoing: Outgoing
             <Icon name="trash" size={14} /> Delete
           </button>
         </div>
+      )}
+    </div>
+  );
+}
+
+/** The reason why a message cannot be encrypted yet, and the way out. */
+function Wait({ app, chat, wait }: { app: App; chat: Chat; wait: SendWaits }) {
+  const { name, user = '' } = wait;
+  const { encryption } = app.iris;
+  const reasons: Record<SendWaits['name'], string> = {
+    no_keys: `${displayName(user)} has no device that can decrypt yet. This is sent when there is one.`,
+    identity_changed: `Your safety number with ${displayName(user)} has changed. This is sent when you accept that.`,
+    not_approved: 'This is sent when this browser has its keys.',
+    not_admitted: 'No member has given you the keys of this group yet. This is sent when one does.',
+  };
+  return (
+    <div class="failure is-wait" role="status">
+      <span>{reasons[name]}</span>
+      {name === 'identity_changed' && (
+        <>
+          <button type="button" class="link" onClick={() => (app.panel.value = 'encryption')}>
+            Compare
+          </button>
+          <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.accept(user))}>
+            Accept
+          </button>
+        </>
+      )}
+      {name === 'no_keys' && chat.encryption.value?.encrypted_from === null && !chat.encryption.value.allows_plain && (
+        <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.allowPlain(chat.with, true))}>
+          Send without encryption
+        </button>
       )}
     </div>
   );

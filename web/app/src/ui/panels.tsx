@@ -1,17 +1,17 @@
-/** Settings, devices, and what there is to know about a chat. */
+/** Settings, and what there is to know about a chat. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { Device, Settings as UserSettings } from '@iris/sdk';
+import type { Settings as UserSettings } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { displayName } from '../model/directory.js';
-import { fullTime, shortTime } from '../model/format.js';
-import { AddDevice } from './account.js';
 import { Credentials } from './credentials.js';
+import { Devices } from './devices.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
+import { EncryptionPanel } from './lock.js';
 import { PersonName } from './names.js';
 import { NotificationSettings } from './notifications.js';
-import { Avatar, IconButton, SidePanel, Switch } from './parts.js';
+import { Avatar, SidePanel, Switch } from './parts.js';
 import { setTheme, theme, type Theme } from './theme.js';
 
 export function Panels({ app }: { app: App }) {
@@ -21,6 +21,8 @@ export function Panels({ app }: { app: App }) {
       return <Settings app={app} close={close} />;
     case 'devices':
       return <Devices app={app} close={close} />;
+    case 'encryption':
+      return app.open.value ? <EncryptionPanel app={app} chat={app.open.value} close={close} /> : null;
     case 'info':
       return app.open.value ? <Info app={app} close={close} /> : null;
     default:
@@ -111,6 +113,11 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
         <Icon name="devices" /> Devices
       </button>
+      {app.keys.isReady.value && (
+        <button type="button" class="row-button" onClick={() => (app.dialog.value = 'recoveryKey')}>
+          <Icon name="key" /> {app.keys.hasRecoveryKey.value ? 'Replace the recovery key' : 'Make a recovery key'}
+        </button>
+      )}
       <button
         type="button"
         class="row-button is-danger"
@@ -119,77 +126,6 @@ function Settings({ app, close }: { app: App; close: () => void }) {
         <Icon name="leave" /> Sign out of this browser
       </button>
     </SidePanel>
-  );
-}
-
-function Devices({ app, close }: { app: App; close: () => void }) {
-  const [devices, setDevices] = useState<Device[]>();
-  const load = () => app.run(async () => setDevices(await app.iris.devices.list()));
-  useEffect(() => void load(), [app.state.value.status]);
-  return (
-    <SidePanel title="Devices" close={close}>
-      <p class="hint">Everything that is signed in as {app.user}. Revoke what you no longer use; that is for ever.</p>
-      {!devices && <span class="skeleton skeleton-block" role="status" aria-label="Loading devices" />}
-      <ul class="device-list">
-        {devices?.map((device) => (
-          <DeviceLine key={device.device} app={app} device={device} changed={() => void load()} />
-        ))}
-      </ul>
-      {app.session.isAccount && <AddDevice user={app.user} />}
-    </SidePanel>
-  );
-}
-
-function DeviceLine({ app, device, changed }: { app: App; device: Device; changed: () => void }) {
-  const [label, setLabel] = useState<string>();
-  const [isSure, setSure] = useState(false);
-  const own = device.current;
-  const rename = async () => {
-    const wanted = (label ?? '').trim();
-    setLabel(undefined);
-    if (wanted === '' || wanted === device.label) return;
-    await app.run(() => app.iris.devices.rename(device.device, wanted), 'Renamed');
-    changed();
-  };
-  const revoke = async () => {
-    await app.run(() => app.iris.devices.revoke(device.device), 'Revoked');
-    changed();
-  };
-  return (
-    <li class="device">
-      <Icon name="devices" />
-      <div class="device-text">
-        {label === undefined ? (
-          <button type="button" class="device-name" title="Rename" onClick={() => setLabel(device.label ?? '')}>
-            {device.label ?? device.device}
-          </button>
-        ) : (
-          <input
-            class="field field-small"
-            autofocus
-            aria-label="Name of the device"
-            maxLength={64}
-            value={label}
-            onInput={(event) => setLabel(event.currentTarget.value)}
-            onBlur={() => void rename()}
-            onKeyDown={(event) => {
-              if (event.key === 'Enter') event.currentTarget.blur();
-            }}
-          />
-        )}
-        <small title={`First seen ${fullTime(device.registered_at)}`}>
-          {own && <em>This browser. </em>}
-          {device.online ? <span class="is-online">Connected</span> : `Last here ${shortTime(device.last_login)}`}
-        </small>
-      </div>
-      {isSure ? (
-        <button type="button" class="button button-danger" onBlur={() => setSure(false)} onClick={() => void revoke()}>
-          Revoke for ever
-        </button>
-      ) : (
-        <IconButton icon="trash" label={`Revoke ${device.label ?? device.device}`} onClick={() => setSure(true)} />
-      )}
-    </li>
   );
 }
 

@@ -41,8 +41,8 @@ export function IconButton({ icon, label, onClick, class: name = '', pressed, di
   );
 }
 
-/** A dialog of the browser: it keeps the focus, closes with Escape and gives the focus back. */
-export function Dialog(props: { title: string; close: () => void; children: ComponentChildren }) {
+/** A dialog of the browser: it keeps the focus, closes with Escape and gives the focus back. `isKept`: a click beside it does nothing. */
+export function Dialog(props: { title: string; close: () => void; isKept?: boolean; children: ComponentChildren }) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -51,7 +51,7 @@ export function Dialog(props: { title: string; close: () => void; children: Comp
       class="dialog"
       aria-label={props.title}
       onClose={props.close}
-      onClick={(event) => event.target === dialog.current && dialog.current?.close()}
+      onClick={(event) => event.target === dialog.current && !props.isKept && dialog.current?.close()}
     >
       <div class="dialog-body">
         <header class="dialog-head">

@@ -5,13 +5,14 @@ import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { isLost } from '../model/entry.js';
+import { isLost, placeholderOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
 import { ConsoleLink, InviteLink } from './administration.js';
 import { Icon, Logo, Ticks } from './icons.js';
 import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
+import { RecoveryOffer } from './recovery.js';
 
 export function Sidebar({ app }: { app: App }) {
   const list = useRef<HTMLDivElement>(null);
@@ -47,6 +48,7 @@ export function Sidebar({ app }: { app: App }) {
       </label>
       <Banner app={app} />
       <NotificationOffer app={app} />
+      <RecoveryOffer app={app} />
       <div class="chat-list" role={chats.length > 0 ? 'list' : undefined} ref={list}>
         {chats.map((chat) => (
           <Row key={chat.key} app={app} chat={chat} />
@@ -64,10 +66,10 @@ export function Sidebar({ app }: { app: App }) {
   );
 }
 
-/** Says when there is no connection. */
+/** Says when there is no connection, or this device has no keys yet. */
 function Banner({ app }: { app: App }) {
   const { status, reason } = app.state.value;
-  if (status !== 'connecting') return null;
+  if (status !== 'connecting' && app.keys.status.value?.status !== 'setting_up') return null;
   const isAway = reason?.code === 'unavailable' || !navigator.onLine;
   const text = isAway ? 'Offline. Messages are sent when you are back.' : reason ? explainCode(reason.code) : 'Connecting…';
   return (
@@ -131,7 +133,7 @@ function Preview({ app, chat }: { app: App; chat: Chat }) {
       </span>
     );
   }
-  if (!last) return <span class="chat-row-preview">{chat.lastSeq.value > 0 ? <span class="skeleton" /> : 'No messages yet'}</span>;
+  if (!last || (last.isAwaited && chat.standing.value !== 'invited')) return <span class="chat-row-preview">{chat.lastSeq.value > 0 ? <span class="skeleton" /> : 'No messages yet'}</span>;
   const own = last.from === app.user;
   if (chat.standing.value === 'invited') return <span class="chat-row-preview">You are invited</span>;
   if (isLost(last)) return <span class="chat-row-preview">A message that the server cannot read</span>;
@@ -140,7 +142,7 @@ function Preview({ app, chat }: { app: App; chat: Chat }) {
     <span class="chat-row-preview">
       {own && <Ticks state={tickOf(chat, last.seq)} />}
       {chat.isGroup && !own && <span class="chat-row-from">{displayName(last.from)}: </span>}
-      {last.text?.trimStart() ?? 'Message of another kind'}
+      {last.text === null ? placeholderOf(last.kind) : last.text.trimStart()}
     </span>
   );
 }

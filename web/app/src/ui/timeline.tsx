@@ -8,11 +8,12 @@ import type { App } from '../model/app.js';
 import { isLookedAt } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { authorOf, textOf } from '../model/entry.js';
+import { authorOf, isUndecrypted, textOf } from '../model/entry.js';
 import { isAnswered } from '../model/list.js';
 import { aboutName, fold } from '../model/names.js';
+import { linesOf } from '../model/warnings.js';
 import { IconButton } from './parts.js';
-import { Lost, Row, Waiting, placeOf, tick } from './messages.js';
+import { Lines, Lost, Row, Waiting, placeOf, tick } from './messages.js';
 
 /** Entries on the page at most, and how many come or go at once. */
 const WINDOW = 160;
@@ -20,6 +21,9 @@ const STEP = 50;
 /** Pixels from an end at which more is drawn, and at which one counts as being there. */
 const NEAR = 900;
 const AT_END = 40;
+/** Milliseconds until messages without keys are read again for the first time, and at most. */
+const RETRY_MS_MIN = 1_000;
+const RETRY_MS_MAX = 30_000;
 
 interface Anchor {
   seq: number;
@@ -152,6 +156,9 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
     chat.touch();
   };
 
+  useRetries(app, chat, entries.some(isUndecrypted));
+
+  const lines = linesOf(chat, app.keys.warnings.value, app.user);
   const rows = [];
   for (let at = from; at < to; at += 1) {
     const entry = entries[at];
@@ -159,6 +166,7 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
     const own = authorOf(entry) === app.user;
     const found = query !== '' && fold(textOf(entry)).includes(query);
     const place = placeOf(entries, at, line);
+    if (lines.has(at)) rows.push(<Lines key={`before-${entry.seq}`} lines={lines.get(at)} />);
     rows.push(
       <Row
         key={entry.seq}
@@ -183,9 +191,10 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
           {timeline.isLoaded && !timeline.atStart && from === 0 && <span class="spinner spinner-line" aria-hidden="true" />}
           {rows}
           {showsEnd && timeline.endsWithLoss && <Lost />}
+          {showsEnd && <Lines lines={lines.get(entries.length)} />}
           {showsEnd &&
             chat.waiting.value.map((outgoing, at) => (
-              <Waiting key={`waiting-${outgoing.number}`} app={app} outgoing={outgoing} opens={at === 0} />
+              <Waiting key={`waiting-${outgoing.number}`} app={app} chat={chat} outgoing={outgoing} opens={at === 0} />
             ))}
           {chat.typing.value.size > 0 && showsEnd && <Typing chat={chat} />}
         </div>
@@ -198,6 +207,23 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
       )}
     </div>
   );
+}
+
+/** Reads the messages without keys again, less and less often, for as long as there are some. */
+function useRetries(app: App, chat: Chat, isWanted: boolean): void {
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let isOver = !isWanted;
+    const retry = (ms: number) => {
+      if (isOver) return;
+      timer = setTimeout(() => void app.pages.retryUndecrypted(chat).then(() => retry(Math.min(2 * ms, RETRY_MS_MAX))), ms);
+    };
+    retry(RETRY_MS_MIN);
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+    };
+  }, [chat, isWanted]);
 }
 
 /** A dialog is in front, or a panel that takes the whole width of a phone. */

@@ -7,6 +7,7 @@
 export class Machine {
     free(): void;
     [Symbol.dispose](): void;
+    addEntropy(entropy: Uint8Array | number[]): void;
     /**
      * Carries out a command. Returns `{"number": N}` with the number of the message or query, or an `error` event.
      */
@@ -20,9 +21,10 @@ export class Machine {
     isStopped(): boolean;
     /**
      * Creates the client. `restored` is the content of its local database as JSON, and `seed` is a new random number.
-     * Throws a string if the user or device name is invalid, or if the database is damaged.
+     * `encryption` has the options of encryption as JSON; without it the client sends plain text. `entropy` is 32 new
+     * random bytes for keys. Throws a string if an argument is invalid, or if the database is damaged.
      */
-    constructor(user: string, device: string, restored: string, seed: bigint);
+    constructor(user: string, device: string, restored: string, seed: bigint, encryption: string | null | undefined, entropy: Uint8Array | number[]);
     probe(wall: number, monotonic: number): void;
     received(bytes: Uint8Array | number[], wall: number, monotonic: number): void;
     stored(token: number, repeated: Float64Array | number[]): void;
@@ -42,6 +44,7 @@ export interface InitOutput {
     readonly memory: WebAssembly.Memory;
     readonly __wbg_machine_free: (a: number, b: number) => void;
     readonly commands: () => [number, number];
+    readonly machine_addEntropy: (a: number, b: number, c: number) => [number, number];
     readonly machine_command: (a: number, b: number, c: number, d: number, e: number) => [number, number];
     readonly machine_connected: (a: number, b: number, c: number, d: number, e: number) => void;
     readonly machine_deadline: (a: number) => [number, number];
@@ -50,7 +53,7 @@ export interface InitOutput {
     readonly machine_isIdle: (a: number) => number;
     readonly machine_isReady: (a: number) => number;
     readonly machine_isStopped: (a: number) => number;
-    readonly machine_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: bigint) => [number, number, number];
+    readonly machine_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: bigint, h: number, i: number, j: number, k: number) => [number, number, number];
     readonly machine_probe: (a: number, b: number, c: number) => void;
     readonly machine_received: (a: number, b: number, c: number, d: number, e: number) => void;
     readonly machine_stored: (a: number, b: number, c: number, d: number) => void;
@@ -61,8 +64,8 @@ export interface InitOutput {
     readonly __externref_drop_slice: (a: number, b: number) => void;
     readonly __wbindgen_free: (a: number, b: number, c: number) => void;
     readonly __wbindgen_malloc: (a: number, b: number) => number;
-    readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __externref_table_dealloc: (a: number) => void;
+    readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_start: () => void;
 }
 

@@ -15,6 +15,17 @@ export class Machine {
         wasm.__wbg_machine_free(ptr, 0);
     }
     /**
+     * @param {Uint8Array | number[]} entropy
+     */
+    addEntropy(entropy) {
+        const ptr0 = passArray8ToWasm0(entropy, wasm.__wbindgen_malloc);
+        const len0 = WASM_VECTOR_LEN;
+        const ret = wasm.machine_addEntropy(this.__wbg_ptr, ptr0, len0);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
+    }
+    /**
      * Carries out a command. Returns `{"number": N}` with the number of the message or query, or an `error` event.
      * @param {string} command
      * @param {number} wall
@@ -97,15 +108,18 @@ export class Machine {
     }
     /**
      * Creates the client. `restored` is the content of its local database as JSON, and `seed` is a new random number.
-     * Throws a string if the user or device name is invalid, or if the database is damaged.
+     * `encryption` has the options of encryption as JSON; without it the client sends plain text. `entropy` is 32 new
+     * random bytes for keys. Throws a string if an argument is invalid, or if the database is damaged.
      * @param {string} user
      * @param {string} device
      * @param {string} restored
      * @param {bigint} seed
+     * @param {string | null | undefined} encryption
+     * @param {Uint8Array | number[]} entropy
      */
-    constructor(user, device, restored, seed) {
-        const val4 = BigInt.asIntN(64, seed);
-        let ptr0, len0, ptr1, len1, ptr2, len2;
+    constructor(user, device, restored, seed, encryption, entropy) {
+        const val6 = BigInt.asIntN(64, seed);
+        let ptr0, len0, ptr1, len1, ptr2, len2, ptr3, len3, ptr4, len4;
         try {
             ptr0 = passStringToWasm0(user, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
             len0 = WASM_VECTOR_LEN;
@@ -113,13 +127,19 @@ export class Machine {
             len1 = WASM_VECTOR_LEN;
             ptr2 = passStringToWasm0(restored, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
             len2 = WASM_VECTOR_LEN;
+            ptr3 = isLikeNone(encryption) ? 0 : passStringToWasm0(encryption, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len3 = WASM_VECTOR_LEN;
+            ptr4 = passArray8ToWasm0(entropy, wasm.__wbindgen_malloc);
+            len4 = WASM_VECTOR_LEN;
         } catch (e) {
+            if (ptr4) { wasm.__wbindgen_free(ptr4, len4 * 1, 1); }
+            if (ptr3) { wasm.__wbindgen_free(ptr3, len3 * 1, 1); }
             if (ptr2) { wasm.__wbindgen_free(ptr2, len2 * 1, 1); }
             if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
             if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
             throw e;
         }
-        const ret = wasm.machine_new(ptr0, len0, ptr1, len1, ptr2, len2, val4);
+        const ret = wasm.machine_new(ptr0, len0, ptr1, len1, ptr2, len2, val6, ptr3, len3, ptr4, len4);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -275,6 +295,10 @@ function getUint8ArrayMemory0() {
         cachedUint8ArrayMemory0 = new Uint8Array(wasm.memory.buffer);
     }
     return cachedUint8ArrayMemory0;
+}
+
+function isLikeNone(x) {
+    return x === undefined || x === null;
 }
 
 function passArray8ToWasm0(arg, malloc) {

@@ -1,0 +1,21 @@
+/** Receipts that came while this page was away. */
+
+import type { App } from './app.js';
+import type { Chat } from './chat.js';
+import { authorOf } from './entry.js';
+
+/** Asks how far the others are with the user's last message. */
+export async function lookAtMarks(app: App, chat: Chat): Promise<void> {
+  const own = chat.timeline.entries.findLast((entry) => !('change' in entry) && authorOf(entry) === app.user);
+  if (!own || own.seq <= chat.readByOthers.value || chat.standing.value !== 'member') return;
+  try {
+    const { by, delivered, read, members } = await app.iris.receipts(chat.target, own.seq);
+    const [first] = by;
+    const isChanged = chat.isGroup
+      ? chat.marks(delivered >= members ? own.seq : 0, read >= members ? own.seq : 0)
+      : first !== undefined && chat.marks(first.delivered, first.read);
+    if (isChanged) app.remember(chat);
+  } catch {
+    // Shown or not: nobody asked for it.
+  }
+}

@@ -1,0 +1,247 @@
+/** The stores of the local database, their rows, and how the machine's operations change them. */
+
+import { withOf, type Entry, type Failed, type With } from './events.js';
+import { SETTLED_KEYS_MAX } from './limits.js';
+import type { KeyOperation, MachineEvent, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
+
+export const LAYOUT = 4;
+/** The first layout that was released. */
+const FIRST_LAYOUT = 3;
+
+/** A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. */
+export type StoredEntry = Entry & { offset?: number };
+
+/** An entry that the application has not processed. Of a message only the key: the rest is in its own store. */
+export type Waiting = Undelivered | { offset: number; conversation: string; seq: number };
+
+/** A send that has failed for good, until the application sends it again or discards it. */
+export interface FailedSend {
+  unsent: Unsent;
+  refusal: Failed;
+}
+
+/** A send by the key that its tab gave it. `outcome` is null until it is settled. */
+export interface KnownSend {
+  number: number;
+  key: string;
+  outcome: Outcome | null;
+}
+
+export const STORES = [
+  'counters',
+  'unsent',
+  'settled',
+  'messages',
+  'targets',
+  'readMarks',
+  'waiting',
+  'failed',
+  'sends',
+  /** Ids of messages that were received before the server was restored to an earlier state. */
+  'former',
+  /** The machine's keys by their names, encrypted. */
+  'keys',
+] as const;
+
+/** Brings a database from the layout `from` to the present one. A new database has the layout 0. */
+export function upgrade(engine: IDBDatabase, from: number): void {
+  if (from < FIRST_LAYOUT) create(engine);
+  engine.createObjectStore('keys');
+}
+
+function create(engine: IDBDatabase): void {
+  // Stores of another layout, which was never released.
+  for (const name of [...engine.objectStoreNames]) engine.deleteObjectStore(name);
+  engine.createObjectStore('counters');
+  engine.createObjectStore('unsent', { keyPath: 'number' });
+  engine.createObjectStore('settled', { keyPath: 'number' });
+  engine.createObjectStore('messages', { keyPath: ['conversation', 'seq'] }).createIndex('offset', 'offset');
+  engine.createObjectStore('former');
+  engine.createObjectStore('targets');
+  engine.createObjectStore('readMarks');
+  engine.createObjectStore('waiting', { keyPath: 'offset' });
+  engine.createObjectStore('failed', { keyPath: 'unsent.number' });
+  engine.createObjectStore('sends', { keyPath: 'number' }).createIndex('key', 'key');
+}
+
+export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation>): void {
+  const store = (name: (typeof STORES)[number]) => transaction.objectStore(name);
+  switch (operation.type) {
+    case 'put_unsent': {
+      const { unsent } = operation;
+      raise(store('counters'), 'lastNumber', unsent.number);
+      store('unsent').put(unsent);
+      const key = unsent.ref?.key;
+      if (key !== undefined) store('sends').put({ number: unsent.number, key, outcome: null } satisfies KnownSend);
+      break;
+    }
+    case 'settle':
+      settle(transaction, operation.settled);
+      break;
+    case 'drop_settled':
+      store('settled').delete(operation.number);
+      break;
+    case 'put_sent':
+      putEntry(transaction, operation.event);
+      break;
+    case 'put_received': {
+      const { offset, event } = operation;
+      const entry = putEntry(transaction, event, offset);
+      const waiting = entry ? { offset, conversation: entry.conversation, seq: entry.seq } : { offset, event };
+      store('waiting').put(waiting satisfies Waiting);
+      break;
+    }
+    case 'put_decrypted':
+      putDecrypted(transaction, operation.event);
+      break;
+    case 'put_read_mark':
+      store('readMarks').put(operation.up_to, keyOf(operation.target));
+      break;
+    case 'drop_read_mark':
+      store('readMarks').delete(keyOf(operation.target));
+      break;
+    case 'set_shown':
+      store('waiting').delete(IDBKeyRange.upperBound(operation.offset));
+      break;
+    case 'set_cursor':
+      store('counters').put(operation.offset, 'cursor');
+      store('counters').put(operation.fingerprint, 'fingerprint');
+      break;
+    case 'start_over':
+      startOver(transaction, operation.at);
+      break;
+  }
+}
+
+/** Adds a message or a change of a group to its conversation. Returns undefined for other events. */
+function putEntry(transaction: IDBTransaction, event: MachineEvent, offset?: number): Entry | undefined {
+  const entry = entryOf(event);
+  if (!entry) return undefined;
+  const stored: StoredEntry = offset === undefined ? entry : { ...entry, offset };
+  transaction.objectStore('messages').put(stored);
+  transaction.objectStore('targets').put(withOf(entry), entry.conversation);
+  return entry;
+}
+
+/** Replaces a message that waited for its keys. It keeps its offset, by which other tabs find what they have missed. */
+function putDecrypted(transaction: IDBTransaction, event: MachineEvent): void {
+  const entry = entryOf(event);
+  if (!entry) return;
+  const request = transaction.objectStore('messages').get([entry.conversation, entry.seq]) as IDBRequest<StoredEntry | undefined>;
+  request.onsuccess = () => putEntry(transaction, event, request.result?.offset);
+}
+
+/**
+ * Drops what the server may have lost. Entries that the application has not processed stay whole. Nothing is received
+ * before this is committed, so no newer message is dropped.
+ */
+function startOver(transaction: IDBTransaction, at: number): void {
+  const [messages, waiting] = [transaction.objectStore('messages'), transaction.objectStore('waiting')];
+  transaction.objectStore('counters').put(at, 'base');
+  transaction.objectStore('readMarks').clear();
+  const request = waiting.getAll() as IDBRequest<Waiting[]>;
+  request.onsuccess = () => {
+    for (const entry of request.result) {
+      if ('event' in entry) continue;
+      const found = messages.get([entry.conversation, entry.seq]) as IDBRequest<StoredEntry | undefined>;
+      found.onsuccess = () => {
+        if (found.result) waiting.put({ offset: entry.offset, event: eventOf(found.result) } satisfies Waiting);
+      };
+    }
+    waiting.put({ offset: at, event: { restored: {} } } satisfies Waiting);
+    rememberIds(transaction);
+  };
+}
+
+/** Drops all messages but keeps their ids. */
+function rememberIds(transaction: IDBTransaction): void {
+  const messages = transaction.objectStore('messages');
+  const request = messages.openCursor();
+  request.onsuccess = () => {
+    const cursor = request.result;
+    if (cursor) {
+      transaction.objectStore('former').put(true, (cursor.value as StoredEntry).id);
+      cursor.continue();
+    } else {
+      messages.clear();
+    }
+  };
+}
+
+/** Removes a message from those that wait for the application if it was received before the server was restored. */
+export function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): void {
+  const entry = entryOf(event);
+  if (!entry) return;
+  const request = transaction.objectStore('former').getKey(entry.id);
+  request.onsuccess = () => {
+    if (request.result === undefined) return;
+    repeated.push(offset);
+    transaction.objectStore('waiting').delete(offset);
+    transaction.objectStore('messages').put(entry satisfies StoredEntry);
+  };
+}
+
+/** Moves a send from the outbox to the outcomes. One that has failed is also kept to be sent again. */
+function settle(transaction: IDBTransaction, settled: Settled): void {
+  const { number, event } = settled;
+  const unsent = transaction.objectStore('unsent');
+  if ('error' in event) {
+    const request = unsent.get(number) as IDBRequest<Unsent | undefined>;
+    request.onsuccess = () => {
+      if (request.result) {
+        const failed: FailedSend = { unsent: request.result, refusal: event.error };
+        transaction.objectStore('failed').put(failed);
+      }
+      unsent.delete(number);
+    };
+  } else {
+    unsent.delete(number);
+  }
+  transaction.objectStore('settled').put(settled);
+  const key = ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
+  const sends = transaction.objectStore('sends');
+  if (key !== undefined) sends.put({ number, key, outcome: event } satisfies KnownSend);
+  if (number > SETTLED_KEYS_MAX) forgetSends(sends, number - SETTLED_KEYS_MAX);
+}
+
+/** Removes the settled sends up to a number. */
+function forgetSends(sends: IDBObjectStore, upTo: number): void {
+  const request = sends.openCursor(IDBKeyRange.upperBound(upTo));
+  request.onsuccess = () => {
+    const cursor = request.result;
+    if (!cursor) return;
+    if ((cursor.value as KnownSend).outcome) cursor.delete();
+    cursor.continue();
+  };
+}
+
+function raise(counters: IDBObjectStore, name: string, value: number): void {
+  const request = counters.get(name) as IDBRequest<number | undefined>;
+  request.onsuccess = () => {
+    if (value > (request.result ?? 0)) counters.put(value, name);
+  };
+}
+
+function keyOf(target: With): string {
+  return 'with' in target ? `u:${target.with}` : `g:${target.group}`;
+}
+
+export function withFrom(key: string): With {
+  const name = key.slice(2);
+  return key.startsWith('u:') ? { with: name } : { group: name };
+}
+
+export function plain(stored: StoredEntry): Entry {
+  const { offset: _, ...entry } = stored;
+  return entry;
+}
+
+function entryOf(event: MachineEvent): Entry | undefined {
+  if ('message' in event) return event.message;
+  return 'member' in event ? event.member : undefined;
+}
+
+export function eventOf(stored: StoredEntry): MachineEvent {
+  const entry = plain(stored);
+  return 'change' in entry ? { member: entry } : { message: entry };
+}

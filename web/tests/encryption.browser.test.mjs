@@ -1,0 +1,242 @@
+// End-to-end encryption in the web client, beside a terminal and a bot. Every view has to pass axe.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { link } from './browser.mjs';
+import { createGroup, openChat, say, texts, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
+import { PHONE, assertAccessible, enter, visit } from './people.mjs';
+import { RustDevice } from './rustdevice.mjs';
+import { connect, giveKeys, live, next } from './sdkclient.mjs';
+import { recoveryKey } from './server.mjs';
+import { LIMIT, browser, server } from './world.mjs';
+
+const CANARY = 'canary-7f3a';
+const LOCK = '[aria-label="Encrypted end to end"]';
+let devices = 0;
+
+/** Opens a new browser with a link that names its device, and has no recovery key. */
+async function newBrowser(t, user, options) {
+  return visit(t, link(server.origin, user, server.deviceToken(user, `web-${++devices}`)), options);
+}
+
+async function firstBrowser(t, user, options) {
+  const page = await newBrowser(t, user, options);
+  await waitForKeys(page);
+  return page;
+}
+
+/** Writes a message, and waits until the server has it. */
+async function write(page, text) {
+  await say(page, text);
+  await page.locator('.message:not(.is-waiting)', { hasText: text }).waitFor();
+}
+
+/** Opens a browser, and adds all its WebSocket messages to `frames`. */
+async function tapped(t, user, frames) {
+  const page = await visit(t, 'about:blank');
+  page.on('websocket', (socket) => ['framesent', 'framereceived'].forEach((name) => socket.on(name, ({ payload }) => frames.push(payload))));
+  await page.goto(link(server.origin, user, await server.token(user), recoveryKey(user)));
+  await waitForKeys(page);
+  return page;
+}
+
+test('two browsers, a terminal and a bot talk, and the canary is in no frame', LIMIT, async (t) => {
+  const frames = [];
+  const [alice, bob] = [await tapped(t, 'alice', frames), await tapped(t, 'bob', frames)];
+  const [terminal, bot] = [await RustDevice.start(server, 'carol', 'terminal'), await connect(server, 'bot', 'node')];
+  t.after(() => Promise.all([terminal.stop(), bot.close(0)]));
+  bot.on('message', ({ text, from, group }) => text?.endsWith('?') && void bot.send({ ...(group ? { group } : { to: from }), text: `${CANARY} of the bot` }));
+  await live(bot);
+
+  await openChat(alice, 'carol');
+  await write(alice, `${CANARY} to the terminal`);
+  const direct = await terminal.next('message');
+  assert.deepEqual([direct.text, direct.encrypted], [`${CANARY} to the terminal`, true]);
+  terminal.command({ send: { to: 'alice', text: `${CANARY} of the terminal` } });
+  await waitForText(alice, 'of the terminal');
+  await openChat(alice, 'bot');
+  await write(alice, `${CANARY}?`);
+  await waitForText(alice, 'of the bot');
+  await openChat(alice, 'bob');
+  await write(alice, `${CANARY} to the browser`);
+  await openChat(bob, 'alice');
+  await waitForText(bob, 'to the browser');
+
+  await createGroup(alice, 'Visible title', ['bob', 'carol', 'bot']);
+  await write(alice, `${CANARY}, anybody?`);
+  await waitForText(alice, 'of the bot');
+  const { group } = await terminal.next('message');
+  assert.equal((await terminal.next('message')).text, `${CANARY} of the bot`);
+  terminal.command({ send: { group, text: `${CANARY} of the terminal` } });
+  await openChat(bob, 'Visible title');
+  await waitForText(bob, 'of the terminal');
+  await write(bob, `${CANARY} of bob`);
+  await waitForText(alice, 'of bob');
+  assert.equal((await terminal.next('message')).text, `${CANARY} of bob`);
+  const said = [`${CANARY}, anybody?`, `${CANARY} of the bot`, `${CANARY} of the terminal`, `${CANARY} of bob`];
+  for (const page of [alice, bob]) assert.deepEqual(await texts(page), said);
+
+  await bob.click(LOCK);
+  await bob.click('.panel .disclosure:has-text("bot")');
+  assert.equal(await bob.textContent('.safety-number'), (await bot.encryption.contact('bob')).safety_number);
+  await assertAccessible(bob, 'panel of a group');
+
+  const wire = Buffer.concat(frames);
+  assert.ok(wire.includes('Visible title'), 'what is not encrypted is found');
+  for (const secret of [CANARY, recoveryKey('alice')]) assert.ok(!wire.includes(secret), secret);
+  const entries = await (await alice.context().newCDPSession(alice)).send('Page.getNavigationHistory');
+  assert.deepEqual(entries.entries.filter(({ url }) => url.includes('recovery')), [], 'the key is out of the history');
+});
+
+test('a new browser reads the history after one approval, and signing out takes it off the list', LIMIT, async (t) => {
+  const [dora, emil] = [await firstBrowser(t, 'dora'), await connect(server, 'emil', 'node')];
+  t.after(() => emil.close(0));
+  await openChat(dora, 'emil');
+  await write(dora, 'asked long ago');
+  await emil.send({ to: 'dora', text: 'answered long ago' });
+  await waitForText(dora, 'answered');
+  assert.equal(await dora.locator('.offer').count(), 0, 'no recovery key is offered at the start');
+
+  const stranger = await newBrowser(t, 'dora');
+  await stranger.waitForSelector('.approval-code');
+  await enter(dora, '.notice button:text-is("Refuse")');
+  await stranger.waitForSelector('text=This browser was signed out');
+
+  const phone = await newBrowser(t, 'dora', PHONE);
+  const code = await phone.textContent('.approval-code');
+  await assertAccessible(phone, 'waiting for approval');
+  await dora.waitForSelector('.notice');
+  await assertAccessible(dora, 'question');
+  await dora.click('text=Type its code');
+  await enter(dora, '[name=code]', '0000-0000-0000');
+  await dora.waitForSelector('[role=alert]:has-text("No device that waits for approval has this code")');
+  await assertAccessible(dora, 'code');
+  await enter(dora, '[name=code]', code.toLowerCase());
+  await phone.tap('.chat-row:has-text("answered long ago")');
+  await waitForText(phone, 'answered');
+  assert.deepEqual(await texts(phone), ['asked long ago', 'answered long ago']);
+  await dora.waitForSelector('[aria-label="Offer of a recovery key"]');
+  await write(phone, 'from the phone');
+  await waitForText(dora, 'from the phone');
+  await phone.tap(LOCK);
+  await phone.waitForSelector('.safety-number');
+  await assertAccessible(phone, 'panel on a phone');
+
+  assert.equal((await emil.encryption.contact('dora')).devices.length, 2);
+  await dora.click('[aria-label="Settings"]');
+  await dora.click('text=Sign out of this browser');
+  await dora.waitForSelector('text=Welcome to Iris');
+  assert.equal((await emil.encryption.contact('dora')).devices.length, 1);
+});
+
+test('a browser whose storage was cleared gets its messages back with the recovery key', LIMIT, async (t) => {
+  await giveKeys(server, 'gina');
+  const page = await firstBrowser(t, 'fritz');
+  await openChat(page, 'gina');
+  await write(page, 'worth keeping');
+  await page.click('[aria-label="Settings"]');
+  await page.click('text=Sign out of this browser');
+  await page.waitForSelector('.dialog:has-text("you will never be able to read your messages again")');
+  await page.click('.dialog >> text=Make a recovery key');
+  await page.click('text=Show the new key');
+  const key = await page.textContent('.recovery-key');
+  await assertAccessible(page, 'recovery key');
+  await page.click('text=I have written it down');
+  await page.waitForSelector('text=Replace the recovery key');
+
+  await page.goto('about:blank');
+  await (await page.context().newCDPSession(page)).send('Storage.clearDataForOrigin', { origin: server.origin, storageTypes: 'all' });
+  await page.goto(link(server.origin, 'fritz', await server.token('fritz')));
+  await enter(page, '[name=key]', recoveryKey('somebody else'));
+  await page.waitForSelector('[role=alert]:has-text("This is not your recovery key")');
+  await enter(page, '[name=key]', key);
+  await page.click('.chat-row:has-text("worth keeping")');
+  await write(page, 'and on it goes');
+  assert.deepEqual(await texts(page), ['worth keeping', 'and on it goes']);
+});
+
+test('a link cannot give a recovery key to a browser that is signed in', LIMIT, async (t) => {
+  const page = await firstBrowser(t, 'hans');
+  await page.goto('about:blank');
+  await page.goto(link(server.origin, 'hans', await server.token('hans'), recoveryKey('thief')));
+  await waitForKeys(page);
+  await page.click('[aria-label="Devices"]');
+  await page.waitForSelector('.device');
+  const thief = await connect(server, 'hans', 'thief', { encryption: {} });
+  t.after(() => thief.close(0));
+  await page.waitForSelector('.device:has-text("Waits for your approval")');
+  await assert.rejects(thief.encryption.recover(recoveryKey('thief')), { code: 'no_recovery_key' });
+});
+
+test('a second tab gets texts and status without keys of its own, and takes the keys over', LIMIT, async (t) => {
+  const [profile, jan] = [await browser.profile(), await connect(server, 'jan', 'node')];
+  t.after(() => Promise.all([profile.close(), jan.close(0)]));
+  await live(jan);
+  const [leader, follower] = [await browser.open(profile, server, 'ida'), await browser.open(profile, server, 'ida')];
+  await openChat(follower, 'jan');
+  await write(follower, 'through the leader');
+  await follower.waitForSelector(LOCK);
+  await jan.send({ to: 'ida', text: 'to both tabs' });
+  await leader.waitForSelector('.chat-row:has-text("to both tabs")');
+  await waitForText(follower, 'to both tabs');
+  await leader.close();
+  const arrived = next(jan, 'message');
+  await say(follower, 'as the new leader');
+  assert.deepEqual([(await arrived).text, (await arrived).encrypted], ['as the new leader', true]);
+  assert.equal((await jan.encryption.contact('ida')).devices.length, 1);
+  browser.assertNoErrors();
+});
+
+test('a message says why it waits: no keys, or a changed safety number', LIMIT, async (t) => {
+  const kim = await firstBrowser(t, 'kim', PHONE);
+  await openChat(kim, 'lea');
+  await say(kim, 'in the open');
+  await kim.waitForSelector('.is-wait:has-text("lea has no device that can decrypt yet")');
+  await kim.waitForSelector('.lock-open:has-text("Not encrypted")');
+  await assertAccessible(kim, 'no keys');
+  await kim.tap('text=Send without encryption');
+  await waitForTicks(kim, 'sent', 1);
+
+  const lea = await firstBrowser(t, 'lea');
+  await openChat(lea, 'kim');
+  await write(lea, 'now with keys');
+  await kim.waitForSelector('.about-keys:has-text("Older messages are not encrypted")');
+  await kim.tap(LOCK);
+  await kim.getByLabel('Mark as compared').tap();
+  await kim.waitForSelector('.panel .switch:checked');
+  await kim.tap('.panel [aria-label="Close"]');
+
+  const again = await newBrowser(t, 'lea');
+  await again.click('text=Start over with new keys');
+  await again.waitForSelector('.dialog:has-text("You will not be able to read your earlier messages")');
+  await assertAccessible(again, 'starting over');
+  await again.click('.dialog button:text-is("Start over")');
+  await lea.waitForSelector('text=This browser is not approved any more');
+  await assertAccessible(lea, 'removed');
+  await openChat(again, 'kim');
+  await waitForText(again, 'Waiting for this message');
+  await write(again, 'with new keys');
+  await kim.waitForSelector('.about-keys:has-text("Your safety number with lea has changed")');
+  await say(kim, 'is that you?');
+  await kim.waitForSelector('.is-wait:has-text("This is sent when you accept that")');
+  await kim.reload();
+  await kim.waitForSelector('.about-keys:has-text("Your safety number with lea has changed")');
+  await kim.tap('.is-wait button:text-is("Accept")');
+  await waitForText(again, 'is that you?');
+});
+
+test('“Waiting for this message” is replaced in its place', LIMIT, async (t) => {
+  await giveKeys(server, 'nora');
+  const profile = await browser.profile();
+  t.after(() => profile.close());
+  const max = await browser.open(profile, server, 'max');
+  await openChat(max, 'nora');
+  await write(max, 'for your other device');
+  await max.close();
+  const nora = await visit(t, link(server.origin, 'nora', await server.token('nora'), recoveryKey('nora')));
+  await nora.click('.chat-row:has-text("Waiting for this message")');
+  await waitForText(nora, 'Waiting for this message');
+  await browser.open(profile, server, 'max');
+  await nora.waitForSelector('[data-seq="1"]:has-text("for your other device")');
+  await nora.waitForSelector('.chat-row:has-text("for your other device")');
+  assert.equal(await nora.locator('.bubble').count(), 1);
+});

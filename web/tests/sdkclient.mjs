@@ -1,0 +1,48 @@
+// Clients of the TypeScript SDK in Node.
+import 'fake-indexeddb/auto';
+import { IDBFactory } from 'fake-indexeddb';
+import { WebSocket } from 'ws';
+import { Iris } from '../sdk/dist/index.js';
+import { recoveryKey } from './server.mjs';
+
+/** Connects a device, which approves itself with the user's recovery key unless `more` has another `encryption`. */
+export function connect(server, user, device, more = {}) {
+  return Iris.connect({
+    url: server.socket,
+    user,
+    device,
+    token: () => server.deviceToken(user, device),
+    encryption: { recoveryKey: recoveryKey(user) },
+    indexedDB: new IDBFactory(),
+    locks: null,
+    openSocket: (url) => new WebSocket(url),
+    ...more,
+  });
+}
+
+/** The next event of that name for which the condition holds. */
+export function next(iris, name, holds = () => true) {
+  return new Promise((resolve) => {
+    const off = iris.on(name, (value) => {
+      if (!holds(value)) return;
+      off();
+      resolve(value);
+    });
+  });
+}
+
+/** Waits until the state of a client is as wanted, and returns it. */
+export async function reach(iris, holds) {
+  return holds(iris.state) ? iris.state : next(iris, 'state', holds);
+}
+
+export const live = (iris) => reach(iris, ({ status }) => status === 'live');
+
+/** Gives users a device that has gone offline, because nothing can be encrypted for somebody without one. */
+export async function giveKeys(server, ...users) {
+  for (const user of users) {
+    const iris = await connect(server, user, 'offline');
+    await live(iris);
+    await iris.close(30_000);
+  }
+}
