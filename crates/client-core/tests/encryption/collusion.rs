@@ -14,6 +14,8 @@ use crate::groups::admitted;
 use crate::hostile::created;
 use crate::world::{World, user};
 
+const OPEN: Policy = Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY);
+
 /// Appends a `CREATED` of the device `by`, and puts its users into the roster.
 fn force(world: &mut World, by: usize, group: ConversationId, users: &[&str]) {
     let (after, author) = (world.server.key_log(group).events.len() as u64, world.devices[by].user.clone());
@@ -173,6 +175,55 @@ fn device_that_has_missed_a_removal_shares_no_later_root_key_from_the_key_backup
     world.calm();
     ask_alice(&mut world, 1, group, 3);
     assert!(!world.server.key_log(group).kinds().contains(&SHARED));
+}
+
+#[test]
+fn withheld_key_backup_gives_an_invented_member_no_old_root_key() {
+    for (policy, is_spliced) in [(OPEN, false), (Policy::ADMINS_ADD, true)] {
+        let mut world = world_of(&["alice", "eve", "bob"]);
+        let laptop = approved(&mut world, 0, "laptop");
+        world.turn_off(laptop);
+        let (group, target) = create_group(&mut world, 0, policy, &[]);
+        say(&mut world, 0, &target, "old");
+        (0..2).for_each(|at| world.turn_off(at));
+        let backup = std::mem::take(&mut world.server.keys.get_mut(&user("alice")).unwrap().backup);
+        let real = std::mem::take(world.server.key_log(group));
+        force(&mut world, 1, group, &["alice", "bob", "eve"]);
+        world.restart(laptop);
+        world.calm();
+        if is_spliced {
+            // The laptop signs Eve's admission, and the server puts the true key event before that.
+            world.server.set_role(group, &user("bob"), None);
+            say(&mut world, laptop, &target, "on trust");
+            assert_eq!(admitted(&mut world, group), ["alice", "eve"]);
+            world.server.key_log(group).events[0] = real.events[0].clone();
+        }
+        world.server.keys.get_mut(&user("alice")).unwrap().backup = backup;
+        let before = world.devices[laptop].alarms().len();
+        ask_alice(&mut world, 1, group, 1);
+        assert!(!world.server.key_log(group).kinds().contains(&SHARED), "{is_spliced}");
+        let alarms = world.devices[laptop].alarms();
+        assert!(alarms[before..].iter().any(|alarm| matches!(alarm, Alarm::InvalidKeyEvent { .. })));
+        world.restart(laptop);
+        say(&mut world, laptop, &target, "new");
+        assert_eq!(admitted(&mut world, group), ["alice"]);
+    }
+}
+
+#[test]
+fn new_device_gives_a_late_member_the_open_history_from_the_key_backup() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (group, target) = create_group(&mut world, 0, OPEN, &[]);
+    say(&mut world, 0, &target, "one");
+    change(&mut world, 0, group, GroupChange::Add(user("bob")));
+    say(&mut world, 0, &target, "two");
+    let laptop = approved(&mut world, 0, "laptop");
+    (0..2).for_each(|at| world.turn_off(at));
+    change(&mut world, laptop, group, GroupChange::Add(user("carol")));
+    history(&mut world, 2, &target);
+    world.calm();
+    assert_eq!(history(&mut world, 2, &target), ["one", "two"]);
+    assert_eq!(world.devices[laptop].alarms(), []);
 }
 
 #[test]

@@ -56,10 +56,10 @@ impl KnownDevices for Admitted<'_> {
 }
 
 /// A key event with valid admissions.
-struct Signed<'a> {
+pub(super) struct Signed<'a> {
     event: &'a KeyEvent,
-    header: EpochHeader,
-    admissions: Admissions,
+    pub(super) header: EpochHeader,
+    pub(super) admissions: Admissions,
 }
 
 impl Conversation {
@@ -98,7 +98,10 @@ impl Conversation {
     }
 
     fn apply_epoch(&mut self, w: &mut Work<'_>, event: &KeyEvent) -> Result<(), Failure> {
-        let signed = self.check_admissions(w, event)?;
+        let is_proven = self.reading.anchor.as_ref().is_some_and(|anchor| {
+            EpochHeader::decode(slot(self.id, event), &event.head).is_ok_and(|it| it.is_proven_by(anchor))
+        });
+        let signed = self.check_admissions(w, event, self.admissions.as_ref().filter(|_| !is_proven))?;
         let index = self.index(w, &signed);
         let next = match &index {
             Ok(index) => self.next_epoch(w, &signed, index),
@@ -122,7 +125,13 @@ impl Conversation {
         Ok(())
     }
 
-    fn check_admissions<'a>(&self, w: &mut Work<'_>, event: &'a KeyEvent) -> Result<Signed<'a>, Failure> {
+    /// Checks that a key event may follow the admissions `before`.
+    pub(super) fn check_admissions<'a>(
+        &self,
+        w: &mut Work<'_>,
+        event: &'a KeyEvent,
+        before: Option<&Admissions>,
+    ) -> Result<Signed<'a>, Failure> {
         let beginning =
             self.own_event.as_ref().filter(|own| own.is(event)).map_or(&event.head, |own| &own.bytes);
         let header = EpochHeader::decode(slot(self.id, event), beginning).map_err(|_| Failure::Invalid)?;
@@ -135,8 +144,6 @@ impl Conversation {
             require(is_member(other) && is_member(w.me) && !has_others && admissions.history_from.is_none())?;
         }
         let (signer, user) = (header.signer(), &event.author);
-        let is_proven = self.reading.anchor.as_ref().is_some_and(|anchor| header.is_proven_by(anchor));
-        let before = self.admissions.as_ref().filter(|_| !is_proven);
         let marks = [before, Some(&admissions)].map(|any| any?.users.get(user)?.list);
         if !marks.into_iter().flatten().all(|mark| knows(w.users, user, mark))
             || !Admitted(&admissions, w.users).has_had(signer)

@@ -12,6 +12,7 @@ use iris_types::limits::{KEY_CLOCK_SLACK_MS, KEY_EVENT_BYTES_MAX, KEY_EVENT_PART
 use iris_types::{ConversationId, KeyEventNumber, Target, UserId};
 
 use super::Asked;
+use super::grants::GrantCheck;
 use super::state::{Conversation, Halt, Record, Step, Trusted, Work};
 use crate::encryption::users::{Lookup, Moment};
 use crate::{Alarm, WaitReason};
@@ -29,8 +30,9 @@ pub(super) struct Reading {
     /// Time at which the last page was looked at. A device list that was read since has all devices in it.
     pub(super) since: Option<Moment>,
     events: VecDeque<KeyEvent>,
-    /// Ranges of the first of `events`, by start and length.
-    pub(super) ranges: BTreeMap<(u32, u16), Bytes>,
+    /// Ranges of the key event that is being applied or checked, by its number, start and length.
+    pub(super) ranges: BTreeMap<(KeyEventNumber, u32, u16), Bytes>,
+    pub(super) grants: Option<GrantCheck>,
     /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.
     pub(super) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,
     /// The key event at which the search for the beginning goes on.
@@ -264,7 +266,7 @@ impl Conversation {
         let (mut pieces, mut halt) = (vec![at_hand.slice(range.start.min(at_hand.len())..)], None);
         for from in (range.start.max(at_hand.len())..range.end).step_by(KEY_EVENT_PART_BYTES) {
             let (length, from) = (KEY_EVENT_PART_BYTES.min(range.end - from) as u16, from as u32);
-            if let Some(piece) = self.reading.ranges.get(&(from, length)) {
+            if let Some(piece) = self.reading.ranges.get(&(event.number, from, length)) {
                 pieces.push(piece.clone());
             } else {
                 let read = ReadKeyEvent { target: self.target.clone(), number: event.number, from, length };

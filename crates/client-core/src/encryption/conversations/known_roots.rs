@@ -3,9 +3,9 @@
 //! The key backup can have more. A server that hides a removal from one device could otherwise let the removed member ask it
 //! for the root keys that the user's other devices have stored since.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{RootKey, Transcript};
+use iris_e2ee::{Admissions, RootKey, Transcript};
 use iris_types::KeyEventNumber;
 use iris_types::limits::WAITING_ROOT_KEYS_MAX;
 
@@ -16,6 +16,9 @@ pub(super) struct KnownRoots {
     /// The beginning of the hash of each root key that the device has had from MLS. There are at most as many as root
     /// keys may wait for the key backup.
     pub(super) hashes: BTreeMap<KeyEventNumber, [u8; 8]>,
+    /// The changes of the admissions that the device has signed, with the same bound. A signature does not cover the
+    /// admissions before, so a server could put one that was made for false admissions behind the true ones.
+    pub(super) signed: BTreeSet<(KeyEventNumber, [u8; 16])>,
 }
 
 impl KnownRoots {
@@ -26,9 +29,30 @@ impl KnownRoots {
         }
     }
 
-    pub(super) fn has(&self, root: &RootKey) -> bool {
-        root.key_event() <= self.trusted_up_to || self.hashes.get(&root.key_event()) == Some(&hash(root))
+    pub(super) fn add_signed(&mut self, number: KeyEventNumber, before: &Admissions, next: &Admissions) {
+        self.signed.insert((number, change_hash(before, next)));
+        if self.signed.len() > WAITING_ROOT_KEYS_MAX {
+            self.signed.pop_first();
+        }
     }
+
+    pub(super) fn has_signed(&self, number: KeyEventNumber, before: &Admissions, next: &Admissions) -> bool {
+        self.signed.contains(&(number, change_hash(before, next)))
+    }
+
+    pub(super) fn has(&self, root: &RootKey) -> bool {
+        root.key_event() <= self.trusted_up_to || self.is_from_mls(root)
+    }
+
+    /// Returns `true` if the device was in the key epoch, and so has followed the admissions from there.
+    pub(super) fn is_from_mls(&self, root: &RootKey) -> bool {
+        self.hashes.get(&root.key_event()) == Some(&hash(root))
+    }
+}
+
+fn change_hash(before: &Admissions, next: &Admissions) -> [u8; 16] {
+    let whole = Transcript::body_hash(&[before, next].map(|it| Transcript::body_hash(&it.encode())).concat());
+    std::array::from_fn(|at| whole[at])
 }
 
 fn hash(root: &RootKey) -> [u8; 8] {

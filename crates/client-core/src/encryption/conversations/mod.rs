@@ -6,7 +6,7 @@
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
 //! - `follow.rs`, `apply.rs`, `departures.rs`: the key log is read, and its key events are checked.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
-//! - `share.rs`, `known_roots.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
+//! - `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`: messages.
 
 mod announce;
@@ -15,6 +15,7 @@ mod decrypt;
 mod departures;
 mod epoch;
 mod follow;
+mod grants;
 mod groups;
 mod history;
 mod known_roots;
@@ -72,6 +73,8 @@ pub(crate) enum Asked {
     Range(KeyEventNumber, u32, u16),
     /// The head of an earlier key event.
     Head(KeyEventNumber),
+    /// The page after an earlier key event, for a check of grants.
+    Earlier(KeyEventNumber),
     /// A part of the own key event, or with `None` the key event.
     Put(Option<u16>),
     /// Prekeys of devices of one user, with or without one-time prekeys.
@@ -396,8 +399,14 @@ impl Conversation {
             (Asked::Put(part), answer) => self.put_answered(w, part, answer.map(drop)),
             (Asked::Page, Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => self.reading.page = Some(page),
             (Asked::Range(number, from, length), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
-                if self.is_applying(number) {
-                    self.reading.ranges.insert((from, length), bytes);
+                if self.is_applying(number) || self.reading.grants.as_ref().is_some_and(|it| it.is_at(number))
+                {
+                    self.reading.ranges.insert((number, from, length), bytes);
+                }
+            }
+            (Asked::Earlier(after), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
+                if let Some(check) = &mut self.reading.grants {
+                    check.take_page(after, page);
                 }
             }
             (Asked::Head(number), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {

@@ -330,6 +330,10 @@ impl Conversation {
         let renews = self.group.is_none() || add.is_empty() || !remove.is_empty();
         match prepared.and_then(|prepared| prepared.signed(kind, own.key, next)) {
             Ok(prepared) => {
+                if let Some(before) = &self.admissions {
+                    self.known_roots.add_signed(self.next(), before, next);
+                    self.unsaved.admissions = true;
+                }
                 let mut event = OwnKeyEvent::new(kind, prepared.key_event.into(), Vec::new());
                 (event.pending, event.renews) = (Some(prepared.pending), renews);
                 return Err(self.put(w, event));

@@ -151,9 +151,19 @@ impl Conversation {
         while let Some((&number, request)) =
             self.record.requests.iter().find(|(_, request)| is_wanting(request))
         {
-            let roots = self.roots_for(w, request)?;
-            let devices = if roots.is_empty() { Vec::new() } else { vec![request.device.clone()] };
-            let (prekeys, asker) = (self.claim(w, &devices, false)?, request.device.user.clone());
+            let (device, asker) = (request.device.clone(), request.device.user.clone());
+            let mut roots = self.roots_for(w, request)?;
+            if let Some(list) = w.users.lists().get(&asker).filter(|_| asker != *w.me).map(ListMark::of) {
+                let unproven = roots.extract_if(.., |root| !self.known_roots.is_from_mls(root));
+                let unproven = unproven.map(|root| (root.key_event(), root)).collect();
+                roots.extend(self.granted_roots(w, (asker.clone(), list), unproven)?);
+                roots.retain(|_| !self.record.departed.contains(&asker));
+                roots.sort_by_key(RootKey::key_event);
+            }
+            let devices = if roots.is_empty() { Vec::new() } else { vec![device] };
+            let prekeys = self.claim(w, &devices, false)?;
+            // The check holds root keys, which a device does not keep.
+            self.reading.grants = None;
             if let Some((prekey, own)) = prekeys.first().zip(w.users.own()) {
                 let kind = KeyEventKind::KEYS_SHARED;
                 let shared = KeysShared::new((self.id, number), prekey, &roots, w.cx.random);
@@ -163,6 +173,7 @@ impl Conversation {
             self.change().requests.entry(number).and_modify(|request| request.wishes.wanted.clear());
             self.close_requests();
         }
+        self.reading.grants = None;
         Ok(())
     }
 
