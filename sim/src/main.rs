@@ -54,8 +54,8 @@ struct Arguments {
 
 /// Number of seeds among which at least one must detect a planted bug.
 const PLANTED_SEEDS_MAX: u64 = 200;
-/// Number of failed seeds of the worlds with encryption that are printed.
-const FAILURES_PRINTED: usize = 60;
+/// The same for the worlds with encryption, in which some bugs need a rare attack.
+const ENCRYPTED_PLANTED_SEEDS_MAX: u64 = 500;
 /// Number of seeds by which `--fresh` moves on each second. It is more than a machine can run in that time.
 const FRESH_SEEDS_PER_SECOND: u64 = 10_000;
 
@@ -145,10 +145,10 @@ fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bo
         report.problems.is_empty()
     } else if arguments.planted {
         let missed = encryption::campaign::BUGS.iter().filter(|planted| {
-            let caught = encryption::campaign::catch(**planted, PLANTED_SEEDS_MAX);
+            let caught = encryption::campaign::catch(**planted, ENCRYPTED_PLANTED_SEEDS_MAX);
             match &caught {
                 Some((seed, problem)) => println!("{:?}: caught by seed {seed}: {problem}", planted.0),
-                None => println!("{:?}: NOT caught within {PLANTED_SEEDS_MAX} seeds", planted.0),
+                None => println!("{:?}: NOT caught within {ENCRYPTED_PLANTED_SEEDS_MAX} seeds", planted.0),
             }
             caught.is_none()
         });
@@ -159,12 +159,11 @@ fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bo
         println!("seeds whose two runs differ: {different:?}");
         different.is_empty()
     } else {
-        let summary = encryption::campaign::seeds(seeds, server, bug, arguments.threads);
-        for (seed, problem) in summary.failures.iter().take(FAILURES_PRINTED) {
-            println!("seed {seed}: {problem}\n  replay: {}", replay_command(*seed, arguments));
-        }
-        println!("{}\n{} seeds failed", summary.totals, summary.failures.len());
-        summary.failures.is_empty()
+        let totals = encryption::campaign::seeds(seeds, server, bug, arguments.threads, |seed, problem| {
+            println!("seed {seed}: {problem}\n  replay: {}", replay_command(seed, arguments));
+        });
+        println!("{totals}\n{} seeds failed", totals.failed);
+        totals.failed == 0
     }
 }
 

@@ -31,8 +31,8 @@ impl World {
             return self.act_in_group(index);
         }
         match self.random.u8(..20) {
-            0..=2 if has_changes => self.change_device(index),
-            3..=6 if has_changes => self.copy_storage(index),
+            0..=3 if has_changes => self.change_device(index),
+            4..=6 if has_changes => self.copy_storage(index),
             0 | 1 if has_thefts => self.steal(index),
             7 => {
                 let with = self.any_target(index);

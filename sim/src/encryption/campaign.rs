@@ -27,30 +27,23 @@ pub const BUGS: &[(Bug, Server, Check)] = &[
     (Bug::TranscriptIgnored, Server::Hostile, Check::Alarm),
 ];
 
-/// Summary of running many seeds.
-#[derive(Debug, Default)]
-pub struct Summary {
-    pub totals: Totals,
-    /// Seeds that failed, each with its first problem, in ascending order.
-    pub failures: Vec<(u64, String)>,
-}
-
-#[must_use]
-pub fn seeds(seeds: Range<u64>, server: Server, bug: Option<Bug>, threads: usize) -> Summary {
-    let (summary, next) = (Mutex::new(Summary::default()), AtomicU64::new(seeds.start));
+/// Runs seeds, and returns their totals. Passes each seed that fails to `failed` at once, with its first problem.
+pub fn seeds(
+    seeds: Range<u64>,
+    server: Server,
+    bug: Option<Bug>,
+    threads: usize,
+    failed: impl Fn(u64, &str) + Sync,
+) -> Totals {
+    let (sum, next) = (Mutex::new(Totals::default()), AtomicU64::new(seeds.start));
     in_threads(threads, || {
         while let Some(seed) = Some(next.fetch_add(1, Ordering::Relaxed)).filter(|seed| *seed < seeds.end) {
             let Report { totals, problems, .. } = run(seed, server, bug, 0);
-            let mut summary = summary.lock().unwrap_or_else(PoisonError::into_inner);
-            summary.totals.add(&totals);
-            summary
-                .failures
-                .extend(problems.first().map(|(check, text)| (seed, format!("{check:?}: {text}"))));
+            sum.lock().unwrap_or_else(PoisonError::into_inner).add(&totals);
+            problems.iter().take(1).for_each(|(check, text)| failed(seed, &format!("{check:?}: {text}")));
         }
     });
-    let mut summary = summary.into_inner().unwrap_or_else(PoisonError::into_inner);
-    summary.failures.sort();
-    summary
+    sum.into_inner().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Returns the first seed from 1 on in which `check` detects a planted bug, and the problem.

@@ -224,6 +224,10 @@ impl World {
             // The application marks such a text, but only a change of the author's keys can be the reason.
             BodyKind::DOUBTFUL_TEXT => written.is_some() || scenario.attacker.has_reset(from),
             BodyKind::REJECTED => is_attacked,
+            // A copy of an outbox learns from the inbox that the original has sent a message, but not in which form.
+            BodyKind::TEXT if written.is_some_and(|written| written.is_copied) => {
+                scenario.devices[index].is_copy || written.is_some_and(|written| written.device == index)
+            }
             _ => is_attacked && !scenario.attacker.has_shown_encrypted_before(index, conversation, seq),
         };
         if !is_right {

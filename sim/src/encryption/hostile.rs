@@ -48,7 +48,7 @@ impl Attack {
             ChangeDeviceLists, ChangeKeyLogs, ChangeMessages, ChangeRosters, InventIdentity, InventKeyEvent,
             InventMember, SwapPrekeys,
         };
-        if random.u8(..8) == 0 {
+        if random.u8(..6) == 0 {
             return vec![Self::Withhold];
         }
         let mut all = vec![

@@ -93,6 +93,8 @@ impl Problems {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Totals {
     pub seeds: u64,
+    /// Seeds with a problem.
+    pub failed: u64,
     /// Encrypted messages that the server has committed.
     pub sent: u64,
     /// Pairs of a message and a device that has decrypted it.
@@ -114,6 +116,7 @@ pub struct Totals {
 impl Totals {
     fn add(&mut self, other: &Self) {
         self.seeds += other.seeds;
+        self.failed += other.failed;
         self.sent += other.sent;
         self.decrypted += other.decrypted;
         self.waiting += other.waiting;

@@ -37,8 +37,8 @@ pub fn run(seed: u64, server: Server, bug: Option<Bug>, lines_max: usize) -> Rep
     }
     plant(None);
     let Scenario { mut totals, mut problems, .. } = world.encryption;
-    totals.seeds = 1;
     world.defect.into_iter().for_each(|defect| problems.0.insert(0, (Check::Defect, defect)));
+    (totals.seeds, totals.failed) = (1, u64::from(!problems.0.is_empty()));
     let trace = world.recorder.trace.finish();
     Report { choices: described, trace, totals, problems: problems.0, lines: world.recorder.last_lines() }
 }

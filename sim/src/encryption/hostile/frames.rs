@@ -192,7 +192,7 @@ impl World {
 
     /// Returns `true` if the attacker begins to withhold a message. It does so only at the first delivery to the device.
     fn is_new(&mut self, index: usize, place: (ConversationId, Seq)) -> bool {
-        self.encryption.attacker.passed.insert((index, place)) && self.attacks(Attack::Withhold, 4)
+        self.encryption.attacker.passed.insert((index, place)) && self.attacks(Attack::Withhold, 2)
     }
 
     fn change_row(&mut self, row: &mut HistoryEntry) {

@@ -31,7 +31,10 @@ impl World {
         if self.attacks(Attack::InventIdentity, 12) {
             self.invent_identity(&user);
         }
-        if self.attacks(Attack::InventKeyEvent, 6) {
+        if self.attacks(Attack::InventKeyEvent, 4) {
+            if self.random.bool() {
+                self.invent_member(&user);
+            }
             self.invent_key_event(&user);
         }
     }
@@ -78,7 +81,7 @@ impl World {
         let target = self.encrypted_target(user)?;
         let (conversation, accomplice) = (target.conversation(user), self.encryption.accomplice());
         let (key, list) =
-            if self.encryption.messages.is_member(conversation, &accomplice) && self.random.bool() {
+            if self.encryption.messages.is_member(conversation, &accomplice) && self.random.u8(..4) > 0 {
                 let holdings = self.encryption.holdings_of(self.encryption.people.len() - 1);
                 let key = holdings.parsed(Kind::DeviceKey, DeviceKey::from_stored).pop()?;
                 (key, self.real_list(&accomplice)?)
