@@ -1,13 +1,13 @@
 //! Users, and the life of their devices: they come, are approved, go, lose their storage, and are copied.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use iris_client_core::{
     ClientCore, Config, EncryptionConfig, EncryptionQuery, EncryptionStatus, IdentityChanges, MemoryDatabase,
     Query, QueryNumber, RecoveryKey, Restored,
 };
 use iris_protocol::Versions;
-use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Seq, UserId};
+use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Seq};
 
 use super::Scenario;
 use super::holdings::{Holdings, Kind};
@@ -23,8 +23,6 @@ pub(super) struct Person {
     is_bot: bool,
     /// Devices that the user wants to remove, each with `true` if it is lost.
     pub(super) to_remove: BTreeMap<DeviceId, bool>,
-    /// Users whom this one has invited or added, and whom the application reports as not admitted.
-    pub(super) to_admit: BTreeSet<(ConversationId, UserId)>,
     /// `true` if a device was switched off, removed or copied, or has reset the identity.
     pub(super) has_lost_keys: bool,
 }
@@ -242,8 +240,6 @@ impl World {
                         index,
                         EncryptionQuery::RemoveDevice { device: device.clone(), is_lost: *is_lost },
                     );
-                } else if let Some((group, user)) = person.to_admit.first().cloned() {
-                    self.ask_noted(index, EncryptionQuery::Admit { group, user });
                 }
             }
             Some(EncryptionStatus::WaitingForApproval { code, has_recovery_key, .. }) => {
@@ -327,8 +323,7 @@ impl World {
                 && process.is_idle()
                 && process.core.as_ref().is_some_and(|core| core.unsettled() == 0)
                 && self.open_queries(index).next().is_none()
-                && person.to_remove.is_empty()
-                && person.to_admit.is_empty();
+                && person.to_remove.is_empty();
             let queries = || self.open_queries(index).collect::<Vec<_>>();
             (!rests).then(|| format!("d{index} {} {:?} {:?}", process.state(), device.status, queries()))
         };

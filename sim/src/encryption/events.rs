@@ -144,9 +144,6 @@ impl World {
                     }
                 }
             }
-            (Some(Query::Encryption(EncryptionQuery::Admit { group, user })), _) => {
-                person.to_admit.remove(&(group, user));
-            }
             (_, Some(EncryptionFailure::WrongRecoveryKey)) => person.recovery_key = None,
             _ => {}
         }

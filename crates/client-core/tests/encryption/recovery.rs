@@ -135,6 +135,23 @@ fn identity_reset_removes_the_other_devices_until_their_user_brings_them_back() 
 }
 
 #[test]
+fn device_that_has_missed_its_approval_and_a_reset_can_be_approved_again() {
+    let mut world = alice_with(&["phone"]);
+    let laptop = add(&mut world, "alice", "laptop");
+    let code = world.code(laptop);
+    world.turn_off(laptop);
+    world.carry_out(0, EncryptionQuery::Approve { code });
+    world.carry_out(0, EncryptionQuery::ResetIdentity);
+    world.restart(laptop);
+    world.calm();
+    assert_eq!(*world.devices[laptop].status(), EncryptionStatus::Removed { is_identity_reset: true });
+    world.carry_out(laptop, EncryptionQuery::RequestApproval);
+    world.approve(0, laptop);
+    world.calm();
+    assert_in_order(&world, &[0, laptop]);
+}
+
+#[test]
 fn user_takes_the_account_back_from_a_thief_and_keeps_the_key_backup() {
     let mut world = alice_with(&["phone"]);
     let old_secrets = secrets(&world, 0);

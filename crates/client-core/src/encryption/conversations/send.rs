@@ -61,11 +61,16 @@ impl ClientCore {
         }
         let (id, version, gap_at) = (to.conversation(&self.config.user), keys.version, keys.gap_at);
         let before = before.map(|before| keys.ciphertext(before).and_then(Body::key_event));
+        let outdated = keys.ciphertexts.get(&number).and_then(|(_, body)| body.key_event());
         let conversation = keys.conversation(id, &to);
         if conversation.writes_plain_text()
             || is_planted(Bug::PlainTextSent) && conversation.admissions.is_none()
         {
             return Outbound::Plain;
+        }
+        // The message has got a new id, and would overtake the generations of those behind it. A re-key has them refused.
+        if outdated == Some(conversation.last()) {
+            (conversation.change().must_re_key, conversation.planning.ready) = (true, None);
         }
         let is_ready = conversation.planning.ready == Some(version) && encryption.users.own().is_some();
         // Readers delete the keys of skipped generations. So a message waits while the one before it may be encrypted again.

@@ -107,7 +107,10 @@ impl Users {
             return self.use_key(next, cx);
         }
         let is_withdrawn = |key: &DeviceKey| !list.has(key.member()) && list.has_had(key.member());
-        if state.is_listed && !is_same {
+        // The reset can come before the device has learnt of its approval. Nobody approves a key of a former identity.
+        let is_former =
+            |key: &DeviceKey| self.former_lists(&self.user).iter().any(|list| list.has_had(key.member()));
+        if !is_same && (state.is_listed || self.keys.key().is_some_and(is_former)) {
             self.become_removed(Removal::ByIdentityReset, cx);
         } else if self.keys.key().is_some_and(is_withdrawn) {
             self.become_removed(Removal::ByEntry, cx);
