@@ -116,6 +116,9 @@ impl Conversation {
                 None
             }
         };
+        if next.is_none() {
+            self.known_roots.add_header(event, signed.header.admissions_range().start);
+        }
         self.begin_epoch(w, event, next);
         for request in self.change().requests.values_mut() {
             request.wishes.wants_welcome &=

@@ -5,9 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{Admissions, RootKey, Transcript};
-use iris_types::KeyEventNumber;
-use iris_types::limits::WAITING_ROOT_KEYS_MAX;
+use bytes::Bytes;
+use iris_e2ee::{Admissions, EpochHeader, RootKey, Slot, Transcript};
+use iris_types::keys::{KeyEvent, KeyEventKind};
+use iris_types::limits::{ASKED_ROOT_KEYS_MAX, WAITING_ROOT_KEYS_MAX};
+use iris_types::{KeyEventNumber, UserId};
 
 #[derive(Debug, Default)]
 pub(super) struct KnownRoots {
@@ -19,6 +21,9 @@ pub(super) struct KnownRoots {
     /// The changes of the admissions that the device has signed, with the same bound. A signature does not cover the
     /// admissions before, so a server could put one that was made for false admissions behind the true ones.
     pub(super) signed: BTreeSet<(KeyEventNumber, [u8; 16])>,
+    /// Kind, author and header of the newest valid key events whose key epochs the device was outside of. They prove the
+    /// root keys that it gets later.
+    pub(super) headers: BTreeMap<KeyEventNumber, (([u8; 1], UserId), Bytes)>,
 }
 
 impl KnownRoots {
@@ -26,6 +31,15 @@ impl KnownRoots {
         self.hashes.insert(root.key_event(), hash(root));
         if self.hashes.len() > WAITING_ROOT_KEYS_MAX {
             self.hashes.pop_first();
+        }
+    }
+
+    /// Records a key event whose header has `length` bytes.
+    pub(super) fn add_header(&mut self, event: &KeyEvent, length: usize) {
+        let header = Bytes::copy_from_slice(event.head.get(..length).unwrap_or_default());
+        self.headers.insert(event.number, (([event.kind.0], event.author.clone()), header));
+        if self.headers.len() > ASKED_ROOT_KEYS_MAX {
+            self.headers.pop_first();
         }
     }
 
@@ -41,7 +55,15 @@ impl KnownRoots {
     }
 
     pub(super) fn has(&self, root: &RootKey) -> bool {
-        root.key_event() <= self.trusted_up_to || self.is_from_mls(root)
+        root.key_event() <= self.trusted_up_to || self.is_from_mls(root) || self.has_proof(root)
+    }
+
+    fn has_proof(&self, root: &RootKey) -> bool {
+        let (conversation, number) = (root.conversation(), root.key_event());
+        self.headers.get(&number).is_some_and(|(([kind], author), bytes)| {
+            let slot = Slot { conversation, number, kind: KeyEventKind(*kind), author };
+            EpochHeader::decode(slot, bytes).is_ok_and(|header| header.is_proven_by(root))
+        })
     }
 
     /// Returns `true` if the device was in the key epoch, and so has followed the admissions from there.

@@ -218,7 +218,7 @@ structs! {
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
-    KnownRoots { trusted_up_to, hashes, signed }
+    KnownRoots { trusted_up_to, hashes, signed, headers }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
 
