@@ -36,7 +36,7 @@ async function withCode(t, page, user, device, options) {
   await other.waitForSelector('text=Welcome to Iris');
   await post(other, 'sign-in/code', { user, device, code });
   await other.reload();
-  await other.waitForSelector('.sidebar');
+  await other.waitForSelector('.approval-code');
   return other;
 }
 
@@ -163,6 +163,10 @@ test('a session without a recent proof is asked for the password or a passkey', 
 
   const third = await withCode(t, first, 'rita', 'third');
   await addAuthenticator(third);
+  // The console needs no approval, but the settings are behind it.
+  await first.click('text=Type its code');
+  await enter(first, '[name=code]', await third.textContent('.approval-code'));
+  await third.waitForSelector('.sidebar');
   await enter(third, '[aria-label="Settings"]');
   await enter(third, button('Add a passkey'));
   await enter(third, 'dialog [name=password]', PASSWORD);
@@ -197,7 +201,7 @@ test('the overview counts, names a problem with its remedy, and backs up on requ
   await enter(chat, '[aria-label="Name of a person"]', 'sven');
   for (const text of ['one', 'two']) await enter(chat, FIELD, text);
   await waitForTicks(chat, 'sent', 2);
-  await (await withCode(t, chat, 'sven', 'phone')).waitForSelector('.chat-row');
+  await withCode(t, chat, 'sven', 'phone');
   const page = await chat.context().newPage();
   await page.goto(new URL('/console.html', chat.url()).href);
   for (const text of ['1 person is online', '2 devices are connected', '2 messages in the last minute']) await page.waitForSelector(`li:has-text("${text}")`);

@@ -12,12 +12,13 @@ const CONSOLE = '/console.html';
 const isAdministrator = signal(false);
 
 export function ConsoleLink({ app }: { app: App }) {
-  const isLive = app.state.value.status === 'live';
+  // A browser that waits for approval does not get further than `syncing`, and the console needs no keys.
+  const isConnected = ['syncing', 'live'].includes(app.state.value.status);
   useEffect(() => {
-    if (!isLive || !app.session.isAccount) return;
+    if (!isConnected || !app.session.isAccount) return;
     // After a failure the next connection asks again.
     readAccount(app.user).then(({ role }) => (isAdministrator.value = role !== 'standard'), () => undefined);
-  }, [isLive]);
+  }, [isConnected]);
   if (!isAdministrator.value) return null;
   return (
     <a class="archive-link" href={CONSOLE}>
