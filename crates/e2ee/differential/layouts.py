@@ -196,6 +196,7 @@ def check_signed_key_events(known, conversation, alice, bob, root, bob_x_wing):
     admissions = none + b"".join(name(user.user) + number(1) + mark(user) for user in (alice, bob))
     admissions += name(b"carol") + none + bytes(4)
     assert (reader.number(4), reader.take(32)) == (len(admissions), sha256(admissions))
+    assert reader.take(32) == sha256(none)  # The admissions before have no users.
     proven, new_root = place + event[:len(event) - len(reader.rest)], bytes.fromhex(known["stored_root_key"])[-40:-8]
     assert reader.take(32) == expand(new_root, label("admissions proof") + proven)
     check_signature(place, event, reader, alice)

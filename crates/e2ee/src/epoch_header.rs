@@ -1,7 +1,8 @@
 //! The signed beginning of a key event that begins a key epoch. Every device can check it, also one without MLS state.
 //!
 //! ```text
-//! key event: version 1 · signer · length of the admissions 4 · their SHA-256 32 · proof 32 · signature 64
+//! key event: version 1 · signer · length of the admissions 4 · their SHA-256 32
+//!            · SHA-256 of the admissions before, or zeros 32 · proof 32 · signature 64
 //!            · admissions · MLS content (`key_event.rs`)
 //! signer:    device 1+n · public key 32
 //! place:     conversation 16 · number of the key event 8 · its kind 1 · author 1+n
@@ -73,27 +74,29 @@ fn read_part<'a>(bytes: &'a [u8], reader: &Reader<'_>) -> &'a [u8] {
 }
 
 /// The header of a key event of the kind `CREATED` or `REKEYED`, with a valid signature. The caller checks the signer
-/// with [`Admissions::check_next`].
+/// with [`Admissions::check_next`], and the admissions before it with [`Self::follows`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EpochHeader {
     signer: Member,
     admissions: std::ops::Range<usize>,
     hash: [u8; 32],
+    hash_before: [u8; 32],
     /// The place, and the bytes before the proof.
     proven: Vec<u8>,
     proof: [u8; 32],
 }
 
 impl EpochHeader {
-    /// Reads the header from the beginning of a key event. It has at most 230 bytes.
+    /// Reads the header from the beginning of a key event. It has at most 262 bytes.
     pub fn decode(slot: Slot<'_>, beginning: &[u8]) -> Result<Self, Malformed> {
         let mut reader = Reader::new(beginning, "signed header of a key event");
         let signer = slot.signer(&mut reader)?;
         let (length, hash) = (reader.count(KEY_EVENT_BYTES_MAX)?, *reader.array()?);
+        let hash_before = *reader.array()?;
         let (proven, proof) = ([&slot.encode(), read_part(beginning, &reader)].concat(), *reader.array()?);
         slot.verify(&signer, beginning, &mut reader)?;
         let start = read_part(beginning, &reader).len();
-        Ok(Self { signer, admissions: start..start + length, hash, proven, proof })
+        Ok(Self { signer, admissions: start..start + length, hash, hash_before, proven, proof })
     }
 
     #[must_use]
@@ -116,6 +119,12 @@ impl EpochHeader {
         }
     }
 
+    /// Returns `true` if the author has signed the key event as the successor of the admissions `before`.
+    #[must_use]
+    pub fn follows(&self, before: &Admissions) -> bool {
+        sha256(&before.encode()) == self.hash_before
+    }
+
     /// Returns `true` if the header was made with this root key.
     #[must_use]
     pub fn is_proven_by(&self, root: &RootKey) -> bool {
@@ -124,9 +133,16 @@ impl EpochHeader {
 }
 
 /// Returns the header and the admissions of a key event.
-pub(crate) fn encode(slot: Slot<'_>, device: &DeviceKey, root: &Secret, admissions: &Admissions) -> Vec<u8> {
+pub(crate) fn encode(
+    slot: Slot<'_>,
+    device: &DeviceKey,
+    root: &Secret,
+    before: Option<&Admissions>,
+    admissions: &Admissions,
+) -> Vec<u8> {
     let (admissions, mut writer) = (admissions.encode(), Slot::begin(device));
     writer.count(admissions.len()).bytes(&sha256(&admissions));
+    writer.bytes(&before.map_or([0; 32], |before| sha256(&before.encode())));
     let proof = proof(root, &[&slot.encode(), writer.written()].concat());
     [slot.sign(device, writer.bytes(&proof)), admissions].concat()
 }

@@ -195,9 +195,21 @@ impl<'a> Plan<'a> {
 }
 
 impl Prepared {
-    /// Completes the key event: puts the signed admissions before its MLS content. `kind` is `CREATED` or `REKEYED`.
+    /// Like [`Self::signed_after`], for a key log that has no admissions yet.
     pub fn signed(
+        self,
+        kind: KeyEventKind,
+        device: &DeviceKey,
+        admissions: &Admissions,
+    ) -> Result<Self, ReKeyError> {
+        self.signed_after(None, kind, device, admissions)
+    }
+
+    /// Completes the key event: puts the signed admissions before its MLS content. `kind` is `CREATED` or `REKEYED`.
+    /// `before` are the admissions of the last valid key event, exactly as the key log has them.
+    pub fn signed_after(
         mut self,
+        before: Option<&Admissions>,
         kind: KeyEventKind,
         device: &DeviceKey,
         admissions: &Admissions,
@@ -205,7 +217,8 @@ impl Prepared {
         let Pending { conversation, after, root, .. } = &self.pending;
         let number = after.next().ok_or(ReKeyError::Stale)?;
         let slot = Slot { conversation: *conversation, number, kind, author: &device.member().user };
-        self.key_event = [epoch_header::encode(slot, device, root, admissions), self.key_event].concat();
+        let header = epoch_header::encode(slot, device, root, before, admissions);
+        self.key_event = [header, self.key_event].concat();
         self.pending.hash = KeyEventHash::of(&self.key_event);
         if self.key_event.len() > KEY_EVENT_BYTES_MAX { Err(ReKeyError::TooLarge) } else { Ok(self) }
     }

@@ -211,6 +211,38 @@ fn withheld_key_backup_gives_an_invented_member_no_old_root_key() {
 }
 
 #[test]
+fn key_event_that_was_signed_behind_false_admissions_is_invalid_in_the_true_key_log() {
+    let mut world = world_of(&["alice", "bob", "eve", "carol"]);
+    let laptop = approved(&mut world, 0, "laptop");
+    world.turn_off(laptop);
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
+    say(&mut world, 1, &target, "old");
+    (0..4).for_each(|at| world.turn_off(at));
+    world.server.keys.get_mut(&user("alice")).unwrap().backup = Default::default();
+    let real = std::mem::take(world.server.key_log(group));
+    assert_eq!(real.kinds(), [CREATED]);
+    force(&mut world, 2, group, &["alice", "bob", "carol", "eve"]);
+    world.restart(laptop);
+    world.calm();
+    // The laptop signs Eve's admission when it drops Carol, and the server puts the true key event before that.
+    world.server.set_role(group, &user("carol"), None);
+    say(&mut world, laptop, &target, "on trust");
+    assert_eq!(admitted(&mut world, group), ["alice", "bob", "eve"]);
+    world.turn_off(laptop);
+    world.server.key_log(group).events[0] = real.events[0].clone();
+    let mut events = world.server.key_log(group).events.iter();
+    let number = events.find(|(event, _)| event.kind == REKEYED).unwrap().0.number;
+
+    world.restart(1);
+    world.calm();
+    change(&mut world, 1, group, GroupChange::Add(user("carol")));
+    say(&mut world, 1, &target, "secret");
+    assert_eq!(admitted(&mut world, group), ["alice", "bob", "carol"]);
+    let invalid = Alarm::InvalidKeyEvent { conversation: group, number, author: user("alice") };
+    assert!(world.devices[1].alarms().contains(&invalid));
+}
+
+#[test]
 fn new_device_gives_a_late_member_the_open_history_from_the_key_backup() {
     let mut world = world_of(&["alice", "bob", "carol"]);
     let (group, target) = create_group(&mut world, 0, OPEN, &[]);

@@ -4,7 +4,7 @@ use std::num::NonZeroU64;
 
 use bytes::Bytes;
 use iris_client_core::{Alarm, ClientEvent, HistoryQuery};
-use iris_e2ee::{Admission, Admissions, ListMark, MlsGroup, Prekey, Random};
+use iris_e2ee::{Admission, Admissions, EpochHeader, ListMark, MlsGroup, Prekey, Random, Slot};
 use iris_types::request::HistoryFrom;
 use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
 
@@ -12,7 +12,8 @@ use crate::account::{device_key, list};
 use crate::chat::*;
 use crate::world::{World, user};
 
-/// Returns a `CREATED` of the device `by` that admits `users`, and has Welcomes for their devices.
+/// Returns a `CREATED` of the device `by` that admits `users`, and has Welcomes for their devices. It follows the
+/// last signed admissions up to the key event `after`.
 pub(crate) fn created(
     world: &mut World,
     by: usize,
@@ -32,7 +33,13 @@ pub(crate) fn created(
     }
     let made =
         MlsGroup::create(conversation, KeyEventNumber(after), &key, &add, &mut Random::from_seed(&[1; 32]));
-    made.unwrap().signed(CREATED, &key, &admissions).unwrap().key_event.into()
+    let events = world.server.key_log(conversation).events.iter().take(after as usize);
+    let before = events.rev().find_map(|(event, bytes)| {
+        let slot = Slot { conversation, number: event.number, kind: event.kind, author: &event.author };
+        let header = EpochHeader::decode(slot, bytes).ok()?;
+        header.admissions(bytes.get(header.admissions_range())?).ok()
+    });
+    made.unwrap().signed_after(before.as_ref(), CREATED, &key, &admissions).unwrap().key_event.into()
 }
 
 #[test]

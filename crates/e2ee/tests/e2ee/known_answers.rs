@@ -54,8 +54,12 @@ fn signed_key_events(world: &mut World) -> Value {
         KeysShared::new((CONVERSATION, world.last), &prekey, &[device.root.unwrap()], &mut world.random);
     let mut admissions = admitted(world, &[("alice", 1), ("bob", 1)]);
     admissions.users.entry(user("carol")).or_default();
-    let prepared =
-        world.prepare("alice/phone", &[], &[]).signed(KeyEventKind::REKEYED, &device.key, &admissions);
+    let prepared = world.prepare("alice/phone", &[], &[]).signed_after(
+        Some(&iris_e2ee::Admissions::default()),
+        KeyEventKind::REKEYED,
+        &device.key,
+        &admissions,
+    );
     let re_key = world.accept("alice/phone", prepared.unwrap());
     json!({
         "keys_requested": hex(&request.sign(slot(KeyEventKind::KEYS_REQUESTED, &bob), &world.devices["bob"].key)),

@@ -155,7 +155,9 @@ impl Conversation {
         }
         let lists = lists_of(w.users, user);
         require(match before.filter(|_| !is_planted(Bug::KeyEventNotValidated)) {
-            Some(before) => before.check_next(&admissions, event.number, signer, &lists).is_ok(),
+            Some(before) => {
+                header.follows(before) && before.check_next(&admissions, event.number, signer, &lists).is_ok()
+            }
             None => admissions.check_signer(signer, &lists).is_ok(),
         })?;
         Ok(Signed { event, header, admissions })

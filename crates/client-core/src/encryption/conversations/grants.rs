@@ -109,15 +109,10 @@ impl Conversation {
     }
 
     fn check_epoch(&self, w: &mut Work<'_>, check: &mut GrantCheck, event: &KeyEvent) -> Step {
-        let valid = match check.admissions.as_ref().map(|it| (it, self.check_admissions(w, event, Some(it))))
-        {
-            Some((before, Ok(signed))) => {
-                let is_own = w.users.own().is_some_and(|own| own.key.member() == signed.header.signer());
-                Some(signed.admissions)
-                    .filter(|next| !is_own || self.known_roots.has_signed(event.number, before, next))
-            }
-            Some((_, Err(Failure::Halt(halt)))) => return Err(halt),
-            Some((_, Err(Failure::Invalid))) | None => None,
+        let valid = match check.admissions.as_ref().map(|it| self.check_admissions(w, event, Some(it))) {
+            Some(Ok(signed)) => Some(signed.admissions),
+            Some(Err(Failure::Halt(halt))) => return Err(halt),
+            Some(Err(Failure::Invalid)) | None => None,
         };
         let header = check.roots.get(&event.number).and_then(|root| {
             let header = EpochHeader::decode(slot(self.id, event), &event.head).ok();

@@ -3,10 +3,10 @@
 //! The key backup can have more. A server that hides a removal from one device could otherwise let the removed member ask it
 //! for the root keys that the user's other devices have stored since.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use iris_e2ee::{Admissions, EpochHeader, RootKey, Slot, Transcript};
+use iris_e2ee::{EpochHeader, RootKey, Slot, Transcript};
 use iris_types::keys::{KeyEvent, KeyEventKind};
 use iris_types::limits::{ASKED_ROOT_KEYS_MAX, WAITING_ROOT_KEYS_MAX};
 use iris_types::{KeyEventNumber, UserId};
@@ -18,9 +18,6 @@ pub(super) struct KnownRoots {
     /// The beginning of the hash of each root key that the device has had from MLS. There are at most as many as root
     /// keys may wait for the key backup.
     pub(super) hashes: BTreeMap<KeyEventNumber, [u8; 8]>,
-    /// The changes of the admissions that the device has signed, with the same bound. A signature does not cover the
-    /// admissions before, so a server could put one that was made for false admissions behind the true ones.
-    pub(super) signed: BTreeSet<(KeyEventNumber, [u8; 16])>,
     /// Kind, author and header of the newest valid key events whose key epochs the device was outside of. They prove the
     /// root keys that it gets later.
     pub(super) headers: BTreeMap<KeyEventNumber, (([u8; 1], UserId), Bytes)>,
@@ -43,17 +40,6 @@ impl KnownRoots {
         }
     }
 
-    pub(super) fn add_signed(&mut self, number: KeyEventNumber, before: &Admissions, next: &Admissions) {
-        self.signed.insert((number, change_hash(before, next)));
-        if self.signed.len() > WAITING_ROOT_KEYS_MAX {
-            self.signed.pop_first();
-        }
-    }
-
-    pub(super) fn has_signed(&self, number: KeyEventNumber, before: &Admissions, next: &Admissions) -> bool {
-        self.signed.contains(&(number, change_hash(before, next)))
-    }
-
     pub(super) fn has(&self, root: &RootKey) -> bool {
         root.key_event() <= self.trusted_up_to || self.is_from_mls(root) || self.has_proof(root)
     }
@@ -70,11 +56,6 @@ impl KnownRoots {
     pub(super) fn is_from_mls(&self, root: &RootKey) -> bool {
         self.hashes.get(&root.key_event()) == Some(&hash(root))
     }
-}
-
-fn change_hash(before: &Admissions, next: &Admissions) -> [u8; 16] {
-    let whole = Transcript::body_hash(&[before, next].map(|it| Transcript::body_hash(&it.encode())).concat());
-    std::array::from_fn(|at| whole[at])
 }
 
 fn hash(root: &RootKey) -> [u8; 8] {

@@ -328,12 +328,8 @@ impl Conversation {
             }
         };
         let renews = self.group.is_none() || add.is_empty() || !remove.is_empty();
-        match prepared.and_then(|prepared| prepared.signed(kind, own.key, next)) {
+        match prepared.and_then(|it| it.signed_after(self.admissions.as_ref(), kind, own.key, next)) {
             Ok(prepared) => {
-                if let Some(before) = &self.admissions {
-                    self.known_roots.add_signed(self.next(), before, next);
-                    self.unsaved.admissions = true;
-                }
                 let mut event = OwnKeyEvent::new(kind, prepared.key_event.into(), Vec::new());
                 (event.pending, event.renews) = (Some(prepared.pending), renews);
                 return Err(self.put(w, event));

@@ -160,7 +160,7 @@ pub(super) struct Conversation {
     pub(super) id: ConversationId,
     pub(super) target: Target,
     pub(super) record: Record,
-    /// The admissions of the current key epoch.
+    /// The admissions of the current key epoch, exactly as the key log has them, because the next key event signs their hash.
     pub(super) admissions: Option<Admissions>,
     pub(super) trusted: Option<Trusted>,
     /// Stored with the admissions.

@@ -218,7 +218,7 @@ structs! {
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
-    KnownRoots { trusted_up_to, hashes, signed, headers }
+    KnownRoots { trusted_up_to, hashes, headers }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
 
@@ -260,7 +260,6 @@ fn collect<T: Field, C: FromIterator<T>>(reader: &mut Reader<'_>) -> Result<C, M
 
 fields! {
     VecDeque<(Seq, ([u8; 8], MessageId))>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect(r);
-    BTreeSet<(KeyEventNumber, [u8; 16])>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect(r);
     BTreeSet<UserId>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect(r);
     BTreeSet<KeyEventNumber>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect(r);
 }
