@@ -42,6 +42,12 @@ impl SentKeyEvent {
         EpochHeader::decode(self.slot(), &self.bytes).ok().map(|header| header.admissions_range())
     }
 
+    /// Returns the admissions, or `None` if the key event begins no key epoch.
+    pub(super) fn admissions(&self) -> Option<Admissions> {
+        let header = EpochHeader::decode(self.slot(), &self.bytes).ok().filter(|_| self.begins_epoch())?;
+        header.admissions(self.bytes.get(header.admissions_range())?).ok()
+    }
+
     /// Returns `true` if the key event has a Welcome for one of these devices.
     pub(super) fn welcomes(&self, devices: &[Member]) -> bool {
         let content =
