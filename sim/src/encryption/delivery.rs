@@ -1,10 +1,12 @@
 //! Checks E3, and the parts of E1 that need the whole run.
 //!
-//! A device **may** decrypt a message if both of these hold:
+//! A device **may** decrypt a message if all of these hold:
 //!
 //! 1. Its user was a member when the message was committed, or joined later a group whose history has always been open.
 //! 2. Its user has had only one identity, or the message's key epoch names the current one, or the message is of the
 //!    last phase.
+//! 3. If its user has left the group while somebody was adding them, the key epoch admits them. The departure cancels the
+//!    admission that was signed before it, so the user is a member without keys until the next one.
 //!
 //! It does not matter when the device was added, or if the user had signed in. One case is excused: the **keys are gone**.
 //! That needs a cause, which is that the user or the author has left the group or has lost a device. And it needs that
@@ -13,8 +15,9 @@
 
 use std::collections::BTreeMap;
 
+use iris_client_core::Query;
 use iris_e2ee::KeyBackup;
-use iris_types::{BodyKind, KeyEventNumber, UserId};
+use iris_types::{BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, Seq, UserId};
 
 use super::holdings::Kind;
 use super::messages::{Committed, Phase};
@@ -114,6 +117,21 @@ impl World {
 }
 
 impl Scenario {
+    /// Records the user who leaves a group with this message, if somebody is adding or inviting them at that time.
+    pub(super) fn note_overlap(&mut self, group: ConversationId, seq: Seq) {
+        let Some(message) = self.messages.at(group, seq) else { return }; // The caller has just recorded it.
+        let user = match Change::from_body(&message.body) {
+            Ok(Change::Removed(user)) => user,
+            Ok(Change::Left(_)) => message.author.clone(),
+            _ => return,
+        };
+        let changes = [GroupChange::Add(user.clone()), GroupChange::Invite(user.clone())];
+        let queries = changes.map(|change| Query::ChangeGroup { group, change });
+        if self.devices.iter().any(|device| device.asked.1.values().any(|query| queries.contains(query))) {
+            self.messages.overlaps.insert((group, user));
+        }
+    }
+
     /// Returns `true` if a storage of the device's user was copied. The copies share an inbox cursor.
     fn has_copy(&self, index: usize) -> bool {
         self.devices.iter().any(|device| device.is_copy && device.person == self.devices[index].person)
@@ -143,7 +161,9 @@ impl Scenario {
                     named == user && states.newest().is_some_and(|list| mark.names(list))
                 })
         });
-        if !has_access || !has_identity {
+        let is_dropped = messages.overlaps.contains(&(*conversation, user.clone()))
+            && epoch.is_some_and(|event| event.marks().iter().all(|(named, _)| *named != user));
+        if !has_access || !has_identity || is_dropped {
             return Right::None;
         }
         let epoch = epoch.map(|event| event.number).unwrap_or_default();

@@ -128,6 +128,12 @@ impl World {
         scenario.totals.alarms += 1;
         if scenario.attacker.is_active {
             scenario.attacker.alarmed.insert(index);
+        } else if let Alarm::NotAdmitted { conversation: group, user } = alarm.clone()
+            && scenario.messages.overlaps.contains(&(group, user.clone()))
+        {
+            // The alarm is true, and the user does what it asks for.
+            let query = EncryptionQuery::Admit { group, user };
+            self.devices[index].core.iter_mut().for_each(|core| _ = core.ask(query.clone()));
         } else {
             scenario.problems.add(Check::Calm, format!("d{index} raises {alarm:?}"));
         }

@@ -74,6 +74,8 @@ pub(super) struct Messages {
     numbers: BTreeMap<MessageId, usize>,
     /// The place that devices have shown for each message.
     pub(super) places: BTreeSet<(MessageId, ConversationId, Seq)>,
+    /// Users who have left a group while somebody was adding or inviting them.
+    pub(super) overlaps: BTreeSet<(ConversationId, UserId)>,
     pub(super) groups_asked: usize,
     /// The requests that create groups, because the log's message does not name the first members.
     pub(super) creations: BTreeMap<MessageId, CreateGroup>,

@@ -295,7 +295,11 @@ impl Scenario {
         };
         while let Ok(Some((_, _, event))) = events.next_event() {
             if let Event::Message(event) = event {
-                self.messages.note_committed(event);
+                let (conversation, seq) = (event.conversation, event.seq);
+                if self.messages.at(conversation, seq).is_none() {
+                    self.messages.note_committed(event);
+                    self.note_overlap(conversation, seq);
+                }
             }
         }
     }
