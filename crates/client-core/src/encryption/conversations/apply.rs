@@ -261,8 +261,9 @@ impl Conversation {
         if let Some(founders) =
             self.trusted.as_mut().filter(|it| it.last == KeyEventNumber::ZERO && before.is_none())
         {
-            founders.is_applied |=
-                admissions.users.keys().all(|user| founders.admissions.users.contains_key(user));
+            founders.is_applied |= admissions.users.keys().all(|user| {
+                founders.admissions.users.contains_key(user) || self.reading.removed_founders.contains(user)
+            });
         }
         let record = self.change();
         record.doubted.insert(event.author.clone());

@@ -83,6 +83,7 @@ impl Conversation {
 
     /// Records what is known at the end of the key log. All further key events come after it.
     pub(super) fn settle_departures(&mut self, w: &Work<'_>) {
+        self.reading.removed_founders.clear();
         std::mem::take(&mut self.reading.removed).into_iter().for_each(|user| self.depart(user));
         let Some(admissions) = &self.admissions else { return }; // Nobody is admitted.
         let newer = admissions.users.iter().filter_map(|(user, admission)| {

@@ -32,6 +32,8 @@ pub(super) struct Reading {
     events: VecDeque<KeyEvent>,
     /// Ranges of the key event that is being applied or checked, by its number, start and length.
     pub(super) ranges: BTreeMap<(KeyEventNumber, u32, u16), Bytes>,
+    /// Founders whom this user has removed before the key log was read. Its first admissions may still have them.
+    pub(super) removed_founders: BTreeSet<UserId>,
     pub(super) grants: Option<GrantCheck>,
     /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.
     pub(super) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,

@@ -224,8 +224,11 @@ impl Conversation {
             Some(GroupQuery::Released(user)) => drop(self.change().admitting.insert(user, seq)),
             // The server may hide the removal from the key log and the roster.
             Some(GroupQuery::Remove(user)) if is_done => {
-                if let Some(trusted) = self.trusted.as_mut().filter(|trusted| !trusted.is_applied) {
-                    self.unsaved.admissions |= trusted.admissions.users.remove(&user).is_some();
+                if let Some(trusted) = self.trusted.as_mut().filter(|trusted| !trusted.is_applied)
+                    && trusted.admissions.users.remove(&user).is_some()
+                {
+                    self.unsaved.admissions = true;
+                    self.reading.removed_founders.insert(user.clone());
                 }
                 if !self.has_query_about(&user) {
                     self.change().admitting.remove(&user);
