@@ -128,7 +128,8 @@ impl World {
         admissions.users.insert(list.user().clone(), admission(list));
         let (kind, mut random) = (KeyEventKind::CREATED, Random::from_seed(&self.random_bytes()));
         let prepared = MlsGroup::create(conversation, after, key, &prekeys, &mut random).ok()?;
-        let before = self.encryption.wire.key_log(conversation).filter_map(SentKeyEvent::admissions).last();
+        let before =
+            self.encryption.wire.key_log(conversation).filter_map(SentKeyEvent::admissions).next_back();
         let prepared = prepared.signed_after(before.as_ref(), kind, key, &admissions).ok()?;
         let (hash, rest) = (KeyEventHash::of(&prepared.key_event), Bytes::from(prepared.key_event));
         let epoch = prepared
