@@ -155,7 +155,7 @@ fn clients_behind_a_proxy_that_passes_tls_through_are_told_apart() {
     check_allowances(|from| is_let_in(&server, from, clients));
     assert!(get(&server, MODEST, browsers, "localhost").starts_with("HTTP/1.1 200 OK"));
     let mut alice: Chat = server.chat_at(clients, "alice", "phone");
-    alice.send("bob", "through nginx");
+    alice.send("alice", "through nginx");
     alice.wait_for("sent");
 
     // HAProxy sends version 2 of the PROXY protocol.
