@@ -83,7 +83,7 @@ test('a token says whom and which device it is for', async () => {
 
 test('the colours of people can be read on white, and white on them', () => {
   const styles = readFileSync(new URL('../app/src/style/tokens.css', import.meta.url), 'utf8');
-  const colours = [...styles.matchAll(/^\.(?:colour|ink)-\d+ \{ (?:background|color): #(\w{6}); \}$/gm)].map(([, colour]) => colour);
+  const colours = [...styles.matchAll(/^\.(?:colour|ink)-\d+ \{ (?:background|--tone): #(\w{6}); \}$/gm)].map(([, colour]) => colour);
   assert.equal(colours.length, 24);
   // As WCAG 2.2 defines luminance and contrast.
   const linear = (part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4);
