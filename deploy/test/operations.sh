@@ -71,6 +71,8 @@ inside 'systemd-analyze security iris.service | tail -n 1'
 # Nobody can write to carol before her first login.
 history >/dev/null
 send 'before the backup'
+# Reading the message puts its key into carol's key backup, from which her new device gets it after the restore.
+history | grep -c 'before the backup' >/dev/null
 
 documented 'Let people in 1'
 printf '{"link": "%s", "device": "old-phone", "password": "green tea at five"}' "$(sed -n 's/.*#link=//p' output)" >machine/srv/join.json
