@@ -43,6 +43,7 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
   const anchor = useRef<Anchor | undefined>(undefined);
   const wish = useRef<Wish>('unread');
   const loading = useRef(false);
+  const lastTop = useRef(0);
   chat.changed.value;
   // Whoever looks again, or sees the messages again behind a panel, has read them.
   const isSeen = isLookedAt.value && !isCovered(app);
@@ -70,6 +71,8 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
 
   // What is drawn next may lie above what one reads: remember where that is now, before anything changes.
   keepPlace();
+  // The scroll event comes a frame late, so `isAtEnd` can be outdated. A drawing in between must not undo the scrolling.
+  const hasLeftEnd = scroller.current !== null && scroller.current.scrollTop < lastTop.current && distanceToEnd(scroller.current) >= AT_END;
 
   /** After each drawing: go where it was wished, stay at the end, or keep what was on the screen where it was. */
   useLayoutEffect(() => {
@@ -89,13 +92,14 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
       wish.current = undefined;
       const row = box.querySelector(`[data-seq="${wanted.seq}"]`);
       if (row) row.scrollIntoView({ block: 'center' });
-    } else if (wanted !== undefined || (isAtEnd && showsEnd)) {
+    } else if (wanted !== undefined || (isAtEnd && showsEnd && !hasLeftEnd)) {
       wish.current = undefined;
       box.scrollTop = box.scrollHeight;
     } else if (anchor.current) {
       const row = box.querySelector(`[data-seq="${anchor.current.seq}"]`);
       if (row) box.scrollTop += row.getBoundingClientRect().top - box.getBoundingClientRect().top - anchor.current.top;
     }
+    lastTop.current = box.scrollTop;
     if (to !== held) setEnd(entries[to - 1]?.seq ?? end);
     looked();
   });
@@ -118,7 +122,7 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
     const box = scroller.current;
     if (!box) return;
     if (isSeen) markRead(app, chat, box);
-    const below = box.scrollHeight - box.scrollTop - box.clientHeight;
+    const below = distanceToEnd(box);
     const atEnd = showsEnd && below < AT_END;
     if (atEnd !== isAtEnd) setAtEnd(atEnd);
     if (box.scrollTop < NEAR) {
@@ -207,6 +211,11 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
       )}
     </div>
   );
+}
+
+/** Returns the number of pixels below the visible part of the timeline. */
+function distanceToEnd(box: HTMLElement): number {
+  return box.scrollHeight - box.scrollTop - box.clientHeight;
 }
 
 /** Reads the messages without keys again, less and less often, for as long as there are some. */
