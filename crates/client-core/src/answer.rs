@@ -211,6 +211,9 @@ impl ClientCore {
                 self.hold_page(query, page, now);
             }
             (Some(RequestPurpose::Query(query)), answer) => {
+                if let Answer::Roster(page) = &answer {
+                    self.roster_shown(query, page, now);
+                }
                 self.group_query_ended(query, true, None);
                 self.query_answered(query, answer, now);
             }

@@ -187,6 +187,16 @@ impl PendingQueries {
         }
     }
 
+    /// Returns the group of a roster query, and the user after whom its current page begins.
+    pub(crate) fn roster_of(&self, number: QueryNumber) -> Option<(ConversationId, Option<UserId>)> {
+        match &self.queries.get(&number)?.kind {
+            QueryKind::Roster { group, after, items, .. } => {
+                Some((*group, items.last().map(|item| &item.user).or(after.as_ref()).cloned()))
+            }
+            _ => None,
+        }
+    }
+
     /// Lets query `number` request its next page, because the application has processed the previous one.
     pub(crate) fn part_handled(&mut self, number: QueryNumber) {
         if let Some(query) = self.queries.get_mut(&number)

@@ -215,6 +215,19 @@ impl DeviceList {
         self.keys.iter().any(|listed| listed.member == *member && is_withdrawn(listed))
     }
 
+    /// Returns `true` if the device's key was withdrawn as lost.
+    #[must_use]
+    pub fn has_lost(&self, member: &Member) -> bool {
+        let is_lost = |listed: &Listed| matches!(listed.withdrawn, Some((_, Withdrawal::Lost)));
+        self.keys.iter().any(|listed| listed.member == *member && is_lost(listed))
+    }
+
+    /// Returns `true` if the device has created the list.
+    #[must_use]
+    pub fn begins_with(&self, member: &Member) -> bool {
+        self.keys.first().is_some_and(|listed| listed.member == *member)
+    }
+
     /// Returns the key that a device had after the entry `number`, and the reason if it was withdrawn since.
     pub(crate) fn key_at(&self, device: &DeviceId, number: u32) -> Option<(PublicKey, Option<Withdrawal>)> {
         let was_valid =

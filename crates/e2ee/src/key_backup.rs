@@ -104,7 +104,7 @@ impl KeyBackup {
         ListChange::KeyBackup { id: self.id() }
     }
 
-    /// Encrypts a root key as a record of 60 bytes. Fails unless `list`, the user's own, names these secrets, and
+    /// Encrypts a root key as a record of 60 or 61 bytes. Fails unless `list`, the user's own, names these secrets, and
     /// no device was lost since.
     pub fn encrypt(
         &self,
@@ -120,8 +120,9 @@ impl KeyBackup {
         }
         let unique: [u8; NONCE_BYTES] = random.array();
         let key = SingleUseKey::derive(secret, Label::BACKUP_RECORD, &unique);
-        let encrypted =
-            key.encrypt(&self.place(root.conversation(), root.key_event()), root.secret().bytes());
+        let mut plaintext = Writer::default();
+        root.write_secret(&mut plaintext);
+        let encrypted = key.encrypt(&self.place(root.conversation(), root.key_event()), plaintext.written());
         Ok([unique.as_slice(), &encrypted].concat())
     }
 
@@ -137,8 +138,9 @@ impl KeyBackup {
         let place = self.place(conversation, key_event);
         let decrypt =
             |secret| SingleUseKey::derive(secret, Label::BACKUP_RECORD, unique).decrypt(&place, encrypted);
-        let root = self.secrets.iter().rev().find_map(decrypt).and_then(|root| Secret::from_slice(&root));
-        root.map(|root| RootKey::new(conversation, key_event, root)).ok_or(KeyBackupError::Undecryptable)
+        let plaintext = self.secrets.iter().rev().find_map(decrypt).ok_or(KeyBackupError::Undecryptable)?;
+        RootKey::read_secret(conversation, key_event, Reader::new(&plaintext, "record of a key backup"))
+            .map_err(|_| KeyBackupError::Undecryptable)
     }
 
     /// Encrypts a copy of the secrets for another device of the user.

@@ -24,11 +24,40 @@ pub struct RootKey {
     conversation: ConversationId,
     key_event: KeyEventNumber,
     secret: Secret,
+    is_vouched: bool,
 }
 
 impl RootKey {
     pub(crate) const fn new(conversation: ConversationId, key_event: KeyEventNumber, secret: Secret) -> Self {
-        Self { conversation, key_event, secret }
+        Self { conversation, key_event, secret, is_vouched: false }
+    }
+
+    /// Sets the statement, for the user's other devices, that the admissions of the key epoch are the true ones. It is
+    /// stored with the key and in the key backup, and is never shared with the key.
+    #[must_use]
+    pub fn vouched(self, is_vouched: bool) -> Self {
+        Self { is_vouched, ..self }
+    }
+
+    #[must_use]
+    pub const fn is_vouched(&self) -> bool {
+        self.is_vouched
+    }
+
+    /// Writes the secret, and the byte 1 if the key is vouched for.
+    pub(crate) fn write_secret(&self, writer: &mut Writer) {
+        writer.bytes(self.secret.bytes()).bytes(if self.is_vouched { &[1] } else { &[] });
+    }
+
+    /// Reads the bytes of [`Self::write_secret`], which have to be the last ones.
+    pub(crate) fn read_secret(
+        conversation: ConversationId,
+        key_event: KeyEventNumber,
+        mut reader: Reader<'_>,
+    ) -> Result<Self, Malformed> {
+        let key = Self::new(conversation, key_event, reader.secret()?);
+        let rest = reader.rest();
+        reader.require(matches!(rest, [] | [1])).map(|()| key.vouched(!rest.is_empty()))
     }
 
     #[must_use]
@@ -56,14 +85,13 @@ impl RootKey {
     #[must_use]
     pub fn to_stored(&self) -> SecretBytes {
         Writer::stored(Stored::ROOT_KEY, |writer| {
-            writer.bytes(&self.conversation.0).u64(self.key_event.0).bytes(self.secret.bytes());
+            self.write_secret(writer.bytes(&self.conversation.0).u64(self.key_event.0));
         })
     }
 
     pub fn from_stored(bytes: &[u8]) -> Result<Self, Malformed> {
         let mut reader = Reader::stored(bytes, Stored::ROOT_KEY)?;
-        let key = Self::new(reader.conversation()?, reader.key_event()?, reader.secret()?);
-        reader.end().map(|()| key)
+        Self::read_secret(reader.conversation()?, reader.key_event()?, reader)
     }
 
     pub(crate) const fn secret(&self) -> &Secret {

@@ -118,6 +118,12 @@ pub enum Bug {
     PlainTextSent,
     /// Planted bug: the client does not compare the transcript hashes of messages.
     TranscriptIgnored,
+    /// Planted bug: a device without state writes to the first admitted users that the server shows it.
+    FirstAdmissionsTrusted,
+    /// Planted bug: the client writes to a user whose removal the chat has shown, if the key log lacks it.
+    ShownRemovalIgnored,
+    /// Planted bug: the client goes on silently if the server withholds a key event that a message has named.
+    WithheldKeyEventIgnored,
     /// Planted bug: a worker goes on, instead of stopping, if a recipient's inbox that has to be loaded is missing from
     /// memory.
     DefectIgnored,

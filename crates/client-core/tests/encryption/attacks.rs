@@ -28,7 +28,7 @@ fn append(world: &mut World, by: usize, change: ListChange) {
 }
 
 /// Returns the first entry of an identity that somebody else has made for alice.
-fn false_identity(world: &World, seed: usize) -> Bytes {
+pub(crate) fn false_identity(world: &World, seed: usize) -> Bytes {
     let spy = DeviceKey::generate(user("alice"), device("spy"), &mut Random::from_seed(&[seed as u8; 32]));
     DeviceList::create(&spy, world.server.now).entries()[0].clone().into()
 }

@@ -17,7 +17,7 @@ use crate::world::{World, user};
 const OPEN: Policy = Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY);
 
 /// Appends a `CREATED` of the device `by`, and puts its users into the roster.
-fn force(world: &mut World, by: usize, group: ConversationId, users: &[&str]) {
+pub(crate) fn force(world: &mut World, by: usize, group: ConversationId, users: &[&str]) {
     let (after, author) = (world.server.key_log(group).events.len() as u64, world.devices[by].user.clone());
     let bytes = created(world, by, group, after, users);
     world.server.append_key_event(group, CREATED, &author, bytes);
@@ -192,8 +192,9 @@ fn withheld_key_backup_gives_an_invented_member_no_old_root_key() {
         world.restart(laptop);
         world.calm();
         if is_spliced {
-            // The laptop signs Eve's admission, and the server puts the true key event before that.
+            // Alice lets the laptop sign Eve's admission, and the server puts the true key event before that.
             world.server.set_role(group, &user("bob"), None);
+            world.carry_out(laptop, EncryptionQuery::Admit { group, user: user("eve") });
             say(&mut world, laptop, &target, "on trust");
             assert_eq!(admitted(&mut world, group), ["alice", "eve"]);
             world.server.key_log(group).events[0] = real.events[0].clone();
@@ -224,8 +225,9 @@ fn key_event_that_was_signed_behind_false_admissions_is_invalid_in_the_true_key_
     force(&mut world, 2, group, &["alice", "bob", "carol", "eve"]);
     world.restart(laptop);
     world.calm();
-    // The laptop signs Eve's admission when it drops Carol, and the server puts the true key event before that.
+    // Alice trusts Eve, so the laptop signs Eve's admission when it drops Carol. The server puts the true key event first.
     world.server.set_role(group, &user("carol"), None);
+    world.carry_out(laptop, EncryptionQuery::Admit { group, user: user("eve") });
     say(&mut world, laptop, &target, "on trust");
     assert_eq!(admitted(&mut world, group), ["alice", "bob", "eve"]);
     world.turn_off(laptop);

@@ -5,6 +5,7 @@ use std::num::NonZeroU64;
 use bytes::Bytes;
 use iris_client_core::{Alarm, ClientEvent, HistoryQuery};
 use iris_e2ee::{Admission, Admissions, EpochHeader, ListMark, MlsGroup, Prekey, Random, Slot};
+use iris_types::limits::TRANSCRIPT_MARKS_MAX;
 use iris_types::request::HistoryFrom;
 use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
 
@@ -27,8 +28,10 @@ pub(crate) fn created(
         let admission = Admission { list: Some(ListMark::of(&list)), since: Some(KeyEventNumber(after + 1)) };
         admissions.users.insert(user(name), admission);
         for device in list.devices().filter(|device| *device != key.member()) {
-            let signed = &world.server.keys[&user(name)].prekeys[&device.device].signed;
-            add.push(Prekey::verify(&list, &device.device, signed, None, world.server.now).unwrap());
+            let prekeys = world.server.keys[&user(name)].prekeys.get(&device.device);
+            let verify =
+                |signed| Prekey::verify(&list, &device.device, signed, None, world.server.now).unwrap();
+            add.extend(prekeys.map(|prekeys| verify(&prekeys.signed)));
         }
     }
     let made =
@@ -120,6 +123,17 @@ fn plain_changed_and_repeated_messages_are_rejected() {
 }
 
 #[test]
+fn message_is_rejected_if_it_is_repeated_after_many_others() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "yes");
+    let old = world.server.sends[0].clone();
+    (0..=TRANSCRIPT_MARKS_MAX).for_each(|_| say(&mut world, 0, &to("bob"), "no"));
+    world.restart(1);
+    inject(&mut world, "alice", &to("bob"), Some(old.id), BodyKind::ENCRYPTED, old.body.bytes());
+    assert_eq!(read(&world, 1, direct()).last().unwrap(), "(rejected)");
+}
+
+#[test]
 fn server_cannot_pass_off_a_text_as_decrypted_even_to_a_client_without_keys() {
     let mut world = world_of(&["bob"]);
     let plain = world.add("bob", "plain");
@@ -140,7 +154,10 @@ fn next_message_shows_that_the_server_has_dropped_one() {
     world.restart(1);
     say(&mut world, 0, &to("bob"), "three");
     let alarm = Alarm::TranscriptMismatch { conversation: direct(), seq: Seq(3), from: user("alice") };
+    say(&mut world, 0, &to("bob"), "four");
     assert_eq!(world.devices[1].alarms(), [alarm]);
+    say(&mut world, 1, &to("alice"), "five");
+    assert!(matches!(world.devices[0].alarms()[..], [Alarm::TranscriptMismatch { .. }]));
 }
 
 #[test]

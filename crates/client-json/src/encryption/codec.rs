@@ -81,6 +81,7 @@ impl EventCodec {
             allows_plain: state.allows_plain_text,
             without_keys: names(&state.without_keys),
             not_admitted: names(&state.not_admitted),
+            unconfirmed: names(&state.unconfirmed),
             undecrypted: state.undecrypted,
         })
     }
@@ -96,6 +97,7 @@ fn send_waits(number: MessageNumber, to: &Target, reason: &WaitReason) -> Event 
         WaitReason::IdentityChanged { user } => ("identity_changed", Some(user.to_string())),
         WaitReason::NotApproved => ("not_approved", None),
         WaitReason::NotAdmitted => ("not_admitted", None),
+        WaitReason::Unconfirmed { user } => ("unconfirmed", Some(user.to_string())),
     };
     let (to, group) = target_fields(to);
     Event::SendWaits(SendWaits { outbox_number: number.0, to, group, name, reason: reason.to_string(), user })
@@ -117,6 +119,7 @@ pub(crate) const fn failure_name(failure: EncryptionFailure) -> &'static str {
         EncryptionFailure::AlreadyEncrypted => "already_encrypted",
         EncryptionFailure::NotMember => "not_member",
         EncryptionFailure::KeysUnavailable => "keys_unavailable",
+        EncryptionFailure::Unconfirmed => "unconfirmed",
     }
 }
 

@@ -63,6 +63,7 @@ pub struct ConversationEncryption {
     pub allows_plain: bool,
     pub without_keys: Vec<String>,
     pub not_admitted: Vec<String>,
+    pub unconfirmed: Vec<String>,
     pub undecrypted: u64,
 }
 

@@ -88,6 +88,7 @@ fn of_conversation(with: Target) -> [EncryptionEvent; 5] {
         allows_plain_text: false,
         without_keys: vec![user("carol")],
         not_admitted: vec![user("eve")],
+        unconfirmed: Vec::new(),
         undecrypted: 0,
     };
     let invalid =

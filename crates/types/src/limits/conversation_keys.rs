@@ -19,6 +19,8 @@ pub const TRANSCRIPT_MARKS_MAX: usize = 32;
 pub const OWN_HASHES_MAX: usize = 1_024;
 /// Milliseconds by which the time in a device list may be ahead of the time of a key event.
 pub const KEY_CLOCK_SLACK_MS: u64 = 3_600_000;
+/// Milliseconds for which a writer waits for its inbox to explain an unconfirmed member, before it asks its user.
+pub const UNCONFIRMED_WAIT_MS: u64 = 2_000;
 
 /// Maximum number of undecrypted messages of a conversation that a device tries again. It forgets the oldest.
 pub const UNDECRYPTED_MAX: usize = 4_096;

@@ -47,7 +47,7 @@ pub const SIGNED_SECRETS_MAX: usize = 8;
 
 /// Maximum number of secrets of a user's key backup. Each lost device adds one, and readers of a record try them all.
 pub const KEY_BACKUP_SECRETS_MAX: usize = 256;
-/// Maximum size in bytes of a record of a key backup. Ours have 60.
+/// Maximum size in bytes of a record of a key backup. Ours have 60 or 61.
 pub const KEY_BACKUP_RECORD_BYTES_MAX: usize = 128;
 /// Maximum number of records of a key backup in one request or answer, so that they fit one frame.
 pub const KEY_BACKUP_PAGE_MAX: usize = 256;

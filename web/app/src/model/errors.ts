@@ -57,6 +57,7 @@ const SENTENCES: Record<string, string> = {
   no_keys: 'They have no device that can decrypt yet.',
   safety_number_changed: 'The safety number has just changed. Compare the new one.',
   already_encrypted: 'This chat is encrypted, and stays so.',
+  unconfirmed: 'This browser cannot verify who belongs to the group. Confirm the members under Encryption first.',
   keys_unavailable: 'This browser does not have the keys of this chat yet. Try again when a member has been online.',
   bad_command: 'Iris cannot take this. Look again at what you typed: it may be too long or too short.',
   closed: 'Iris was closed in this tab. Load the page again.',

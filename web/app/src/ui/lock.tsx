@@ -86,7 +86,7 @@ export function EncryptionPanel({ app, chat, close }: Props & { close: () => voi
 
 /** Everything that is not as it should be. */
 function Exceptions({ app, chat, state }: Props & { state: ConversationEncryption }) {
-  const { undecrypted, without_keys, not_admitted } = state;
+  const { undecrypted, without_keys, not_admitted, unconfirmed } = state;
   const { encryption } = app.iris;
   return (
     <>
@@ -105,30 +105,42 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
           <p class="hint">They can read along once they have a device that can decrypt: {without_keys.map(displayName).join(', ')}.</p>
         </section>
       )}
-      {not_admitted.length > 0 && (
-        <section aria-label="Not admitted">
-          <h3>Not admitted</h3>
-          <p class="hint">The server lists them as members, but no member has let them in. Admit only people who belong here.</p>
-          <ul>
-            {not_admitted.map((user) => (
-              <li key={user} class="member">
-                <span class="member-name">
-                  <PersonName user={user} />
-                </span>
-                <button
-                  type="button"
-                  class="button button-quiet"
-                  aria-label={`Admit ${displayName(user)}`}
-                  onClick={() => void app.keys.change(() => encryption.admit(chat.group ?? '', user), 'Admitted')}
-                >
-                  Admit
-                </button>
-              </li>
-            ))}
-          </ul>
-        </section>
-      )}
+      <Admissions app={app} chat={chat} title="Not admitted" users={not_admitted}>
+        The server lists them as members, but no member has let them in. Admit only people who belong here.
+      </Admissions>
+      <Admissions app={app} chat={chat} title="Unconfirmed" users={unconfirmed}>
+        This browser cannot verify that they belong to the group, so your messages wait. Admit only people who belong here: they and all whom they
+        have let in will read what you write.
+      </Admissions>
     </>
+  );
+}
+
+/** Users who need this user's admission, with the reason. */
+function Admissions({ app, chat, title, users, children }: Props & { title: string; users: string[]; children: string }) {
+  if (users.length === 0) return null;
+  return (
+    <section aria-label={title}>
+      <h3>{title}</h3>
+      <p class="hint">{children}</p>
+      <ul>
+        {users.map((user) => (
+          <li key={user} class="member">
+            <span class="member-name">
+              <PersonName user={user} />
+            </span>
+            <button
+              type="button"
+              class="button button-quiet"
+              aria-label={`Admit ${displayName(user)}`}
+              onClick={() => void app.keys.change(() => app.iris.encryption.admit(chat.group ?? '', user), 'Admitted')}
+            >
+              Admit
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 

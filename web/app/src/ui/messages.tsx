@@ -170,6 +170,7 @@ function Wait({ app, chat, wait }: { app: App; chat: Chat; wait: SendWaits }) {
     identity_changed: `Your safety number with ${displayName(user)} has changed. This is sent when you accept that.`,
     not_approved: 'This is sent when this browser has its keys.',
     not_admitted: 'No member has given you the keys of this group yet. This is sent when one does.',
+    unconfirmed: `This browser cannot verify that ${displayName(user)} belongs to the group. This is sent when you admit them.`,
   };
   return (
     <div class="failure is-wait" role="status">
@@ -183,6 +184,11 @@ function Wait({ app, chat, wait }: { app: App; chat: Chat; wait: SendWaits }) {
             Accept
           </button>
         </>
+      )}
+      {name === 'unconfirmed' && (
+        <button type="button" class="link" onClick={() => (app.panel.value = 'encryption')}>
+          Review
+        </button>
       )}
       {name === 'no_keys' && chat.encryption.value?.encrypted_from === null && !chat.encryption.value.allows_plain && (
         <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.allowPlain(chat.with, true))}>

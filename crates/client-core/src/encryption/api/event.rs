@@ -104,6 +104,11 @@ pub enum WaitReason {
     NotApproved,
     #[error("no member has admitted you to the group's keys: the message is sent when one does")]
     NotAdmitted,
+    /// [`super::ConversationEncryption::unconfirmed`] has all such users.
+    #[error(
+        "this device cannot verify that {user} belongs to the group: the message is sent when you admit them"
+    )]
+    Unconfirmed { user: UserId },
 }
 
 /// Reason why a query about encryption has failed. `Display` gives a sentence for the user.
@@ -135,4 +140,6 @@ pub enum EncryptionFailure {
     NotMember,
     #[error("this device does not have the conversation's keys: try again when a member has been online")]
     KeysUnavailable,
+    #[error("this device cannot verify the group's members: admit the unconfirmed ones first")]
+    Unconfirmed,
 }

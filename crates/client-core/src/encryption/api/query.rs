@@ -43,7 +43,8 @@ pub enum EncryptionQuery {
     Conversation { with: Target },
     /// Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it.
     AllowPlainText { with: Target, is_allowed: bool },
-    /// Lets a user into the MLS group who is in the server's roster, but whom no member has admitted.
+    /// Lets a user into the MLS group who is in the server's roster, but whom no member has admitted. Also confirms an
+    /// unconfirmed user.
     Admit { group: ConversationId, user: UserId },
 }
 

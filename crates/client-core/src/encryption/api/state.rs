@@ -98,6 +98,9 @@ pub struct ConversationEncryption {
     pub without_keys: Vec<UserId>,
     /// Users in the server's roster whom no member has admitted. They get no keys.
     pub not_admitted: Vec<UserId>,
+    /// Users of whom this device cannot verify that they belong to the group. It writes nothing until the user has admitted
+    /// them. That also trusts the members whom they have admitted.
+    pub unconfirmed: Vec<UserId>,
     /// Number of received messages that wait for their keys.
     pub undecrypted: u64,
 }

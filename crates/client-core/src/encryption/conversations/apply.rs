@@ -7,8 +7,8 @@
 use std::ops::Range;
 
 use iris_e2ee::{
-    Admissions, DeviceList, EpochHeader, KeyEventError, KeyEventHash, KeyEventIndex, KnownDevices, ListMark,
-    Member, MlsGroup, NewEpoch, Place,
+    Admission, Admissions, DeviceList, EpochHeader, KeyEventError, KeyEventHash, KeyEventIndex, KnownDevices,
+    ListMark, Member, MlsGroup, NewEpoch, Place,
 };
 use iris_types::keys::{KeyEvent, KeyEventKind};
 use iris_types::planted::{Bug, is_planted};
@@ -102,7 +102,11 @@ impl Conversation {
             EpochHeader::decode(slot(self.id, event), &event.head).is_ok_and(|it| it.is_proven_by(anchor))
         });
         let signed = self.check_admissions(w, event, self.admissions.as_ref().filter(|_| !is_proven))?;
-        let index = self.index(w, &signed);
+        let mut listed = Ok(());
+        for user in self.users_with_short_lists(w, &signed.admissions) {
+            listed = listed.and(self.read_list(w, &user));
+        }
+        let index = listed.map_err(Failure::Halt).and(self.index(w, &signed));
         let next = match &index {
             Ok(index) => self.next_epoch(w, &signed, index),
             Err(Failure::Halt(halt)) => Err(halt.clone().into()),
@@ -119,13 +123,23 @@ impl Conversation {
         if next.is_none() {
             self.known_roots.add_header(event, signed.header.admissions_range().start);
         }
+        self.adopt(w, signed);
         self.begin_epoch(w, event, next);
         for request in self.change().requests.values_mut() {
             request.wishes.wants_welcome &=
                 !index.as_ref().is_ok_and(|index| index.welcome(&request.device.key).is_some());
         }
-        self.adopt(w, signed);
         Ok(())
+    }
+
+    /// Returns the users for whom `next` newly names a later entry of their device list than this device has.
+    fn users_with_short_lists(&self, w: &Work<'_>, next: &Admissions) -> Vec<UserId> {
+        let is_short = |(user, admission): &(&UserId, &Admission)| {
+            let before = self.admissions.as_ref().and_then(|before| before.users.get(*user)?.list);
+            let both = admission.list.filter(|mark| Some(*mark) != before).zip(w.users.lists().get(*user));
+            both.is_some_and(|(mark, list)| mark.names(list) && mark.entry > list.newest())
+        };
+        next.users.iter().filter(is_short).map(|(user, _)| user.clone()).collect()
     }
 
     /// Checks that a key event may follow the admissions `before`.
@@ -248,13 +262,21 @@ impl Conversation {
             if header.is_proven_by(anchor) {
                 self.known_roots.trusted_up_to = anchor.key_event();
                 (self.reading.anchor, self.change().is_anchored) = (None, true);
+                self.confirm();
             } else {
                 self.report_invalid(w, event);
                 self.distrust(w);
             }
         }
+        // The missing entries may remove a lost device.
+        for user in self.users_with_short_lists(w, &admissions) {
+            w.alarm(Alarm::DeviceListCut { user });
+        }
+        self.admissions_signed(w, header.signer(), &admissions);
         self.carry_departures(w, header.signer(), &admissions);
         let before = self.admissions.take();
+        let mark = before.as_ref().and_then(|before| before.users.get(&event.author)?.list);
+        w.users.expect_identity(&event.author, mark, &mut w.cx);
         if before.is_none() && self.trusted.is_none() {
             self.known_roots.trusted_up_to = self.known_roots.trusted_up_to.max(event.number);
         }

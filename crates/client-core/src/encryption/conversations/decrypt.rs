@@ -84,7 +84,8 @@ impl Conversation {
         }
         let number = self.epoch_number(named).filter(|_| source != Source::History);
         if let Some(epoch) = number.and_then(|number| self.epochs.get_mut(&number)) {
-            let is_repeated = epoch.has_had(message.id, message.seq);
+            let is_repeated = epoch.has_had(message.id, message.seq)
+                || source != Source::Waiting && epoch.may_have_had(message.id);
             let steps = epoch.keys.steps_to(header);
             let attempt = with_lists(w, message, (since, steps), |incoming| epoch.keys.decrypt(incoming))?;
             // A message that waits is tried in every turn. It must store nothing, because each store causes a turn.
@@ -111,7 +112,15 @@ impl Conversation {
             tried = Some(root.key_event());
             match with_lists(w, message, (since, header.generation), |incoming| root.decrypt(incoming))? {
                 Err(DecryptError::WrongKey) => {}
-                attempt => return Ok(self.conclude(w, message, attempt)),
+                attempt => {
+                    // After the server has lost key events, the device knows only a part of the root keys.
+                    let is_whole = self.admissions.is_some()
+                        && self.trusted.as_ref().is_none_or(|it| it.last == KeyEventNumber::ZERO);
+                    if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root) {
+                        self.report_fork(w, message.seq, message.from);
+                    }
+                    return Ok(self.conclude(w, message, attempt));
+                }
             }
         }
         Ok(Decryption::NoKey)

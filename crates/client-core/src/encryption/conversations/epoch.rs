@@ -20,10 +20,14 @@ pub(super) struct Epoch {
     began_at: Timestamp,
     /// The key event that began the next key epoch, with its `seq` and time.
     end: Option<(KeyEventNumber, (Seq, Timestamp))>,
-    /// `None` if the device has missed a message, or has raised an alarm.
-    pub(super) transcript: Option<Transcript>,
+    /// `None` if the device has missed a message.
+    transcript: Option<Transcript>,
+    /// `true` once the device has raised an alarm. It still sends its marks, so that the others notice, too.
+    pub(super) is_contradicted: bool,
     /// The newest messages, with the beginning of the transcript hash after each.
     marks: VecDeque<(Seq, ([u8; 8], MessageId))>,
+    /// The greatest time in the ids of the messages before those.
+    forgotten_up_to: Timestamp,
 }
 
 impl Epoch {
@@ -44,7 +48,7 @@ impl Epoch {
         let is_forgotten = self.marks.len() == TRANSCRIPT_MARKS_MAX
             && self.marks.front().is_some_and(|(seq, _)| mark.seq < *seq);
         let is_own = self.marks.iter().any(|(seq, (hash, _))| (*seq, *hash) == (mark.seq, mark.hash));
-        let is_own = is_own || is_planted(Bug::TranscriptIgnored);
+        let is_own = is_own || self.is_contradicted || is_planted(Bug::TranscriptIgnored);
         mark.seq != Seq::ZERO && self.whole_transcript(gap_at).is_some() && !is_forgotten && !is_own
     }
 
@@ -53,13 +57,20 @@ impl Epoch {
         self.marks.iter().any(|(earlier, (_, known))| *known == id && *earlier < seq)
     }
 
+    /// Returns `true` if a message with this id can have passed before the newest ones.
+    pub(super) fn may_have_had(&self, id: MessageId) -> bool {
+        id.timestamp() <= self.forgotten_up_to
+    }
+
     pub(super) fn add(&mut self, seq: Seq, id: MessageId, author: &UserId, body_hash: &[u8; 32]) {
         let hash = self.transcript.as_mut().map_or([0; 8], |transcript| {
             transcript.add_hashed(seq, id, author, body_hash);
             transcript.mark().hash
         });
-        if self.marks.len() >= TRANSCRIPT_MARKS_MAX {
-            self.marks.pop_front();
+        if self.marks.len() >= TRANSCRIPT_MARKS_MAX
+            && let Some((_, (_, oldest))) = self.marks.pop_front()
+        {
+            self.forgotten_up_to = self.forgotten_up_to.max(oldest.timestamp());
         }
         self.marks.push_back((seq, (hash, id)));
     }
@@ -68,6 +79,7 @@ impl Epoch {
     pub(super) fn forget_messages(&mut self) {
         self.transcript = None;
         self.marks.clear();
+        self.forgotten_up_to = Timestamp::default();
     }
 
     /// Returns the names of the stored values of the key epoch `name`.
@@ -84,23 +96,23 @@ impl Epoch {
             cx.put(format!("{name}/{part}"), bytes);
         }
         let fields = encode(|writer| {
-            put(
-                put(put(put(put(writer, &self.parts), &self.began_at), &self.end), &self.transcript),
-                &self.marks,
-            );
+            put(put(put(put(writer, &self.parts), &self.began_at), &self.end), &self.transcript);
+            put(put(put(writer, &self.marks), &self.forgotten_up_to), &self.is_contradicted);
         });
         cx.put(name.to_owned(), fields);
     }
 
     /// Reads a key epoch, and removes its values unless one is damaged.
     pub(super) fn restore(name: &str, values: &mut BTreeMap<String, SecretBytes>) -> Option<Self> {
-        let ((((parts, began_at), end), transcript), marks): ((((u32, _), _), _), _) =
-            decode(values.get(name)?)?;
+        let ((((parts, began_at), end), transcript), ((marks, forgotten_up_to), is_contradicted)): (
+            (((u32, _), _), _),
+            _,
+        ) = decode(values.get(name)?)?;
         let names = || (0..parts).map(|part| format!("{name}/{part}"));
         let keys =
             KeyEpoch::from_stored(names().map_while(|name| values.get(&name)).map(|part| &**part)).ok()?;
         names().chain([name.to_owned()]).for_each(|name| drop(values.remove(&name)));
-        Some(Self { keys, parts, began_at, end, transcript, marks })
+        Some(Self { keys, parts, began_at, end, transcript, is_contradicted, marks, forgotten_up_to })
     }
 }
 
@@ -115,12 +127,22 @@ impl Conversation {
         self.unsaved.group |= self.group.take().is_some() || next.is_some();
         self.planning.is_regular &= next.is_some();
         if let Some(NewEpoch { group, keys, root }) = next {
+            let root = root.vouched(self.vouches(w));
             w.users.back_up(&root, &mut w.cx);
             self.known_roots.add(&root);
             let transcript =
                 (self.record.unplaced <= event.seq).then(|| Transcript::new(self.id, event.number));
-            let epoch =
-                Epoch { keys, parts: 0, began_at: event.at, end: None, transcript, marks: VecDeque::new() };
+            let (marks, forgotten_up_to, is_contradicted) = Default::default();
+            let epoch = Epoch {
+                keys,
+                parts: 0,
+                began_at: event.at,
+                end: None,
+                transcript,
+                is_contradicted,
+                marks,
+                forgotten_up_to,
+            };
             self.group = Some(group);
             self.epochs.insert(event.number, epoch);
             self.unsaved.epochs.insert(event.number);

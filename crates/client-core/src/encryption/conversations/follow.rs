@@ -9,7 +9,8 @@ use iris_types::keys::{
     KeyEvent, KeyEventKind, KeyLogFrom, KeyLogPage, KeyRequest, ReadKeyEvent, ReadKeyLog,
 };
 use iris_types::limits::{KEY_CLOCK_SLACK_MS, KEY_EVENT_BYTES_MAX, KEY_EVENT_PART_BYTES, PAGE_ITEMS_MAX};
-use iris_types::{ConversationId, KeyEventNumber, Target, UserId};
+use iris_types::planted::{Bug, is_planted};
+use iris_types::{ConversationId, KeyEventNumber, Seq, Target, UserId};
 
 use super::Asked;
 use super::grants::GrantCheck;
@@ -39,9 +40,15 @@ pub(super) struct Reading {
     pub(super) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,
     /// The key event at which the search for the beginning goes on.
     search: Option<KeyEventNumber>,
-    /// The newest root key in the key backup, until the key log has reached it.
+    /// The newest root key in the key backup that a device has vouched for, until the key log has reached it.
     pub(super) anchor: Option<RootKey>,
+    /// The key event up to which the search for the anchor goes on.
+    anchor_search: Option<KeyEventNumber>,
     has_read_for_anchor: bool,
+    /// The key event for which the key log was read once more, because a message has named it.
+    awaited: KeyEventNumber,
+    /// `true` once an alarm has said that a message belongs to another key log.
+    is_fork_reported: bool,
     /// Users whom this user has just removed. Their unread key events may be from before that.
     pub(super) removed: BTreeSet<UserId>,
 }
@@ -108,12 +115,31 @@ impl Conversation {
         if self.record.is_anchored || self.reading.anchor.is_some() {
             return Ok(());
         }
-        match w.users.root_key(self.id, END, Moment::START, &mut w.cx) {
-            Lookup::Pending => return Err(Halt::Server),
-            Lookup::Found(root) if root.key_event() > self.last() => self.reading.anchor = Some(root),
-            Lookup::Found(_) | Lookup::Missing => self.change().is_anchored = true,
+        let since = self.reading.since.unwrap_or(Moment::START);
+        let anchor = loop {
+            match w.users.root_key(self.id, self.reading.anchor_search.unwrap_or(END), since, &mut w.cx) {
+                Lookup::Pending => return Err(Halt::Server),
+                Lookup::Found(root) if root.is_vouched() => break Some(root),
+                Lookup::Found(root) if root.key_event() > KeyEventNumber::ZERO => {
+                    self.reading.anchor_search = Some(KeyEventNumber(root.key_event().0 - 1));
+                }
+                Lookup::Found(_) | Lookup::Missing => break None,
+            }
+        };
+        (self.reading.anchor_search, self.reading.has_read_for_anchor) = (None, false);
+        if anchor.as_ref().is_some_and(|root| self.known_roots.is_in_key_log(root)) {
+            self.confirm();
         }
+        self.reading.anchor = anchor.filter(|root| root.key_event() > self.last());
+        self.change().is_anchored = self.reading.anchor.is_none();
         Ok(())
+    }
+
+    /// Lets an unconfirmed device read the key backup again, because another one may have vouched for a root key since.
+    pub(super) fn search_anchor_again(&mut self) {
+        if !self.readers.is_confirmed && matches!(self.target, Target::Group(_)) {
+            self.change().is_anchored = false;
+        }
     }
 
     fn request_page(&mut self, w: &mut Work<'_>) -> Halt {
@@ -154,17 +180,21 @@ impl Conversation {
         self.reading.is_wanted |= goes_on;
     }
 
-    /// Looks backwards for the newest key epoch that began before this device can have had a Welcome, and not after the
-    /// anchor. Returns `false` if an earlier page is needed.
+    /// Looks backwards for the newest key epoch that began before this device can have had a Welcome, and that can confirm
+    /// the admissions: it is not after the anchor, or has a trusted author. Returns `false` if an earlier page is needed.
     fn find_beginning(&mut self, w: &Work<'_>, page: &KeyLogPage) -> bool {
         let listed_at =
             w.users.own().and_then(|own| own.list.listed_at(own.key.member())).unwrap_or_default();
-        let anchor = self.reading.anchor.as_ref().map_or(END, RootKey::key_event);
+        let is_confirmed = self.is_confirmed(w);
+        let can_confirm = |event: &KeyEvent| match &self.reading.anchor {
+            Some(anchor) => event.number <= anchor.key_event(),
+            None => is_confirmed || self.trusts_signer(w, &event.author),
+        };
         let is_beginning = |event: &&KeyEvent| {
             let is_early = event.at.plus_millis(KEY_CLOCK_SLACK_MS) < listed_at
                 || self.record.entered.is_some_and(|entered| event.seq < entered);
             is_early
-                && event.number <= anchor
+                && can_confirm(event)
                 && begins_epoch(event)
                 && EpochHeader::decode(slot(self.id, event), &event.head).is_ok()
         };
@@ -195,6 +225,17 @@ impl Conversation {
             w.alarm(Alarm::InvalidKeyEvent { conversation: self.id, number, author });
             self.distrust(w);
         }
+        if let Some(((named, seq), from)) = self.record.ahead.clone() {
+            if named <= self.last() || is_planted(Bug::WithheldKeyEventIgnored) {
+                self.change().ahead = None;
+            } else if !self.is_refused {
+                if std::mem::replace(&mut self.reading.awaited, named) != named {
+                    self.read_key_log();
+                    return false;
+                }
+                self.report_fork(w, seq, &from);
+            }
+        }
         if self.record.is_behind {
             self.change().is_behind = false;
             self.settle_departures(w);
@@ -212,6 +253,13 @@ impl Conversation {
         true
     }
 
+    /// Raises one alarm for the messages whose authors have another key log than this device. It may lack a removal.
+    pub(super) fn report_fork(&mut self, w: &mut Work<'_>, seq: Seq, from: &UserId) {
+        if !std::mem::replace(&mut self.reading.is_fork_reported, true) {
+            w.alarm(Alarm::TranscriptMismatch { conversation: self.id, seq, from: from.clone() });
+        }
+    }
+
     /// Trusts no admission of a key log that contradicts the key backup.
     pub(super) fn distrust(&mut self, w: &Work<'_>) {
         let last = self.reading.anchor.take().map(|anchor| anchor.key_event()).unwrap_or_default();
@@ -219,11 +267,16 @@ impl Conversation {
         trusted.admissions.users.entry(w.me.clone()).or_default();
         (self.trusted, self.unsaved.admissions) = (Some(trusted), true);
         self.change().is_anchored = true;
+        self.confirm();
     }
 
-    /// Begins again after the server has lost key events. The device keeps only what it knows of the admissions.
+    /// Begins again after the server has lost key events. The device keeps only what it knows of confirmed admissions.
     fn begin_again(&mut self, w: &mut Work<'_>) {
         self.drop_secrets(w);
+        if !self.is_confirmed(w) {
+            (self.admissions, self.known_roots, self.readers.signers) = Default::default();
+            self.search_anchor_again();
+        }
         let last = self.last().max(self.trusted.as_ref().map(|trusted| trusted.last).unwrap_or_default());
         let is_checked = self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied);
         if let Some(mut admissions) = self.admissions.take().filter(|_| is_checked) {

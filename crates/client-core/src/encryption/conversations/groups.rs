@@ -182,6 +182,18 @@ impl Conversation {
     }
 
     pub(super) fn answer_state(&mut self, w: &mut Work<'_>, roster: &Roster) {
+        let admitted = self.admissions.as_ref().map(|admissions| &admissions.users);
+        let is_reader = |user: &&UserId| {
+            admitted.is_none_or(|users| users.contains_key(*user)) && !self.record.departed.contains(*user)
+        };
+        let users = roster.users.keys().chain(
+            admitted
+                .into_iter()
+                .flat_map(|users| users.iter().filter(|(_, it)| it.since.is_none()).map(|(user, _)| user)),
+        );
+        let readers: BTreeSet<UserId> =
+            users.filter(is_reader).filter(|_| !self.writes_plain_text()).cloned().collect();
+        let unconfirmed = self.unconfirmed(w, readers.iter(), roster);
         let members = || roster.users.keys().filter(|user| roster.is_member(user)).cloned();
         let is_left_out = |user: &UserId| {
             let is_unknown =
@@ -196,6 +208,7 @@ impl Conversation {
             allows_plain_text: self.writes_plain_text(),
             without_keys: members().filter(|user| !has_keys(user)).collect(),
             not_admitted: members().filter(is_left_out).collect(),
+            unconfirmed,
             undecrypted: self.waiting.len() as u64,
         };
         for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
@@ -206,7 +219,8 @@ impl Conversation {
     fn begin_query(&mut self, number: QueryNumber, query: GroupQuery) {
         match &query {
             GroupQuery::Admit(user) | GroupQuery::Held(user) => {
-                _ = self.change().admitting.insert(user.clone(), None)
+                self.change().admitting.insert(user.clone(), None);
+                self.user_admitted(user, matches!(query, GroupQuery::Admit(_)));
             }
             // The server's policy is the other condition, so a refusal or a crash opens nothing.
             GroupQuery::Policy { is_open: true } => self.change().opens_history = Some(true),
@@ -234,6 +248,7 @@ impl Conversation {
                     self.change().admitting.remove(&user);
                 }
                 self.reading.removed.insert(user.clone());
+                self.removal_shown(&user);
                 self.depart(user);
             }
             Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),
@@ -245,6 +260,7 @@ impl Conversation {
     fn read_again(&mut self) {
         self.roster.forget();
         self.read_key_log();
+        self.search_anchor_again();
         self.is_refused = false;
     }
 }
@@ -299,6 +315,7 @@ impl ClientCore {
         let admissions = Admissions { history_from: None, users };
         (conversation.trusted, conversation.unsaved.admissions) =
             (Some(Trusted { admissions, ..Trusted::default() }), true);
+        conversation.confirm();
         // The creator admits itself. That creates the MLS group at once, so that nobody takes the roster on trust.
         conversation.change().admitting.insert(me.clone(), None);
         conversation.record.opens_history = Some(policy.allows(Policy::OPEN_HISTORY));
@@ -343,6 +360,7 @@ impl ClientCore {
             let ended: Vec<_> =
                 conversation.queries.extract_if(.., |_, query| query.needs_re_key()).collect();
             let admitted = conversation.admissions.iter().flat_map(|admissions| admissions.users.keys());
+            let admitted = admitted.chain(&conversation.readers.admitted);
             let admitted: BTreeSet<UserId> = admitted.filter(|_| !ended.is_empty()).cloned().collect();
             for (number, query) in &ended {
                 match (query, result) {
@@ -365,7 +383,7 @@ impl ClientCore {
             self.queries.cancel(number);
             self.conversation_keys().map(|keys| keys.changes.remove(&number));
             self.with_conversation(target, now, |_, w| match result {
-                Ok(()) if matches!(&query, GroupQuery::Admit(user) if admitted.contains(user)) => {
+                Ok(()) | Err(Halt::Waits(WaitReason::Unconfirmed { .. })) if matches!(&query, GroupQuery::Admit(user) if admitted.contains(user)) => {
                     w.cx.done(number)
                 }
                 Ok(()) => w.cx.fail(number, EncryptionFailure::NotMember),
@@ -376,6 +394,7 @@ impl ClientCore {
                 Err(Halt::Waits(WaitReason::IdentityChanged { .. })) => {
                     w.cx.fail(number, EncryptionFailure::SafetyNumberChanged)
                 }
+                Err(Halt::Waits(WaitReason::Unconfirmed { .. })) => w.cx.fail(number, EncryptionFailure::Unconfirmed),
                 Err(_) => w.cx.fail(number, EncryptionFailure::KeysUnavailable),
             });
         }

@@ -41,7 +41,21 @@ impl KnownRoots {
     }
 
     pub(super) fn has(&self, root: &RootKey) -> bool {
-        root.key_event() <= self.trusted_up_to || self.is_from_mls(root) || self.has_proof(root)
+        root.key_event() <= self.trusted_up_to || self.is_in_key_log(root)
+    }
+
+    /// Returns `true` if the root key is that of a key event that the device has applied.
+    pub(super) fn is_in_key_log(&self, root: &RootKey) -> bool {
+        self.is_from_mls(root) || self.has_proof(root)
+    }
+
+    /// Returns `true` if the device has applied another key event with the number of the root key's.
+    pub(super) fn contradicts(&self, root: &RootKey) -> bool {
+        let forgotten = [
+            self.hashes.keys().next().filter(|_| self.hashes.len() >= WAITING_ROOT_KEYS_MAX),
+            self.headers.keys().next().filter(|_| self.headers.len() >= ASKED_ROOT_KEYS_MAX),
+        ];
+        forgotten.iter().all(|up_to| *up_to <= Some(&root.key_event())) && !self.has(root)
     }
 
     fn has_proof(&self, root: &RootKey) -> bool {
@@ -59,6 +73,6 @@ impl KnownRoots {
 }
 
 fn hash(root: &RootKey) -> [u8; 8] {
-    let whole = Transcript::body_hash(&root.to_stored());
+    let whole = Transcript::body_hash(&root.clone().vouched(false).to_stored());
     std::array::from_fn(|at| whole[at])
 }

@@ -5,6 +5,7 @@
 //!
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
 //! - `follow.rs`, `apply.rs`, `departures.rs`: the key log is read, and its key events are checked.
+//! - `readers.rs`: the reasons to trust the admitted users.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
 //! - `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`: messages.
@@ -21,6 +22,7 @@ mod history;
 mod known_roots;
 mod put;
 mod re_key;
+mod readers;
 mod receive;
 mod send;
 mod share;
@@ -362,7 +364,7 @@ impl Conversation {
         }
         match (&progress.write, self.planning.polls.1) {
             (Some(Ok(())), _) => (self.planning.ready, self.has_sends) = (Some(version), false),
-            (Some(Err(Halt::Waits(WaitReason::NoKeys { .. } | WaitReason::NotAdmitted))), Some(at)) => {
+            (Some(Err(halt)), Some(at)) if halt.is_polled() => {
                 progress.rest[2] = Err(Halt::Until(at));
             }
             _ => {}
@@ -380,7 +382,8 @@ impl Conversation {
                 self.epochs.values_mut().for_each(epoch::Epoch::forget_messages);
                 self.unsaved.epochs.extend(self.epochs.keys());
                 let record = self.change();
-                (record.seen, record.unplaced, record.named, record.entered) = Default::default();
+                (record.seen, record.unplaced, record.named, record.entered, record.ahead) =
+                    Default::default();
                 // The next read shows if the key log has lost anything.
                 if self.record.followed.is_some() {
                     self.read_key_log();

@@ -45,8 +45,9 @@ impl Conversation {
             self.poll();
             self.follow(w)?;
         }
-        if self.planning.refused.take() == Some(self.last()) {
-            // The server has refused the message, but has no later key event.
+        let is_refused = self.planning.refused.take() == Some(self.last());
+        if is_refused || self.record.ahead.is_some() && self.planning.polls.1.is_none() {
+            // The server has refused the message, or has delivered one that names a later key event, but shows none.
             self.poll_later(w);
         }
         let prepared = self.re_key_if_needed(w);
@@ -59,11 +60,7 @@ impl Conversation {
                 (self.planning.since, self.planning.create_at) = (None, None);
                 self.own_changes_applied();
             }
-            (Err(Halt::Waits(WaitReason::NoKeys { .. } | WaitReason::NotAdmitted)), None)
-                if self.has_sends =>
-            {
-                self.poll_later(w);
-            }
+            (Err(halt), None) if halt.is_polled() && self.has_sends => self.poll_later(w),
             (Err(Halt::Waits(WaitReason::IdentityChanged { .. })), _) => self.planning.polls.1 = None,
             _ => {}
         }
@@ -81,6 +78,7 @@ impl Conversation {
         if self.admissions.is_some() || matches!(self.target, Target::Group(_)) {
             self.read_key_log();
         }
+        self.search_anchor_again();
     }
 
     fn re_key_if_needed(&mut self, w: &mut Work<'_>) -> Step {
@@ -88,6 +86,7 @@ impl Conversation {
         let roster = self.roster(w)?;
         let mut next = self.next_users(w, &roster)?;
         self.report_not_admitted(w, &roster, &next)?;
+        self.check_readers(w, &next, &roster)?;
         if self.group.is_none()
             && self.admissions.is_some()
             && next.users.len() > SMALL_CONVERSATION_USERS_MAX
@@ -185,6 +184,9 @@ impl Conversation {
             } else {
                 Halt::Refused(ErrorCode::UnknownUser.into())
             });
+        }
+        for (user, admission) in next.users.iter().filter(|(user, _)| roster.is_member(user)) {
+            w.users.expect_identity(user, admission.list, &mut w.cx);
         }
         let members = next.users.keys().filter(|user| roster.is_member(user));
         let changed = members.chain(&self.record.doubted).find(|user| w.users.blocks_sending(user));

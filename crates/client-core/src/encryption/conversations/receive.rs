@@ -9,7 +9,7 @@ use iris_types::limits::{HELD_BYTES_MAX, HELD_ENTRIES_MAX, KEY_WAIT_MS_MAX};
 use iris_types::request::Sent;
 use iris_types::{
     BodyKind, Change, ConversationId, ConversationTitle, InboxEntry, InboxItem, InboxMessage, KeyEventNumber,
-    MessageId, Monotonic, Offset, Seq, Timestamp,
+    MessageId, Monotonic, Offset, Seq, Target, Timestamp,
 };
 
 use super::GAP;
@@ -139,7 +139,7 @@ impl Conversation {
         if let Some(Decryption::Final(_, Some(mark))) = result {
             self.change().named = self.record.named.max(named);
             if let Some(epoch) = self.epoch_of(named).filter(|epoch| epoch.contradicts(mark, gap_at)) {
-                epoch.transcript = None;
+                epoch.is_contradicted = true;
                 w.alarm(Alarm::TranscriptMismatch { conversation, seq, from: message.from.clone() });
             }
         }
@@ -148,6 +148,9 @@ impl Conversation {
             (seq, message.id, &message.from),
             Some((named, Transcript::body_hash(message.body.bytes()))),
         );
+        if named > self.last() && self.record.ahead.as_ref().is_none_or(|((ahead, _), _)| *ahead < named) {
+            (self.change().ahead, self.planning.ready) = (Some(((named, seq), message.from.clone())), None);
+        }
         if self.group.is_none() && named >= self.record.epoch {
             self.change().welcome.0 = self.record.epoch;
         }
@@ -244,15 +247,18 @@ impl ClientCore {
             message.body = super::placeholder(BodyKind::REJECTED);
             return Ok(());
         }
-        let is_entry = matches!(Change::from_body(&message.body), Ok(Change::Added(user) | Change::Invited(user)) if user == *me);
+        let change = Change::from_body(&message.body).ok().filter(|_| matches!(target, Target::Group(_)));
+        let is_entry = matches!(&change, Some(Change::Added(user) | Change::Invited(user)) if user == me);
+        let has_unsent = !self.outbox.is_empty_for(&target);
         let is_encrypted = message.body.kind() == BodyKind::ENCRYPTED;
-        if !is_known && !is_entry && !is_encrypted {
+        if !is_known && change.is_none() && !is_encrypted {
             return Ok(());
         }
         let result = self.with_conversation(&target, now, |conversation, w| {
             if !is_known && is_entry {
                 conversation.change().entered = Some(message.seq);
             }
+            change.iter().for_each(|change| conversation.change_shown(w, message, change, has_unsent));
             let is_polling = conversation.has_sends && conversation.planning.polls.1.is_some();
             if is_polling {
                 conversation.poll();
@@ -264,7 +270,9 @@ impl ClientCore {
             )
         });
         let (is_polling, result) = result.unwrap_or((false, Ok(())));
-        if is_polling || is_encrypted {
+        let is_halted =
+            self.conversation_keys().is_some_and(|keys| keys.halted.contains_key(&message.conversation));
+        if is_polling || is_encrypted || is_halted && change.is_some() {
             self.wake(&target);
         }
         result

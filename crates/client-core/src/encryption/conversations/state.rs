@@ -16,6 +16,7 @@ use super::groups::{GroupQuery, RosterState};
 use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
 use super::re_key::Planning;
+use super::readers::Readers;
 use super::stored::Unsaved;
 use super::waiting::WaitingMessages;
 use super::{Asked, Tag};
@@ -62,6 +63,16 @@ pub(super) enum Halt {
     Refused(Refusal),
 }
 
+impl Halt {
+    /// Returns `true` if keys that the server gets later can end the wait.
+    pub(super) const fn is_polled(&self) -> bool {
+        matches!(
+            self,
+            Self::Waits(WaitReason::NoKeys { .. } | WaitReason::NotAdmitted | WaitReason::Unconfirmed { .. })
+        )
+    }
+}
+
 pub(super) type Step<T = ()> = Result<T, Halt>;
 
 /// The small stored values of a conversation.
@@ -87,6 +98,8 @@ pub(super) struct Record {
     pub(super) unplaced: Seq,
     /// The greatest key event that a decrypted message of the inbox has named.
     pub(super) named: KeyEventNumber,
+    /// The greatest key event that a message of the inbox has named and that the device lacks, with its `seq` and author.
+    pub(super) ahead: Option<((KeyEventNumber, Seq), UserId)>,
     /// Time of this device's last change of its own keys in the MLS group, and the number of its messages since.
     pub(super) re_keyed: (Timestamp, u32),
     pub(super) must_re_key: bool,
@@ -165,6 +178,8 @@ pub(super) struct Conversation {
     pub(super) trusted: Option<Trusted>,
     /// Stored with the admissions.
     pub(super) known_roots: KnownRoots,
+    /// Likewise.
+    pub(super) readers: Readers,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
     pub(super) epochs: BTreeMap<KeyEventNumber, Epoch>,
@@ -214,6 +229,7 @@ impl Conversation {
             admissions: None,
             trusted: None,
             known_roots: KnownRoots::default(),
+            readers: Readers::default(),
             group: None,
             epochs: BTreeMap::new(),
             own_event: None,

@@ -3,7 +3,7 @@
 //! | end of the name | value |
 //! |---|---|
 //! | `/record` | the target and the [`Record`] |
-//! | `/admissions`, `/trusted`, `/known` | the current admissions, [`Trusted`] and [`KnownRoots`] |
+//! | `/admissions`, `/trusted`, `/known`, `/readers` | the current admissions, [`Trusted`], [`KnownRoots`] and [`Readers`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet |
@@ -25,6 +25,7 @@ use iris_types::{
 use super::epoch::Epoch;
 use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
+use super::readers::Readers;
 use super::state::{Conversation, OpenRequest, Record, Trusted};
 use crate::encryption::Context;
 
@@ -82,7 +83,8 @@ impl Conversation {
             None => cx.delete(name),
         };
         unsaved.obsolete.into_iter().for_each(|name| store(name, None));
-        if unsaved.record {
+        // Without a record, the other values belong to nothing.
+        if unsaved.record || unsaved.admissions {
             let record = encode(|writer| {
                 self.target.put(writer);
                 self.record.put(writer);
@@ -97,6 +99,7 @@ impl Conversation {
             store(self.name("admissions"), self.admissions.as_ref().map(|value| encode(|w| value.put(w))));
             store(self.name("trusted"), self.trusted.as_ref().map(|value| encode(|w| value.put(w))));
             store(self.name("known"), Some(encode(|w| self.known_roots.put(w))));
+            store(self.name("readers"), Some(encode(|w| self.readers.put(w))));
         }
         if unsaved.group {
             store(self.name("group"), self.group.as_ref().map(MlsGroup::to_stored));
@@ -115,12 +118,13 @@ impl Conversation {
         let mut this = Self { record, ..Self::new(id, target) };
         this.admissions = take(values, "admissions", decode);
         this.trusted = take(values, "trusted", decode);
-        this.known_roots = take(values, "known", decode).unwrap_or_default();
         if this.admissions.is_none() && this.record.epoch != KeyEventNumber::ZERO {
             (this.record.followed, this.record.epoch) = (None, KeyEventNumber::ZERO);
             this.record.is_anchored = false;
             return Some(this);
         }
+        this.known_roots = take(values, "known", decode).unwrap_or_default();
+        this.readers = take(values, "readers", decode).unwrap_or_default();
         this.own_event = take(values, "own", OwnKeyEvent::from_stored);
         let numbers = |values: &BTreeMap<String, SecretBytes>, prefix| -> Vec<u64> {
             values.keys().filter_map(|name| name.strip_prefix(prefix)?.parse().ok()).collect()
@@ -214,11 +218,12 @@ structs! {
     Record {
         followed, is_behind, is_anchored, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
         re_keyed, must_re_key, departed, admitting, opens_history, doubted, announced, requests, asked, welcome,
-        newer_lists
+        newer_lists, ahead
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }
+    Readers { is_confirmed, signers, admitted, introduction, removed; unstored: Default::default() }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
 

@@ -8,8 +8,9 @@
 
 use std::collections::BTreeMap;
 
-use iris_e2ee::{DeviceList, IdentityHash, Malformed, Reader, SafetyNumber, Stored, Writer};
+use iris_e2ee::{DeviceList, IdentityHash, ListMark, Malformed, Reader, SafetyNumber, Stored, Writer};
 use iris_types::limits::SHARED_COMPARISONS_MAX;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Timestamp, UserId};
 
 use super::{Change, Users};
@@ -94,6 +95,22 @@ impl Users {
         self.lists.records.entry(user.clone()).or_default().is_changed = is_changed;
         let blocks_sending = self.blocks_sending(user);
         cx.event(EncryptionEvent::IdentityChanged { user: user.clone(), blocks_sending });
+    }
+
+    /// Reports a new identity if admissions name another one than the user's current. A device that has not known the
+    /// user before would not notice the change otherwise.
+    pub(crate) fn expect_identity(&mut self, user: &UserId, mark: Option<ListMark>, cx: &mut Context<'_>) {
+        let differs = mark.zip(self.lists().get(user)).is_some_and(|(mark, list)| !mark.names(list));
+        if differs
+            && *user != self.user
+            && !self.is_decided(user)
+            && self.lists.records.get(user).is_some_and(|record| !record.is_changed)
+            && !is_planted(Bug::DeviceListReplaced)
+        {
+            self.identity_changed(user, cx);
+            self.lists.store(user, cx);
+            self.changes.push_back(Change::DeviceList(user.clone()));
+        }
     }
 
     pub(super) fn contact(&self, user: &UserId) -> Result<Contact, EncryptionFailure> {

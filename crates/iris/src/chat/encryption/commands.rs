@@ -8,7 +8,7 @@ pub(crate) const COMMANDS: [(&str, &str, &str); 13] = [
     ("safety", "[USER]", "the safety number, to compare with this person"),
     ("compared", "yes|no", "the number shown last is the same as theirs"),
     ("accept", "USER", "accept somebody's new safety number"),
-    ("admit", "USER", "give this group's keys to a member who has none"),
+    ("admit", "USER", "give this group's keys to a member, or confirm one"),
     ("plain", "on|off", "write here without encryption, if it has not begun"),
     ("approve", "CODE", "let in your new device that shows this code"),
     ("refuse", "DEVICE", "end a device that asks for approval"),

@@ -69,6 +69,7 @@ pub(crate) fn asks(device: &DeviceId) -> String {
 pub(crate) fn waits(reason: &WaitReason) -> String {
     match reason {
         WaitReason::IdentityChanged { user } => format!("{reason} with /accept {user}"),
+        WaitReason::Unconfirmed { user } => format!("{reason} with /admit {user}"),
         WaitReason::NoKeys { .. } | WaitReason::NotApproved | WaitReason::NotAdmitted => reason.to_string(),
     }
 }
@@ -160,6 +161,12 @@ fn conversation(state: &ConversationEncryption) -> Vec<String> {
     }
     if !state.not_admitted.is_empty() {
         lines.push(format!("Admitted by no member, so without keys: {}", names(&state.not_admitted, ", ")));
+    }
+    if !state.unconfirmed.is_empty() {
+        lines.push(format!(
+            "Unconfirmed, so your messages wait for /admit: {}",
+            names(&state.unconfirmed, ", ")
+        ));
     }
     if state.undecrypted > 0 {
         lines.push(format!("{} messages wait for their keys.", state.undecrypted));

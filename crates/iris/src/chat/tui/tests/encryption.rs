@@ -69,6 +69,7 @@ fn title_has_a_lock_or_says_that_there_is_none() {
         allows_plain_text: true,
         without_keys: Vec::new(),
         not_admitted: Vec::new(),
+        unconfirmed: Vec::new(),
         undecrypted: 0,
     };
     screen.tell_keys(EncryptionEvent::Conversation { query, state });
