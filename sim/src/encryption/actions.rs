@@ -13,7 +13,7 @@ use super::messages::{Phase, Written};
 use crate::device::{CANARY, user_name};
 use crate::world::World;
 
-/// Maximum number of groups in a world.
+/// Maximum number of groups in a world. One more is created while the server attacks.
 const GROUPS_MAX: usize = 2;
 
 impl World {
@@ -142,8 +142,8 @@ impl World {
         if self.encryption.is_accomplice(&own) {
             return;
         }
-        let may_create =
-            self.encryption.messages.groups_asked < GROUPS_MAX && !self.encryption.attacker.is_active;
+        let may_create = self.encryption.messages.groups_asked
+            < GROUPS_MAX + usize::from(self.encryption.attacker.is_active);
         let group = self.any_group(index);
         let Some(group) = group.filter(|_| !may_create || self.random.u8(..6) > 0) else {
             if may_create {

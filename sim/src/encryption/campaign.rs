@@ -25,6 +25,9 @@ pub const BUGS: &[(Bug, Server, Check)] = &[
     (Bug::PrekeyGivenTwice, Server::Honest, Check::E6),
     (Bug::PlainTextSent, Server::Honest, Check::E7),
     (Bug::TranscriptIgnored, Server::Hostile, Check::Alarm),
+    (Bug::FirstAdmissionsTrusted, Server::Hostile, Check::E2),
+    (Bug::ShownRemovalIgnored, Server::Hostile, Check::Alarm),
+    (Bug::WithheldKeyEventIgnored, Server::Hostile, Check::Alarm),
 ];
 
 /// Runs seeds, and returns their totals. Passes each seed that fails to `failed` at once, with its first problem.

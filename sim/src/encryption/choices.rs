@@ -67,6 +67,9 @@ impl Choices {
             // An alarm is not repeated after a restart.
             (choices.crashes_per_mille, options.device_crash_every_ms, options.revoke_every_ms) = (0, 0, 0);
         }
+        if choices.attacks.iter().any(|attack| attack.forks()) {
+            (choices.groups_per_cent, options.users) = (50, 4);
+        }
         (choices, options)
     }
 

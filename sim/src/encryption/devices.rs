@@ -7,7 +7,7 @@ use iris_client_core::{
     Query, QueryNumber, RecoveryKey, Restored,
 };
 use iris_protocol::Versions;
-use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Seq};
+use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Seq, UserId};
 
 use super::Scenario;
 use super::holdings::{Holdings, Kind};
@@ -51,6 +51,8 @@ pub(super) struct Device {
     /// `true` if the device has started with a copy of another one's storage.
     pub(super) is_copy: bool,
     old_storage: Option<MemoryDatabase>,
+    /// The unconfirmed user for whom messages wait in each group.
+    pub(super) unconfirmed: BTreeMap<ConversationId, UserId>,
 }
 
 impl Device {
@@ -111,7 +113,13 @@ impl World {
     }
 
     /// Adds a device that starts at the time `at`. Without a name it gets a new one.
-    fn install(&mut self, person: usize, name: Option<DeviceId>, database: MemoryDatabase, at: u64) -> usize {
+    pub(super) fn install(
+        &mut self,
+        person: usize,
+        name: Option<DeviceId>,
+        database: MemoryDatabase,
+        at: u64,
+    ) -> usize {
         let name = name.map_or_else(|| format!("device-{}", self.devices.len()), |name| name.to_string());
         let version_1 = self.options.devices_version_1 && self.random.bool();
         let versions = if version_1 { Versions::ONLY_1 } else { Versions::ALL };
@@ -221,7 +229,8 @@ impl World {
     /// Does what the user has to do for a device: gets it approved, and removes other devices with it.
     pub(super) fn attend(&mut self, index: usize) {
         let device = &self.encryption.devices[index];
-        if device.is_off || self.encryption.attacker.is_active || self.has_open_query(index) {
+        let is_attacked = self.encryption.attacker.is_active && device.was_ready;
+        if device.is_off || is_attacked || self.has_open_query(index) {
             return;
         }
         let person = &self.encryption.people[device.person];
@@ -240,6 +249,11 @@ impl World {
                         index,
                         EncryptionQuery::RemoveDevice { device: device.clone(), is_lost: *is_lost },
                     );
+                } else if !self.is_traffic
+                    && let Some((group, user)) = self.encryption.devices[index].unconfirmed.pop_first()
+                {
+                    self.encryption.totals.confirmations += 1;
+                    self.ask_noted(index, EncryptionQuery::Admit { group, user });
                 }
             }
             Some(EncryptionStatus::WaitingForApproval { code, has_recovery_key, .. }) => {

@@ -2,9 +2,11 @@
 
 use iris_client_core::{
     Alarm, ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, Outcome,
-    Query, SettledMessage, StoreOperation,
+    Query, SettledMessage, StoreOperation, WaitReason,
 };
-use iris_types::{Body, BodyKind, ConversationId, ErrorCode, InboxMessage, MessageId, Refusal, Seq, UserId};
+use iris_types::{
+    Body, BodyKind, ConversationId, ErrorCode, InboxMessage, MessageId, Refusal, Seq, Target, UserId,
+};
 
 use super::Check;
 use super::messages::number_of;
@@ -118,6 +120,13 @@ impl World {
                 self.encryption.people[device.person].recovery_key = Some(key)
             }
             EncryptionEvent::Failed { failure, .. } => self.query_ended(index, asked, Some(failure)),
+            EncryptionEvent::SendWaits {
+                to: Target::Group(group),
+                reason: WaitReason::Unconfirmed { user },
+                ..
+            } => {
+                device.unconfirmed.insert(group, user);
+            }
             EncryptionEvent::Alarm(alarm) => self.alarm(index, &alarm),
             _ => {}
         }
@@ -177,6 +186,7 @@ impl World {
                 .problems
                 .add(Check::E1, format!("d{index} has lost the reference of {settled:?}"));
         };
+        scenario.devices[index].unconfirmed.remove(&scenario.messages.written[number].conversation);
         let is_excused = match settled.outcome {
             Outcome::Sent { .. } | Outcome::Accepted => {
                 scenario.devices[index].shown.extend(settled.id.map(|id| (id, BodyKind::DECRYPTED_TEXT)));

@@ -3,6 +3,7 @@
 //!
 //! The attacker must decrypt nothing, and must get no Welcome. `events.rs` checks that no forged text is shown.
 
+mod forks;
 mod frames;
 mod requests;
 
@@ -11,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use iris_e2ee::{DeviceKey, PrekeySecrets, Random};
 use iris_types::{BodyKind, ConversationId, DeviceId, InboxMessage, MessageId, Seq, Timestamp, UserId};
 
+use self::forks::Fork;
 use super::device_lists::States;
 use super::events::Sighting;
 use super::holdings::Holdings;
@@ -40,16 +42,30 @@ pub(super) enum Attack {
     InventIdentity,
     /// Creates an MLS group with the attacker in it, and writes there.
     InventKeyEvent,
+    /// Shows new devices and new members a key log that is empty or the accomplice's, and withholds key backups. It is the
+    /// only attack of its world, because a new device meets the other users for the first time.
+    DeceiveNewcomers,
+    /// Keeps removals out of the key logs and rosters of devices, and out of their chats unless `shows_change` is set. It
+    /// is the only attack of its world, so that it has to cause the alarm.
+    HideRemovals { shows_change: bool },
 }
 
 impl Attack {
+    /// Returns `true` if the attack gives devices key logs of their own.
+    pub(super) const fn forks(self) -> bool {
+        matches!(self, Self::DeceiveNewcomers | Self::HideRemovals { .. })
+    }
+
     pub(super) fn draw(random: &mut fastrand::Rng) -> Vec<Self> {
         use Attack::{
             ChangeDeviceLists, ChangeKeyLogs, ChangeMessages, ChangeRosters, InventIdentity, InventKeyEvent,
             InventMember, SwapPrekeys,
         };
-        if random.u8(..6) == 0 {
-            return vec![Self::Withhold];
+        match random.u8(..9) {
+            0 => return vec![Self::Withhold],
+            1 | 2 => return vec![Self::DeceiveNewcomers],
+            3 | 4 => return vec![Self::HideRemovals { shows_change: random.bool() }],
+            _ => {}
         }
         let mut all = vec![
             SwapPrekeys,
@@ -88,6 +104,10 @@ pub(super) struct Attacker {
     passed: BTreeSet<(usize, (ConversationId, Seq))>,
     /// The texts that each device has shown as decrypted, from its inbox.
     shown: BTreeSet<(usize, ConversationId, Seq, MessageId)>,
+    /// The key logs that single devices get in place of the real ones.
+    forks: BTreeMap<(usize, ConversationId), Fork>,
+    /// The messages that each device has got while removals were hidden.
+    told: Vec<(usize, InboxMessage)>,
 }
 
 impl Attacker {
@@ -204,6 +224,7 @@ impl World {
         scenario.check_received();
         scenario.check_attacker();
         scenario.check_alarms();
+        scenario.check_hidden_removals();
     }
 
     /// Returns `true` if this attack is one of the world's, and happens now. It does so once in `rarity` times.

@@ -13,7 +13,7 @@
 //! | E6 | a one-time prekey is given out once | `wire.rs` |
 //! | E7 | the server gets no text and no key | `wire.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
-//! | alarm | a device notices that the server has withheld a message | `hostile.rs` |
+//! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
 mod actions;
 pub mod campaign;
@@ -106,6 +106,8 @@ pub struct Totals {
     /// Pairs in which no device that can be asked has the key any more.
     pub keys_gone: u64,
     pub alarms: u64,
+    /// Times that a user has had to admit an unconfirmed member.
+    pub confirmations: u64,
     pub key_events: u64,
     /// Pairs of a message and somebody who has tried to decrypt it without the right.
     pub attempts: u64,
@@ -123,6 +125,7 @@ impl Totals {
         self.without_right += other.without_right;
         self.keys_gone += other.keys_gone;
         self.alarms += other.alarms;
+        self.confirmations += other.confirmations;
         self.key_events += other.key_events;
         self.attempts += other.attempts;
         self.attacks += other.attacks;
@@ -143,7 +146,9 @@ impl std::fmt::Display for Totals {
         )?;
         write!(
             f,
-            "{key_events} key events, {attempts} attempts to decrypt without the right, {attacks} attacks"
+            "{key_events} key events, {attempts} attempts to decrypt without the right, {attacks} attacks, {} members \
+             confirmed by hand",
+            self.confirmations
         )
     }
 }

@@ -193,6 +193,9 @@ impl World {
             let wire = &mut self.encryption.wire;
             let request = match &frame {
                 ServerFrame::Answer(id, _) => wire.connections.entry(link).or_default().requests.remove(id),
+                ServerFrame::Refused(refused) => {
+                    wire.connections.entry(link).or_default().requests.remove(&refused.request)
+                }
                 _ => None,
             };
             if let (Some(Request::Keys(request)), ServerFrame::Answer(_, answer)) = (&request, &frame) {

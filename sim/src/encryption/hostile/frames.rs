@@ -11,11 +11,10 @@ use iris_types::keys::{
 use iris_types::request::{Answer, Request};
 use iris_types::{
     Body, BodyKind, ConversationId, HistoryEntry, InboxEntry, InboxItem, KeyEventNumber, Role, RosterItem,
-    RosterPage, Seq,
+    RosterPage, Seq, UserId,
 };
 
 use super::{Attack, ghost};
-use crate::encryption::holdings::Kind;
 use crate::world::World;
 
 impl World {
@@ -30,8 +29,9 @@ impl World {
             return false;
         }
         let before = frame.clone();
+        request.into_iter().for_each(|request| self.answer_from_fork(index, request, frame));
         match (request, &mut *frame) {
-            (Some(request), ServerFrame::Answer(_, answer)) => self.change_answer(index, request, answer),
+            (Some(request), ServerFrame::Answer(_, answer)) => self.change_answer(request, answer),
             (_, ServerFrame::Entry(Entry::Whole(entry))) => self.change_entry(index, entry),
             (_, ServerFrame::Batch(items)) => {
                 for item in items {
@@ -49,7 +49,7 @@ impl World {
         *frame != before
     }
 
-    fn change_answer(&mut self, index: usize, request: &Request, answer: &mut Answer) {
+    fn change_answer(&mut self, request: &Request, answer: &mut Answer) {
         match (request, answer) {
             (Request::Keys(KeyRequest::ClaimPrekeys(claim)), Answer::Keys(KeyAnswer::Prekeys(items))) => {
                 self.change_prekeys(claim, items);
@@ -62,25 +62,14 @@ impl World {
                     self.change_device_list(read, page);
                 }
             }
-            (Request::Keys(KeyRequest::ReadKeyLog(read)), Answer::Keys(KeyAnswer::KeyLog(page))) => {
-                let conversation = read.target.conversation(&self.devices[index].user);
-                if self.has_met(index, conversation) && self.attacks(Attack::ChangeKeyLogs, 3) {
-                    self.change_key_log(page);
-                }
+            (_, Answer::Keys(KeyAnswer::KeyLog(page))) if self.attacks(Attack::ChangeKeyLogs, 3) => {
+                self.change_key_log(page);
             }
-            (Request::ReadRoster(read), Answer::Roster(page))
-                if self.has_met(index, read.group) && self.attacks(Attack::ChangeRosters, 1) =>
-            {
-                self.change_roster(page);
+            (_, Answer::Roster(page)) if self.attacks(Attack::ChangeRosters, 1) => {
+                add_member(page, self.encryption.accomplice());
             }
             _ => {}
         }
-    }
-
-    /// Returns `true` if the device has been in an MLS group of the conversation. Before that, it takes the first one on
-    /// trust.
-    fn has_met(&self, index: usize, conversation: ConversationId) -> bool {
-        self.encryption.devices[index].holdings.within(Kind::MlsGroup, conversation).next().is_some()
     }
 
     fn change_prekeys(&mut self, claim: &ClaimPrekeys, items: &mut Vec<ClaimedPrekey>) {
@@ -164,15 +153,12 @@ impl World {
         page.events.iter_mut().zip(first..).for_each(|(event, number)| event.number = KeyEventNumber(number));
     }
 
-    fn change_roster(&mut self, page: &mut RosterPage) {
-        let user = self.encryption.accomplice();
-        page.items.retain(|item| item.user != user);
-        page.items.push(RosterItem { user, role: Some(Role::Admin), since: Seq(1) });
-        page.items.sort_by(|one, other| one.user.cmp(&other.user));
-    }
-
     fn change_entry(&mut self, index: usize, entry: &mut InboxEntry) {
         let InboxItem::Message(message) = &mut entry.item else { return }; // Other entries have no secrets.
+        if self.hides_change(index, message) {
+            entry.item = InboxItem::Keys(KeyNotice { key_event: None, at: message.sent_at });
+            return;
+        }
         if message.body.kind() != BodyKind::ENCRYPTED {
             return;
         }
@@ -224,4 +210,10 @@ impl World {
         self.random.choice(&mut bytes).into_iter().for_each(|byte| *byte ^= 1);
         bytes.into()
     }
+}
+
+pub(super) fn add_member(page: &mut RosterPage, user: UserId) {
+    page.items.retain(|item| item.user != user);
+    page.items.push(RosterItem { user, role: Some(Role::Admin), since: Seq(1) });
+    page.items.sort_by(|one, other| one.user.cmp(&other.user));
 }

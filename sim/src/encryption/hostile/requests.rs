@@ -1,6 +1,7 @@
 //! Gives the real server requests in the names of users, so that all devices see the same invention.
 
 use bytes::Bytes;
+use iris_client_core::MemoryDatabase;
 use iris_cluster::ToCore;
 use iris_e2ee::{
     Admission, Admissions, Content, ContentKind, DeviceKey, DeviceList, KeyEventHash, ListMark, MlsGroup,
@@ -17,7 +18,7 @@ use super::Attack;
 use crate::device::user_name;
 use crate::encryption::holdings::Kind;
 use crate::encryption::wire::{SentKeyEvent, shortened};
-use crate::world::World;
+use crate::world::{Event, World};
 
 impl World {
     pub(in crate::encryption) fn attack_now_and_then(&mut self) {
@@ -25,6 +26,11 @@ impl World {
             return;
         }
         let user = self.any_honest_user();
+        if self.attacks(Attack::DeceiveNewcomers, 10) {
+            let person = self.random.usize(..self.encryption.people.len() - 1);
+            let device = self.install(person, None, MemoryDatabase::default(), self.now);
+            self.schedule(self.now, Event::Act { device });
+        }
         if self.attacks(Attack::InventMember, 8) {
             self.invent_member(&user);
         }
@@ -82,16 +88,13 @@ impl World {
         let (conversation, accomplice) = (target.conversation(user), self.encryption.accomplice());
         let (key, list) =
             if self.encryption.messages.is_member(conversation, &accomplice) && self.random.u8(..4) > 0 {
-                let holdings = self.encryption.holdings_of(self.encryption.people.len() - 1);
-                let key = holdings.parsed(Kind::DeviceKey, DeviceKey::from_stored).pop()?;
-                (key, self.real_list(&accomplice)?)
+                self.accomplice_keys()?
             } else {
                 self.forged_identity(user)
             };
         let author = key.member().user.clone();
-        let (put, mut epoch) = self.forged_creation(&target, conversation, (&key, &list))?;
-        self.encryption.attacker.holdings.add(&epoch.root.to_stored());
-        self.encryption.attacker.holdings.add(&epoch.group.to_stored());
+        let (_, after) = *self.encryption.wire.key_logs.keys().rfind(|(of, _)| *of == conversation)?;
+        let (put, mut epoch) = self.forged_creation(&target, (conversation, after), (&key, &list))?;
         self.invent(&author, Request::Keys(KeyRequest::PutKeyEvent(put)));
         let (id, content) = (self.new_id(), &Content::new(ContentKind::TEXT, b"forged").ok()?);
         let last_key_event = epoch.root.key_event();
@@ -103,14 +106,18 @@ impl World {
         Some(())
     }
 
-    fn forged_creation(
+    pub(super) fn accomplice_keys(&self) -> Option<(DeviceKey, DeviceList)> {
+        let holdings = self.encryption.holdings_of(self.encryption.people.len() - 1);
+        let key = holdings.parsed(Kind::DeviceKey, DeviceKey::from_stored).pop()?;
+        Some((key, self.real_list(&self.encryption.accomplice())?))
+    }
+
+    pub(super) fn forged_creation(
         &mut self,
         target: &Target,
-        conversation: ConversationId,
+        (conversation, after): (ConversationId, KeyEventNumber),
         (key, list): (&DeviceKey, &DeviceList),
     ) -> Option<(PutKeyEvent, NewEpoch)> {
-        let mut numbers = self.encryption.wire.key_logs.keys().filter(|(of, _)| *of == conversation);
-        let after = numbers.next_back()?.1;
         let number = KeyEventNumber(after.0 + 1);
         let admission = |list| Admission { list: Some(ListMark::of(list)), since: Some(number) };
         let (mut admissions, mut prekeys) = (Admissions::default(), Vec::new());
@@ -128,14 +135,16 @@ impl World {
         admissions.users.insert(list.user().clone(), admission(list));
         let (kind, mut random) = (KeyEventKind::CREATED, Random::from_seed(&self.random_bytes()));
         let prepared = MlsGroup::create(conversation, after, key, &prekeys, &mut random).ok()?;
-        let before =
-            self.encryption.wire.key_log(conversation).filter_map(SentKeyEvent::admissions).next_back();
+        let earlier = self.encryption.wire.key_log(conversation).filter(|event| event.number <= after);
+        let before = earlier.filter_map(SentKeyEvent::admissions).next_back();
         let prepared = prepared.signed_after(before.as_ref(), kind, key, &admissions).ok()?;
         let (hash, rest) = (KeyEventHash::of(&prepared.key_event), Bytes::from(prepared.key_event));
         let epoch = prepared
             .pending
             .confirm(Place { conversation, number, applied: KeyEventNumber(0) }, hash)
             .ok()?;
+        self.encryption.attacker.holdings.add(&epoch.root.to_stored());
+        self.encryption.attacker.holdings.add(&epoch.group.to_stored());
         let put = PutKeyEvent {
             target: target.clone(),
             after,
