@@ -36,15 +36,13 @@ pub struct DecidedKeyEvent {
     pub notices: Vec<(UserId, KeyNotice)>,
 }
 
-/// Checks that `user` may put the key event with `hash` behind the key event `after`.
-///
-/// # Errors
-/// [`ErrorCode::NotMember`], [`ErrorCode::NotAccepted`], [`ErrorCode::KeysChanged`].
-pub fn check_place(
+/// Checks that `user` may put the key event with `hash` behind the key event `after`. With `is_request`, a blocked user may, too.
+fn check_place(
     conversation: &Conversation,
     user: &UserId,
     after: KeyEventNumber,
     hash: &[u8; 32],
+    is_request: bool,
 ) -> Result<Place, ErrorCode> {
     // Every member may put key events, also where only admins write, because every device has to ask for its keys.
     target_of(conversation, user).ok_or(ErrorCode::NotMember)?;
@@ -52,16 +50,21 @@ pub fn check_place(
     if after.next() == Some(last) && conversation.key_log.as_ref().is_some_and(|log| log.hash == *hash) {
         return Ok(Place::Last);
     }
-    if let Some(side) = conversation.direct().and_then(|direct| direct.side_of(user)) {
-        conversation.may_write(&side.into())?;
+    if !is_request {
+        check_unblocked(conversation, user)?;
     }
     if after == last { Ok(Place::Next) } else { Err(ErrorCode::KeysChanged) }
 }
 
-/// Checks a part of a key event as [`check_place`] checks the key event.
+fn check_unblocked(conversation: &Conversation, user: &UserId) -> Result<(), ErrorCode> {
+    let side = conversation.direct().and_then(|direct| direct.side_of(user));
+    side.map_or(Ok(()), |side| conversation.may_write(&side.into()).map(drop))
+}
+
+/// Checks that `user` may put a part of a key event.
 ///
 /// # Errors
-/// Those of [`check_place`], and [`ErrorCode::BadFrame`] for a part of the wrong size.
+/// [`ErrorCode::NotMember`], [`ErrorCode::NotAccepted`], [`ErrorCode::KeysChanged`], and [`ErrorCode::BadFrame`] for a part of the wrong size.
 pub fn check_part(
     conversation: &Conversation,
     user: &UserId,
@@ -70,14 +73,15 @@ pub fn check_part(
     if put.bytes.len() != KEY_EVENT_PART_BYTES {
         return Err(ErrorCode::BadFrame);
     }
-    check_place(conversation, user, put.after, &put.hash)
+    check_place(conversation, user, put.after, &put.hash, false)
 }
 
 /// Decides a request to append a key event. `parts` are those that were sent before it, in order, or `None` if one is
 /// missing. Returns `None` for a retry. The caller sets [`Conversation::last_change`] to the chunk of the last event.
 ///
 /// # Errors
-/// Those of [`check_place`], [`ErrorCode::NotAllowed`] for a first MLS group by a member who only reads,
+/// [`ErrorCode::NotMember`], [`ErrorCode::NotAccepted`], [`ErrorCode::KeysChanged`],
+/// [`ErrorCode::NotAllowed`] for a first MLS group by a member who only reads,
 /// [`ErrorCode::UnknownUser`] if `has_unknown_user` is set, [`ErrorCode::PartsMissing`], and [`ErrorCode::InvalidBody`]
 /// for a wrong hash, kind or size.
 pub fn decide(
@@ -88,7 +92,10 @@ pub fn decide(
     has_unknown_user: bool,
     now: Timestamp,
 ) -> Result<Option<DecidedKeyEvent>, ErrorCode> {
-    if check_place(conversation, user, put.after, &put.hash)? == Place::Last {
+    // A blocked user has to be able to announce a lost device, because the blocker can still write.
+    let is_request =
+        put.kind == KeyEventKind::KEYS_REQUESTED && conversation.key_log_end().created > KeyEventNumber::ZERO;
+    if check_place(conversation, user, put.after, &put.hash, is_request)? == Place::Last {
         return Ok(None);
     }
     if put.kind == KeyEventKind::CREATED && !may_create(conversation, user) {
@@ -114,7 +121,9 @@ pub fn decide(
     let tail = bytes.get(KEY_EVENT_HEAD_BYTES_MAX..).unwrap_or_default();
     let mut events: Vec<KeyLogEvent> = (0..).zip(tail.chunks(KEY_EVENT_PIECE_BYTES)).map(piece).collect();
     events.push(append(conversation, (number, put.kind), user, (&bytes, put.hash), now));
-    let mut notified: Vec<&UserId> = put.notify.iter().collect();
+    let is_blocked = check_unblocked(conversation, user).is_err();
+    let mut notified: Vec<&UserId> =
+        put.notify.iter().filter(|other| !is_blocked || *other == user).collect();
     notified.sort_unstable();
     notified.dedup();
     let notice = |user: &UserId| {

@@ -153,6 +153,24 @@ fn refused_key_event_changes_nothing() {
 }
 
 #[test]
+fn blocked_user_may_only_announce_devices_and_ask_for_keys_and_the_blocker_gets_no_notice() {
+    let asking = |after| PutKeyEvent {
+        notify: vec![user("a"), user("b")],
+        ..request(after, KeyEventKind::KEYS_REQUESTED, b"lost")
+    };
+    let mut direct = direct();
+    direct.direct_mut().unwrap().members[1].blocks = true;
+    assert_eq!(put(&mut direct, "a", &asking(0)).unwrap_err(), ErrorCode::NotAccepted);
+    put(&mut direct, "b", &request(0, KeyEventKind::CREATED, b"one")).unwrap();
+    for kind in [KeyEventKind::CREATED, KeyEventKind::REKEYED, KeyEventKind::KEYS_SHARED] {
+        assert_eq!(put(&mut direct, "a", &request(1, kind, b"two")).unwrap_err(), ErrorCode::NotAccepted);
+    }
+    let notices = put(&mut direct, "a", &asking(1)).unwrap().unwrap().notices;
+    assert_eq!(Vec::from_iter(notices.into_iter().map(|(notified, _)| notified)), [user("a")]);
+    assert_eq!(direct.key_log_end().last.0, 2);
+}
+
+#[test]
 fn message_names_the_last_key_event_and_plain_text_ends_with_the_first_mls_group() {
     use ErrorCode::{EncryptionRequired, InvalidBody, KeysChanged};
     let encrypted = |bytes: &[u8]| Body::new(BodyKind::ENCRYPTED, Bytes::copy_from_slice(bytes)).unwrap();
