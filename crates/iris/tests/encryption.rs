@@ -9,7 +9,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
-use support::{Chat, DevServer, iris, run};
+use support::{Chat, DevServer, PATIENCE, iris, lines_of, run};
 
 /// Returns the command that runs a client as on a real server. It does not get a recovery key from `iris dev`.
 fn client(server: &DevServer, user: &str, device: &str) -> Command {
@@ -206,6 +206,48 @@ fn terminal_says_why_it_waits_and_is_approved_with_its_code() {
     assert_eq!(run(client(&server, "alice", "terminal").arg("--sign-out")).0, Some(0));
     assert_eq!(std::fs::read_dir(server.directory().join("alice-terminal")).unwrap().count(), 0);
     phone.wait_until("devices_changed", |changed| changed["removed"] == json!(["terminal"]));
+}
+
+#[test]
+fn terminal_removes_a_lost_device_and_resets_the_identity_and_a_script_logs_no_code() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut bob = synced(start(&server, "bob", "b"));
+    let mut terminal = client(&server, "alice", "terminal");
+    let mut terminal =
+        terminal.args(["--to", "bob"]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    let (mut keys, lines) = (terminal.stdin.take().unwrap(), lines_of(terminal.stdout.take().unwrap()));
+    let mut enter = |line: &str, answer: &str| {
+        writeln!(keys, "{line}").unwrap();
+        while !lines.recv_timeout(PATIENCE).unwrap_or_else(|_| panic!("no {answer:?}")).contains(answer) {}
+    };
+    enter("first", "✓ bob");
+
+    let log = folder.path().join("log");
+    let mut laptop = client(&server, "alice", "laptop");
+    let mut laptop =
+        Chat::spawn_with_errors(laptop.arg("--json"), std::fs::File::create(&log).unwrap().into());
+    let waiting = laptop.wait_until("encryption", |status| status["status"] == "waiting_for_approval");
+    let (code, log) = (waiting["code"].as_str().unwrap(), std::fs::read_to_string(log).unwrap());
+    assert!(log.contains("On terminal, approve it") && !log.contains(code), "{log}");
+    enter(&format!("/approve {code}"), "* done");
+    say(&mut laptop, &json!({"to": "bob"}), "from the laptop");
+    enter("/lost laptop", "* done");
+    assert_eq!(laptop.wait_for("error")["name"], "device_revoked");
+    enter("/history", "you (from a removed or unaccepted device): from the laptop");
+    bob.wait_until("message", |message| message["text"] == "from the laptop");
+    say(&mut bob, &json!({"to": "alice"}), "without the laptop");
+    enter("", "bob: without the laptop");
+    assert_eq!(bob.ask("contact", json!({"user": "alice"}), "contact")["devices"], json!(["terminal"]));
+
+    enter("/reset", "If so: /reset identity");
+    enter("/reset identity", "* done");
+    enter("with new keys", "✓ bob");
+    hear(&mut bob, "with new keys");
+    assert!(bob.seen.iter().any(|event| event["identity_changed"]["user"] == "alice"));
+    assert_no_alarm(&[&bob]);
+    drop(keys);
+    assert_eq!(terminal.wait().unwrap().code(), Some(0));
 }
 
 #[test]

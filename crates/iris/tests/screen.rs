@@ -13,6 +13,7 @@ use std::time::Instant;
 use rustix::process::{Pid, Signal, kill_process};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{LocalModes, Winsize, tcgetattr, tcsetwinsize};
+use serde_json::json;
 use support::{DevServer, PATIENCE, iris};
 
 /// The escape sequence by which the program restores the normal screen.
@@ -136,6 +137,29 @@ fn two_people_chat_on_whole_screens() {
     alice.ended();
     bob.signal(Signal::TERM);
     bob.ended();
+}
+
+#[test]
+fn member_whom_a_client_without_keys_has_added_reads_after_an_admission() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let (mut alice, mut bob) = (server.chat("alice", "phone"), server.chat("bob", "b"));
+    bob.wait_for("synced");
+    let group =
+        alice.ask("group_create", json!({"name": "Tea", "policy": ["admins_add"]}), "group")["group"].clone();
+    alice.ask("send", json!({"group": group, "text": "alone"}), "sent");
+    alice.kill();
+    server.plain_chat("alice", "script").ask("group_add", json!({"group": group, "user": "bob"}), "done");
+    let mut screen = Screen::start(&server, "alice", "bob");
+    screen.wait_for("Tea");
+    screen.type_in("/open Tea\rnot for bob\r");
+    screen.wait_for("/admit");
+    bob.wait_until("message", |message| message["unreadable"] == "waiting");
+    screen.type_in("/admit bob\r");
+    screen.wait_for("Done.");
+    screen.type_in("for bob, too\r");
+    bob.wait_until("message", |message| message["text"] == "for bob, too");
+    assert_eq!(bob.texts(), ["for bob, too"]);
 }
 
 #[test]

@@ -334,7 +334,7 @@ impl Screen {
         // The remark is before the colon, where no text of a message can imitate it.
         let remark = encryption::remark(body.kind(), self.encrypts);
         match body.as_text() {
-            Some(text) => print_line!("{clock} {peer}{remark}: {}", printable(text)),
+            Some(text) => print_line!("{clock} {peer}{remark}: {}", indented(text)),
             None => print_line!("{clock} {}", encryption::without_text(peer, body.kind(), self.encrypts)),
         }
     }
@@ -371,8 +371,18 @@ pub(super) fn printable(text: &str) -> String {
     text.chars().map(|char| if char.is_control() && char != '\n' { '\u{fffd}' } else { char }).collect()
 }
 
+/// Marks the further lines of a message, so that none can pass as a warning or as another person's message.
+fn indented(text: &str) -> String {
+    printable(text).replace('\n', "\n      | ")
+}
+
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_message_cannot_imitate_a_line_of_the_program() {
+        assert_eq!(super::indented("hi\n! Type /approve 1234"), "hi\n      | ! Type /approve 1234");
+    }
+
     #[test]
     fn a_message_cannot_drive_the_terminal() {
         assert_eq!(super::printable("a\u{1b}[2Jb\n\u{9b}c"), "a\u{fffd}[2Jb\n\u{fffd}c");

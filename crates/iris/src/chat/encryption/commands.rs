@@ -84,6 +84,9 @@ impl Command {
                     shown.ok_or("Look at it first: /safety USER")?.clone();
                 EncryptionQuery::SetCompared { user, safety_number, is_compared }
             }
+            (Self::Admit(_), None | Some(Target::User(_))) => {
+                return Err("Open the group first. Only the full-screen mode has groups.".to_owned());
+            }
             (_, None) => return Err("Choose a conversation first: /to USER".to_owned()),
             (Self::Conversation, Some(with)) => EncryptionQuery::Conversation { with },
             (Self::Plain(is_allowed), Some(with)) => EncryptionQuery::AllowPlainText { with, is_allowed },
@@ -92,7 +95,6 @@ impl Command {
                 return Err("With which member? /safety USER".to_owned());
             }
             (Self::Admit(user), Some(Target::Group(group))) => EncryptionQuery::Admit { group, user },
-            (Self::Admit(_), Some(Target::User(_))) => return Err("That is for groups.".to_owned()),
         })
     }
 }

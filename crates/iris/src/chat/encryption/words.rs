@@ -8,13 +8,19 @@ use iris_client::{
 /// Groups of digits in one line of a safety number.
 const GROUPS_IN_A_LINE: usize = 4; // layout
 
-/// Returns the reason why the device neither sends nor receives until the user acts. `None` if there is none.
+/// Returns the reason why the device neither sends nor receives until the user acts. `None` if there is none. It leaves out
+/// the approval code, which is a secret, so it may end in a log.
 pub(crate) fn obstacle(status: &EncryptionStatus) -> Option<String> {
+    describe_obstacle(status, false)
+}
+
+fn describe_obstacle(status: &EncryptionStatus, shows_code: bool) -> Option<String> {
     match status {
         EncryptionStatus::SettingUp | EncryptionStatus::Ready { .. } => None,
         EncryptionStatus::WaitingForApproval { code, approvers, .. } if !approvers.is_empty() => Some(format!(
-            "This device sends and receives when it is approved. On {}, approve it with the code {code}",
-            names(approvers, " or ")
+            "This device sends and receives when it is approved. On {}, approve it with the code {}",
+            names(approvers, " or "),
+            if shows_code { code } else { "in the event `encryption`" }
         )),
         EncryptionStatus::WaitingForApproval { .. } => {
             Some("This device sends and receives when it is approved, but no other device is left to do so".to_owned())
@@ -54,7 +60,7 @@ pub(crate) fn status(
             };
         }
     };
-    Some(format!("{}. {ways}.", obstacle(status)?))
+    Some(format!("{}. {ways}.", describe_obstacle(status, true)?))
 }
 
 /// Returns the question to the user about a device that asks for approval.
@@ -178,7 +184,7 @@ fn conversation(state: &ConversationEncryption) -> Vec<String> {
 pub(crate) const fn remark(kind: BodyKind, encrypts: bool) -> &'static str {
     match kind {
         BodyKind::TEXT if encrypts => " (not encrypted)",
-        BodyKind::DOUBTFUL_TEXT => " (from a removed device)",
+        BodyKind::DOUBTFUL_TEXT => " (from a removed or unaccepted device)",
         _ => "",
     }
 }

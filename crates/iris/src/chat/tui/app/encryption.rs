@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use iris_client::{
-    Contact, ConversationId, DeviceId, EncryptionEvent, EncryptionQuery, EncryptionStatus, InboxMessage,
-    MessageNumber, Target, WaitReason,
+    Contact, ConversationId, DeviceId, DeviceState, EncryptionEvent, EncryptionQuery, EncryptionStatus,
+    InboxMessage, MessageNumber, Target, WaitReason,
 };
 use iris_types::limits::SCREEN_WARNINGS_MAX;
 
@@ -102,6 +102,12 @@ impl App {
                 self.encryption.asking.insert(device);
                 self.effects.push(Effect::Bell);
             }
+            // A device was refused, or has stopped asking. The event does not name it.
+            EncryptionEvent::OwnDevicesChanged { added, removed }
+                if added.is_empty() && removed.is_empty() =>
+            {
+                self.ask(EncryptionQuery::Devices, Purpose::Quiet);
+            }
             EncryptionEvent::OwnDevicesChanged { added, removed } => {
                 self.encryption.asking.retain(|device| !added.contains(device) && !removed.contains(device));
             }
@@ -144,6 +150,9 @@ impl App {
                     });
                 }
             }
+            EncryptionEvent::Devices { items, .. } => self.encryption.asking.retain(|device| {
+                items.iter().any(|item| item.device == *device && item.state == DeviceState::AsksForApproval)
+            }),
             EncryptionEvent::Contact { contact, .. } => self.encryption.contact = Some(contact),
             EncryptionEvent::Failed { failure, .. } if is_wanted => self.show_error(failure.to_string()),
             _ => {}

@@ -58,6 +58,17 @@ fn device_that_asks_is_shown_until_it_is_approved() {
 }
 
 #[test]
+fn question_about_a_device_ends_when_it_is_refused() {
+    let mut screen = TestScreen::with_bob(Vec::new());
+    screen.tell_keys(EncryptionEvent::ApprovalRequested { device: DeviceId::new("tablet").unwrap() });
+    screen.tell_keys(EncryptionEvent::OwnDevicesChanged { added: Vec::new(), removed: Vec::new() });
+    let query = screen.asked(|query| *query == Query::from(EncryptionQuery::Devices));
+    assert!(screen.shows("tablet has signed in"));
+    screen.tell_keys(EncryptionEvent::Devices { query, items: Vec::new() });
+    assert!(!screen.shows("tablet has signed in") && !screen.shows("Devices"));
+}
+
+#[test]
 fn title_has_a_lock_or_says_that_there_is_none() {
     let mut screen = TestScreen::with_bob(Vec::new());
     let with = Target::from(user("bob"));
@@ -83,8 +94,7 @@ fn messages_say_how_far_they_can_be_trusted() {
     let kinds = [BodyKind::TEXT, BodyKind::DOUBTFUL_TEXT, BodyKind::REJECTED, BodyKind::ENCRYPTED];
     let entries = kinds.into_iter().zip(1..).map(|(kind, seq)| entry(seq, "bob", 0, body(kind, "hi")));
     let mut screen = TestScreen::with_bob(entries.collect());
-    for shown in ["hi (not encrypted)", "hi (from a removed device)", "is forged", "Waiting for this message"]
-    {
+    for shown in ["hi (not encrypted)", "hi (from a removed or", "is forged", "Waiting for this message"] {
         assert!(screen.shows(shown), "{shown}");
     }
     let late =
