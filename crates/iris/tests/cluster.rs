@@ -8,10 +8,12 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use iris_testkit::postgres::query_at;
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::event::{PollFd, PollFlags, poll};
+use rustix::process::{Pid, PidfdFlags, Signal, kill_process, pidfd_open};
 use serde_json::{Value, json};
 use support::api::Api;
-use support::{Chat, DevServer, iris, run};
+use support::canary::{CONTROL, DIRECT, IN_GROUP, found, memory, stored};
+use support::{Chat, DevServer, PATIENCE, iris, run};
 
 const DOCUMENT: &str = include_str!("../../../docs/cluster.md");
 /// With these names, each core has users and conversations.
@@ -26,7 +28,9 @@ struct Ring {
 
 impl Ring {
     fn start(directory: &Path, cores: u8, workers: u8) -> Self {
+        let logging = format!("exec \"$@\" 2>{}", directory.with_extension("log").display());
         let server = DevServer::new(directory)
+            .under(&["sh", "-c", &logging, "sh"])
             .with(&["--cluster", &cores.to_string()])
             .overridden(&format!(
                 "[worker]\nvnodes = 32\nworkers = {workers}\n[users]\nrefuse_unknown = true\n"
@@ -59,10 +63,13 @@ impl Ring {
         }
     }
 
+    fn pid(&self, process: &str) -> u32 {
+        let file = self.server.directory().join(format!("cluster/{process}/pid"));
+        std::fs::read_to_string(file).unwrap().parse().unwrap()
+    }
+
     fn signal(&self, process: &str, signal: Signal) {
-        let pid =
-            std::fs::read_to_string(self.server.directory().join(format!("cluster/{process}/pid"))).unwrap();
-        kill_process(Pid::from_raw(pid.parse().unwrap()).unwrap(), signal).unwrap();
+        kill_process(as_pid(self.pid(process)), signal).unwrap();
     }
 
     /// Runs `iris admin` at `core-1`. Returns what it has printed, as an error if it has failed.
@@ -93,6 +100,43 @@ impl Ring {
     fn owners(&self) -> Vec<Value> {
         self.status()["vnodes"].as_array().unwrap().iter().map(|vnode| vnode["owner"].clone()).collect()
     }
+}
+
+fn as_pid(pid: u32) -> Pid {
+    Pid::from_raw(pid.cast_signed()).unwrap()
+}
+
+/// Checks that no node of a cluster with one core, and not its database, has the texts of encrypted messages. A plain text
+/// shows that the searches would find them. The core is stopped afterwards.
+fn check_canary(ring: &mut Ring) {
+    let group = ring.chats[0].ask(
+        "group_create",
+        json!({"name": "Tea", "members": ["bob"], "policy": ["admins_add"]}),
+        "group",
+    );
+    ring.chats[0].command(&json!({"send": {"group": group["group"], "text": IN_GROUP}}));
+    ring.chats[1].wait_until("message", |message| message["text"] == IN_GROUP);
+    ring.chats[0].send("bob", DIRECT);
+    ring.chats[1].wait_until("message", |message| message["text"] == DIRECT);
+    let mut grace = ring.server.plain_chat("grace", "phone");
+    grace.send("alice", CONTROL);
+    grace.wait_for("sent");
+
+    let (server, core) = (&ring.server, ring.pid("core-1"));
+    let only_control = BTreeSet::from([CONTROL.to_owned()]);
+    assert_eq!(found(memory(core).chain(memory(server.pid()))), only_control);
+    // An export needs a stopped core, which the edge would start again.
+    kill_process(as_pid(server.pid()), Signal::STOP).unwrap();
+    let ended = pidfd_open(as_pid(core), PidfdFlags::empty()).unwrap();
+    ring.signal("core-1", Signal::INT);
+    assert_eq!(poll(&mut [PollFd::new(&ended, PollFlags::IN)], Some(&PATIENCE.try_into().unwrap())), Ok(1));
+    let data = stored(server, ("--config", &server.directory().join("cluster/core-1/iris.toml")));
+    kill_process(as_pid(server.pid()), Signal::CONT).unwrap();
+    assert_eq!(found(data), only_control);
+    let logs =
+        ["core-1", "db-1", "db-2", "db-3"].map(|name| server.directory().join(format!("cluster/{name}/log")));
+    let logs = logs.into_iter().chain([server.directory().with_extension("log")]);
+    assert_eq!(found(logs.map(|log| std::fs::read(log).unwrap())), BTreeSet::new());
 }
 
 /// Checks the requests about the suspended user frank and about the organisation, which pass between cores.
@@ -177,6 +221,8 @@ fn clients_notice_nothing_when_cores_and_a_standby_fail_or_vnodes_move() {
         assert_eq!(ring.chats[chat].wait_for("error")["name"], "device_revoked");
     }
     assert_eq!(ring.server.stop(), Some(0));
+    let log = std::fs::read_to_string(ring.server.directory().join("cluster/core-1/log")).unwrap();
+    assert!(log.contains("INFO stopped"), "{log}");
 }
 
 #[test]
@@ -207,6 +253,7 @@ fn vnodes_move_between_workers_of_one_process_and_one_that_loses_its_log_starts_
     assert!(ring.admin("drain core-1").unwrap_err().contains("no other core could take"));
     ring.chat_through(|ring| drop(ring.admin("drain core-1/2").unwrap()));
     assert!(!ring.owners().contains(&"core-1/2".into()));
+    check_canary(&mut ring);
     assert_eq!(ring.server.stop(), Some(0));
     assert!(file(&ring, "log").contains("INFO stopped"), "{}", file(&ring, "log"));
 }

@@ -2,6 +2,7 @@
 #![allow(dead_code, unreachable_pub, clippy::unwrap_used, clippy::disallowed_methods)] // each test binary uses its part
 
 pub mod api;
+pub mod canary;
 pub mod cluster;
 pub mod configured;
 pub mod findings;
@@ -264,8 +265,11 @@ impl Chat {
 
     /// Starts a client with a whole command line.
     pub fn spawn(command: &mut Command) -> Self {
-        let mut child =
-            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::inherit()).spawn().unwrap();
+        Self::spawn_with_errors(command, Stdio::inherit())
+    }
+
+    pub fn spawn_with_errors(command: &mut Command, errors: Stdio) -> Self {
+        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(errors).spawn().unwrap();
         let input = child.stdin.take();
         let lines = lines_of(child.stdout.take().unwrap());
         Self { child, input, lines, seen: Vec::new(), asked: 0 }
@@ -377,7 +381,7 @@ pub fn run(command: &mut Command) -> (Option<i32>, String, String) {
 }
 
 #[allow(clippy::disallowed_methods)] // a test may have threads
-fn lines_of(stream: impl std::io::Read + Send + 'static) -> Receiver<String> {
+pub fn lines_of(stream: impl std::io::Read + Send + 'static) -> Receiver<String> {
     let (sender, receiver) = channel();
     std::thread::spawn(move || {
         for line in BufReader::new(stream).lines().map_while(Result::ok) {
