@@ -30,6 +30,9 @@ pub const UNDECRYPTED_BYTES_MAX: usize = 4 * 1_024 * 1_024;
 pub const WANTED_ROOT_KEYS_MAX: usize = 32;
 /// Maximum number of key events for whose root keys a device has asked without an answer, in one conversation.
 pub const ASKED_ROOT_KEYS_MAX: usize = 256;
+/// Maximum number of a conversation's root keys whose hashes a device keeps, with 16 bytes each. It shares no older ones with
+/// other users.
+pub const KNOWN_ROOT_KEYS_MAX: usize = 16_384;
 /// Maximum number of open requests of other devices that a device remembers in one conversation.
 pub const OPEN_KEY_REQUESTS_MAX: usize = 64;
 /// Milliseconds after which a device first repeats its search for missing root keys. Each later pause is four times as long.

@@ -8,15 +8,14 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use iris_e2ee::{EpochHeader, RootKey, Slot, Transcript};
 use iris_types::keys::{KeyEvent, KeyEventKind};
-use iris_types::limits::{ASKED_ROOT_KEYS_MAX, WAITING_ROOT_KEYS_MAX};
+use iris_types::limits::{ASKED_ROOT_KEYS_MAX, KNOWN_ROOT_KEYS_MAX};
 use iris_types::{KeyEventNumber, UserId};
 
 #[derive(Debug, Default)]
 pub(super) struct KnownRoots {
     /// The key epoch at which the device has begun, or which its key backup has proved. Those up to it count as known.
     pub(super) trusted_up_to: KeyEventNumber,
-    /// The beginning of the hash of each root key that the device has had from MLS. There are at most as many as root
-    /// keys may wait for the key backup.
+    /// The beginning of the hash of each of the newest root keys that the device has had from MLS.
     pub(super) hashes: BTreeMap<KeyEventNumber, [u8; 8]>,
     /// Kind, author and header of the newest valid key events whose key epochs the device was outside of. They prove the
     /// root keys that it gets later.
@@ -26,7 +25,7 @@ pub(super) struct KnownRoots {
 impl KnownRoots {
     pub(super) fn add(&mut self, root: &RootKey) {
         self.hashes.insert(root.key_event(), hash(root));
-        if self.hashes.len() > WAITING_ROOT_KEYS_MAX {
+        if self.hashes.len() > KNOWN_ROOT_KEYS_MAX {
             self.hashes.pop_first();
         }
     }
@@ -52,7 +51,7 @@ impl KnownRoots {
     /// Returns `true` if the device has applied another key event with the number of the root key's.
     pub(super) fn contradicts(&self, root: &RootKey) -> bool {
         let forgotten = [
-            self.hashes.keys().next().filter(|_| self.hashes.len() >= WAITING_ROOT_KEYS_MAX),
+            self.hashes.keys().next().filter(|_| self.hashes.len() >= KNOWN_ROOT_KEYS_MAX),
             self.headers.keys().next().filter(|_| self.headers.len() >= ASKED_ROOT_KEYS_MAX),
         ];
         forgotten.iter().all(|up_to| *up_to <= Some(&root.key_event())) && !self.has(root)
