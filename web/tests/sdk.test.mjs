@@ -152,10 +152,6 @@ test('a client goes on, and says so once, when the server is put back to an earl
     await arrived;
   };
   await say('kept');
-  // The copy has to have the key of this message, which a client uploads before it closes.
-  await bob.close(30_000);
-  bob = await device('b8', 'phone', profile);
-  listen();
   await server.kill();
   cpSync(data, copy, { recursive: true });
   await server.start();

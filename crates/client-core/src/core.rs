@@ -5,7 +5,7 @@ use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientConfig, ClientConnection};
 use iris_types::limits::NONCE_BYTES;
 use iris_types::request::{Request, RevokeDevice, Sent};
-use iris_types::{ConversationId, MessageId, Monotonic, Offset, Target};
+use iris_types::{ConversationId, MessageId, Monotonic, Target};
 
 use crate::clock::ServerClock;
 use crate::conversations::Conversations;
@@ -21,8 +21,8 @@ use crate::typing::TypingUsers;
 use crate::watch::Watch;
 use crate::{
     ClientEvent, Config, ConversationsQuery, EncryptionQuery, HandledUpTo, HistoryQuery, MessageNumber,
-    NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Restored, SendError,
-    StoreOperation, StoreToken,
+    NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Recognised, Restored,
+    SendError, StoreOperation, StoreToken,
 };
 
 /// State machine of a client: one device of one user. It manages the connection, the sync, the outbox, queries and
@@ -127,10 +127,17 @@ impl ClientCore {
 
     /// Records that the [`Output::Store`] with this token, and all earlier ones, are durable.
     ///
-    /// `repeated` lists, in ascending order, the offsets of newly stored messages that the database recognised as
-    /// duplicates: the device had received them before the server was restored from a backup. The application does not
-    /// get them again.
-    pub fn stored(&mut self, token: StoreToken, repeated: &[Offset]) {
+    /// `recognised` lists the messages in them that the device had before the server was restored from a backup, with the
+    /// offsets in ascending order. The application does not get them again.
+    pub fn stored(&mut self, token: StoreToken, recognised: &[Recognised]) {
+        let mut repeated = Vec::new();
+        for message in recognised {
+            match (message, &mut self.encryption) {
+                (Recognised::Repeated(offset), _) => repeated.push(*offset),
+                (Recognised::Kept(name, body), Some(encryption)) => encryption.kept.found(name, body),
+                (Recognised::Kept(..), None) => {}
+            }
+        }
         for after in self.outputs.stored(token) {
             match after {
                 AfterStored::Event(ClientEvent::Message { offset, .. })
@@ -322,7 +329,8 @@ impl ClientCore {
         let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
         let (to, body) = (unsent.to, decrypted.unwrap_or(unsent.body));
         self.conversations.learn(conversation, to.clone());
-        self.outputs.store(StoreOperation::PutSent(OwnMessage { conversation, seq, id, to, sent_at, body }));
+        let message = OwnMessage { conversation, seq, id, from: self.config.user.clone(), to, sent_at, body };
+        self.outputs.store(StoreOperation::PutSent(message));
     }
 
     /// Resets everything that belongs to the connection. Unanswered queries and messages are sent again on the next

@@ -145,6 +145,12 @@ impl Inbox {
         self.is_accepted
     }
 
+    /// Returns `true` if the first sync of this connection is on its way, or leaves in this turn.
+    pub(crate) fn is_being_checked(&self) -> bool {
+        !self.is_accepted
+            && (matches!(self.sync, Sync::Requested(_)) || self.sync == Sync::Needed && self.has_room())
+    }
+
     /// Returns `true` if the device has received less than `acknowledged`, which is an offset of the server.
     pub(crate) fn is_behind(&self, acknowledged: Offset) -> bool {
         self.received < self.local(acknowledged)

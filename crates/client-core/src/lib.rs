@@ -64,7 +64,7 @@ pub use iris_e2ee::{InvalidRecoveryKey, RecoveryKey, SecretBytes};
 pub use memory::MemoryDatabase;
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
 pub use storage::{
-    MessageNumber, NewMessage, Outcome, OwnMessage, Restored, SettledMessage, StoreOperation, StoreToken,
-    UndeliveredEntry, UnsentMessage,
+    MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, SettledMessage,
+    StoreOperation, StoreToken, UndeliveredEntry, UnsentMessage, is_kept,
 };
 pub use unicode::replace_lone_surrogates;

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use iris_e2ee::SecretBytes;
-use iris_types::{Body, ConversationId, Cursor, InboxItem, MessageId, Offset, Seq, Target};
+use iris_types::{Body, ConversationId, Cursor, InboxItem, InboxMessage, MessageId, Offset, Seq, Target};
 
 use crate::{
-    MessageNumber, OwnMessage, Restored, SettledMessage, StoreOperation, StoreToken, UndeliveredEntry,
-    UnsentMessage,
+    MessageName, MessageNumber, OwnMessage, Recognised, Restored, SettledMessage, StoreOperation, StoreToken,
+    UndeliveredEntry, UnsentMessage, is_kept,
 };
 
 /// In-memory version of a device's local database.
@@ -32,14 +32,17 @@ pub struct MemoryDatabase {
     /// Ids of the messages received before the server was restored from a backup. If the server sends one of them
     /// again, the application does not get it a second time.
     former: BTreeSet<MessageId>,
+    /// Names of the messages in `messages` that a restore of the server moves to `kept`.
+    names: BTreeMap<(ConversationId, Seq), MessageName>,
+    kept: BTreeMap<MessageName, Body>,
     /// Changes added by `queue` and not yet applied, oldest first. A simulated crash loses them.
     queued: VecDeque<(StoreToken, Vec<StoreOperation>)>,
 }
 
 impl MemoryDatabase {
-    /// Applies the changes of one [`crate::Output::Store`] immediately. Returns the offsets of duplicate messages, to
-    /// be passed as `repeated` to [`crate::ClientCore::stored`].
-    pub fn apply(&mut self, operations: Vec<StoreOperation>) -> Vec<Offset> {
+    /// Applies the changes of one [`crate::Output::Store`] immediately. Returns the last argument for
+    /// [`crate::ClientCore::stored`].
+    pub fn apply(&mut self, operations: Vec<StoreOperation>) -> Vec<Recognised> {
         operations.into_iter().filter_map(|operation| self.apply_one(operation)).collect()
     }
 
@@ -56,7 +59,7 @@ impl MemoryDatabase {
 
     /// Applies the oldest queued changes. Returns the arguments for [`crate::ClientCore::stored`], `None` if the queue
     /// is empty.
-    pub fn apply_next(&mut self) -> Option<(StoreToken, Vec<Offset>)> {
+    pub fn apply_next(&mut self) -> Option<(StoreToken, Vec<Recognised>)> {
         let (token, operations) = self.queued.pop_front()?;
         Some((token, self.apply(operations)))
     }
@@ -106,7 +109,22 @@ impl MemoryDatabase {
         &self.messages
     }
 
-    fn apply_one(&mut self, operation: StoreOperation) -> Option<Offset> {
+    fn put_message(&mut self, seq: Seq, name: MessageName, body: Body) {
+        let place = (name.conversation, seq);
+        if is_kept(body.kind()) {
+            self.names.insert(place, name);
+        } else {
+            self.names.remove(&place);
+        }
+        self.messages.insert(place, body);
+    }
+
+    fn put_received(&mut self, InboxMessage { conversation, seq, id, from, body, .. }: &InboxMessage) {
+        let name = MessageName { conversation: *conversation, id: *id, from: from.clone() };
+        self.put_message(*seq, name, body.clone());
+    }
+
+    fn apply_one(&mut self, operation: StoreOperation) -> Option<Recognised> {
         match operation {
             StoreOperation::PutUnsent(unsent) => {
                 self.last_number = self.last_number.max(unsent.number);
@@ -117,17 +135,17 @@ impl MemoryDatabase {
                 self.settled.insert(settled.number, settled);
             }
             StoreOperation::DropSettled(number) => drop(self.settled.remove(&number)),
-            StoreOperation::PutSent(OwnMessage { conversation, seq, to, body, .. }) => {
+            StoreOperation::PutSent(OwnMessage { conversation, seq, id, from, to, body, .. }) => {
                 self.targets.insert(conversation, to);
-                self.messages.insert((conversation, seq), body);
+                self.put_message(seq, MessageName { conversation, id, from }, body);
             }
             StoreOperation::PutReceived { offset, item } => {
                 if let InboxItem::Message(message) = &item {
                     let conversation = message.conversation;
                     self.targets.insert(conversation, message.with.target(conversation));
-                    self.messages.insert((conversation, message.seq), message.body.clone());
+                    self.put_received(message);
                     if self.former.contains(&message.id) {
-                        return Some(offset);
+                        return Some(Recognised::Repeated(offset));
                     }
                     self.received.insert(message.id);
                 }
@@ -144,16 +162,20 @@ impl MemoryDatabase {
                 self.base = at;
                 self.undelivered.insert(at, UndeliveredEntry::ServerRestored { at });
                 self.former.append(&mut self.received);
+                for (place, name) in std::mem::take(&mut self.names) {
+                    self.kept.extend(self.messages.remove(&place).map(|body| (name, body)));
+                }
                 self.messages.clear();
                 self.read_marks.clear();
+            }
+            StoreOperation::FindKept(name) => {
+                return self.kept.get(&name).map(|body| Recognised::Kept(name, body.clone()));
             }
             StoreOperation::PutReadMark { target, up_to } => drop(self.read_marks.insert(target, up_to)),
             StoreOperation::DropReadMark(target) => drop(self.read_marks.remove(&target)),
             StoreOperation::PutKeys { name, bytes: Some(bytes) } => drop(self.keys.insert(name, bytes)),
             StoreOperation::PutKeys { name, bytes: None } => drop(self.keys.remove(&name)),
-            StoreOperation::PutDecrypted(message) => {
-                self.messages.insert((message.conversation, message.seq), message.body);
-            }
+            StoreOperation::PutDecrypted(message) => self.put_received(&message),
         }
         None
     }

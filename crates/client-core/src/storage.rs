@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use iris_e2ee::SecretBytes;
 use iris_types::{
-    Body, ConversationId, Cursor, Durability, InboxItem, InboxMessage, MessageId, Offset, Refusal, Seq,
-    Target, Timestamp,
+    Body, BodyKind, ConversationId, Cursor, Durability, InboxItem, InboxMessage, MessageId, Offset, Refusal,
+    Seq, Target, Timestamp, UserId,
 };
 
 /// Number of an [`crate::Output::Store`], for [`crate::ClientCore::stored`]. Later outputs have greater numbers.
@@ -87,9 +87,39 @@ pub struct OwnMessage {
     pub conversation: ConversationId,
     pub seq: Seq,
     pub id: MessageId,
+    pub from: UserId,
     pub to: Target,
     pub sent_at: Timestamp,
     pub body: Body,
+}
+
+/// Identifies a message without its `seq`, which can change when the server is restored from a backup.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct MessageName {
+    pub conversation: ConversationId,
+    pub id: MessageId,
+    /// Authors choose their ids, so two of them can use the same one.
+    pub from: UserId,
+}
+
+/// Returns `true` if [`StoreOperation::StartOver`] keeps a message of this kind, because it can be a decrypted one.
+#[must_use]
+pub const fn is_kept(kind: BodyKind) -> bool {
+    match kind {
+        BodyKind::DECRYPTED_TEXT | BodyKind::DOUBTFUL_TEXT => true,
+        BodyKind::CHANGE | BodyKind::TEXT | BodyKind::ENCRYPTED => false,
+        _ => !kind.is_local(),
+    }
+}
+
+/// A message from before a restore of the server that the database has recognised. The driver passes it to
+/// [`crate::ClientCore::stored`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Recognised {
+    /// The message of the [`StoreOperation::PutReceived`] at this offset is a duplicate.
+    Repeated(Offset),
+    /// The result of a [`StoreOperation::FindKept`].
+    Kept(MessageName, Body),
 }
 
 /// A change of the local database.
@@ -111,7 +141,7 @@ pub enum StoreOperation {
     /// conversation, and stores the target of the conversation.
     ///
     /// A message that the database already had before a [`Self::StartOver`] is a duplicate. It is only added to its
-    /// conversation, and the driver passes its offset to [`crate::ClientCore::stored`] in `repeated`.
+    /// conversation, and the driver reports it as [`Recognised::Repeated`].
     PutReceived { offset: Offset, item: InboxItem },
     /// Adds the notice that the entries from `first` to `last` have expired. It has the offset `last`, and stays until
     /// the application has processed it.
@@ -124,7 +154,11 @@ pub enum StoreOperation {
     /// Adds the notice that the server was restored from a backup. It has the offset `at`, which also becomes
     /// [`Restored::base`]. Removes all messages and read markers, but keeps entries that the application has not
     /// processed, the ids of received messages, the outbox, results of messages, keys, and the targets of conversations.
+    /// It also keeps the bodies of received and sent messages for which [`is_kept`] holds, by their [`MessageName`].
     StartOver { at: Offset },
+    /// Looks for a body that a [`Self::StartOver`] has kept. If there is one, the driver reports it as
+    /// [`Recognised::Kept`]. It changes nothing.
+    FindKept(MessageName),
     /// Adds a read marker that the server has not confirmed. It replaces an earlier one for the same conversation.
     PutReadMark { target: Target, up_to: Seq },
     /// Removes a read marker, because the server has confirmed or refused it.

@@ -66,9 +66,9 @@ impl Machine {
         self.0.disconnected(wall as u64, monotonic as u64);
     }
 
-    pub fn stored(&mut self, token: f64, repeated: &[f64]) {
+    pub fn stored(&mut self, token: f64, repeated: &[f64], kept: &str) {
         let repeated: Vec<u64> = repeated.iter().map(|offset| *offset as u64).collect();
-        self.0.stored(token as u64, &repeated);
+        self.0.stored(token as u64, &repeated, kept);
     }
 
     /// Carries out a command. Returns `{"number": N}` with the number of the message or query, or an `error` event.

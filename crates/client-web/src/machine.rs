@@ -1,14 +1,14 @@
 //! State machine of a client, with JSON instead of Rust types.
 
 use bytes::Bytes;
-use iris_client_core::{ClientCore, Config, Now, Output, StoreToken};
+use iris_client_core::{ClientCore, Config, Now, Output, Recognised, StoreToken};
 use iris_client_json::{EventCodec, InvalidRow};
 use iris_types::{DeviceId, InvalidName, Monotonic, Offset, Timestamp, UserId};
 
 use crate::command::{self, CommandError};
 use crate::options::{Encryption, InvalidOptions};
 use crate::output::{MarkJson, OutputJson};
-use crate::rows::RestoredRows;
+use crate::rows::{RestoredRows, UndeliveredRow};
 
 /// A [`ClientCore`] whose arguments and results are JSON. Times are in milliseconds.
 #[derive(Debug)]
@@ -95,10 +95,14 @@ impl Machine {
 
     /// Records that all `store` outputs up to `token` are durable. `repeated` lists, in ascending order, the offsets of
     /// stored messages that the device had already received before the server was restored from a backup. The
-    /// application does not get them again.
-    pub fn stored(&mut self, token: u64, repeated: &[u64]) {
-        let repeated: Vec<Offset> = repeated.iter().copied().map(Offset).collect();
-        self.core.stored(StoreToken(token), &repeated);
+    /// application does not get them again. `kept` is a JSON array with the results of `find_kept`, as rows of undelivered
+    /// entries. A damaged one counts as missing.
+    pub fn stored(&mut self, token: u64, repeated: &[u64], kept: &str) {
+        let kept: Vec<UndeliveredRow> = serde_json::from_str(kept).unwrap_or_default();
+        let repeated = repeated.iter().map(|offset| Recognised::Repeated(Offset(*offset)));
+        let recognised: Vec<_> =
+            repeated.chain(kept.into_iter().filter_map(UndeliveredRow::into_kept)).collect();
+        self.core.stored(StoreToken(token), &recognised);
     }
 
     /// Carries out a command in JSON, one of [`crate::commands`]. Returns the number that identifies the message or

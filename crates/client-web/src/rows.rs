@@ -1,12 +1,12 @@
 //! Content of the local database as JSON. Inbox entries and results of messages are stored as the events that the
 //! application gets for them.
 
-use iris_client_core::{MessageNumber, Restored, StoreOperation};
+use iris_client_core::{MessageName, MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry};
 use iris_client_json::{
     Event, EventCodec, InvalidRow, UnsentRow, With, from_hexadecimal, hexadecimal, known_target,
     settled_send, undelivered_entry,
 };
-use iris_types::{Cursor, Fingerprint, Offset, Seq};
+use iris_types::{Cursor, Fingerprint, InboxItem, InboxMessage, Offset, Seq};
 use serde::{Deserialize, Serialize};
 
 /// A change of the local database as JSON. [`StoreOperation`] describes each kind.
@@ -45,6 +45,12 @@ pub enum OperationRow {
     /// Removes messages and read markers, because the server was restored from a backup and may not have them.
     StartOver {
         at: u64,
+    },
+    /// Looks for a decrypted message that a `start_over` has kept.
+    FindKept {
+        conversation: String,
+        id: String,
+        from: String,
     },
     PutReadMark {
         target: With,
@@ -116,6 +122,11 @@ impl OperationRow {
                 fingerprint: fingerprint.map(|Fingerprint(bytes)| u32::from_be_bytes(bytes)),
             },
             StoreOperation::StartOver { at } => Self::StartOver { at: at.0 },
+            StoreOperation::FindKept(MessageName { conversation, id, from }) => Self::FindKept {
+                conversation: conversation.to_string(),
+                id: id.to_string(),
+                from: from.to_string(),
+            },
             StoreOperation::PutReadMark { target, up_to } => {
                 Self::PutReadMark { target: target.into(), up_to: up_to.0 }
             }
@@ -125,6 +136,19 @@ impl OperationRow {
             }
             StoreOperation::PutDecrypted(message) => Self::PutDecrypted { event: codec.message(message) },
         }
+    }
+}
+
+impl UndeliveredRow {
+    /// Returns the row as the result of a `find_kept`, `None` if it is not a valid message.
+    pub(crate) fn into_kept(self) -> Option<Recognised> {
+        let Ok(UndeliveredEntry::Item { item: InboxItem::Message(message), .. }) =
+            undelivered_entry(Offset(self.offset), self.event)
+        else {
+            return None;
+        };
+        let InboxMessage { conversation, id, from, body, .. } = message;
+        Some(Recognised::Kept(MessageName { conversation, id, from }, body))
     }
 }
 

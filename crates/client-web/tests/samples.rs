@@ -12,7 +12,9 @@ mod samples;
 
 use std::path::PathBuf;
 
-use iris_client_core::{MessageNumber, Output, OwnMessage, StoreOperation, StoreToken, UnsentMessage};
+use iris_client_core::{
+    MessageName, MessageNumber, Output, OwnMessage, StoreOperation, StoreToken, UnsentMessage,
+};
 use iris_client_json::EventCodec;
 use iris_client_web::{Machine, OutputJson};
 use iris_types::{Cursor, DeviceId, Durability, Fingerprint, MessageId, Monotonic, Offset, Seq, Target};
@@ -42,6 +44,7 @@ fn operations() -> Vec<StoreOperation> {
             conversation: GROUP,
             seq: Seq(3),
             id: id(),
+            from: user("alice"),
             to: to.clone(),
             sent_at: AT,
             body: text(),
@@ -51,6 +54,7 @@ fn operations() -> Vec<StoreOperation> {
         StoreOperation::SetCursor(Offset(4).into()),
         StoreOperation::SetCursor(Cursor { offset: Offset(4), fingerprint: Some(Fingerprint([0, 1, 2, 3])) }),
         StoreOperation::StartOver { at: Offset(5) },
+        StoreOperation::FindKept(MessageName { conversation: GROUP, id: id(), from: user("bob") }),
         StoreOperation::PutReadMark { target: group, up_to: Seq(3) },
         StoreOperation::DropReadMark(to),
         StoreOperation::PutKeys { name: "c/sample".to_owned(), bytes: Some(vec![0, 255].into()) },

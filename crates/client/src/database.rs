@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use iris_client_core::{MessageNumber, Restored, StoreOperation, UndeliveredEntry};
+use iris_client_core::{MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry};
 use iris_types::limits::CLIENT_CACHE_BYTES;
 use iris_types::{ConversationId, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, UserId};
 use redb::{Database as Engine, ReadableDatabase, ReadableTable};
@@ -23,6 +23,7 @@ const FILE_NAME: &str = "client.redb";
 #[derive(Debug)]
 pub(crate) struct Database {
     engine: Engine,
+    user: UserId,
 }
 
 impl Database {
@@ -41,25 +42,25 @@ impl Database {
                     error => error.into(),
                 },
             )?;
-        let database = Self { engine };
+        let database = Self { engine, user: user.clone() };
         database.claim(&path, user, device)?;
         let restored = database.load()?;
         Ok((database, restored))
     }
 
-    /// Applies all of the changes durably, or none of them. Returns the offsets of received messages that the
-    /// application must not get again, because it got them before the server was restored from a backup. Blocks.
-    pub(crate) fn apply(&self, operations: &[StoreOperation]) -> Result<Vec<Offset>, DatabaseError> {
+    /// Applies all of the changes durably, or none of them. Returns the messages that the database has from before the
+    /// server was restored from a backup. Blocks.
+    pub(crate) fn apply(&self, operations: &[StoreOperation]) -> Result<Vec<Recognised>, DatabaseError> {
         let transaction = self.engine.begin_write()?;
-        let mut repeated = Vec::new();
+        let mut recognised = Vec::new();
         {
             let mut tables = Tables::open(&transaction)?;
             for operation in operations {
-                repeated.extend(tables.apply(operation)?);
+                recognised.extend(tables.apply(operation, &self.user)?);
             }
         }
         transaction.commit()?;
-        Ok(repeated)
+        Ok(recognised)
     }
 
     /// Records user, device and layout version in a new database. Fails if an existing database has different ones.

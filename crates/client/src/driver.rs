@@ -11,10 +11,10 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use iris_client_core::{
     ClientCore, ClientEvent, EncryptionEvent, MessageNumber, NewMessage, Output, Query, QueryError,
-    QueryNumber, SendError, StoreOperation, StoreToken, WaitReason,
+    QueryNumber, Recognised, SendError, StoreOperation, StoreToken, WaitReason,
 };
 use iris_types::limits::{ENTROPY_INTERVAL_MS, SLEEP_CHECK_INTERVAL_MS};
-use iris_types::{ConversationId, Monotonic, Offset, Target};
+use iris_types::{ConversationId, Monotonic, Target};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
 
@@ -50,8 +50,8 @@ enum DriverEvent {
 }
 
 /// Result of a database transaction: the arguments for `ClientCore::stored`. They are the token of the last durable
-/// [`Output::Store`], and the offsets of messages that are duplicates from before a restore of the server.
-type Stored = Result<(StoreToken, Vec<Offset>), DatabaseError>;
+/// [`Output::Store`], and the messages that the database has from before a restore of the server.
+type Stored = Result<(StoreToken, Vec<Recognised>), DatabaseError>;
 type Connecting = Pin<Box<dyn Future<Output = Result<(Transport, Bytes), ConnectError>> + Send>>;
 
 /// Runs the client core with a connection, a clock and a database.
@@ -206,8 +206,8 @@ impl Driver {
             }
             DriverEvent::Stored(stored) => {
                 self.storing = None;
-                let (token, repeated) = stored?;
-                self.core.stored(token, &repeated);
+                let (token, recognised) = stored?;
+                self.core.stored(token, &recognised);
             }
         }
         self.queue.take_handled().into_iter().for_each(|mark| self.core.handled(mark));
@@ -293,7 +293,7 @@ impl Driver {
         }
         let (database, token) = (Arc::clone(&self.database), self.unstored_token);
         let operations = std::mem::take(&mut self.unstored);
-        let commit = move || database.apply(&operations).map(|repeated| (token, repeated));
+        let commit = move || database.apply(&operations).map(|recognised| (token, recognised));
         self.storing = Some(tokio::task::spawn_blocking(commit));
     }
 

@@ -1,13 +1,13 @@
 //! Tables of the local database, and their changes by [`StoreOperation`]s.
 
-use iris_client_core::StoreOperation;
-use iris_types::{ConversationId, Fingerprint, InboxItem, InboxMessage, Offset, Target};
+use iris_client_core::{MessageName, Recognised, StoreOperation, is_kept};
+use iris_types::{ConversationId, Fingerprint, InboxItem, InboxMessage, Offset, Target, UserId};
 use redb::{ReadableTable, TableDefinition, WriteTransaction};
 
 use crate::DatabaseError;
 use crate::row::{
-    WaitingRow, decode_message, decode_waiting, encode_message, encode_own, encode_settled, encode_target,
-    encode_unsent, encode_waiting, received_id,
+    WaitingRow, decode_content, decode_message, decode_waiting, encode_message, encode_own, encode_settled,
+    encode_target, encode_unsent, encode_waiting, received_id,
 };
 
 /// User and device to which the database belongs, under the keys `user` and `device`.
@@ -34,6 +34,10 @@ pub(crate) const KEYS: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("
 /// Ids of the messages that were received before the server was restored from a backup. If the server sends such a
 /// message again, the application does not get it a second time.
 pub(crate) const FORMER: TableDefinition<'_, &[u8; 16], ()> = TableDefinition::new("former");
+/// Rows of the table `messages` that were decrypted before such a restore, by conversation, id and author.
+const KEPT: TableDefinition<'_, KeptKey<'_>, &[u8]> = TableDefinition::new("kept");
+
+type KeptKey<'a> = (&'a [u8; 16], &'a [u8; 16], &'a str);
 
 /// Tables of the local database, opened in one transaction.
 pub(crate) struct Tables<'t> {
@@ -46,6 +50,7 @@ pub(crate) struct Tables<'t> {
     waiting: redb::Table<'t, u64, &'static [u8]>,
     keys: redb::Table<'t, &'static str, &'static [u8]>,
     former: redb::Table<'t, &'static [u8; 16], ()>,
+    kept: redb::Table<'t, KeptKey<'static>, &'static [u8]>,
 }
 
 impl<'t> Tables<'t> {
@@ -60,13 +65,17 @@ impl<'t> Tables<'t> {
             waiting: transaction.open_table(WAITING)?,
             keys: transaction.open_table(KEYS)?,
             former: transaction.open_table(FORMER)?,
+            kept: transaction.open_table(KEPT)?,
         })
     }
 
-    /// Applies one change to the tables. Returns `None`, unless the change adds a message that the device had already
-    /// received before the server was restored from a backup. Then returns its offset, so that it is not delivered
-    /// twice.
-    pub(crate) fn apply(&mut self, operation: &StoreOperation) -> Result<Option<Offset>, DatabaseError> {
+    /// Applies one change to the tables of `user`. Returns `None`, unless it concerns a message that the device had
+    /// before the server was restored from a backup.
+    pub(crate) fn apply(
+        &mut self,
+        operation: &StoreOperation,
+        user: &UserId,
+    ) -> Result<Option<Recognised>, DatabaseError> {
         match operation {
             StoreOperation::PutUnsent(unsent) => {
                 self.raise("last_number", unsent.number.0)?;
@@ -86,7 +95,7 @@ impl<'t> Tables<'t> {
                 if let InboxItem::Message(message) = item {
                     self.put_message(message)?;
                     if self.former.get(&message.id.to_bytes())?.is_some() {
-                        return Ok(Some(*offset));
+                        return Ok(Some(Recognised::Repeated(*offset)));
                     }
                 }
                 self.waiting.insert(offset.0, encode_waiting(&WaitingRow::of(item)).as_slice())?;
@@ -112,7 +121,8 @@ impl<'t> Tables<'t> {
             }
             StoreOperation::PutKeys { name, bytes: None } => drop(self.keys.remove(name.as_str())?),
             StoreOperation::PutDecrypted(message) => self.put_message(message)?,
-            StoreOperation::StartOver { at } => self.start_over(*at)?,
+            StoreOperation::StartOver { at } => self.start_over(*at, user)?,
+            StoreOperation::FindKept(name) => return self.find_kept(name),
             StoreOperation::PutReadMark { target, up_to } => {
                 self.read_marks.insert(encode_target(target).as_slice(), up_to.0)?;
             }
@@ -124,9 +134,10 @@ impl<'t> Tables<'t> {
     }
 
     /// Removes messages and read markers, because the server was restored from a backup and may not have them. Keeps
-    /// unprocessed messages and the ids of received ones. `at` is the offset of the restore notice, and the new `base`.
-    fn start_over(&mut self, at: Offset) -> Result<(), DatabaseError> {
-        let mut kept = Vec::new();
+    /// unprocessed and decrypted messages, and the ids of received ones. `at` is the offset of the restore notice, and the
+    /// new `base`.
+    fn start_over(&mut self, at: Offset, user: &UserId) -> Result<(), DatabaseError> {
+        let mut unprocessed = Vec::new();
         for row in self.waiting.iter()? {
             let (offset, row) = row?;
             let row = decode_waiting(row.value()).ok_or(DatabaseError::Row { table: "waiting" })?;
@@ -136,14 +147,22 @@ impl<'t> Tables<'t> {
             let message = self.messages.get((&conversation.0, seq.0))?;
             let message = message.and_then(|row| decode_message(conversation, seq, row.value()));
             let message = message.ok_or(DatabaseError::Row { table: "messages" })?;
-            kept.push((offset.value(), encode_waiting(&WaitingRow::Former(message))));
+            unprocessed.push((offset.value(), encode_waiting(&WaitingRow::Former(message))));
         }
-        for (offset, row) in kept {
+        for (offset, row) in unprocessed {
             self.waiting.insert(offset, row.as_slice())?;
         }
         for row in self.messages.iter()? {
-            if let Some(id) = received_id(row?.1.value()) {
+            let (key, row) = row?;
+            if let Some(id) = received_id(row.value()) {
                 self.former.insert(&id, ())?;
+            }
+            if let Some((id, from, _)) = decode_content(row.value()).filter(|(.., body)| is_kept(body.kind()))
+            {
+                self.kept.insert(
+                    (key.value().0, &id.to_bytes(), from.as_ref().unwrap_or(user).as_str()),
+                    row.value(),
+                )?;
             }
         }
         self.messages.retain(|_, _| false)?;
@@ -151,6 +170,12 @@ impl<'t> Tables<'t> {
         self.counters.insert("base", at.0)?;
         self.waiting.insert(at.0, encode_waiting(&WaitingRow::ServerRestored).as_slice())?;
         Ok(())
+    }
+
+    fn find_kept(&self, name: &MessageName) -> Result<Option<Recognised>, DatabaseError> {
+        let row = self.kept.get((&name.conversation.0, &name.id.to_bytes(), name.from.as_str()))?;
+        let content = row.and_then(|row| decode_content(row.value()));
+        Ok(content.map(|(.., body)| Recognised::Kept(name.clone(), body)))
     }
 
     fn put_message(&mut self, message: &InboxMessage) -> Result<(), DatabaseError> {

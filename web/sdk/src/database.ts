@@ -9,8 +9,8 @@
 import { IrisError } from './error.js';
 import type { Entry, With } from './events.js';
 import { decryptKey, encryptKey, makeStorageKey, type StoredKey } from './keys.js';
-import type { Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
-import { applyOne, eventOf, LAYOUT, plain, skipFormer, STORES, upgrade, withFrom } from './stores.js';
+import type { Recognised, Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
+import { applyOne, eventOf, keptKey, LAYOUT, plain, skipFormer, STORES, upgrade, withFrom } from './stores.js';
 import type { FailedSend, KnownSend, StoredEntry, Waiting } from './stores.js';
 
 /** The right to write. Each tab that begins to lead takes the next number. */
@@ -96,11 +96,8 @@ export class Database {
     return leadership;
   }
 
-  /**
-   * Applies all operations in order and durably, or none. Returns the offsets of messages that the database had before the
-   * server was restored, ascending.
-   */
-  async apply(operations: readonly StoreOperation[]): Promise<number[]> {
+  /** Applies all operations in order and durably, or none. */
+  async apply(operations: readonly StoreOperation[]): Promise<Recognised> {
     const repeated: number[] = [];
     const keys = await this.#encrypted(operations);
     await this.#write((transaction) => {
@@ -109,13 +106,22 @@ export class Database {
         else transaction.objectStore('keys').delete(name);
       }
       for (const operation of operations) {
-        if (operation.type === 'put_keys') continue;
+        if (operation.type === 'put_keys' || operation.type === 'find_kept') continue;
         applyOne(transaction, operation);
         if (operation.type === 'start_over') this.#hasFormer = true;
         if (operation.type === 'put_received' && this.#hasFormer) skipFormer(transaction, operation, repeated);
       }
     });
-    return repeated.sort((one, other) => one - other);
+    return { repeated: repeated.sort((one, other) => one - other), kept: await this.#findKept(operations) };
+  }
+
+  /** Carries out the searches, in a transaction of their own, because a `start_over` moves the messages until its end. */
+  async #findKept(operations: readonly StoreOperation[]): Promise<Undelivered[]> {
+    const keys = operations.filter((operation) => operation.type === 'find_kept').map(keptKey);
+    if (keys.length === 0) return [];
+    const former = this.#store('former');
+    const found = await Promise.all(keys.map((key) => answer<Entry | undefined>(former.get(key))));
+    return found.flatMap((entry) => (entry ? { offset: 0, event: eventOf(entry) } : []));
   }
 
   /** Returns the last value that the operations give to each key, encrypted. Null stands for a deletion. */

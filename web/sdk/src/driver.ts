@@ -116,7 +116,8 @@ export class Driver {
     this.#ticker.end();
     // Operations must not be stored if earlier ones were not: a sender key could be missing behind its cursor.
     const isStored = (await this.#storing) ?? true;
-    if (isStored && this.#unstored.length > 0) await this.#options.database.apply(this.#unstored);
+    // A failure loses no more than a crash does, and must not keep this tab from giving up the lead.
+    if (isStored && this.#unstored.length > 0) await this.#options.database.apply(this.#unstored).catch(console.error);
     this.#machine.free();
   }
 
@@ -172,10 +173,10 @@ export class Driver {
     const [operations, token] = [this.#unstored, this.#unstoredToken];
     this.#unstored = [];
     this.#storing = this.#options.database.apply(operations).then(
-      (repeated) => {
+      (recognised) => {
         this.#storing = undefined;
         if (this.#isStopped) return true;
-        this.#machine.stored(token, repeated);
+        this.#machine.stored(token, recognised);
         this.#turn();
         return true;
       },

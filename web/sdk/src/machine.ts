@@ -56,6 +56,21 @@ export interface KeyOperation {
   bytes: string | null;
 }
 
+/** Identifies a message without its `seq`, which can change when the server is restored. */
+export interface MessageName {
+  conversation: string;
+  id: string;
+  from: string;
+}
+
+/** The messages of a transaction that the database had before the server was restored. */
+export interface Recognised {
+  /** Offsets of those that have come again, ascending. */
+  repeated: number[];
+  /** The results of `find_kept`. Their offsets have no meaning. */
+  kept: Undelivered[];
+}
+
 export type StoreOperation =
   | KeyOperation
   | { type: 'put_unsent'; unsent: Unsent }
@@ -70,6 +85,8 @@ export type StoreOperation =
   | { type: 'set_cursor'; offset: number; fingerprint: number | null }
   /** The server was restored to an earlier state. */
   | { type: 'start_over'; at: number }
+  /** Looks for a decrypted message that a `start_over` has kept. */
+  | ({ type: 'find_kept' } & MessageName)
   | { type: 'put_read_mark'; target: With; up_to: number }
   | { type: 'drop_read_mark'; target: With };
 
@@ -201,9 +218,8 @@ export class Machine {
     this.#bound.disconnected(now.wall, now.monotonic);
   }
 
-  /** `repeated`: offsets of messages that the database had before the server was restored, ascending. */
-  stored(token: number, repeated: readonly number[]): void {
-    this.#bound.stored(token, Float64Array.from(repeated));
+  stored(token: number, { repeated, kept }: Recognised): void {
+    this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept));
   }
 
   /** Checks a connection that may be dead. */

@@ -2,7 +2,7 @@
 
 import { withOf, type Entry, type Failed, type With } from './events.js';
 import { SETTLED_KEYS_MAX } from './limits.js';
-import type { KeyOperation, MachineEvent, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
+import type { KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
 
 export const LAYOUT = 4;
 /** The first layout that was released. */
@@ -37,7 +37,7 @@ export const STORES = [
   'waiting',
   'failed',
   'sends',
-  /** Ids of messages that were received before the server was restored to an earlier state. */
+  /** Ids of messages from before the server was restored to an earlier state, and the decrypted ones by `keptKey`. */
   'former',
   /** The machine's keys by their names, encrypted. */
   'keys',
@@ -64,7 +64,7 @@ function create(engine: IDBDatabase): void {
   engine.createObjectStore('sends', { keyPath: 'number' }).createIndex('key', 'key');
 }
 
-export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation>): void {
+export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | { type: 'find_kept' }>): void {
   const store = (name: (typeof STORES)[number]) => transaction.objectStore(name);
   switch (operation.type) {
     case 'put_unsent': {
@@ -149,23 +149,30 @@ function startOver(transaction: IDBTransaction, at: number): void {
       };
     }
     waiting.put({ offset: at, event: { restored: {} } } satisfies Waiting);
-    rememberIds(transaction);
+    dropMessages(transaction);
   };
 }
 
-/** Drops all messages but keeps their ids. */
-function rememberIds(transaction: IDBTransaction): void {
-  const messages = transaction.objectStore('messages');
+/** Drops all messages, but keeps their ids and those that can be decrypted ones. */
+function dropMessages(transaction: IDBTransaction): void {
+  const [messages, former] = [transaction.objectStore('messages'), transaction.objectStore('former')];
   const request = messages.openCursor();
   request.onsuccess = () => {
     const cursor = request.result;
     if (cursor) {
-      transaction.objectStore('former').put(true, (cursor.value as StoredEntry).id);
+      const entry = plain(cursor.value as StoredEntry);
+      former.put(true, entry.id);
+      if (!('change' in entry) && !entry.unreadable && (entry.encrypted || entry.text === undefined)) former.put(entry, keptKey(entry));
       cursor.continue();
     } else {
       messages.clear();
     }
   };
+}
+
+/** Returns the key of a decrypted message in `former`. */
+export function keptKey({ conversation, id, from }: MessageName): string[] {
+  return [conversation, id, from];
 }
 
 /** Removes a message from those that wait for the application if it was received before the server was restored. */

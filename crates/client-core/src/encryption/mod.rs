@@ -18,13 +18,13 @@ use iris_e2ee::{Random, SecretBytes};
 use iris_types::keys::KeyNotice;
 use iris_types::limits::{ONE_TIME_PREKEYS_MAX, QUERIES_MAX};
 use iris_types::request::{Answer, Attached};
-use iris_types::{ErrorCode, InboxMessage, Monotonic, Refusal, Timestamp};
+use iris_types::{ErrorCode, InboxMessage, Monotonic, Offset, Refusal, Timestamp};
 
 use self::api::{
     DecryptedNumber, EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus,
 };
-use self::conversations::ConversationKeys;
 pub(crate) use self::conversations::{Arrival, Outbound, placeholder};
+use self::conversations::{ConversationKeys, KeptMessages};
 use self::decrypted::DecryptedEvents;
 pub(crate) use self::requests::Ticket;
 use self::requests::{KeyRequests, Tag};
@@ -43,6 +43,7 @@ pub(crate) struct Encryption {
     requests: KeyRequests,
     random: Random,
     decrypted: DecryptedEvents,
+    pub(crate) kept: KeptMessages,
     /// Queries that begin in the next turn, because `ClientCore::ask` does not know the time.
     asked: Vec<(QueryNumber, EncryptionQuery)>,
 }
@@ -54,6 +55,7 @@ pub(crate) struct Context<'a> {
     random: &'a mut Random,
     outputs: &'a mut TurnOutputs,
     decrypted: &'a mut DecryptedEvents,
+    kept: &'a mut KeptMessages,
     now: Monotonic,
     /// Estimated time on the server's clock.
     time: Timestamp,
@@ -66,9 +68,9 @@ impl Encryption {
         clock: &ServerClock,
         now: Now,
     ) -> (&'a mut Users, &'a mut ConversationKeys, Context<'a>) {
-        let Self { users, conversations, requests, random, decrypted, .. } = self;
+        let Self { users, conversations, requests, random, decrypted, kept, .. } = self;
         let (time, now) = (clock.read(now), now.monotonic);
-        (users, conversations, Context { requests, random, outputs, decrypted, now, time })
+        (users, conversations, Context { requests, random, outputs, decrypted, kept, now, time })
     }
 
     /// Returns `true` if the device may receive its inbox. Without keys it would acknowledge messages that it cannot read.
@@ -84,6 +86,7 @@ impl Encryption {
         self.requests.connection_lost();
         self.users.connection_lost();
         self.conversations.connection_lost();
+        self.kept.end_all();
     }
 
     /// Returns the time of the next step. `asks` is `true` if requests can be sent now.
@@ -144,6 +147,8 @@ impl ClientCore {
         keys_seed: &[u8; 32],
     ) -> Self {
         let mut stored = StoredKeys::new(std::mem::take(&mut restored.keys));
+        let mut kept = KeptMessages::default();
+        kept.has_any = restored.base != Offset::ZERO;
         let mut core = Self::new(config, restored, seed);
         let users = Users::restore(&core.config, encryption, &mut stored);
         core.outputs.event(ClientEvent::Encryption(EncryptionEvent::Status(users.status().clone())));
@@ -153,6 +158,7 @@ impl ClientCore {
             requests: KeyRequests::default(),
             random: Random::from_seed(keys_seed),
             decrypted: DecryptedEvents::restore(&mut stored, &mut core.outputs),
+            kept,
             asked: Vec::new(),
         }));
         core
@@ -202,6 +208,8 @@ impl ClientCore {
     pub(crate) fn encryption_server_restored(&mut self, now: Now) {
         let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
         let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
+        cx.kept.has_any = true;
+        cx.kept.end_all();
         users.server_restored(&mut cx);
     }
 

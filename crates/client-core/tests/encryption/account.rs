@@ -7,6 +7,7 @@ use iris_client_core::{
 use iris_e2ee::{DeviceKey, DeviceList, KeyBackup, ListChange, Prekey};
 use iris_protocol::Versions;
 use iris_types::DeviceId;
+use iris_types::limits::BACKUP_SECRETS_WAIT_MS;
 
 use crate::world::{Death, World, user};
 
@@ -36,6 +37,20 @@ pub(crate) fn alice_with(names: &[&str]) -> World {
     }
     world.calm();
     world
+}
+
+/// Adds a laptop that alice's first device approves before it is turned off. The laptop never gets its copy of the key
+/// backup's secrets, and has stopped waiting for it.
+pub(crate) fn add_without_secrets(world: &mut World) -> usize {
+    let laptop = add(world, "alice", "laptop");
+    let code = world.code(laptop);
+    world.turn_off(laptop);
+    world.carry_out(0, EncryptionQuery::Approve { code });
+    world.turn_off(0);
+    world.change_keys("alice", |keys| drop(keys.values.remove(b"copy/laptop".as_slice())));
+    world.restart(laptop);
+    world.run_for_ms(BACKUP_SECRETS_WAIT_MS + 10_000);
+    laptop
 }
 
 /// Returns the current device list of a user, as the server has it.
@@ -147,12 +162,13 @@ pub(crate) fn alice_at_each_store(
 }
 
 /// Returns a world with the same server and databases. That is much quicker than making the keys again.
-fn copy_of(template: &World) -> World {
+pub(crate) fn copy_of(template: &World) -> World {
     let mut world = World::new(Versions::ALL);
     world.server = template.server.clone();
     for device in &template.devices {
         let at = add(&mut world, device.user.as_str(), device.name.as_str());
         world.devices[at].database = device.database.clone();
+        world.devices[at].encryption = device.encryption.clone();
     }
     // They restart last, so that they get seeds that the template's devices have not used.
     (0..world.devices.len()).for_each(|at| world.restart(at));

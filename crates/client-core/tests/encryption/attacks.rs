@@ -3,10 +3,11 @@
 use bytes::Bytes;
 use iris_client_core::{Alarm, EncryptionQuery, EncryptionStatus, RecoveryKey, Trust};
 use iris_e2ee::{DeviceKey, DeviceList, KeyBackup, ListChange, Random, Signer};
-use iris_types::limits::{BACKUP_SECRETS_WAIT_MS, FORMER_IDENTITIES_MAX};
+use iris_types::limits::FORMER_IDENTITIES_MAX;
 
 use crate::account::{
-    add, alice_with, assert_in_order, create_recovery_key, device, device_key, list, secrets, stored,
+    add, add_without_secrets, alice_with, assert_in_order, create_recovery_key, device, device_key, list,
+    secrets, stored,
 };
 use crate::contacts::{compare, contact};
 use crate::removal::lose;
@@ -100,14 +101,7 @@ fn recovery_key_opens_the_history_if_the_last_device_was_lost_before_it_renewed_
 fn device_without_the_secrets_does_not_destroy_the_recovery_keys_copy() {
     let mut world = alice_with(&["phone"]);
     let key = create_recovery_key(&mut world, 0, None);
-    let laptop = add(&mut world, "alice", "laptop");
-    let code = world.code(laptop);
-    world.turn_off(laptop);
-    world.carry_out(0, EncryptionQuery::Approve { code });
-    world.turn_off(0);
-    world.change_keys("alice", |keys| drop(keys.values.remove(b"copy/laptop".as_slice())));
-    world.restart(laptop);
-    world.run_for_ms(BACKUP_SECRETS_WAIT_MS + 10_000);
+    let laptop = add_without_secrets(&mut world);
     let (old, new) = (secrets(&world, 0), secrets(&world, laptop));
     assert!(!new.includes(&old));
     let recovered = recover_alone(&mut world, key);

@@ -21,5 +21,6 @@ mod random;
 mod recovery;
 mod removal;
 mod repair;
+mod restores;
 #[path = "../world/mod.rs"]
 mod world;

@@ -2,9 +2,11 @@
 
 use bytes::Bytes;
 use iris_client_core::EncryptionEvent;
+use iris_types::Policy;
 use iris_types::limits::{PREKEY_CHECK_MS, SIGNED_PREKEY_RENEWAL_MS};
 
 use crate::account::{alice_with, assert_in_order, device, list};
+use crate::chat::*;
 use crate::world::server::user_keys::Prekeys;
 use crate::world::{World, user};
 
@@ -30,6 +32,22 @@ fn a_low_pool_warns_and_is_refilled() {
     world.run_for_ms(PREKEY_CHECK_MS);
     assert_eq!((prekeys(&mut world).one_time.len(), warnings(&world)), (100, vec![19]));
     assert_in_order(&world, &[0]);
+}
+
+#[test]
+fn device_whose_one_time_prekeys_are_used_up_joins_several_groups_and_refills_them() {
+    let mut world = world_of(&["alice", "bob"]);
+    world.turn_off(0);
+    prekeys(&mut world).one_time.clear();
+    let (group, target) = create_group(&mut world, 1, Policy::ADMINS_ADD, &["alice"]);
+    say(&mut world, 1, &target, "in the group");
+    say(&mut world, 1, &to("alice"), "direct");
+    world.turn_off(1);
+    world.restart(0);
+    world.calm();
+    assert_eq!([read(&world, 0, group), read(&world, 0, direct())], [["in the group"], ["direct"]]);
+    assert_eq!((prekeys(&mut world).one_time.len(), warnings(&world)), (100, vec![0]));
+    assert_quiet(&world);
 }
 
 #[test]

@@ -123,7 +123,7 @@ fn assert_working(world: &mut World, group: ConversationId) {
 }
 
 /// Returns the seeds of a test. `TEST_RUNS` sets their number.
-fn seeds(runs: u64) -> std::ops::Range<u64> {
+pub(crate) fn seeds(runs: u64) -> std::ops::Range<u64> {
     let (seed, runs) = (seed(), std::env::var("TEST_RUNS").map_or(runs, |runs| runs.parse().unwrap()));
     seed..seed + runs
 }

@@ -3,11 +3,11 @@
 use bytes::Bytes;
 use iris_client_core::{Alarm, EncryptionFailure, EncryptionQuery, EncryptionStatus};
 use iris_e2ee::{DeviceKey, ListChange, Random, Signer};
-use iris_types::limits::{BACKUP_SECRETS_WAIT_MS, SHARED_VALUES_MAX};
+use iris_types::limits::SHARED_VALUES_MAX;
 
 use crate::account::{
-    add, alice_at_each_store, alice_with, assert_in_order, create_recovery_key, device, device_key, failure,
-    list, listed, secrets,
+    add, add_without_secrets, alice_at_each_store, alice_with, assert_in_order, create_recovery_key, device,
+    device_key, failure, list, listed, secrets,
 };
 use crate::world::{World, user};
 
@@ -42,14 +42,7 @@ fn overwritten_values_are_repaired_even_if_junk_takes_all_the_room() {
 #[test]
 fn device_that_never_gets_the_secrets_makes_its_own_and_both_are_merged_later() {
     let mut world = alice_with(&["phone"]);
-    let laptop = add(&mut world, "alice", "laptop");
-    let code = world.code(laptop);
-    world.turn_off(laptop);
-    world.carry_out(0, EncryptionQuery::Approve { code });
-    world.turn_off(0);
-    world.change_keys("alice", |keys| drop(keys.values.remove(b"copy/laptop".as_slice())));
-    world.restart(laptop);
-    world.run_for_ms(BACKUP_SECRETS_WAIT_MS + 10_000);
+    let laptop = add_without_secrets(&mut world);
     assert_in_order(&world, &[laptop]);
     let (old, new) = (secrets(&world, 0), secrets(&world, laptop));
     assert!(!new.includes(&old));

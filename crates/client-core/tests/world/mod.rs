@@ -256,7 +256,7 @@ impl World {
     }
 
     /// Runs one step of each device. Returns `true` if there was anything to do.
-    fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         let mut any = false;
         for at in 0..self.devices.len() {
             if self.devices[at].is_off {

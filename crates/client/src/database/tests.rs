@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 use bytes::Bytes;
-use iris_client_core::{MemoryDatabase, Outcome, OwnMessage, SettledMessage, UnsentMessage};
+use iris_client_core::{MemoryDatabase, MessageName, Outcome, OwnMessage, SettledMessage, UnsentMessage};
 use iris_types::{
     Body, BodyKind, ConversationTitle, ErrorCode, GroupTitle, InboxItem, InboxMessage, MessageId, Settings,
     Target, Timestamp,
@@ -33,6 +33,7 @@ impl Choices {
     /// two groups.
     fn message(&mut self, offset: u64) -> InboxMessage {
         let which = self.below(3) as u8;
+        let kind = [BodyKind::TEXT, BodyKind::DECRYPTED_TEXT, BodyKind::ENCRYPTED][self.below(3) as usize];
         InboxMessage {
             conversation: ConversationId([which; 16]),
             seq: Seq(offset),
@@ -46,7 +47,7 @@ impl Choices {
             },
             origin: None,
             sent_at: Timestamp(offset + 5),
-            body: Body::new(BodyKind::TEXT, Bytes::from(format!("text {offset}"))).unwrap(),
+            body: Body::new(kind, Bytes::from(format!("text {offset}"))).unwrap(),
         }
     }
 
@@ -102,7 +103,15 @@ impl Choices {
                 let message = self.message(step);
                 let InboxMessage { conversation, seq, id, sent_at, body, .. } = message;
                 let to = message.with.target(conversation);
-                StoreOperation::PutSent(OwnMessage { conversation, seq, id, to, sent_at, body })
+                StoreOperation::PutSent(OwnMessage {
+                    conversation,
+                    seq,
+                    id,
+                    from: user("alice"),
+                    to,
+                    sent_at,
+                    body,
+                })
             }
             5 => StoreOperation::PutReceived { offset: Offset(step), item: self.item(step) },
             7 => StoreOperation::PutReadMark { target: self.target(), up_to: Seq(step) },
@@ -138,6 +147,47 @@ fn database_file_restores_the_same_as_memory() {
             assert_eq!(database.apply(&operations).unwrap(), twin.apply(operations));
         }
     }
+}
+
+#[test]
+fn decrypted_messages_are_kept_over_restores_under_their_conversation_and_author() {
+    let dir = tempfile::tempdir().unwrap();
+    let (database, _) = Database::open(dir.path(), &user("alice"), &device()).unwrap();
+    let (mut twin, message) = (MemoryDatabase::default(), Choices(1).message(1));
+    let InboxMessage { conversation, id, sent_at, .. } = message;
+    let body = |kind, text: &'static str| Body::new(kind, Bytes::from(text)).unwrap();
+    let received = |seq, from, body| {
+        StoreOperation::PutDecrypted(InboxMessage {
+            seq: Seq(seq),
+            from: user(from),
+            body,
+            ..message.clone()
+        })
+    };
+    let (own, bobs) = (body(BodyKind::DECRYPTED_TEXT, "own"), body(BodyKind::DOUBTFUL_TEXT, "bob's"));
+    let (from, to) = (user("alice"), user("bob").into());
+    let mut operations = vec![
+        StoreOperation::PutSent(OwnMessage {
+            conversation,
+            seq: Seq(1),
+            id,
+            from,
+            to,
+            sent_at,
+            body: own.clone(),
+        }),
+        received(2, "bob", bobs.clone()),
+        received(3, "carol", body(BodyKind::TEXT, "plain")),
+        StoreOperation::StartOver { at: Offset(1) },
+        received(1, "bob", body(BodyKind::ENCRYPTED, "waiting")),
+        StoreOperation::StartOver { at: Offset(2) },
+    ];
+    let name = |from| MessageName { conversation, id, from: user(from) };
+    let elsewhere = MessageName { conversation: ConversationId([9; 16]), ..name("bob") };
+    operations.extend([name("alice"), name("bob"), name("carol"), elsewhere].map(StoreOperation::FindKept));
+    let found = [Recognised::Kept(name("alice"), own), Recognised::Kept(name("bob"), bobs)];
+    assert_eq!(database.apply(&operations).unwrap(), found);
+    assert_eq!(twin.apply(operations), found);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Database rows of received and sent messages, and of targets.
 
 use iris_client_core::OwnMessage;
-use iris_types::{BodyKind, ConversationId, DeviceId, InboxMessage, Seq, Target};
+use iris_types::{Body, BodyKind, ConversationId, DeviceId, InboxMessage, MessageId, Seq, Target, UserId};
 
 use super::fields::{Reader, put_optional, put_peer, put_target, put_text};
 
@@ -32,6 +32,16 @@ pub(crate) fn decode_message(conversation: ConversationId, seq: Seq, row: &[u8])
     let sent_at = row.time()?;
     let kind = BodyKind(row.byte()?);
     Some(InboxMessage { conversation, seq, id, from, with, origin, sent_at, body: row.body(kind)? })
+}
+
+/// Returns the id, the author and the body in a row of the table `messages`. The author is `None` if this device sent it.
+pub(crate) fn decode_content(row: &[u8]) -> Option<(MessageId, Option<UserId>, Body)> {
+    if let Some(message) = decode_message(ConversationId([0; 16]), Seq::ZERO, row) {
+        return Some((message.id, Some(message.from), message.body));
+    }
+    let mut row = Reader(row.strip_prefix(&[OWN])?);
+    let (id, _to, _sent_at, kind) = (row.id()?, row.target()?, row.time()?, BodyKind(row.byte()?));
+    Some((id, None, row.body(kind)?))
 }
 
 /// Returns the message id in a row of the table `messages`, if the message was received. `None` if this device sent it.

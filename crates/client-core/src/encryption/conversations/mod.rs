@@ -8,7 +8,7 @@
 //! - `readers.rs`: the reasons to trust the admitted users.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
 //! - `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
-//! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`: messages.
+//! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`, `kept.rs`: messages.
 
 mod announce;
 mod apply;
@@ -19,6 +19,7 @@ mod follow;
 mod grants;
 mod groups;
 mod history;
+mod kept;
 mod known_roots;
 mod put;
 mod re_key;
@@ -45,6 +46,7 @@ use self::announce::Announcement;
 pub(crate) use self::decrypt::placeholder;
 use self::groups::Roster;
 use self::history::HeldPage;
+pub(crate) use self::kept::KeptMessages;
 pub(crate) use self::receive::Arrival;
 use self::receive::HeldInbox;
 pub(crate) use self::send::Outbound;
@@ -311,6 +313,7 @@ impl ClientCore {
             Change::ServerRestored => {
                 keys.begin_announcement(&mut w.cx);
                 self.end_transcripts(now);
+                self.drop_ciphertexts();
             }
             _ => {}
         }
@@ -378,12 +381,15 @@ impl Conversation {
             Change::DeviceKeyDropped => self.drop_secrets(w),
             Change::ServerRestored => {
                 self.forget_waiting(w);
+                self.unproven_roots.extend(w.users.take_unproven_roots(self.id));
                 self.roster.forget();
                 self.epochs.values_mut().for_each(epoch::Epoch::forget_messages);
                 self.unsaved.epochs.extend(self.epochs.keys());
                 let record = self.change();
                 (record.seen, record.unplaced, record.named, record.entered, record.ahead) =
                     Default::default();
+                // All key backups may have lost the root key of the current key epoch.
+                record.must_re_key = true;
                 // The next read shows if the key log has lost anything.
                 if self.record.followed.is_some() {
                     self.read_key_log();

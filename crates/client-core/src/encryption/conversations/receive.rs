@@ -90,6 +90,7 @@ impl Conversation {
             patience.has_read_log = true;
             self.read_key_log();
         }
+        w.cx.kept.search(self.id, message, w.cx.outputs);
         if !w.users.lists().contains_key(message.from) {
             w.users.read_since(message.from, patience.since, &mut w.cx);
         }
@@ -117,10 +118,25 @@ impl Conversation {
         };
         // A device that is being set up may be about to approve itself with its recovery key.
         let is_setting_up = *w.users.status() == EncryptionStatus::SettingUp;
-        match result {
-            Err(halt) if w.cx.now < patience.until && (w.users.own().is_some() || is_setting_up) => Err(halt),
-            result => Ok(result.ok()),
+        let has_time = w.cx.now < patience.until;
+        let mut result = match result {
+            Err(halt) if has_time && (w.users.own().is_some() || is_setting_up) => return Err(halt),
+            result => result.ok(),
+        };
+        if !matches!(result, Some(Decryption::Final(..))) {
+            match w.cx.kept.body(self.id, message, w.cx.outputs) {
+                Ok(Some(body)) => {
+                    if w.users.config().key_backup && matches!(result, Some(Decryption::NoKey)) {
+                        self.waiting.want_root(message.named(), message.from);
+                    }
+                    result = Some(Decryption::Final(body, None));
+                }
+                Err(halt) if has_time => return Err(halt),
+                _ => {}
+            }
         }
+        w.cx.kept.end(self.id, message);
+        Ok(result)
     }
 
     /// Gives the next encrypted message of the inbox the body that the application gets.

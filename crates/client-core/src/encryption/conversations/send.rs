@@ -1,7 +1,8 @@
 //! Encrypts the messages of the outbox when they can be sent.
 //!
 //! A ciphertext is stored with the sender key before it is transmitted, and every retry sends it again. It is replaced only
-//! if the server has refused exactly these bytes with `keys_changed`, or if the message has got a new id.
+//! if the server has refused exactly these bytes with `keys_changed`, if the server was restored, or if the message has got a
+//! new id.
 
 use iris_e2ee::{Content, ContentKind, EncryptError, Outgoing, Transcript};
 use iris_types::limits::OWN_HASHES_MAX;
@@ -94,6 +95,24 @@ impl ClientCore {
         }
         self.outbox.wait_for_keys(&to);
         Outbound::Held
+    }
+
+    /// Returns `true` until the server has answered the first sync of a connection. Messages wait for that, because a restored
+    /// server gives the numbers of lost key events to others, and would accept a message that nobody can decrypt.
+    pub(crate) fn may_be_restored(&self) -> bool {
+        self.inbox.is_being_checked()
+            && self.encryption.as_ref().is_some_and(|it| it.may_sync() && it.conversations.inbox.is_empty())
+    }
+
+    /// Has the outbox encrypted again after a restore of the server. Its backup has none of these messages, because the device
+    /// has received inbox entries from after the backup, and so the results of all earlier messages.
+    pub(super) fn drop_ciphertexts(&mut self) {
+        let numbers = self.conversation_keys().map(|keys| Vec::from_iter(keys.ciphertexts.keys().copied()));
+        for number in numbers.unwrap_or_default() {
+            if self.outbox.in_flight(number).is_none() {
+                self.set_ciphertext(number, None);
+            }
+        }
     }
 
     fn want_keys(&mut self, to: &Target) {

@@ -197,6 +197,8 @@ pub(super) struct Conversation {
     pub(super) queries: BTreeMap<QueryNumber, GroupQuery>,
     /// Root keys that another device has shared, until the waiting messages are tried with them.
     pub(super) shared_roots: BTreeMap<KeyEventNumber, RootKey>,
+    /// Root keys that had not reached the key backup when the server was restored, until the key log has proved them.
+    pub(super) unproven_roots: Vec<RootKey>,
     /// Committed messages of this device: id, named key event and hash of the body.
     pub(super) own_hashes: VecDeque<(MessageId, KeyEventNumber, [u8; 32])>,
     /// `true` while messages of the outbox wait for the keys.
@@ -242,6 +244,7 @@ impl Conversation {
             title: None,
             queries: BTreeMap::new(),
             shared_roots: BTreeMap::new(),
+            unproven_roots: Vec::new(),
             own_hashes: VecDeque::new(),
             has_sends: false,
             has_written: false,
@@ -300,7 +303,8 @@ impl Conversation {
 
     /// Does all that can be done now.
     pub(super) fn step(&mut self, w: &mut Work<'_>) -> Progress {
-        let followed = self.follow(w).and_then(|()| self.send_own_event(w));
+        let followed =
+            self.follow(w).and_then(|()| self.prove_roots(w)).and_then(|()| self.send_own_event(w));
         if let Err(halt) = followed {
             return Progress {
                 write: self.has_to_write(w).then(|| Err(halt.clone())),

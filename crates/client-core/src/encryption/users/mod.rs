@@ -214,7 +214,7 @@ impl Users {
         // The server has forgotten the devices that signed in after its backup. Their sessions have not ended.
         self.keys.state.seen_sessions.clear();
         self.keys.store_state(cx);
-        self.forget_root_keys(cx);
+        self.doubt_root_keys(cx);
         self.changes.push_back(Change::ServerRestored);
         self.check_again();
     }

@@ -62,6 +62,8 @@ pub(super) struct RootKeys {
     waiting: BTreeMap<Place, RootKey>,
     /// Those of them that are in the request on its way.
     sent: Vec<Place>,
+    /// Root keys that were waiting when the server was restored, until their conversations take them in the same turn.
+    unproven: Vec<RootKey>,
     /// End of the pause after a refusal.
     paused_until: Option<Monotonic>,
     /// The newest page first.
@@ -189,7 +191,22 @@ impl Users {
         keys.reads.retain(|(conversation, _), _| !changed.contains(conversation));
     }
 
-    /// Drops all root keys and records. After a restore of the server, their numbers can belong to other key events.
+    /// Sets the waiting root keys aside, because after a restore of the server their numbers can belong to other key events.
+    /// The first record of a number stays for good.
+    pub(super) fn doubt_root_keys(&mut self, cx: &mut Context<'_>) {
+        let unproven = self.root_keys.waiting.values().cloned().collect();
+        self.forget_root_keys(cx);
+        self.root_keys.unproven = unproven;
+    }
+
+    pub(crate) fn take_unproven_roots(
+        &mut self,
+        conversation: ConversationId,
+    ) -> impl Iterator<Item = RootKey> {
+        self.root_keys.unproven.extract_if(.., move |root| root.conversation() == conversation)
+    }
+
+    /// Drops all root keys and records.
     pub(super) fn forget_root_keys(&mut self, cx: &mut Context<'_>) {
         cx.requests.cancel(Tag::PutRootKeys);
         std::mem::take(&mut self.root_keys).waiting.into_keys().for_each(|place| cx.delete(name(place)));

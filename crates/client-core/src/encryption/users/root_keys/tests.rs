@@ -65,7 +65,8 @@ impl Device {
     fn with<T>(&mut self, step: impl FnOnce(&mut Users, &mut Context<'_>) -> T) -> T {
         let Self { users, requests, random, outputs, now, .. } = self;
         let (decrypted, time) = (&mut DecryptedEvents::default(), Timestamp(1));
-        step(users, &mut Context { requests, random, outputs, decrypted, now: *now, time })
+        let kept = &mut Default::default();
+        step(users, &mut Context { requests, random, outputs, decrypted, kept, now: *now, time })
     }
 
     fn append(&mut self, change: ListChange) {
