@@ -1,12 +1,12 @@
 //! Announces a change of the own device list in all conversations, the most recent first.
 //!
-//! Only the duty is stored. After a restart the device begins again, and the key logs show where it has been.
+//! Only the duty is stored. After a restart the device begins again, and the key logs show which conversations know.
 
 use std::collections::BTreeSet;
 
 use iris_types::limits::{ANNOUNCEMENTS_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{ConversationPage, ListConversations, Request};
-use iris_types::{ConversationId, MembershipStatus, Target, Timestamp};
+use iris_types::{ConversationId, MembershipStatus, Target, Timestamp, UserId};
 
 use super::stored::encode;
 use super::{ANNOUNCE, ConversationKeys, Tag};
@@ -14,9 +14,11 @@ use crate::encryption::Context;
 
 #[derive(Debug, Default)]
 pub(super) struct Announcement {
-    /// The last conversation that the list has had.
+    /// The last conversation of the pages so far.
     after: Option<ConversationId>,
+    /// `true` once the whole conversation list is read.
     is_listed: bool,
+    /// The conversations that have not begun to announce, by the time of their last message.
     left: BTreeSet<(Timestamp, ConversationId, Target)>,
     under_way: Vec<ConversationId>,
 }
@@ -34,7 +36,9 @@ impl ConversationKeys {
         let ConversationPage { items, more } =
             page.unwrap_or(ConversationPage { items: Vec::new(), more: false });
         let after = items.last().map(|item| item.conversation);
-        (announcement.is_listed, announcement.after) = (!more || after <= announcement.after, after);
+        // A page that does not advance ends the list, so that a server cannot keep the device reading.
+        announcement.is_listed = !more || after <= announcement.after;
+        announcement.after = after;
         let joined = items.into_iter().filter(|item| item.standing == MembershipStatus::Member);
         announcement
             .left
@@ -42,7 +46,7 @@ impl ConversationKeys {
     }
 
     /// Lets the next conversations announce the change.
-    pub(super) fn announce(&mut self, me: &iris_types::UserId, cx: &mut Context<'_>) {
+    pub(super) fn announce(&mut self, me: &UserId, cx: &mut Context<'_>) {
         let Some(mut announcement) = self.announcement.take() else { return }; // Nothing has changed.
         if !announcement.is_listed {
             let list = ListConversations { after: announcement.after, limit: PAGE_ITEMS_MAX as u16 };

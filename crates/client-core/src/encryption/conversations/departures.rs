@@ -13,6 +13,7 @@ use super::groups::GroupQuery;
 use super::state::{Conversation, Work};
 
 impl Conversation {
+    /// Applies a `MEMBERSHIP_CHANGED`. Only departures count, because the server cannot admit anybody.
     pub(super) fn membership_changed(&mut self, event: &KeyEvent) {
         self.roster.forget();
         let body = Body::new(BodyKind::CHANGE, event.head.clone()).ok();

@@ -29,11 +29,12 @@ pub(super) struct OwnKeyEvent {
 #[derive(Debug)]
 enum Progress {
     Unsent,
+    /// The next attempt begins at this time.
     Paused(Monotonic),
     /// The parts whose answers are missing.
     Parts(BTreeSet<u16>),
     Sent,
-    /// The key log tells if the key event is there, also after a refusal, which may be that of a repetition.
+    /// Only the key log shows if the key event is there, because a refusal can be that of a repeated request.
     Answered(Result<(), Refusal>),
 }
 
@@ -48,6 +49,7 @@ impl OwnKeyEvent {
         Some(Self { pending: Some(pending), renews, ..Self::new(KeyEventKind(kind), bytes, Vec::new()) })
     }
 
+    /// Returns `true` if `event` of the key log is this one.
     pub(super) fn is(&self, event: &KeyEvent) -> bool {
         self.hash == event.hash
     }
@@ -78,7 +80,7 @@ impl Conversation {
     /// Sends the parts, and then the key event. Halts as long as there is one.
     pub(super) fn send_own_event(&mut self, w: &mut Work<'_>) -> Step {
         let (target, after) = (self.target.clone(), self.last());
-        // A device that has asked for a Welcome learns of it at once.
+        // Users whose devices have asked for a Welcome get a notice of a re-key.
         let askers = self
             .record
             .requests
@@ -128,7 +130,7 @@ impl Conversation {
 
     /// Processes the answer to a part, or with `None` to the key event.
     pub(super) fn put_answered(&mut self, w: &mut Work<'_>, part: Option<u16>, answer: Result<(), Refusal>) {
-        let Some(own) = &mut self.own_event else { return }; // The key log has overtaken it.
+        let Some(own) = &mut self.own_event else { return }; // The key log already has the next key event.
         if let (Some(part), Ok(()), Progress::Parts(missing)) = (part, answer, &mut own.progress) {
             missing.remove(&part);
             return;

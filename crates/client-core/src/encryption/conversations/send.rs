@@ -26,6 +26,7 @@ pub(crate) enum Outbound {
 }
 
 impl Conversation {
+    /// Encrypts a body with the next sender key. If that needs a key event first, plans it and halts.
     fn encrypt(&mut self, w: &mut Work<'_>, id: MessageId, body: &Body, gap_at: Timestamp) -> Step<Body> {
         let invalid = || Halt::Refused(ErrorCode::InvalidBody.into());
         let kind = if body.kind().is_text() { ContentKind::TEXT } else { ContentKind(body.kind().0) };
@@ -49,6 +50,14 @@ impl Conversation {
         self.planning.ready = None;
         Err(Halt::Server)
     }
+
+    /// Processes the refusal of a message that has named the key event `named`.
+    fn keys_changed(&mut self, named: KeyEventNumber) {
+        if named >= self.last() && self.planning.refused != Some(named) {
+            self.planning.refused = Some(named);
+            self.read_key_log();
+        }
+    }
 }
 
 impl ClientCore {
@@ -61,8 +70,9 @@ impl ClientCore {
             return Outbound::Encrypted(body.clone());
         }
         let (id, version, gap_at) = (to.conversation(&self.config.user), keys.version, keys.gap_at);
-        let before = before.map(|before| keys.ciphertext(before).and_then(Body::key_event));
-        let outdated = keys.ciphertexts.get(&number).and_then(|(_, body)| body.key_event());
+        // The key events that two ciphertexts name: that of the message before this one, and that for this one's former id.
+        let named_before = before.map(|before| keys.ciphertext(before).and_then(Body::key_event));
+        let named_by_former = keys.ciphertexts.get(&number).and_then(|(_, body)| body.key_event());
         let conversation = keys.conversation(id, &to);
         if conversation.writes_plain_text()
             || is_planted(Bug::PlainTextSent) && conversation.admissions.is_none()
@@ -70,12 +80,12 @@ impl ClientCore {
             return Outbound::Plain;
         }
         // The message has got a new id, and would overtake the generations of those behind it. A re-key has them refused.
-        if outdated == Some(conversation.last()) {
+        if named_by_former == Some(conversation.last()) {
             (conversation.change().must_re_key, conversation.planning.ready) = (true, None);
         }
         let is_ready = conversation.planning.ready == Some(version) && encryption.users.own().is_some();
         // Readers delete the keys of skipped generations. So a message waits while the one before it may be encrypted again.
-        if is_ready && before.is_none_or(|named| named == Some(conversation.last())) {
+        if is_ready && named_before.is_none_or(|named| named == Some(conversation.last())) {
             let message_id = unsent.id.unwrap_or_else(|| new_message_id(&self.clock, &mut self.random, now));
             let body = unsent.body.clone();
             match self.with_conversation(&to, now, |it, w| it.encrypt(w, message_id, &body, gap_at)) {
@@ -97,6 +107,7 @@ impl ClientCore {
         Outbound::Held
     }
 
+    /// Has a conversation bring its MLS group up to date for a message.
     /// Returns `true` until the server has answered the first sync of a connection. Messages wait for that, because a restored
     /// server gives the numbers of lost key events to others, and would accept a message that nobody can decrypt.
     pub(crate) fn may_be_restored(&self) -> bool {
@@ -216,15 +227,5 @@ impl ClientCore {
         Body::new(BodyKind::DECRYPTED_TEXT, unsent.body.bytes().clone())
             .ok()
             .filter(|_| unsent.body.kind().is_text())
-    }
-}
-
-impl Conversation {
-    /// Processes the refusal of a message that has named the key event `named`.
-    fn keys_changed(&mut self, named: KeyEventNumber) {
-        if named >= self.last() && self.planning.refused != Some(named) {
-            self.planning.refused = Some(named);
-            self.read_key_log();
-        }
     }
 }
