@@ -107,8 +107,8 @@ impl KeyRequest {
             Self::PutKeyEvent(_)
             | Self::PutKeyEventPart(_)
             | Self::AppendDeviceList(_)
-            | Self::PutKeyBackup(_)
             | Self::PutSharedValue(_) => (Done, Write),
+            Self::PutKeyBackup(_) => (Keys(KeyAnswerKind::KeyBackup), Write),
             Self::ReadKeyLog(_) => (Keys(KeyAnswerKind::KeyLog), Read),
             Self::ReadKeyEvent(_) => (Keys(KeyAnswerKind::KeyEventBytes), Read),
             Self::ReadDeviceList(_) => (Keys(KeyAnswerKind::DeviceList), Read),

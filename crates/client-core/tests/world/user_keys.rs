@@ -93,10 +93,13 @@ impl Server {
             KeyRequest::AppendDeviceList(append) => keys.append(append),
             KeyRequest::PutSharedValue(value) => keys.put_value(value),
             KeyRequest::PutKeyBackup(records) => {
+                let mut others = Vec::new();
                 for record in records {
-                    keys.backup.entry((record.conversation, record.key_event)).or_insert(record.bytes);
+                    let place = (record.conversation, record.key_event);
+                    let bytes = keys.backup.entry(place).or_insert(record.bytes.clone()).clone();
+                    others.extend((bytes != record.bytes).then_some(KeyBackupRecord { bytes, ..record }));
                 }
-                Ok(false)
+                return Answer::Keys(KeyAnswer::KeyBackup(others));
             }
             KeyRequest::ReadDeviceList(read) => {
                 return Answer::Keys(self.keys_of(&read.user).page(read.after, page_items));

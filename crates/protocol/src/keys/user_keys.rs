@@ -194,7 +194,7 @@ impl Payload for Vec<ClaimedPrekey> {
     }
 }
 
-/// Fields of a PutKeyBackup frame, which is answered with Done, and of a KeyBackup frame, the answer to ReadKeyBackup.
+/// Fields of a PutKeyBackup frame, and of a KeyBackup frame, which answers it and ReadKeyBackup.
 ///
 /// ```text
 /// 0  4  request

@@ -11,6 +11,7 @@ use super::{Decision, Situation, Undecided, admit_write};
 use crate::UserState;
 
 /// Stores the records that are new. A stored one is never replaced, so a thief of a token cannot destroy the backup.
+/// The answer has the stored records that differ from the given ones, because the device may be unable to decrypt them.
 pub(super) fn put(
     state: &mut UserState,
     records: &[KeyBackupRecord],
@@ -20,18 +21,20 @@ pub(super) fn put(
     let key_of =
         |record: &KeyBackupRecord| rows::backup_key(situation.user, record.conversation, record.key_event);
     rows.require(records.iter().map(key_of))?;
-    let mut new = BTreeMap::new();
+    let (mut new, mut others) = (BTreeMap::new(), Vec::new());
     for record in records {
         let key = key_of(record);
-        if rows.value(&key)?.is_none() {
-            new.entry(key).or_insert(&record.bytes);
+        match rows.stored(&key)? {
+            None => _ = new.entry(key).or_insert(&record.bytes),
+            Some(bytes) if bytes != record.bytes => others.push(KeyBackupRecord { bytes, ..*record }),
+            Some(_) => {}
         }
     }
     if !new.is_empty() {
         admit_write(state, new.iter().map(|(key, bytes)| key.len() + bytes.len()).sum(), situation)?;
     }
     let events = new.into_iter().map(|(key, bytes)| rows::store(key, bytes)).collect();
-    Ok(Decision { events, ..Decision::default() })
+    Ok(Decision { events, ..Decision::answer(KeyAnswer::KeyBackup(others)) })
 }
 
 pub(super) fn read(read: &ReadKeyBackup, rows: &KeyRows, user: &UserId) -> Result<Decision, Undecided> {

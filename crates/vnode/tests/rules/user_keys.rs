@@ -126,7 +126,9 @@ impl Anna {
     }
 
     fn write(&mut self, request: &KeyRequest) -> Result<(), ErrorCode> {
-        self.ask_as(("anna", "phone"), request).map(|answer| assert_eq!(answer, None))
+        self.ask_as(("anna", "phone"), request).map(|answer| {
+            assert_eq!(answer.filter(|answer| *answer != KeyAnswer::KeyBackup(Vec::new())), None);
+        })
     }
 
     fn append(&mut self, after: u32, begins_identity: bool, entry: &str) -> Result<(), ErrorCode> {
@@ -378,7 +380,11 @@ fn first_record_of_a_key_event_stays_and_pages_descend() {
     let others = [ConversationId([6; 16]), ConversationId([8; 16])].map(|other| record(other, 2, "other"));
     let first = [record(TALK, 0, "a"), record(TALK, 2, "b"), record(TALK, 2, "x")];
     anna.write(&KeyRequest::PutKeyBackup([&first[..], &others].concat())).unwrap();
-    anna.write(&KeyRequest::PutKeyBackup(vec![record(TALK, 2, "x"), record(TALK, 300, "c")])).unwrap();
+    let late = vec![record(TALK, 0, "a"), record(TALK, 2, "x"), record(TALK, 300, "c")];
+    assert_eq!(
+        anna.ask_as(("anna", "phone"), &KeyRequest::PutKeyBackup(late)),
+        Ok(Some(KeyAnswer::KeyBackup(vec![record(TALK, 2, "b")])))
+    );
     let all = [record(TALK, 300, "c"), record(TALK, 2, "b"), record(TALK, 0, "a")];
     for (up_to, limit, found) in [(u64::MAX, 9, 0..3), (300, 2, 0..2), (299, 9, 1..3), (0, 9, 2..3)] {
         let read = KeyRequest::ReadKeyBackup(ReadKeyBackup {

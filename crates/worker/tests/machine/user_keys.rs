@@ -112,7 +112,7 @@ fn page(world: &mut World, name: &str) -> DeviceListPage {
 fn set_up(world: &mut World, name: &str) {
     world.attach(name);
     let requests = [append(0, "first"), put(0..10), back_up(1..2, "root"), share("name", "value")];
-    assert_eq!(requests.map(|request| ask(world, name, request)), ["done", "10 left", "done", "done"]);
+    assert_eq!(requests.map(|request| ask(world, name, request)), ["done", "10 left", "", "done"]);
 }
 
 fn call(world: &mut World, call: AccountCall) {
@@ -138,7 +138,7 @@ fn keys_outlive_restarts_flushes_and_evictions() {
         let own =
             [append(0, "first"), append(0, "other"), back_up(1..2, "other"), read_backup(), read_shared()];
         let answers = own.map(|request| ask(&mut world, "anna", request));
-        assert_eq!(answers, ["done", "device_list_changed", "done", "root", "value"]);
+        assert_eq!(answers, ["done", "device_list_changed", "root", "root", "value"]);
     }
     assert_eq!(ask(&mut world, "anna", put(0..10)), "7 left");
     assert_eq!([read_backup(), read_shared()].map(|request| ask(&mut world, "bob", request)), ["", ""]);
@@ -168,8 +168,8 @@ fn concurrent_requests_see_each_other_and_wait_for_the_commit() {
             ("bob", claim("anna"), "0"),
             ("carol", claim("anna"), "1"),
             ("anna", put(0..11), "9 left"),
-            ("anna", back_up(1..3, "new"), "done"),
-            ("anna", back_up(1..4, "late"), "done"),
+            ("anna", back_up(1..3, "new"), "root"),
+            ("anna", back_up(1..4, "late"), "root new"),
             ("anna", read_backup(), "late new root"),
             ("anna", share("name", ""), "done"),
             ("anna", read_shared(), ""),
@@ -366,7 +366,7 @@ fn erasure_removes_all_keys_but_the_device_list_and_its_repetition_finishes_it()
         for first in (0..3 * KEY_ROWS_ERASED_MAX as u64).step_by(KEY_BACKUP_PAGE_MAX) {
             assert_eq!(
                 ask(&mut world, "anna", back_up(first..first + KEY_BACKUP_PAGE_MAX as u64, "root")),
-                "done"
+                ""
             );
         }
         world.settle();

@@ -226,7 +226,7 @@ impl Users {
             Tag::SharedValues | Tag::Sessions | Tag::Write(_) => self.check_answered(answer, cx),
             Tag::Revoke(device) => self.revoked(&device, answer.map(drop), cx),
             Tag::Prekeys => self.prekeys_answered(answer, cx),
-            Tag::PutRootKeys => self.root_keys_put(answer.is_ok(), cx),
+            Tag::PutRootKeys => self.root_keys_put(answer, cx),
             Tag::ReadRootKeys(conversation, up_to) => self.root_keys_read(conversation, up_to, answer),
         }
     }

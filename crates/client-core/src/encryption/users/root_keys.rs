@@ -2,6 +2,9 @@
 //!
 //! A root key is stored until the server has its record. The record is made only when it is sent, and after the device
 //! list was read on this connection, so that no secret is used that a lost device is known to have.
+//!
+//! The server keeps the first record of a key epoch. If that one is junk, or its secret was lost with a device, the root key
+//! goes to a spare place: the same key event with 1 to 7 in its three highest bits. If all are taken, it stays on this device.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -21,6 +24,9 @@ use crate::encryption::Context;
 use crate::encryption::stored::StoredKeys;
 
 const PREFIX: &str = "u/root key/";
+
+/// Distance between the numbers under which the key backup can have the record of one key epoch.
+const SPARE_STEP: u64 = 1 << 61;
 
 type Place = (ConversationId, KeyEventNumber);
 
@@ -62,6 +68,8 @@ pub(super) struct RootKeys {
     waiting: BTreeMap<Place, RootKey>,
     /// Those of them that are in the request on its way.
     sent: Vec<Place>,
+    /// The spare number for each of them whose place has an undecryptable record. `None` if none is left.
+    spares: BTreeMap<Place, Option<KeyEventNumber>>,
     /// Root keys that were waiting when the server was restored, until their conversations take them in the same turn.
     unproven: Vec<RootKey>,
     /// End of the pause after a refusal.
@@ -81,6 +89,11 @@ impl RootKeys {
 
     pub(super) const fn deadline(&self) -> Option<Monotonic> {
         self.paused_until
+    }
+
+    /// Returns the number under which the record of a waiting root key is sent next.
+    fn number(&self, place: Place) -> Option<KeyEventNumber> {
+        self.spares.get(&place).copied().unwrap_or(Some(place.1))
     }
 }
 
@@ -109,25 +122,52 @@ impl Users {
         if let Some((_, root)) = waiting.filter(|(place, _)| **place == wanted) {
             return Lookup::Found(root.clone());
         }
-        let mut pages = self.root_keys.pages.iter().filter(|page| page.began > since);
-        let Some(record) = pages.find_map(|page| page.find(wanted)) else {
-            let read = KeyRequest::ReadKeyBackup(ReadKeyBackup {
-                conversation,
-                up_to,
-                limit: KEY_BACKUP_PAGE_RECORDS,
-            });
-            if cx.requests.ask(Tag::ReadRootKeys(conversation, up_to), read) {
-                self.root_keys.reads.insert(wanted, self.moment.next());
+        let waiting = waiting.map(|(_, root)| root.clone());
+        let first = (conversation, up_to.min(KeyEventNumber(SPARE_STEP - 1)));
+        let Some(mut record) = self.newest_record(first, since, cx) else { return Lookup::Pending };
+        if record
+            .as_ref()
+            .is_none_or(|record| waiting.as_ref().map(RootKey::key_event) >= Some(record.key_event))
+        {
+            return waiting.map_or(Lookup::Missing, Lookup::Found);
+        }
+        while let Some(found) = record.take() {
+            if let Some(root) = self.decrypt_record(conversation, &found) {
+                return Lookup::Found(root);
             }
-            return Lookup::Pending;
-        };
-        let root =
-            match record.filter(|record| waiting.is_none_or(|((_, number), _)| *number < record.key_event)) {
-                Some(record) => (self.keys.backup.get().into_iter().chain(self.keys.other_backup.get()))
-                    .find_map(|backup| backup.decrypt(conversation, record.key_event, &record.bytes).ok()),
-                None => waiting.map(|(_, root)| root.clone()),
-            };
-        root.map_or(Lookup::Missing, Lookup::Found)
+            if let Some(spare) = next_spare(found.key_event) {
+                let Some(next) = self.newest_record((conversation, spare), since, cx) else {
+                    return Lookup::Pending;
+                };
+                record = next.filter(|next| next.key_event == spare);
+            }
+        }
+        Lookup::Missing
+    }
+
+    /// Returns the newest record at or before a place, or `Some(None)` if there is none. `None` while it is being read.
+    fn newest_record(
+        &mut self,
+        place: Place,
+        since: Moment,
+        cx: &mut Context<'_>,
+    ) -> Option<Option<KeyBackupRecord>> {
+        let mut pages = self.root_keys.pages.iter().filter(|page| page.began > since);
+        if let Some(record) = pages.find_map(|page| page.find(place)) {
+            return Some(record.cloned());
+        }
+        let (conversation, up_to) = place;
+        let read = ReadKeyBackup { conversation, up_to, limit: KEY_BACKUP_PAGE_RECORDS };
+        if cx.requests.ask(Tag::ReadRootKeys(conversation, up_to), KeyRequest::ReadKeyBackup(read)) {
+            self.root_keys.reads.insert(place, self.moment.next());
+        }
+        None
+    }
+
+    fn decrypt_record(&self, conversation: ConversationId, record: &KeyBackupRecord) -> Option<RootKey> {
+        let epoch = KeyEventNumber(record.key_event.0 % SPARE_STEP);
+        let mut backups = self.keys.backup.get().into_iter().chain(self.keys.other_backup.get());
+        backups.find_map(|backup| backup.decrypt(conversation, epoch, &record.bytes).ok())
     }
 
     pub(super) fn root_keys_read(
@@ -161,30 +201,38 @@ impl Users {
         else {
             return; // The keys wait for the current secrets.
         };
-        let record = |root: &RootKey| {
+        let record = |(root, key_event): (&RootKey, KeyEventNumber)| {
             let bytes = backup.encrypt(own.list, root, cx.random).ok()?.into();
-            Some(KeyBackupRecord { conversation: root.conversation(), key_event: root.key_event(), bytes })
+            Some((place(root), KeyBackupRecord { conversation: root.conversation(), key_event, bytes }))
         };
-        let records: Vec<_> =
-            self.root_keys.waiting.values().take(KEY_BACKUP_PAGE_MAX).map_while(record).collect();
+        let keys = &self.root_keys;
+        let roots = keys.waiting.iter().filter_map(|(place, root)| Some((root, keys.number(*place)?)));
+        let (sent, records): (_, Vec<_>) = roots.take(KEY_BACKUP_PAGE_MAX).map_while(record).unzip();
         if !records.is_empty() {
-            self.root_keys.sent =
-                records.iter().map(|record| (record.conversation, record.key_event)).collect();
+            self.root_keys.sent = sent;
             cx.requests.ask(Tag::PutRootKeys, KeyRequest::PutKeyBackup(records));
         }
     }
 
-    pub(super) fn root_keys_put(&mut self, is_done: bool, cx: &mut Context<'_>) {
-        let keys = &mut self.root_keys;
-        let sent = std::mem::take(&mut keys.sent);
-        if !is_done {
-            keys.paused_until = Some(cx.now.plus_millis(KEY_PAUSE_MS));
+    pub(super) fn root_keys_put(&mut self, answer: Result<Answer, Refusal>, cx: &mut Context<'_>) {
+        let sent = std::mem::take(&mut self.root_keys.sent);
+        let Ok(Answer::Keys(KeyAnswer::KeyBackup(earlier))) = answer else {
+            self.root_keys.paused_until = Some(cx.now.plus_millis(KEY_PAUSE_MS));
             return;
+        };
+        for place in sent.iter().copied() {
+            let number = self.root_keys.number(place);
+            let earlier =
+                earlier.iter().find(|it| it.conversation == place.0 && Some(it.key_event) == number);
+            if let Some(record) = earlier.filter(|record| self.decrypt_record(place.0, record).is_none()) {
+                self.root_keys.spares.insert(place, next_spare(record.key_event));
+            } else {
+                self.root_keys.waiting.remove(&place);
+                self.root_keys.spares.remove(&place);
+                cx.delete(name(place));
+            }
         }
-        for place in &sent {
-            keys.waiting.remove(place);
-            cx.delete(name(*place));
-        }
+        let keys = &mut self.root_keys;
         // Earlier reads may lack these keys, which a lookup no longer finds among the waiting ones.
         let changed: BTreeSet<ConversationId> = sent.iter().map(|(conversation, _)| *conversation).collect();
         keys.pages.retain(|page| !changed.contains(&page.conversation));
@@ -211,6 +259,10 @@ impl Users {
         cx.requests.cancel(Tag::PutRootKeys);
         std::mem::take(&mut self.root_keys).waiting.into_keys().for_each(|place| cx.delete(name(place)));
     }
+}
+
+fn next_spare(number: KeyEventNumber) -> Option<KeyEventNumber> {
+    number.0.checked_add(SPARE_STEP).map(KeyEventNumber)
 }
 
 const fn place(root: &RootKey) -> Place {

@@ -110,7 +110,7 @@ impl Device {
         match request {
             Request::Keys(KeyRequest::PutKeyBackup(records)) => {
                 self.records.extend(records.into_iter().map(|record| (record.key_event, record.bytes)));
-                Answer::Done
+                Answer::Keys(KeyAnswer::KeyBackup(Vec::new()))
             }
             Request::Keys(KeyRequest::ReadKeyBackup(ReadKeyBackup { conversation, up_to, limit })) => {
                 self.reads += 1;
