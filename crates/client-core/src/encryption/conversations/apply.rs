@@ -217,7 +217,10 @@ impl Conversation {
         let key = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?.key.member().key;
         let ranges = match (index.welcome(&key), index.commit()) {
             (Some(welcome), _) => [welcome, index.tree()],
-            (None, Some(commit)) if self.group.is_some() => [commit, 0..0],
+            // MLS cannot process a Commit of the own leaf. It is from a copy of this device, or from before its restore.
+            (None, Some(commit)) if self.group.is_some() && signed.header.signer().key != key => {
+                [commit, 0..0]
+            }
             _ => return Ok(None),
         };
         let [first, tree] = ranges.map(|range| self.content(w, signed, range));

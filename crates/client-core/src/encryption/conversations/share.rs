@@ -205,8 +205,12 @@ impl Conversation {
             .lists()
             .get(user)
             .filter(|list| list.has(&request.device) && !w.users.blocks_sending(user));
+        // The others refuse an answer of a member who is not admitted.
+        let is_admitted =
+            self.admissions.as_ref().is_some_and(|admissions| admissions.users.contains_key(w.me));
         roots.retain(|epoch, root| {
-            !request.shared.contains(epoch)
+            is_admitted
+                && !request.shared.contains(epoch)
                 && list.is_some_and(|list| {
                     user == w.me || self.known_roots.has(root) && self.entitles(list, *epoch)
                 })
