@@ -213,7 +213,7 @@ test('a message says why it waits: no keys, or a changed safety number', LIMIT, 
   await lea.waitForSelector('text=This browser is not approved any more');
   await assertAccessible(lea, 'removed');
   await openChat(again, 'kim');
-  await waitForText(again, 'Waiting for this message');
+  await waitForText(again, 'This device has no key for this message.');
   await write(again, 'with new keys');
   await kim.waitForSelector('.about-keys:has-text("Your safety number with lea has changed")');
   await say(kim, 'is that you?');

@@ -96,6 +96,7 @@ impl From<&Body> for Content {
         }
         let unreadable = match kind {
             BodyKind::ENCRYPTED => Some("waiting"),
+            BodyKind::NO_KEY => Some("no_key"),
             BodyKind::REJECTED => Some("rejected"),
             BodyKind::UNSUPPORTED => Some("unsupported"),
             _ => None,

@@ -85,6 +85,8 @@ impl BodyKind {
     pub const TEXT: Self = Self(1);
     /// An end-to-end encrypted message. An application that gets this kind shows "Waiting for this message".
     pub const ENCRYPTED: Self = Self(2);
+    /// An encrypted message for which this device has no key and expects none. If one comes, the message is decrypted.
+    pub const NO_KEY: Self = Self(250);
     /// A decrypted message with content that this version cannot show.
     pub const UNSUPPORTED: Self = Self(251);
     /// A message that a client does not show, because it is forged, or is plain text in an encrypted conversation.

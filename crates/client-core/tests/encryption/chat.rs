@@ -80,7 +80,7 @@ fn line(body: &Body) -> Option<String> {
         BodyKind::DECRYPTED_TEXT => words.to_owned(),
         BodyKind::DOUBTFUL_TEXT => format!("(doubtful) {words}"),
         BodyKind::TEXT => format!("(plain) {words}"),
-        BodyKind::ENCRYPTED => "(waiting)".to_owned(),
+        BodyKind::ENCRYPTED | BodyKind::NO_KEY => "(waiting)".to_owned(),
         BodyKind::REJECTED => "(rejected)".to_owned(),
         BodyKind(kind) => format!("(kind {kind}) {:?}", body.bytes()),
     })

@@ -16,6 +16,7 @@ mod first_device;
 mod groups;
 mod hidden_removals;
 mod hostile;
+mod missing_keys;
 mod prekeys;
 mod random;
 mod recovery;

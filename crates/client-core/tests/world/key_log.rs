@@ -28,6 +28,8 @@ pub(crate) struct KeyLog {
     pub(crate) hides_changes: bool,
     /// `true` if reads are refused with `busy`.
     pub(crate) is_stalled: bool,
+    /// `true` if each key event is refused as if another had come first.
+    pub(crate) is_contended: bool,
 }
 
 impl KeyLog {
@@ -155,7 +157,7 @@ impl Server {
             return Err(ErrorCode::NotMember);
         }
         let log = self.key_log(conversation);
-        if log.last() != put.after {
+        if log.last() != put.after || log.is_contended {
             let is_repeated = log.events.last().is_some_and(|(event, _)| event.hash == put.hash);
             return if is_repeated { Ok(Answer::Done) } else { Err(ErrorCode::KeysChanged) };
         }

@@ -6,10 +6,13 @@ import type { Entry, Last } from '@iris/sdk';
 const LOST = 255;
 /** The kind of a message that is not decrypted. */
 const ENCRYPTED = 2;
+/** The kind of such a message if its keys are not expected. */
+const NO_KEY = 250;
 
 /** The words in place of a message without a text, by its kind. */
 const PLACEHOLDERS: Record<number, string> = {
   [ENCRYPTED]: 'Waiting for this message',
+  [NO_KEY]: 'This device has no key for this message.',
   251: 'This version of Iris cannot show this message.',
   252: 'Not shown: this message may be forged.',
 };
@@ -22,6 +25,11 @@ export function placeholderOf(kind = 0): string {
 /** Returns `true` for a message whose keys have not come, and for its line in the list of conversations. */
 export function isUndecrypted(message: Entry | Last): boolean {
   return 'kind' in message && message.kind === ENCRYPTED;
+}
+
+/** Returns `true` for a message that a decrypted one can still replace. */
+export function lacksKey(entry: Entry): boolean {
+  return 'kind' in entry && (entry.kind === ENCRYPTED || entry.kind === NO_KEY);
 }
 
 /** Returns the user who wrote a message or changed a group. */

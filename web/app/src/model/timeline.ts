@@ -1,7 +1,7 @@
 /** The loaded part of a conversation: nothing that can be read is missing in it, and both ends know what lies beyond. */
 
 import type { Entry, Page } from '@iris/sdk';
-import { isUndecrypted } from './entry.js';
+import { isUndecrypted, lacksKey } from './entry.js';
 
 /** Entries that may wait for the ones before them. */
 const AHEAD_MAX = 512;
@@ -104,7 +104,7 @@ export class Timeline {
     if (isUndecrypted(entry)) return false;
     const at = this.indexOf(entry.seq);
     const former = this.#ahead.get(entry.seq) ?? this.entries[at];
-    if (former?.seq !== entry.seq || !isUndecrypted(former)) return false;
+    if (former?.seq !== entry.seq || !lacksKey(former)) return false;
     if (this.#ahead.has(entry.seq)) this.#ahead.set(entry.seq, entry);
     else this.entries = this.entries.with(at, entry);
     return true;

@@ -32,7 +32,7 @@ pub enum EncryptionEvent {
     SendWaits { number: MessageNumber, to: Target, reason: WaitReason },
     /// The messages of a conversation are encrypted from the `seq` `from` on, for good.
     Encrypted { conversation: ConversationId, with: Target, from: Seq },
-    /// A message that was delivered with the kind `ENCRYPTED` now has its final body, which has replaced the other in the
+    /// A message that was delivered with the kind `ENCRYPTED` or `NO_KEY` now has its final body, which has replaced the other in the
     /// local database. The application gets the event until it reports it as processed.
     Decrypted { number: DecryptedNumber, message: InboxMessage },
     /// Answer to [`super::EncryptionQuery::Summary`]. `undecrypted` counts the received messages that wait for their keys.

@@ -53,7 +53,7 @@ pub(super) enum Decryption {
     Withheld,
 }
 
-/// Returns a body of the kind `REJECTED` or `UNSUPPORTED`. Its one byte has no meaning.
+/// Returns a body of the kind `NO_KEY`, `REJECTED` or `UNSUPPORTED`. Its one byte has no meaning.
 #[expect(clippy::expect_used, reason = "a zero byte is a valid body of any kind")]
 pub(crate) fn placeholder(kind: BodyKind) -> Body {
     Body::new(kind, Bytes::from_static(&[0])).expect("the body is valid")

@@ -209,7 +209,7 @@ impl Conversation {
             without_keys: members().filter(|user| !has_keys(user)).collect(),
             not_admitted: members().filter(is_left_out).collect(),
             unconfirmed,
-            undecrypted: self.waiting.len() as u64,
+            undecrypted: self.waiting.expected(),
         };
         for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
             w.cx.event(EncryptionEvent::Conversation { query, state: state.clone() });

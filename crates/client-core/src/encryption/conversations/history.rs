@@ -3,9 +3,10 @@
 use iris_types::request::{Answer, HistoryPage};
 use iris_types::{Body, BodyKind, ConversationTitle, HistoryEntry, InboxMessage, Monotonic, Target};
 
-use super::decrypt::{Decryption, Encrypted};
+use super::decrypt::{Decryption, Encrypted, placeholder};
 use super::receive::Patience;
 use super::state::{Conversation, Halt, Step, Work};
+use super::waiting::is_from;
 use crate::outbox::InDoubt;
 use crate::{ClientCore, Now, QueryNumber};
 
@@ -29,6 +30,7 @@ fn encrypted(entry: &HistoryEntry) -> Option<Encrypted<'_>> {
 }
 
 impl Conversation {
+    /// Decrypts the entries that are not done yet, in order.
     fn decrypt_page(&mut self, w: &mut Work<'_>, held: &mut HeldPage) -> Step {
         for message in held.page.entries.iter().skip(held.done).filter_map(encrypted) {
             self.prefetch(w, &message, &mut held.patience);
@@ -55,13 +57,16 @@ impl Conversation {
     fn wait_in_history(
         &mut self,
         w: &mut Work<'_>,
-        entry: &HistoryEntry,
+        entry: &mut HistoryEntry,
         result: Option<&Decryption>,
         patience: &Patience,
     ) -> Step {
-        let is_entitled = self.entitled_from(w).is_some_and(|from| entry.body.key_event() >= Some(from));
-        // Without a key backup, old messages are meant to stay undecryptable.
+        let is_entitled = is_from(entry.body.key_event(), self.entitled_from(w));
+        // Without a key backup, old messages are meant to stay undecryptable. Only the inbox then asks for keys.
         if !w.users.config().key_backup || w.users.own().is_none() || result.is_some() && !is_entitled {
+            if matches!(result, Some(Decryption::NoKey)) && !(is_entitled && self.waiting.has(entry.seq)) {
+                entry.body = placeholder(BodyKind::NO_KEY);
+            }
             return Ok(());
         }
         let with = match (&self.target, &self.title) {
@@ -72,7 +77,7 @@ impl Conversation {
             (Target::Group(_), None) => return self.roster(w).and(Err(Halt::Server)),
         };
         let HistoryEntry { seq, id, from, sent_at, body } = entry.clone();
-        self.wait_for_keys(
+        entry.body = self.wait_for_keys(
             w,
             InboxMessage { conversation: self.id, seq, id, from, with, origin: None, sent_at, body },
             result,
@@ -80,7 +85,7 @@ impl Conversation {
         Ok(())
     }
 
-    /// Gives the entry that has the id and the content of `sought` its body, so that the query recognises it.
+    /// Looks for an own entry with the id and the content of `sought`. Gives it the unencrypted body, which the query compares.
     fn recognise(
         &mut self,
         w: &mut Work<'_>,

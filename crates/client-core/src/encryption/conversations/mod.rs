@@ -171,7 +171,7 @@ impl ConversationKeys {
     }
 
     pub(super) fn undecrypted(&self) -> u64 {
-        self.all.values().map(|conversation| conversation.waiting.len() as u64).sum()
+        self.all.values().map(|conversation| conversation.waiting.expected()).sum()
     }
 
     /// Forgets the inbox entries and pages of a connection that has ended. The next one brings them again.
@@ -283,8 +283,13 @@ impl ClientCore {
         keys.timers.extend(times.min().map(|at| (id, at)));
         keys.halted.remove(&id);
         if halts().any(|halt| !matches!(halt, Halt::Refused(_))) {
-            let is_now = |halt: &Halt| matches!(halt, Halt::Until(at) if *at <= now.monotonic.plus_millis(1));
-            keys.halted.insert(id, halts().any(|halt| *halt == Halt::Server || is_now(halt)));
+            // A key event may be in a pause between two attempts.
+            let has_key_event = keys.all.get(&id).is_some_and(|it| it.own_event.is_some());
+            let is_busy = |halt: &Halt| match halt {
+                Halt::Until(at) => has_key_event || *at <= now.monotonic.plus_millis(1),
+                halt => *halt == Halt::Server,
+            };
+            keys.halted.insert(id, halts().any(is_busy));
         }
         if let Some(result @ (Ok(()) | Err(Halt::Waits(_) | Halt::Refused(_)))) = &write {
             self.end_waiting_sends(target, result, now);

@@ -170,10 +170,10 @@ impl Conversation {
         if self.group.is_none() && named >= self.record.epoch {
             self.change().welcome.0 = self.record.epoch;
         }
-        match result {
-            Some(Decryption::Final(body, _)) => message.body = body,
+        message.body = match result {
+            Some(Decryption::Final(body, _)) => body,
             result => self.wait_for_keys(w, message.clone(), result.as_ref()),
-        }
+        };
         Ok(())
     }
 

@@ -6,9 +6,9 @@ use iris_types::limits::{
     ASKED_ROOT_KEYS_MAX, ROOT_KEY_REPEAT_MS, ROOT_KEY_REPEATS_MAX, UNDECRYPTED_BYTES_MAX, UNDECRYPTED_MAX,
     WANTED_ROOT_KEYS_MAX,
 };
-use iris_types::{InboxMessage, KeyEventNumber, Monotonic, Seq, UserId};
+use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, Monotonic, Seq, UserId};
 
-use super::decrypt::{Decryption, Encrypted, Source};
+use super::decrypt::{Decryption, Encrypted, Source, placeholder};
 use super::state::{Conversation, Halt, Step, Work};
 use super::stored::{Field, encode};
 use crate::encryption::users::Moment;
@@ -18,6 +18,8 @@ pub(super) struct WaitingMessages {
     /// The messages. The flag is `true` if the last try has shown that the root key is missing.
     messages: BTreeMap<Seq, (InboxMessage, bool)>,
     bytes: usize,
+    /// The last result of [`Conversation::keys_expected_from`].
+    expected_from: Option<KeyEventNumber>,
     /// The pass over the messages that is under way: the time after which keys have to be read, and the next message.
     pass: Option<(Moment, Seq)>,
     repeat_at: Option<Monotonic>,
@@ -27,8 +29,16 @@ pub(super) struct WaitingMessages {
 }
 
 impl WaitingMessages {
-    pub(super) fn len(&self) -> usize {
+    fn len(&self) -> usize {
         self.messages.len()
+    }
+
+    /// Returns the number of messages whose keys can still be expected.
+    pub(super) fn expected(&self) -> u64 {
+        let is_expected = |(message, lacks_key): &&(InboxMessage, bool)| {
+            !lacks_key || is_from(message.body.key_event(), self.expected_from)
+        };
+        self.messages.values().filter(is_expected).count() as u64
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -83,20 +93,37 @@ impl WaitingMessages {
     }
 }
 
+/// Returns `true` if a message names the key event `first` or a later one.
+pub(super) fn is_from(named: Option<KeyEventNumber>, first: Option<KeyEventNumber>) -> bool {
+    first.is_some() && named >= first
+}
+
 impl Conversation {
+    /// Returns the first key event whose root key this device may get from others. `None` once it has stopped asking.
+    fn keys_expected_from(&self, w: &Work<'_>) -> Option<KeyEventNumber> {
+        self.entitled_from(w).filter(|_| self.record.asked.1 < ROOT_KEY_REPEATS_MAX)
+    }
+
     /// Keeps a message that was not decrypted. `result` is `None` if the time for it ran out.
+    ///
+    /// Returns the body for the application. The message is tried again even if no key is expected, because another device
+    /// of the user may still add that to the key backup.
     pub(super) fn wait_for_keys(
         &mut self,
         w: &mut Work<'_>,
         message: InboxMessage,
         result: Option<&Decryption>,
-    ) {
+    ) -> Body {
         if !self.waiting.has(message.seq) {
             // The repetitions begin again, so that each message has all of them.
             (self.change().asked.1, self.waiting.repeat_at) = (0, None);
         }
         w.cx.put(self.name(format_args!("waiting/{}", message.seq)), encode(|writer| message.put(writer)));
-        self.waiting.insert(message, matches!(result, Some(Decryption::NoKey)));
+        self.waiting.expected_from = self.keys_expected_from(w);
+        let lacks_key = matches!(result, Some(Decryption::NoKey));
+        let is_expected = !lacks_key || is_from(message.body.key_event(), self.waiting.expected_from);
+        let body = if is_expected { message.body.clone() } else { placeholder(BodyKind::NO_KEY) };
+        self.waiting.insert(message, lacks_key);
         if result.is_none() {
             self.waiting.retry(w.users.moment());
         }
@@ -105,6 +132,7 @@ impl Conversation {
         {
             self.stop_waiting(w, oldest);
         }
+        body
     }
 
     fn stop_waiting(&mut self, w: &mut Work<'_>, seq: Seq) {
@@ -149,6 +177,7 @@ impl Conversation {
             }
             self.waiting.pass = seq.next().map(|next| (since, next));
         }
+        self.waiting.expected_from = self.keys_expected_from(w);
         let repeats = self.record.asked.1;
         if self.waiting.is_empty() || repeats >= ROOT_KEY_REPEATS_MAX {
             self.waiting.repeat_at = None;

@@ -194,6 +194,7 @@ pub(crate) fn without_text(author: &str, kind: BodyKind, encrypts: bool) -> Stri
     match kind {
         BodyKind::ENCRYPTED if encrypts => format!("Waiting for this message from {author}"),
         BodyKind::ENCRYPTED => format!("{author} sent an encrypted message, which --plain cannot read"),
+        BodyKind::NO_KEY => format!("This device has no key for this message from {author}"),
         BodyKind::REJECTED => {
             format!("A message in the name of {author} is forged or not encrypted, and is hidden")
         }

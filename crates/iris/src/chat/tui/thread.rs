@@ -230,9 +230,11 @@ impl Thread {
         }
     }
 
-    /// Returns `true` if a loaded message waits for its keys.
+    /// Returns `true` if the keys of a loaded message are missing.
     pub(super) fn has_undecrypted(&self) -> bool {
-        self.messages.values().any(|shown| matches!(shown.content, ShownContent::Other(BodyKind::ENCRYPTED)))
+        self.messages
+            .values()
+            .any(|shown| matches!(shown.content, ShownContent::Other(BodyKind::ENCRYPTED | BodyKind::NO_KEY)))
     }
 
     /// Returns the kind of a text that this device has sent as `seq`.

@@ -1,0 +1,120 @@
+//! Devices that lack keys although everybody is honest. The simulator has found most of these cases.
+
+use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, Query};
+use iris_types::limits::BACKUP_SECRETS_WAIT_MS;
+use iris_types::{BodyKind, GroupChange, KeyEventNumber, Policy, Target};
+
+use crate::account::{add, secrets, stored};
+use crate::chat::*;
+use crate::world::{World, user};
+
+/// Returns the kind with which the history has the last message, and the number of waiting messages afterwards.
+fn last_kind(world: &mut World, at: usize, with: &Target) -> (BodyKind, u64) {
+    history(world, at, with);
+    let kind = world.devices[at].events.iter().rev().find_map(|event| match event {
+        ClientEvent::HistoryPage { entries, .. } => {
+            entries.iter().max_by_key(|it| it.seq).map(|it| it.body.kind())
+        }
+        _ => None,
+    });
+    match world.ask(at, EncryptionQuery::Summary) {
+        ClientEvent::Encryption(EncryptionEvent::Summary { undecrypted, .. }) => (kind.unwrap(), undecrypted),
+        other => panic!("{other:?}"),
+    }
+}
+
+#[test]
+fn own_commit_from_before_a_restore_of_the_database_raises_no_alarm() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
+    world.calm();
+    let copy = world.devices[0].database.clone();
+    let invitation = Query::ChangeGroup { group, change: GroupChange::Invite(user("carol")) };
+    world.devices[0].core.ask(invitation).unwrap();
+    // The inbox has not moved, so the device cannot notice the restore.
+    world.run_until(|world| world.server.key_logs[&group].kinds().contains(&REKEYED));
+    world.devices[0].database = copy;
+    world.restart(0);
+    say(&mut world, 1, &target, "hello");
+    world.calm();
+    assert_eq!(read(&world, 0, group), ["hello"]);
+    assert_quiet(&world);
+}
+
+#[test]
+fn root_key_gets_a_spare_place_if_the_secret_of_its_record_is_lost() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 1, &to("alice"), "hello");
+    let laptop = add(&mut world, "alice", "laptop");
+    let code = world.code(laptop);
+    world.turn_off(laptop);
+    world.carry_out(0, EncryptionQuery::Approve { code });
+    world.turn_off(0);
+    world.change_keys("alice", |keys| drop(keys.values.remove(b"copy/laptop".as_slice())));
+    world.restart(laptop);
+    world.run_for_ms(BACKUP_SECRETS_WAIT_MS + 10_000);
+    assert!(!secrets(&world, laptop).includes(&secrets(&world, 0)));
+    history(&mut world, laptop, &to("bob"));
+    world.calm();
+
+    world.turn_off(1);
+    let tablet = approved(&mut world, laptop, "tablet");
+    world.turn_off(laptop);
+    assert_eq!(history(&mut world, tablet, &to("bob")), ["hello"]);
+    assert!(stored(&world, laptop, &format!("u/root key/{}/1", direct())).is_none());
+}
+
+#[test]
+fn root_key_stays_on_the_device_if_junk_has_all_its_places() {
+    let mut world = world_of(&["alice", "bob"]);
+    let junk = (0..8).map(|spare| ((direct(), KeyEventNumber(spare << 61 | 1)), "junk".into()));
+    world.change_keys("alice", |keys| keys.backup.extend(junk));
+    say(&mut world, 1, &to("alice"), "hello");
+    world.turn_off(1);
+    world.restart(0);
+    world.calm();
+    assert_eq!(history(&mut world, 0, &to("bob")), ["hello"]);
+    assert_quiet(&world);
+}
+
+#[test]
+fn device_is_not_idle_while_its_key_event_pauses() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 1, &to("alice"), "hello");
+    world.server.key_log(direct()).is_contended = true;
+    let laptop = approved(&mut world, 0, "laptop");
+    world.calm();
+    assert!(!world.devices[laptop].core.is_idle());
+    world.server.key_log(direct()).is_contended = false;
+    world.run_for_ms(30_000);
+    assert_eq!(world.server.key_log(direct()).kinds()[..2], [CREATED, REQUESTED]);
+    assert_quiet(&world);
+}
+
+#[test]
+fn message_for_a_former_identity_is_not_said_to_wait() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 1, &to("alice"), "old");
+    world.turn_off(0);
+    let laptop = add(&mut world, "alice", "laptop");
+    world.code(laptop);
+    world.carry_out(laptop, EncryptionQuery::ResetIdentity);
+    world.calm();
+    assert_eq!(last_kind(&mut world, laptop, &to("bob")), (BodyKind::NO_KEY, 0));
+}
+
+#[test]
+fn message_is_said_to_wait_only_while_the_device_asks_and_a_late_answer_still_counts() {
+    let mut world = world_of(&["alice"]);
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
+    say(&mut world, 0, &target, "before");
+    world.turn_off(0);
+    let bob = add(&mut world, "bob", "phone");
+    world.run_for_ms(3 * 3_600_000);
+    assert_eq!(last_kind(&mut world, bob, &target), (BodyKind::ENCRYPTED, 1));
+    world.run_for_ms(3_600_000);
+    assert_eq!(last_kind(&mut world, bob, &target), (BodyKind::NO_KEY, 0));
+    world.restart(0);
+    world.calm();
+    assert_eq!(read(&world, bob, group), ["before"]);
+}
