@@ -26,6 +26,9 @@ struct Arguments {
     /// With --encryption: let the server attack the devices
     #[arg(long, requires = "encryption")]
     hostile: bool,
+    /// With --encryption: take seeds in which devices and members change several times as often
+    #[arg(long, requires = "encryption")]
+    harsh: bool,
     /// Plant a bug, by its name in iris_types::planted::Bug
     #[arg(long)]
     bug: Option<String>,
@@ -136,7 +139,8 @@ fn replay_command(seed: u64, arguments: &Arguments) -> String {
 
 fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bool {
     let server = if arguments.hostile { Server::Hostile } else { Server::Honest };
-    let seeds = arguments.from..arguments.from + arguments.seeds;
+    let from = arguments.from + if arguments.harsh { encryption::HARSH_SEEDS_FROM } else { 0 };
+    let seeds = from..from + arguments.seeds;
     if let Some(seed) = arguments.replay {
         let report = encryption::run(seed, server, bug, arguments.lines);
         report.lines.iter().for_each(|line| println!("{line}"));

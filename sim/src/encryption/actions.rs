@@ -30,7 +30,9 @@ impl World {
         if self.random.u8(..100) < choices.groups_per_cent {
             return self.act_in_group(index);
         }
-        match self.random.u8(..20) {
+        // The first numbers stand for changes of devices.
+        let actions = if choices.is_harsh && has_changes { 13 } else { 20 };
+        match self.random.u8(..actions) {
             0..=3 if has_changes => self.change_device(index),
             4..=6 if has_changes => self.copy_storage(index),
             0 | 1 if has_thefts => self.steal(index),

@@ -3,6 +3,9 @@
 use super::hostile::Attack;
 use crate::Options;
 
+/// The first seed of the harsh worlds, in which devices and members change so often that rare races are common.
+pub const HARSH_SEEDS_FROM: u64 = 1_000_000_000_000_000_000;
+
 /// Behaviour of the server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Server {
@@ -15,6 +18,7 @@ pub enum Server {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Choices {
     pub(super) server: Server,
+    pub(super) is_harsh: bool,
     /// `false` in the worlds in which thieves copy the state of devices. No devices come or go there.
     pub(super) key_backup: bool,
     /// Number of times that a device comes, goes, or gets another storage.
@@ -39,6 +43,7 @@ impl Choices {
         let has_changes = key_backup && !is_hostile;
         let mut choices = Self {
             server,
+            is_harsh: has_changes && seed >= HARSH_SEEDS_FROM,
             key_backup,
             device_changes: if has_changes { random.u8(..=4) } else { 0 },
             groups_per_cent: [0, 20, 35, 50][random.usize(usize::from(is_hostile)..4)],
@@ -63,6 +68,12 @@ impl Choices {
             revoke_device_every_ms: 0,
             ..usual
         };
+        if choices.is_harsh {
+            choices.device_changes = random.u8(4..=9);
+            choices.groups_per_cent = [10, 40, 60][random.usize(..3)];
+            (options.users, options.pace_ms) = (options.users.min(3), options.pace_ms / 2);
+            options.burst_max = 1;
+        }
         if choices.attacks == [Attack::Withhold] {
             // An alarm is not repeated after a restart.
             (choices.crashes_per_mille, options.device_crash_every_ms, options.revoke_every_ms) = (0, 0, 0);

@@ -8,10 +8,12 @@
 //! 3. If its user has left the group while somebody was adding them, the key epoch admits them. The departure cancels the
 //!    admission that was signed before it, so the user is a member without keys until the next one.
 //!
-//! It does not matter when the device was added, or if the user had signed in. One case is excused: the **keys are gone**.
-//! That needs a cause, which is that the user or the author has left the group or has lost a device. And it needs that
-//! neither the user's key backup has the root key, nor that of the author while both are members. A user who
-//! has left and come back counts as a former member, unless the history is open.
+//! It does not matter when the device was added, or if the user had signed in. The device **has to** decrypt the message
+//! if its user holds the root key, or if its user and another holder are members in the end. A user **holds** a root key
+//! if a living device of theirs has stored it, or has a secret that decrypts its record at the server. A device that has
+//! once had the root key counts, too, unless its own key was replaced since.
+//!
+//! Without a key backup nobody keeps a root key. Then a device has to decrypt all that its inbox brings.
 
 use std::collections::BTreeMap;
 
@@ -19,9 +21,11 @@ use iris_client_core::Query;
 use iris_e2ee::KeyBackup;
 use iris_types::{BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, Seq, UserId};
 
-use super::holdings::Kind;
+use super::events::kind_of;
+use super::holdings::{Holdings, Kind};
 use super::messages::{Committed, Phase};
 use super::secrecy::Lists;
+use super::wire::SentKeyEvent;
 use super::{Check, Scenario};
 use crate::device::user_name;
 use crate::world::World;
@@ -29,21 +33,28 @@ use crate::world::World;
 /// Claim of a device to a message's text.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Right {
-    May,
+    /// The device has to decrypt the message.
+    Due,
     None,
-    KeysGone,
+    NotAdmitted,
+    KeyLost,
+    HoldersLeft,
+    ReaderLeft,
+    Returned,
 }
 
 impl World {
-    /// Returns `true` if a device has a message that it may decrypt, and has not.
+    /// Returns `true` if a device has a message that it has to decrypt, and has not.
     pub(super) fn has_waiting_messages(&self) -> bool {
         let (scenario, mut lists) = (&self.encryption, None);
         scenario.live_devices().into_iter().any(|index| {
-            let shown = &scenario.devices[index].shown;
-            let mut waiting =
-                scenario.messages.encrypted().filter(|at| shown.get(&at.id) == Some(&BodyKind::ENCRYPTED));
+            let device = &scenario.devices[index];
+            let mut waiting = scenario.messages.encrypted().filter(|at| {
+                let read = device.read.get(&at.id).filter(|_| scenario.choices.key_backup);
+                [device.shown.get(&at.id), read].contains(&Some(&BodyKind::ENCRYPTED))
+            });
             waiting.any(|message| {
-                scenario.right(index, message, lists.get_or_insert_with(|| scenario.lists())) == Right::May
+                self.right(index, message, lists.get_or_insert_with(|| scenario.lists())) == Right::Due
             })
         })
     }
@@ -61,8 +72,7 @@ impl World {
         let (device, mut totals, mut problems) = (&scenario.devices[index], scenario.totals, Vec::new());
         let mut unreadable = 0;
         for message in scenario.messages.encrypted() {
-            let stored =
-                process.database.messages().get(&(message.conversation, message.seq)).map(|body| body.kind());
+            let stored = process.database.messages().get(&(message.conversation, message.seq)).map(kind_of);
             let (shown, read) =
                 (device.shown.get(&message.id).copied(), device.read.get(&message.id).copied());
             let is_member = scenario.messages.was_member(message.conversation, &process.user, message.seq);
@@ -87,16 +97,20 @@ impl World {
                 }
                 continue;
             }
-            match scenario.right(index, message, lists) {
+            match self.right(index, message, lists) {
                 Right::None => totals.without_right += 1,
-                Right::KeysGone => totals.keys_gone += 1,
+                Right::NotAdmitted => totals.not_admitted += 1,
+                Right::KeyLost => totals.key_lost += 1,
+                Right::HoldersLeft => totals.holders_left += 1,
+                Right::ReaderLeft => totals.reader_left += 1,
+                Right::Returned => totals.returned += 1,
                 // Without a key backup, no key of the history is kept.
-                Right::May
+                Right::Due
                     if !scenario.choices.key_backup && !kinds[..2].contains(&Some(BodyKind::ENCRYPTED)) =>
                 {
                     totals.decrypted += u64::from(shown.is_some());
                 }
-                Right::May => {
+                Right::Due => {
                     totals.waiting += 1;
                     problems.push((
                         Check::E3,
@@ -114,17 +128,79 @@ impl World {
         self.encryption.totals = totals;
         problems.into_iter().for_each(|(check, text)| self.encryption.problems.add(check, text));
     }
+
+    fn right(&self, index: usize, message: &Committed, lists: &Lists) -> Right {
+        let (Committed { conversation, seq, .. }, scenario) = (message, &self.encryption);
+        let (user, messages) = (&self.devices[index].user, &scenario.messages);
+        let is_open = !messages.open_histories(*conversation).contains(&false);
+        let has_access = messages.was_member(*conversation, user, *seq)
+            || is_open && messages.is_member_after(*conversation, user, *seq);
+        let epoch = scenario.wire.epoch_of(*conversation, &message.body);
+        let admissions = epoch.and_then(SentKeyEvent::admissions);
+        let admission = admissions.as_ref().and_then(|admissions| admissions.users.get(user));
+        let has_identity = lists.states.get(user).is_none_or(|states| {
+            let both = admission.and_then(|admission| admission.list).zip(states.newest());
+            states.has_one_identity()
+                || messages.text(message.id).is_some_and(|text| text.phase == Phase::Last)
+                || both.is_some_and(|(mark, list)| mark.names(list))
+        });
+        if !has_access || !has_identity {
+            return Right::None;
+        }
+        if admission.is_none() && messages.overlaps.contains(&(*conversation, user.clone())) {
+            return Right::NotAdmitted;
+        }
+        let epoch = epoch.map(|event| event.number).unwrap_or_default();
+        let holders = scenario.live_devices().into_iter().filter(|at| self.holds(*at, *conversation, epoch));
+        let holders: Vec<&UserId> = holders.map(|at| &self.devices[at].user).collect();
+        if !scenario.choices.key_backup || holders.contains(&user) {
+            Right::Due
+        } else if holders.is_empty() {
+            Right::KeyLost
+        } else if !messages.is_member(*conversation, user) {
+            Right::ReaderLeft
+        } else if !holders.iter().any(|holder| messages.is_member(*conversation, holder)) {
+            Right::HoldersLeft
+        } else if !is_open && scenario.has_left(index, message) {
+            Right::Returned
+        } else {
+            Right::Due
+        }
+    }
+
+    /// Returns `true` if a device has the root key of a key epoch, or can read it from the key backup.
+    fn holds(&self, index: usize, conversation: ConversationId, epoch: KeyEventNumber) -> bool {
+        let (process, ever) = (&self.devices[index], &self.encryption.devices[index].holdings);
+        let mut stored = Holdings::default();
+        // A device drops its secrets when it enters another identity, and it does that with another key.
+        let holdings = if ever.of(Kind::DeviceKey).len() == 1 {
+            ever
+        } else {
+            process.database.restored().keys.iter().for_each(|(_, value)| drop(stored.add(value)));
+            &stored
+        };
+        let backups = holdings.parsed(Kind::KeyBackup, KeyBackup::from_stored);
+        holdings.within(Kind::RootKey, conversation).any(|(number, _)| number == epoch)
+            || self.encryption.wire.records.iter().any(|((owner, of, number, record), is_stored)| {
+                (owner, *of, *number, *is_stored) == (&process.user, conversation, epoch, true)
+                    && backups.iter().any(|backup| backup.decrypt(conversation, epoch, record).is_ok())
+            })
+    }
 }
 
 impl Scenario {
     /// Records the user who leaves a group with this message, if somebody is adding or inviting them at that time.
     pub(super) fn note_overlap(&mut self, group: ConversationId, seq: Seq) {
         let Some(message) = self.messages.at(group, seq) else { return }; // The caller has just recorded it.
-        let user = match Change::from_body(&message.body) {
-            Ok(Change::Removed(user)) => user,
-            Ok(Change::Left(_)) => message.author.clone(),
-            _ => return,
-        };
+        match Change::from_body(&message.body) {
+            Ok(Change::Removed(user)) => self.note_removal(group, user),
+            Ok(Change::Left(_)) => self.note_removal(group, message.author.clone()),
+            _ => {}
+        }
+    }
+
+    /// Does the same for a removal that the server has answered. The device acts on it even if the user was not there yet.
+    pub(super) fn note_removal(&mut self, group: ConversationId, user: UserId) {
         let changes = [GroupChange::Add(user.clone()), GroupChange::Invite(user.clone())];
         let queries = changes.map(|change| Query::ChangeGroup { group, change });
         if self.devices.iter().any(|device| device.asked.1.values().any(|query| queries.contains(query))) {
@@ -144,51 +220,6 @@ impl Scenario {
             &user_name(self.devices[index].person),
             message.seq,
         )
-    }
-
-    fn right(&self, index: usize, message: &Committed, lists: &Lists) -> Right {
-        let (Committed { conversation, seq, author, .. }, person) = (message, self.devices[index].person);
-        let (user, messages) = (user_name(person), &self.messages);
-        let is_open = !messages.open_histories(*conversation).contains(&false);
-        let has_access = messages.was_member(*conversation, &user, *seq)
-            || is_open && messages.is_member_after(*conversation, &user, *seq);
-        let epoch = self.wire.epoch_of(*conversation, &message.body);
-        let has_identity = lists.states.get(&user).is_none_or(|states| {
-            let marks = || epoch.map(super::wire::SentKeyEvent::marks).unwrap_or_default().into_iter();
-            states.has_one_identity()
-                || messages.text(message.id).is_some_and(|text| text.phase == Phase::Last)
-                || marks().any(|(named, mark)| {
-                    named == user && states.newest().is_some_and(|list| mark.names(list))
-                })
-        });
-        let is_dropped = messages.overlaps.contains(&(*conversation, user.clone()))
-            && epoch.is_some_and(|event| event.marks().iter().all(|(named, _)| *named != user));
-        if !has_access || !has_identity || is_dropped {
-            return Right::None;
-        }
-        let epoch = epoch.map(|event| event.number).unwrap_or_default();
-        let are_members =
-            messages.is_member(*conversation, &user) && messages.is_member(*conversation, author);
-        let are_members = are_members && (is_open || !self.has_left(index, message));
-        let has_lost_keys = |user: &UserId| {
-            self.people.iter().enumerate().any(|(at, person)| person.has_lost_keys && user_name(at) == *user)
-        };
-        let has_cause = !are_members || has_lost_keys(&user) || has_lost_keys(author);
-        let is_kept = self.is_in_backup(&user, message, epoch)
-            || are_members && self.is_in_backup(author, message, epoch);
-        if has_cause && !is_kept { Right::KeysGone } else { Right::May }
-    }
-
-    /// Returns `true` if the server has a record of the key epoch that a device of `user` can decrypt.
-    fn is_in_backup(&self, user: &UserId, message: &Committed, epoch: KeyEventNumber) -> bool {
-        let devices =
-            self.devices.iter().filter(|device| !device.is_off && user_name(device.person) == *user);
-        let secrets = devices.filter_map(|device| device.holdings.of(Kind::KeyBackup).last());
-        let backups: Vec<_> = secrets.filter_map(|bytes| KeyBackup::from_stored(bytes).ok()).collect();
-        self.wire.records.iter().any(|((owner, conversation, number, record), is_confirmed)| {
-            (owner, *conversation, *number, *is_confirmed) == (user, message.conversation, epoch, true)
-                && backups.iter().any(|backup| backup.decrypt(*conversation, epoch, record).is_ok())
-        })
     }
 
     /// Checks that each text is committed once, in the order in which its device has written, and is shown at that place.

@@ -45,7 +45,7 @@ pub(super) struct Device {
     /// Kind with which each message was last read from the history.
     pub(super) read: BTreeMap<MessageId, BodyKind>,
     pub(super) last_shown: BTreeMap<ConversationId, Seq>,
-    /// The number of waiting messages in the last summary.
+    /// The number of waiting messages in the last summary, less those that were decrypted since.
     pub(super) undecrypted: u64,
     pub(super) holdings: Holdings,
     /// `true` if the device has started with a copy of another one's storage.
@@ -166,7 +166,9 @@ impl World {
         let has_another = self.encryption.ready_devices(person).iter().any(|other| *other != index);
         let (empty, at) = (MemoryDatabase::default(), self.now + self.random.u64(..1_000));
         let storage = self.encryption.devices[index].old_storage.take();
-        let new = match (self.random.u8(..16), storage) {
+        // The first numbers stand for copies, resets and losses.
+        let changes = if self.encryption.choices.is_harsh && self.random.bool() { 6 } else { 16 };
+        let new = match (self.random.u8(..changes), storage) {
             (0..=2, Some(storage)) => {
                 self.switch_off(index);
                 self.install_copy(index, storage, at)

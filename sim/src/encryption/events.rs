@@ -5,7 +5,8 @@ use iris_client_core::{
     Query, SettledMessage, StoreOperation, WaitReason,
 };
 use iris_types::{
-    Body, BodyKind, ConversationId, ErrorCode, InboxMessage, MessageId, Refusal, Seq, Target, UserId,
+    Body, BodyKind, ConversationId, ErrorCode, GroupChange, InboxMessage, MessageId, Refusal, Seq, Target,
+    UserId,
 };
 
 use super::Check;
@@ -27,6 +28,11 @@ impl<'a> Sighting<'a> {
         let InboxMessage { conversation, seq, id, from, body, .. } = message;
         Self { conversation: *conversation, seq: *seq, id: *id, from, body }
     }
+}
+
+/// Returns the kind of a body, but `ENCRYPTED` for both kinds of a message without keys. The checks treat them alike.
+pub(super) fn kind_of(body: &Body) -> BodyKind {
+    if body.kind() == BodyKind::NO_KEY { BodyKind::ENCRYPTED } else { body.kind() }
 }
 
 impl World {
@@ -74,7 +80,7 @@ impl World {
                 for entry in &entries {
                     let (seq, id, from, body) = (entry.seq, entry.id, &entry.from, &entry.body);
                     self.check_shown(index, &Sighting { conversation, seq, id, from, body });
-                    self.encryption.devices[index].read.insert(id, body.kind());
+                    self.encryption.devices[index].read.insert(id, kind_of(body));
                 }
             }
             ClientEvent::Synced => {
@@ -92,7 +98,9 @@ impl World {
                     .add(Check::Calm, format!("d{index} believes that the server was restored"));
             }
             ClientEvent::Stopped(refusal) => return self.stopped(index, refusal),
-            ClientEvent::Done { .. } => self.query_ended(index, asked, None),
+            ClientEvent::GroupChanged { .. } | ClientEvent::Done { .. } => {
+                self.query_ended(index, asked, None)
+            }
             ClientEvent::QueryFailed { refusal, .. } => self.query_refused(index, asked, refusal),
             ClientEvent::Encryption(event) => self.encryption_event(index, event, asked),
             _ => {}
@@ -113,6 +121,7 @@ impl World {
                 for kinds in [&mut device.shown, &mut device.read] {
                     kinds.entry(message.id).and_modify(|kind| *kind = message.body.kind());
                 }
+                device.undecrypted = device.undecrypted.saturating_sub(1);
                 self.check_shown(index, &Sighting::of(&message));
             }
             EncryptionEvent::Summary { undecrypted, .. } => device.undecrypted = undecrypted,
@@ -158,6 +167,9 @@ impl World {
                         self.switch_off(other);
                     }
                 }
+            }
+            (Some(Query::ChangeGroup { group, change: GroupChange::Remove(user) }), None) => {
+                self.encryption.note_removal(group, user);
             }
             (_, Some(EncryptionFailure::WrongRecoveryKey)) => person.recovery_key = None,
             _ => {}
@@ -209,7 +221,7 @@ impl World {
     fn show(&mut self, index: usize, message: &InboxMessage) {
         let (scenario, sighting) = (&mut self.encryption, Sighting::of(message));
         let device = &mut scenario.devices[index];
-        let is_repeated = device.shown.insert(message.id, message.body.kind()).is_some();
+        let is_repeated = device.shown.insert(message.id, kind_of(&message.body)).is_some();
         let is_late = device.last_shown.insert(message.conversation, message.seq) >= Some(message.seq);
         if (is_repeated || is_late) && !scenario.attacker.is_active {
             let text =
@@ -229,7 +241,7 @@ impl World {
         });
         let is_attacked = scenario.attacker.is_active;
         let is_right = match body.kind() {
-            BodyKind::CHANGE | BodyKind::ENCRYPTED => true,
+            BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::NO_KEY => true,
             BodyKind::DECRYPTED_TEXT => written.is_some(),
             BodyKind::DOUBTFUL_TEXT if !is_attacked => written.is_some_and(|written| {
                 scenario.people[scenario.devices[written.device].person].has_lost_keys

@@ -30,7 +30,7 @@ mod secrecy;
 mod thief;
 mod wire;
 
-pub use choices::Server;
+pub use choices::{HARSH_SEEDS_FROM, Server};
 pub use phases::run;
 
 use self::choices::Choices;
@@ -103,8 +103,15 @@ pub struct Totals {
     pub waiting: u64,
     /// Pairs in which the device has the ciphertext, but has no right to the key.
     pub without_right: u64,
-    /// Pairs in which no device that can be asked has the key any more.
-    pub keys_gone: u64,
+    /// Pairs in which the user was a member without an admission, because a removal and an addition have overlapped.
+    pub not_admitted: u64,
+    /// Pairs in which no living device and no readable key backup has the root key.
+    pub key_lost: u64,
+    /// Pairs in which only former members have the root key.
+    pub holders_left: u64,
+    /// Pairs in which the user has left the group without the root key.
+    pub reader_left: u64,
+    pub returned: u64,
     pub alarms: u64,
     /// Times that a user has had to admit an unconfirmed member.
     pub confirmations: u64,
@@ -123,7 +130,11 @@ impl Totals {
         self.decrypted += other.decrypted;
         self.waiting += other.waiting;
         self.without_right += other.without_right;
-        self.keys_gone += other.keys_gone;
+        self.not_admitted += other.not_admitted;
+        self.key_lost += other.key_lost;
+        self.holders_left += other.holders_left;
+        self.reader_left += other.reader_left;
+        self.returned += other.returned;
         self.alarms += other.alarms;
         self.confirmations += other.confirmations;
         self.key_events += other.key_events;
@@ -139,11 +150,13 @@ impl std::fmt::Display for Totals {
             f,
             "{seeds} seeds: {sent} messages sent, {decrypted} decrypted, {waiting} still waiting, {alarms} alarms"
         )?;
-        let Self { without_right, keys_gone, key_events, attempts, attacks, .. } = self;
+        let Self { without_right, not_admitted, reader_left, holders_left, key_lost, returned, .. } = self;
         writeln!(
             f,
-            "not readable by design: {without_right} without the right, {keys_gone} whose keys are gone"
+            "unreadable: {without_right} without the right, {not_admitted} not admitted, {reader_left} reader left, \
+             {holders_left} holders left, {key_lost} key lost, {returned} returned"
         )?;
+        let Self { key_events, attempts, attacks, .. } = self;
         write!(
             f,
             "{key_events} key events, {attempts} attempts to decrypt without the right, {attacks} attacks, {} members \

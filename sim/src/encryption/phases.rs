@@ -118,8 +118,9 @@ impl World {
     fn check_silence(&mut self) {
         self.recorder.note(|| "phase: silence".to_owned());
         // A device searches again for keys that it lacks, with ever longer pauses.
-        let is_searching =
-            self.encryption.devices.iter().any(|device| !device.is_off && device.undecrypted > 0);
+        let is_searching = self.encryption.live_devices().into_iter().any(|index| {
+            self.devices[index].database.restored().keys.iter().any(|(name, _)| name.contains("/waiting/"))
+        });
         let (latest, mut silent_from) = (self.now + if is_searching { SETTLE_MS_MAX } else { 0 }, self.now);
         while silent_from <= latest {
             self.pass(silent_from + SILENCE_MS);

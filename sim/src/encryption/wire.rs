@@ -96,7 +96,7 @@ pub(super) struct Wire {
     pub(super) device_lists: BTreeMap<UserId, Entries>,
     pub(super) signed_prekeys: BTreeMap<(UserId, DeviceId), Bytes>,
     given_prekeys: BTreeSet<Bytes>,
-    /// All records of key backups, each with `true` if the server has confirmed it.
+    /// All records of key backups, each with `true` if the server has stored it.
     pub(super) records: BTreeMap<(UserId, ConversationId, KeyEventNumber, Bytes), bool>,
     pub(super) shared_values: BTreeSet<(UserId, Bytes)>,
 }
@@ -169,7 +169,9 @@ impl World {
             }
             Request::Keys(KeyRequest::PutKeyBackup(records)) => {
                 for record in records {
-                    let key = (user.clone(), record.conversation, record.key_event, record.bytes.clone());
+                    // The three highest bits count the spare places of a key epoch.
+                    let epoch = KeyEventNumber(record.key_event.0 << 3 >> 3);
+                    let key = (user.clone(), record.conversation, epoch, record.bytes.clone());
                     wire.records.entry(key).or_default();
                 }
             }
@@ -234,14 +236,6 @@ impl Wire {
             (KeyRequest::AppendDeviceList(append), Answer::Done) => {
                 self.device_lists.entry(user.clone()).or_default().insert(append.after + 1, &append.entry);
             }
-            (KeyRequest::PutKeyBackup(records), Answer::Done) => {
-                for record in records {
-                    self.records.insert(
-                        (user.clone(), record.conversation, record.key_event, record.bytes.clone()),
-                        true,
-                    );
-                }
-            }
             _ => {}
         }
     }
@@ -297,7 +291,10 @@ impl Scenario {
             unreachable!("a worker wrote the chunk")
         };
         while let Ok(Some((_, _, event))) = events.next_event() {
-            if let Event::Message(event) = event {
+            if let Event::KeyRow { value, .. } = &event {
+                let records = self.wire.records.iter_mut();
+                records.for_each(|((.., record), is_stored)| *is_stored |= value.ends_with(record));
+            } else if let Event::Message(event) = event {
                 let (conversation, seq) = (event.conversation, event.seq);
                 if self.messages.at(conversation, seq).is_none() {
                     self.messages.note_committed(event);

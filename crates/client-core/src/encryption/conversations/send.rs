@@ -107,7 +107,6 @@ impl ClientCore {
         Outbound::Held
     }
 
-    /// Has a conversation bring its MLS group up to date for a message.
     /// Returns `true` until the server has answered the first sync of a connection. Messages wait for that, because a restored
     /// server gives the numbers of lost key events to others, and would accept a message that nobody can decrypt.
     pub(crate) fn may_be_restored(&self) -> bool {
@@ -126,6 +125,7 @@ impl ClientCore {
         }
     }
 
+    /// Has a conversation bring its MLS group up to date for a message.
     fn want_keys(&mut self, to: &Target) {
         let id = to.conversation(&self.config.user);
         let Some(keys) = self.conversation_keys() else { return }; // The client does not encrypt.
