@@ -253,7 +253,8 @@ impl Conversation {
         if let Some(prekeys) = prekeys {
             w.users.set_prekey_secrets(prekeys, &mut w.cx);
             // The leaf has the keys of a prekey, which may have been stolen at any time since the Welcome was made.
-            self.change().re_keyed = (w.cx.time.min(event.at), 0);
+            let record = self.change();
+            (record.re_keyed_at, record.sent_since_re_key) = (w.cx.time.min(event.at), 0);
         }
         Ok(epoch)
     }

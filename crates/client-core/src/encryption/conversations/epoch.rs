@@ -196,7 +196,8 @@ impl Conversation {
         self.drop_own_event(w);
         self.planning = Default::default();
         let record = self.change();
-        (record.asked, record.welcome) = Default::default();
+        (record.asked_roots, record.repeats, record.welcome_needed_in, record.welcome_asked_in) =
+            Default::default();
     }
 
     fn drop_epoch(&mut self, w: &mut Work<'_>, number: KeyEventNumber) {

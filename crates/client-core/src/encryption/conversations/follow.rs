@@ -96,7 +96,7 @@ impl Conversation {
                 self.reading.events.pop_front();
                 self.reading.ranges.clear();
                 self.reading.heads.clear();
-                (self.planning.ready, self.planning.polls.1, self.is_refused) = (None, None, false);
+                (self.planning.ready, self.planning.poll_at, self.is_refused) = (None, None, false);
             }
             if self.reading.is_asked {
                 return Err(Halt::Server);

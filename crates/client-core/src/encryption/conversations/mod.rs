@@ -370,7 +370,7 @@ impl Conversation {
                 self.answer_state(w, &Roster::default());
             }
         }
-        match (&progress.write, self.planning.polls.1) {
+        match (&progress.write, self.planning.poll_at) {
             (Some(Ok(())), _) => (self.planning.ready, self.has_sends) = (Some(version), false),
             (Some(Err(halt)), Some(at)) if halt.is_polled() => {
                 progress.rest[2] = Err(Halt::Until(at));

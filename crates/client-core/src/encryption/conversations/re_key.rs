@@ -34,24 +34,26 @@ pub(super) struct Planning {
     create_at: Option<Monotonic>,
     /// The key event that a refused message has named.
     pub(super) refused: Option<KeyEventNumber>,
-    /// Number of times in a row that reading keys again has not helped, and the time of the next.
-    pub(super) polls: (u32, Option<Monotonic>),
+    /// Number of times in a row that reading keys again has not helped.
+    pub(super) polls: u32,
+    /// Time at which the keys are read again.
+    pub(super) poll_at: Option<Monotonic>,
 }
 
 impl Conversation {
     /// Succeeds if the MLS group has the right devices, so that messages can be encrypted.
     pub(super) fn prepare_to_write(&mut self, w: &mut Work<'_>) -> Step {
-        if self.planning.polls.1.take_if(|at| *at <= w.cx.now).is_some() {
+        if self.planning.poll_at.take_if(|at| *at <= w.cx.now).is_some() {
             self.poll();
             self.follow(w)?;
         }
         let is_refused = self.planning.refused.take() == Some(self.last());
-        if is_refused || self.record.ahead.is_some() && self.planning.polls.1.is_none() {
+        if is_refused || self.record.ahead.is_some() && self.planning.poll_at.is_none() {
             // The server has refused the message, or has delivered one that names a later key event, but shows none.
             self.poll_later(w);
         }
         let prepared = self.re_key_if_needed(w);
-        match (&prepared, self.planning.polls.1) {
+        match (&prepared, self.planning.poll_at) {
             (Ok(()), Some(at)) => return Err(Halt::Until(at)),
             (Ok(()), None) => {
                 self.planning
@@ -61,20 +63,20 @@ impl Conversation {
                 self.own_changes_applied();
             }
             (Err(halt), None) if halt.is_polled() && self.has_sends => self.poll_later(w),
-            (Err(Halt::Waits(WaitReason::IdentityChanged { .. })), _) => self.planning.polls.1 = None,
+            (Err(Halt::Waits(WaitReason::IdentityChanged { .. })), _) => self.planning.poll_at = None,
             _ => {}
         }
         prepared
     }
 
     fn poll_later(&mut self, w: &mut Work<'_>) {
-        let polls = &mut self.planning.polls;
-        *polls = (polls.0.saturating_add(1), Some(w.pause(polls.0)));
+        self.planning.poll_at = Some(w.pause(self.planning.polls));
+        self.planning.polls = self.planning.polls.saturating_add(1);
     }
 
     /// Reads again the keys for which messages wait.
     pub(super) fn poll(&mut self) {
-        (self.planning.since, self.planning.polls.1) = (None, None);
+        (self.planning.since, self.planning.poll_at) = (None, None);
         if self.admissions.is_some() || matches!(self.target, Target::Group(_)) {
             self.read_key_log();
         }
@@ -93,7 +95,8 @@ impl Conversation {
         {
             if self.planning.create_at.is_none() {
                 // An earlier request has not named the other members as helpers.
-                self.change().welcome = (self.record.epoch, KeyEventNumber::ZERO);
+                let record = self.change();
+                (record.welcome_needed_in, record.welcome_asked_in) = (record.epoch, KeyEventNumber::ZERO);
             }
             let at = *self.planning.create_at.get_or_insert(w.cx.now.plus_millis(WELCOME_WAIT_MS));
             if w.cx.now < at {
@@ -156,7 +159,7 @@ impl Conversation {
     fn read_lists(&self, w: &mut Work<'_>, next: &Admissions, roster: &Roster, since: Moment) -> Step {
         let mut is_read = true;
         let awaited = match &self.target {
-            Target::User(user) if self.planning.polls.0 > 0 => Some(user),
+            Target::User(user) if self.planning.polls > 0 => Some(user),
             _ => None,
         };
         let awaited = awaited.filter(|user| !w.users.lists().contains_key(*user));
@@ -356,14 +359,16 @@ impl Conversation {
         }
         if renews {
             let record = self.change();
-            (record.re_keyed, record.must_re_key, self.planning.is_regular) = ((w.cx.time, 0), false, false);
+            (record.re_keyed_at, record.sent_since_re_key, record.must_re_key) = (w.cx.time, 0, false);
+            self.planning.is_regular = false;
         }
     }
 
     /// Returns `true` if this device's keys in the MLS group are old enough for a regular re-key.
     pub(super) fn is_re_key_due(&self, w: &Work<'_>) -> bool {
         let (Some(group), Some(own)) = (&self.group, w.users.own()) else { return false }; // The device has no such keys.
-        let (devices, (at, sent)) = (group.members().count(), self.record.re_keyed);
+        let (devices, at, sent) =
+            (group.members().count(), self.record.re_keyed_at, self.record.sent_since_re_key);
         RE_KEY_PERIODS.iter().find(|(most, ..)| devices <= *most).is_some_and(|(_, age_ms, messages)| {
             // Up to a quarter earlier, so that devices that have joined together do not re-key together.
             let jitter_ms = age_ms / 1_024 * u64::from(own.key.member().key.0[0] ^ self.id.0[0]);

@@ -168,7 +168,7 @@ impl Conversation {
             (self.change().ahead, self.planning.ready) = (Some(((named, seq), message.from.clone())), None);
         }
         if self.group.is_none() && named >= self.record.epoch {
-            self.change().welcome.0 = self.record.epoch;
+            self.change().welcome_needed_in = self.record.epoch;
         }
         message.body = match result {
             Some(Decryption::Final(body, _)) => body,
@@ -275,7 +275,7 @@ impl ClientCore {
                 conversation.change().entered = Some(message.seq);
             }
             change.iter().for_each(|change| conversation.change_shown(w, message, change, has_unsent));
-            let is_polling = conversation.has_sends && conversation.planning.polls.1.is_some();
+            let is_polling = conversation.has_sends && conversation.planning.poll_at.is_some();
             if is_polling {
                 conversation.poll();
             }

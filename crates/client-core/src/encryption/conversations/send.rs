@@ -40,7 +40,7 @@ impl Conversation {
         });
         match encrypted {
             Ok(bytes) => {
-                let sent = &mut self.change().re_keyed.1;
+                let sent = &mut self.change().sent_since_re_key;
                 *sent = sent.saturating_add(1);
                 return Body::new(BodyKind::ENCRYPTED, bytes.into()).map_err(|_| invalid());
             }
@@ -219,7 +219,7 @@ impl ClientCore {
             state.own_hashes.pop_front();
         }
         state.own_hashes.push_back((id, body.key_event()?, Transcript::body_hash(body.bytes())));
-        state.planning.polls.0 = 0;
+        state.planning.polls = 0;
         if is_last {
             state.has_written = true;
             keys.due.insert(conversation);

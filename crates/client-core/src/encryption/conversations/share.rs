@@ -14,7 +14,7 @@ use super::Asked;
 use super::apply::{Failure, lists_of, require};
 use super::follow::slot;
 use super::put::OwnKeyEvent;
-use super::state::{Conversation, Halt, OpenRequest, Step, Work};
+use super::state::{Conversation, Halt, OpenRequest, Record, Step, Work};
 use crate::WaitReason;
 use crate::encryption::users::{Lookup, Moment};
 
@@ -53,8 +53,10 @@ impl Conversation {
             record.announced = Some(wishes.list);
         }
         if is_own {
-            record.asked.0.extend(wishes.wanted);
-            record.welcome.1 = if wishes.wants_welcome { epoch } else { record.welcome.1 };
+            record.asked_roots.extend(wishes.wanted);
+            if wishes.wants_welcome {
+                record.welcome_asked_in = epoch;
+            }
             return Ok(());
         }
         wishes.helpers.retain(|helper| helper == w.me);
@@ -247,8 +249,8 @@ impl Conversation {
                 own.list.has_withdrawn_after(entry) || self.must_announce && own.list.has_added_after(entry)
             });
         let (wanted, authors) = self.wanted_roots(w);
-        let (needed, asked) = self.record.welcome;
-        let needs_welcome = self.group.is_none() && needed == self.record.epoch && asked != needed;
+        let Record { epoch, welcome_needed_in, welcome_asked_in, .. } = self.record;
+        let needs_welcome = self.group.is_none() && welcome_needed_in == epoch && welcome_asked_in != epoch;
         if !announces && !needs_welcome && wanted.is_empty() {
             self.must_announce = false;
             return Ok(());
@@ -272,7 +274,7 @@ impl Conversation {
         });
         let (mut helpers, mut others): (Vec<_>, Vec<_>) =
             members.map(|(user, _)| user.clone()).partition(|user| authors.contains(user));
-        let repeats = self.record.asked.1 as usize;
+        let repeats = self.record.repeats as usize;
         let lacks_author = authors.iter().any(|author| author != w.me && !helpers.contains(author));
         if repeats > 0 || lacks_author || self.has_sends {
             let first = (repeats * KEY_EVENT_NOTIFIED_MAX).checked_rem(others.len()).unwrap_or(0);

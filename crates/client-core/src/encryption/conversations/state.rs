@@ -100,8 +100,10 @@ pub(super) struct Record {
     pub(super) named: KeyEventNumber,
     /// The greatest key event that a message of the inbox has named and that the device lacks, with its `seq` and author.
     pub(super) ahead: Option<((KeyEventNumber, Seq), UserId)>,
-    /// Time of this device's last change of its own keys in the MLS group, and the number of its messages since.
-    pub(super) re_keyed: (Timestamp, u32),
+    /// Time of this device's last change of its own keys in the MLS group.
+    pub(super) re_keyed_at: Timestamp,
+    /// Number of its messages since.
+    pub(super) sent_since_re_key: u32,
     pub(super) must_re_key: bool,
     /// Admitted users who get no keys: see `departures.rs`.
     pub(super) departed: BTreeSet<UserId>,
@@ -114,10 +116,14 @@ pub(super) struct Record {
     /// The own device list as the last request of an own device has stated it.
     pub(super) announced: Option<ListMark>,
     pub(super) requests: BTreeMap<KeyEventNumber, OpenRequest>,
-    /// The key events for whose root keys this device has asked, and the number of its repetitions.
-    pub(super) asked: (BTreeSet<KeyEventNumber>, u32),
-    /// The key epoch in which the inbox has shown that this device needs a Welcome, and the one in which it has asked.
-    pub(super) welcome: (KeyEventNumber, KeyEventNumber),
+    /// The key events for whose root keys this device has asked.
+    pub(super) asked_roots: BTreeSet<KeyEventNumber>,
+    /// Number of times that it has asked for them again.
+    pub(super) repeats: u32,
+    /// The key epoch in which the inbox has shown that this device needs a Welcome.
+    pub(super) welcome_needed_in: KeyEventNumber,
+    /// The key epoch in which it has asked for one.
+    pub(super) welcome_asked_in: KeyEventNumber,
     /// Device lists that are newer than the admissions state, and that were known before the next key event was written.
     pub(super) newer_lists: BTreeMap<UserId, ListMark>,
 }

@@ -217,8 +217,8 @@ macro_rules! structs {
 structs! {
     Record {
         followed, is_behind, is_anchored, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
-        re_keyed, must_re_key, departed, admitting, opens_history, doubted, announced, requests, asked, welcome,
-        newer_lists, ahead
+        re_keyed_at, sent_since_re_key, must_re_key, departed, admitting, opens_history, doubted, announced, requests,
+        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }

@@ -101,7 +101,7 @@ pub(super) fn is_from(named: Option<KeyEventNumber>, first: Option<KeyEventNumbe
 impl Conversation {
     /// Returns the first key event whose root key this device may get from others. `None` once it has stopped asking.
     fn keys_expected_from(&self, w: &Work<'_>) -> Option<KeyEventNumber> {
-        self.entitled_from(w).filter(|_| self.record.asked.1 < ROOT_KEY_REPEATS_MAX)
+        self.entitled_from(w).filter(|_| self.record.repeats < ROOT_KEY_REPEATS_MAX)
     }
 
     /// Keeps a message that was not decrypted. `result` is `None` if the time for it ran out.
@@ -116,7 +116,7 @@ impl Conversation {
     ) -> Body {
         if !self.waiting.has(message.seq) {
             // The repetitions begin again, so that each message has all of them.
-            (self.change().asked.1, self.waiting.repeat_at) = (0, None);
+            (self.change().repeats, self.waiting.repeat_at) = (0, None);
         }
         w.cx.put(self.name(format_args!("waiting/{}", message.seq)), encode(|writer| message.put(writer)));
         self.waiting.expected_from = self.keys_expected_from(w);
@@ -144,16 +144,19 @@ impl Conversation {
     pub(super) fn forget_waiting(&mut self, w: &mut Work<'_>) {
         self.waiting.lost_roots.clear();
         // The server may have lost the requests, or their answers.
-        self.change().asked = Default::default();
+        let record = self.change();
+        (record.asked_roots, record.repeats) = Default::default();
         while let Some((&seq, _)) = self.waiting.messages.first_key_value() {
             self.stop_waiting(w, seq);
         }
     }
 
+    /// Goes on with the pass over the waiting messages, and plans the next request for their keys.
     pub(super) fn retry_waiting(&mut self, w: &mut Work<'_>) -> Step {
         if self.waiting.repeat_at.take_if(|at| *at <= w.cx.now).is_some() {
-            let asked = &mut self.change().asked;
-            *asked = (BTreeSet::new(), asked.1 + 1);
+            let record = self.change();
+            record.asked_roots.clear();
+            record.repeats += 1;
             self.waiting.retry(w.users.moment());
             self.read_key_log();
             self.follow(w)?;
@@ -178,7 +181,7 @@ impl Conversation {
             self.waiting.pass = seq.next().map(|next| (since, next));
         }
         self.waiting.expected_from = self.keys_expected_from(w);
-        let repeats = self.record.asked.1;
+        let repeats = self.record.repeats;
         if self.waiting.is_empty() || repeats >= ROOT_KEY_REPEATS_MAX {
             self.waiting.repeat_at = None;
         } else {
@@ -187,18 +190,19 @@ impl Conversation {
         Ok(())
     }
 
+    /// Forgets the requests for root keys that no message needs any more.
     fn forget_answered(&mut self) {
-        self.waiting.lost_roots.retain(|(named, _)| !self.record.asked.0.contains(named));
+        self.waiting.lost_roots.retain(|(named, _)| !self.record.asked_roots.contains(named));
         let named: BTreeSet<_> =
             self.waiting.messages.values().filter_map(|(it, _)| it.body.key_event()).collect();
-        if !self.record.asked.0.is_subset(&named) {
-            self.change().asked.0.retain(|number| named.contains(number));
+        if !self.record.asked_roots.is_subset(&named) {
+            self.change().asked_roots.retain(|number| named.contains(number));
         }
     }
 
     /// Returns the key events for whose root keys this device has to ask, and the authors of the messages that name them.
     pub(super) fn wanted_roots(&self, w: &Work<'_>) -> (Vec<KeyEventNumber>, BTreeSet<UserId>) {
-        let (mut wanted, mut authors, asked) = (BTreeSet::new(), BTreeSet::new(), &self.record.asked.0);
+        let (mut wanted, mut authors, asked) = (BTreeSet::new(), BTreeSet::new(), &self.record.asked_roots);
         let from = self
             .entitled_from(w)
             .filter(|_| !self.waiting.is_retrying() && asked.len() < ASKED_ROOT_KEYS_MAX);
