@@ -220,7 +220,9 @@ impl Conversation {
         match &query {
             GroupQuery::Admit(user) | GroupQuery::Held(user) => {
                 self.change().admitting.insert(user.clone(), None);
-                self.user_admitted(user, matches!(query, GroupQuery::Admit(_)));
+                if matches!(query, GroupQuery::Admit(_)) {
+                    self.user_admitted(user);
+                }
             }
             // The server's policy is the other condition, so a refusal or a crash opens nothing.
             GroupQuery::Policy { is_open: true } => self.change().opens_history = Some(true),

@@ -116,10 +116,10 @@ impl Conversation {
             && self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied)
     }
 
-    /// Records that this user wants `user` in the group.
-    pub(super) fn user_admitted(&mut self, user: &UserId, trusts_signature: bool) {
+    /// Records this user's word that `user` belongs to the group.
+    pub(super) fn user_admitted(&mut self, user: &UserId) {
         self.readers.show(user);
-        if trusts_signature && !self.readers.is_confirmed {
+        if !self.readers.is_confirmed {
             insert_bounded(&mut self.readers.admitted, user);
         }
         self.unsaved.admissions = true;
