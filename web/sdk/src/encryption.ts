@@ -63,6 +63,8 @@ export type ConversationEncryption = With & {
   not_admitted: string[];
   /** Users of whom this device cannot verify that they belong to the group. Messages wait until they are admitted. */
   unconfirmed: string[];
+  /** The other user on whose word this device trusts the group's members. Unlike the changes in the chat, this is checked. */
+  confirmed_by?: string;
   /** Number of received messages that wait for their keys. */
   undecrypted: number;
 };

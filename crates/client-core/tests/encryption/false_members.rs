@@ -1,6 +1,9 @@
 //! A server that shows false admissions to a device without state, and the ways in which such a device confirms true ones.
 
-use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, Query, WaitReason};
+use iris_client_core::{
+    ClientEvent, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, Query,
+    WaitReason,
+};
 use iris_types::limits::{KEY_CLOCK_SLACK_MS, UNCONFIRMED_WAIT_MS};
 use iris_types::{BodyKind, Change, ConversationId, GroupChange, Policy, Role, Target};
 
@@ -51,12 +54,16 @@ pub(crate) fn waits_for(world: &mut World, at: usize, target: &Target) -> Option
     }
 }
 
-fn unconfirmed(world: &mut World, at: usize, with: &Target) -> Vec<String> {
+fn state(world: &mut World, at: usize, with: &Target) -> ConversationEncryption {
     let answer = world.ask(at, EncryptionQuery::Conversation { with: with.clone() });
     let ClientEvent::Encryption(EncryptionEvent::Conversation { state, .. }) = answer else {
         panic!("{answer:?}")
     };
-    state.unconfirmed.iter().map(ToString::to_string).collect()
+    state
+}
+
+fn unconfirmed(world: &mut World, at: usize, with: &Target) -> Vec<String> {
+    state(world, at, with).unconfirmed.iter().map(ToString::to_string).collect()
 }
 
 /// Lets the server put a change into the chat, and nowhere else.
@@ -163,6 +170,7 @@ fn new_member_remembers_who_has_added_them() {
     for at in 1..3 {
         world.restart(at);
         assert_eq!(waits_for(&mut world, at, &target), None);
+        assert_eq!(state(&mut world, at, &target).confirmed_by, Some(user("alice")));
     }
 }
 

@@ -45,7 +45,8 @@ fn removal_that_the_chat_has_shown_holds_without_the_key_log_and_the_roster() {
     show_change(&mut world, "alice", &target, &Change::Removed(user("carol")));
     world.restart(1);
     assert_eq!(waits_for(&mut world, 1, &target).unwrap(), "carol");
-    // An invitation does not make Carol a member either.
+    // Neither the server's word nor an invitation makes Carol a member again.
+    show_change(&mut world, "carol", &target, &Change::Joined);
     world.ask(1, Query::ChangeGroup { group, change: GroupChange::Invite(user("carol")) });
     assert_eq!(read(&world, 2, group), ["before"]);
     change(&mut world, 0, group, GroupChange::Remove(user("carol")));

@@ -82,6 +82,7 @@ impl EventCodec {
             without_keys: names(&state.without_keys),
             not_admitted: names(&state.not_admitted),
             unconfirmed: names(&state.unconfirmed),
+            confirmed_by: state.confirmed_by.as_ref().map(ToString::to_string),
             undecrypted: state.undecrypted,
         })
     }

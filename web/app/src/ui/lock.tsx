@@ -98,6 +98,9 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
           set={(on) => void app.keys.change(() => encryption.allowPlain(chat.with, on))}
         />
       )}
+      {state.confirmed_by && (
+        <p class="hint">This browser trusts the list of members on the word of {displayName(state.confirmed_by)}. If you do not, do not write here.</p>
+      )}
       <p class="hint">Messages that wait for their keys: {undecrypted}</p>
       {chat.isGroup && without_keys.length > 0 && (
         <section aria-label="Without keys">

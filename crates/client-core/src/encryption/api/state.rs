@@ -101,6 +101,9 @@ pub struct ConversationEncryption {
     /// Users of whom this device cannot verify that they belong to the group. It writes nothing until the user has admitted
     /// them. That also trusts the members whom they have admitted.
     pub unconfirmed: Vec<UserId>,
+    /// The other user on whose word this device trusts the group's members, usually the one who has added this user.
+    /// Applications show it, because the server chooses the changes that the chat shows.
+    pub confirmed_by: Option<UserId>,
     /// Number of received messages that wait for their keys.
     pub undecrypted: u64,
 }

@@ -27,6 +27,7 @@ impl Conversation {
         }
         self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
         self.reading.removed.remove(&user);
+        self.removal(&user).logged = event.seq;
         self.depart(user);
     }
 

@@ -209,6 +209,7 @@ impl Conversation {
             without_keys: members().filter(|user| !has_keys(user)).collect(),
             not_admitted: members().filter(is_left_out).collect(),
             unconfirmed,
+            confirmed_by: self.readers.confirmed_by.clone(),
             undecrypted: self.waiting.expected(),
         };
         for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
@@ -250,7 +251,7 @@ impl Conversation {
                     self.change().admitting.remove(&user);
                 }
                 self.reading.removed.insert(user.clone());
-                self.removal_shown(&user);
+                self.removal_shown(&user, seq.unwrap_or_default());
                 self.depart(user);
             }
             Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),
@@ -362,7 +363,8 @@ impl ClientCore {
             let ended: Vec<_> =
                 conversation.queries.extract_if(.., |_, query| query.needs_re_key()).collect();
             let admitted = conversation.admissions.iter().flat_map(|admissions| admissions.users.keys());
-            let admitted = admitted.chain(&conversation.readers.admitted);
+            let admitted = admitted
+                .chain(conversation.readers.admitted.iter().filter(|_| conversation.admissions.is_none()));
             let admitted: BTreeSet<UserId> = admitted.filter(|_| !ended.is_empty()).cloned().collect();
             for (number, query) in &ended {
                 match (query, result) {

@@ -6,12 +6,12 @@
 //!
 //! A confirmed device still encrypts for nobody whom the application was shown as not being a member.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{Admissions, DeviceList, Member};
 use iris_types::limits::{KEY_CLOCK_SLACK_MS, UNCONFIRMED_WAIT_MS};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Change, InboxMessage, Monotonic, RosterPage, Target, Timestamp, UserId};
+use iris_types::{Change, InboxMessage, Monotonic, RosterPage, Seq, Target, Timestamp, UserId};
 
 use super::groups::Roster;
 use super::state::{Conversation, Halt, Step, Work};
@@ -27,9 +27,20 @@ pub(super) struct Readers {
     pub(super) admitted: BTreeSet<UserId>,
     /// Author and time of the change by which this user has entered the group.
     pub(super) introduction: Option<(UserId, Timestamp)>,
-    /// Users whose last change in the chat is a removal.
-    pub(super) removed: BTreeSet<UserId>,
+    /// The other user whose signature has confirmed the admissions. The chat need not show that user's change.
+    pub(super) confirmed_by: Option<UserId>,
+    pub(super) removals: BTreeMap<UserId, Removal>,
     pub(super) unstored: Unstored,
+}
+
+/// The last removal of a user. A return counts only if the key log has had the removal, so that it needed a new admission.
+#[derive(Debug, Default)]
+pub(super) struct Removal {
+    /// The `seq` in the chat, and in the key log.
+    pub(super) shown: Seq,
+    pub(super) logged: Seq,
+    /// `true` until the chat shows that the user is back.
+    pub(super) is_out: bool,
 }
 
 #[derive(Debug, Default)]
@@ -43,7 +54,7 @@ pub(super) struct Unstored {
 impl Readers {
     /// Records that the application shows a user as a member.
     fn show(&mut self, user: &UserId) {
-        self.removed.remove(user);
+        self.removals.get_mut(user).into_iter().for_each(|removal| removal.is_out = false);
         if let Some((members, _)) = &mut self.unstored.listed {
             insert_bounded(members, user);
         }
@@ -53,7 +64,8 @@ impl Readers {
         let lacks = |(members, end): &(BTreeSet<UserId>, Option<UserId>)| {
             !members.contains(user) && end.as_ref().is_none_or(|end| user <= end)
         };
-        (self.removed.contains(user) || self.unstored.listed.as_ref().is_some_and(lacks))
+        (self.removals.get(user).is_some_and(|it| it.is_out || it.logged < it.shown)
+            || self.unstored.listed.as_ref().is_some_and(lacks))
             && !is_planted(Bug::ShownRemovalIgnored)
     }
 }
@@ -83,8 +95,8 @@ impl Conversation {
 
     /// Returns `true` if the admissions are confirmed. They stay so.
     pub(super) fn is_confirmed(&mut self, w: &Work<'_>) -> bool {
-        let is_trusted = |user: &UserId| self.trusts_signer(w, user);
-        if !self.readers.is_confirmed && self.readers.signers.iter().any(is_trusted) {
+        if let Some(signer) = self.readers.signers.iter().find(|user| self.trusts_signer(w, user)) {
+            self.readers.confirmed_by = Some(signer.clone()).filter(|signer| signer != w.me);
             self.confirm();
         }
         self.readers.is_confirmed
@@ -118,6 +130,7 @@ impl Conversation {
 
     /// Records this user's word that `user` belongs to the group.
     pub(super) fn user_admitted(&mut self, user: &UserId) {
+        self.readers.removals.remove(user);
         self.readers.show(user);
         if !self.readers.is_confirmed {
             insert_bounded(&mut self.readers.admitted, user);
@@ -125,14 +138,27 @@ impl Conversation {
         self.unsaved.admissions = true;
     }
 
-    /// Records that the application shows a user as removed.
-    pub(super) fn removal_shown(&mut self, user: &UserId) {
-        let (removed, admissions) = (&mut self.readers.removed, self.admissions.as_ref());
-        if removed.len() >= Admissions::USERS_MAX {
-            removed.retain(|user| admissions.is_some_and(|admissions| admissions.users.contains_key(user)));
+    /// Returns the last removal of a user, for a change.
+    pub(super) fn removal(&mut self, user: &UserId) -> &mut Removal {
+        let (removals, admissions) = (&mut self.readers.removals, self.admissions.as_ref());
+        if removals.len() >= Admissions::USERS_MAX {
+            removals
+                .retain(|user, _| admissions.is_some_and(|admissions| admissions.users.contains_key(user)));
         }
-        removed.insert(user.clone());
         (self.planning.ready, self.unsaved.admissions) = (None, true);
+        removals.entry(user.clone()).or_default()
+    }
+
+    /// Records that the application shows a user as removed.
+    pub(super) fn removal_shown(&mut self, user: &UserId, seq: Seq) {
+        // The key log does not have the removal of somebody who was only invited.
+        let is_outside = |all: &Admissions| all.users.get(user).is_none_or(|it| it.since.is_none());
+        let needs_key_log = !self.admissions.as_ref().is_some_and(is_outside);
+        let removal = self.removal(user);
+        removal.is_out = true;
+        if needs_key_log {
+            removal.shown = removal.shown.max(seq).max(Seq(1));
+        }
     }
 
     /// Records a change of the group that the application gets. `has_unsent` is `true` if the user has written before it.
@@ -144,8 +170,8 @@ impl Conversation {
         has_unsent: bool,
     ) {
         let (user, has_author) = match change {
-            Change::Removed(user) => return self.removal_shown(user),
-            Change::Left(_) => return self.removal_shown(&message.from),
+            Change::Removed(user) => return self.removal_shown(user, message.seq),
+            Change::Left(_) => return self.removal_shown(&message.from, message.seq),
             Change::Joined => (&message.from, false),
             Change::Created(_) => (w.me, true),
             Change::Invited(user) if user != w.me => return,
@@ -162,9 +188,6 @@ impl Conversation {
         if user == w.me {
             // The user has missed the changes in between.
             readers.unstored.listed = None;
-            if readers.removed.contains(user) {
-                readers.removed.clear();
-            }
         }
         readers.show(user);
         self.unsaved.admissions = true;

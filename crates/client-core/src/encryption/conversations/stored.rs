@@ -25,7 +25,7 @@ use iris_types::{
 use super::epoch::Epoch;
 use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
-use super::readers::Readers;
+use super::readers::{Readers, Removal};
 use super::state::{Conversation, OpenRequest, Record, Trusted};
 use crate::encryption::Context;
 
@@ -223,7 +223,8 @@ structs! {
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }
-    Readers { is_confirmed, signers, admitted, introduction, removed; unstored: Default::default() }
+    Readers { is_confirmed, signers, admitted, introduction, confirmed_by, removals; unstored: Default::default() }
+    Removal { shown, logged, is_out }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
 

@@ -168,6 +168,9 @@ fn conversation(state: &ConversationEncryption) -> Vec<String> {
     if !state.not_admitted.is_empty() {
         lines.push(format!("Admitted by no member, so without keys: {}", names(&state.not_admitted, ", ")));
     }
+    if let Some(user) = &state.confirmed_by {
+        lines.push(format!("This device trusts the list of members on the word of {user}."));
+    }
     if !state.unconfirmed.is_empty() {
         lines.push(format!(
             "Unconfirmed, so your messages wait for /admit: {}",

@@ -81,6 +81,7 @@ fn title_has_a_lock_or_says_that_there_is_none() {
         without_keys: Vec::new(),
         not_admitted: Vec::new(),
         unconfirmed: Vec::new(),
+        confirmed_by: None,
         undecrypted: 0,
     };
     screen.tell_keys(EncryptionEvent::Conversation { query, state });
