@@ -10,6 +10,7 @@ mod requests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{DeviceKey, PrekeySecrets, Random};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{BodyKind, ConversationId, DeviceId, InboxMessage, MessageId, Seq, Timestamp, UserId};
 
 use self::forks::Fork;
@@ -61,6 +62,15 @@ impl Attack {
             ChangeDeviceLists, ChangeKeyLogs, ChangeMessages, ChangeRosters, InventIdentity, InventKeyEvent,
             InventMember, SwapPrekeys,
         };
+        // Few seeds would reach these planted bugs otherwise.
+        let aimed = [
+            (Bug::TranscriptIgnored, Self::Withhold),
+            (Bug::ShownRemovalIgnored, Self::HideRemovals { shows_change: true }),
+            (Bug::WithheldKeyEventIgnored, Self::HideRemovals { shows_change: false }),
+        ];
+        if let Some((_, attack)) = aimed.into_iter().find(|(bug, _)| is_planted(*bug)) {
+            return vec![attack];
+        }
         match random.u8(..9) {
             0 => return vec![Self::Withhold],
             1 | 2 => return vec![Self::DeceiveNewcomers],

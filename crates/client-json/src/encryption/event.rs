@@ -64,7 +64,7 @@ pub struct ConversationEncryption {
     pub without_keys: Vec<String>,
     pub not_admitted: Vec<String>,
     pub unconfirmed: Vec<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub confirmed_by: Option<String>,
     pub undecrypted: u64,
 }
