@@ -64,7 +64,7 @@ await build({
   charset: 'utf8',
 });
 
-// What is worth it goes over the wire compressed; the server takes `x.gz` and `x.br` as variants of `x`.
+// Styles, scripts and the module go over the wire compressed. The server takes `x.gz` and `x.br` as variants of `x`.
 const assets = join(app, 'assets');
 for (const file of readdirSync(assets).filter((name) => /\.(css|js|wasm)$/.test(name))) {
   writeFileSync(join(assets, `${file}.gz`), gzipSync(readFileSync(join(assets, file)), { level: 9 }));

@@ -5,7 +5,7 @@ import { link } from './browser.mjs';
 import { createGroup, openChat, say, texts, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
 import { PHONE, assertAccessible, enter, visit } from './people.mjs';
 import { RustDevice } from './rustdevice.mjs';
-import { connect, giveKeys, live, next } from './sdkclient.mjs';
+import { connect, giveKeys, live, next, reach } from './sdkclient.mjs';
 import { recoveryKey } from './server.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
@@ -222,6 +222,43 @@ test('a message says why it waits: no keys, or a changed safety number', LIMIT, 
   await kim.waitForSelector('.about-keys:has-text("Your safety number with lea has changed")');
   await kim.tap('.is-wait button:text-is("Accept")');
   await waitForText(again, 'is that you?');
+});
+
+test('a member whom nobody has let in raises an alarm and is admitted, and a lost device is revoked', LIMIT, async (t) => {
+  const olga = await visit(t, link(server.origin, 'olga', server.deviceToken('olga', 'web'), recoveryKey('olga')));
+  await waitForKeys(olga);
+  const [paul, stolen] = [await connect(server, 'paul', 'node'), await connect(server, 'olga', 'stolen')];
+  const script = await connect(server, 'olga', 'script', { encryption: false });
+  t.after(() => Promise.all([paul, stolen, script].map((device) => device.close(0))));
+  await Promise.all([paul, stolen].map(live));
+  await createGroup(olga, 'Choir', ['bot']);
+  await write(olga, 'before paul');
+  const [{ group }] = await script.conversations();
+  await script.groups.add(group, 'paul');
+  const hidden = next(paul, 'message');
+  await write(olga, 'not for paul');
+  await olga.waitForSelector('.is-alarm:has-text("no member had let them in")');
+  assert.equal((await hidden).unreadable, 'waiting');
+  await olga.click(LOCK);
+  await olga.waitForSelector('[aria-label="Admit paul"]');
+  await assertAccessible(olga, 'alarm and admission');
+  await olga.click('[aria-label="Admit paul"]');
+  await olga.waitForSelector('[aria-label="Not admitted"]', { state: 'detached' });
+  const shown = next(paul, 'message');
+  await write(olga, 'for paul, too');
+  assert.equal((await shown).text, 'for paul, too');
+
+  await stolen.send({ group, text: 'from the thief' });
+  await waitForText(olga, 'from the thief');
+  await olga.click('text=Your devices and recovery key');
+  await olga.click('[aria-label="Revoke stolen"]');
+  await olga.click('text=Revoke as lost or stolen');
+  await olga.waitForSelector('[aria-label="Revoke stolen"]', { state: 'detached' });
+  assert.equal((await reach(stolen, ({ status }) => status === 'stopped')).reason.code, 'device_revoked');
+  assert.equal((await paul.encryption.contact('olga')).devices.length, 1);
+  await olga.reload();
+  await olga.waitForSelector('.bubble:has-text("from the thief") .bubble-doubt');
+  await olga.waitForSelector('.is-alarm');
 });
 
 test('“Waiting for this message” is replaced in its place', LIMIT, async (t) => {

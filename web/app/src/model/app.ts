@@ -208,7 +208,7 @@ export class App {
   #stateIs(state: State): void {
     const was = this.state.value;
     this.state.value = state;
-    // What was loaded before the approval has no texts.
+    // Messages that were loaded before the approval have no texts.
     if (this.keys.take(state, was)) this.#startOver();
     if (state.reason?.code === 'token_expired') this.tokens.forget();
     if (state.status === 'stopped' && state.reason?.code === 'database_failed') this.hasNoStorage.value = true;
@@ -217,7 +217,7 @@ export class App {
       this.#watched = undefined;
       batch(() => this.chats.value.forEach((chat) => chat.lose()));
     }
-    // What waits at the server may take its time to come in: the list is there at once.
+    // The inbox may take long, so the list is read at once.
     if (state.status === 'syncing' && was.status !== 'syncing') void this.refresh();
     if (state.status === 'live' && was.status !== 'live') {
       void this.refresh().then(() => this.watch());

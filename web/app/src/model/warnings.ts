@@ -55,7 +55,7 @@ export function warningText({ name, user }: Warning, me: string): string {
     case 'transcript_mismatch':
       return `The server has shown ${user === me ? 'your devices' : `you and ${who}`} different messages in this chat.`;
     case 'not_admitted':
-      return `The server lists ${who} as a member, but no member has let them in. They cannot read this chat.`;
+      return `The server has listed ${who} as a member, although no member had let them in. They get no keys until a member admits them: see the lock above.`;
   }
 }
 

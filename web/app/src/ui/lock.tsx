@@ -101,7 +101,7 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
       {state.confirmed_by && (
         <p class="hint">This browser trusts the list of members on the word of {displayName(state.confirmed_by)}. If you do not, do not write here.</p>
       )}
-      <p class="hint">Messages that wait for their keys: {undecrypted}</p>
+      {undecrypted > 0 && <p class="hint">Messages that wait for their keys: {undecrypted}</p>}
       {chat.isGroup && without_keys.length > 0 && (
         <section aria-label="Without keys">
           <h3>Without keys</h3>
@@ -209,7 +209,7 @@ function SafetyNumber({ app, user }: { app: App; user: string }) {
   );
 }
 
-/** The same as in `docs/security.md`, in the same order. */
+/** The limits of `docs/security.md` in plain words. */
 function Limits() {
   return (
     <>
@@ -240,15 +240,19 @@ function Limits() {
         <h3>The price of your history</h3>
         <p class="hint">
           The keys of earlier messages are kept at the server, encrypted, so that your new devices can read them. So anybody who gets one of your
-          approved devices, or your recovery key, can read your whole history too.
+          approved devices, or your recovery key, can read your whole history too. They also read new messages, until
+          you revoke the device as lost or replace the key.
         </p>
       </section>
       <section aria-label="What is not promised">
         <h3>What is not promised</h3>
         <ul class="facts">
+          <li>That the server gave this browser the right keys of other people. Only comparing safety numbers shows that.</li>
+          <li>That everything arrives. The server can hold back messages, or leave some out of the history.</li>
+          <li>That you learn of a removal. If the server hides that a member or a device was removed, they can still read what you write.</li>
           <li>Protection on a device that somebody else controls. This browser keeps your messages readable.</li>
           <li>That you can deny a message: it is signed, so a reader can prove that you wrote it.</li>
-          <li>Signatures that resist future quantum computers.</li>
+          <li>Full protection from future quantum computers.</li>
           <li>A review by independent experts: there has been none yet.</li>
         </ul>
       </section>
