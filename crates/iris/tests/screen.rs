@@ -148,7 +148,8 @@ fn member_whom_a_client_without_keys_has_added_reads_after_an_admission() {
     let group =
         alice.ask("group_create", json!({"name": "Tea", "policy": ["admins_add"]}), "group")["group"].clone();
     alice.ask("send", json!({"group": group, "text": "alone"}), "sent");
-    alice.kill();
+    // It ends only when the device list has the recovery key, which approves the next device.
+    assert_eq!(alice.quit().1, Some(0));
     server.plain_chat("alice", "script").ask("group_add", json!({"group": group, "user": "bob"}), "done");
     let mut screen = Screen::start(&server, "alice", "bob");
     screen.wait_for("Tea");
