@@ -16,6 +16,7 @@
 use bytes::Bytes;
 
 use crate::codec::{Reader, put_varint};
+use crate::key::{compare, shared_bytes};
 
 /// Number of consecutive rows of a block that are prefix-compressed together as a group. The first row of a group has
 /// its whole key. Each other row omits the bytes that its key shares with the previous key.
@@ -71,7 +72,7 @@ impl BlockWriter {
             // Only a block with a single row may be longer than 64 KiB, so the start of each group fits into two bytes.
             self.groups.extend_from_slice(&(self.bytes.len() as u16).to_be_bytes());
         } else {
-            shared = self.last_key.iter().zip(key).take_while(|(one, other)| one == other).count();
+            shared = shared_bytes(&self.last_key, key);
         }
         let rest = key.get(shared..).unwrap_or_default();
         put_varint(&mut self.bytes, shared as u64);
@@ -140,7 +141,7 @@ impl Block {
         let (mut low, mut high) = (0, self.groups);
         while high - low > 1 {
             let middle = low.midpoint(high);
-            if self.first_key(middle)? <= key { low = middle } else { high = middle }
+            if compare(self.first_key(middle)?, key).is_le() { low = middle } else { high = middle }
         }
         Ok(low)
     }
@@ -249,7 +250,7 @@ impl Rows {
         let block = Block::open(block)?;
         let group = block.group_of(key)?;
         let mut rows = Self::at_group(block, group)?;
-        while rows.place < rows.rows.len() && rows.key() < key {
+        while rows.place < rows.rows.len() && compare(rows.key(), key).is_lt() {
             rows.place += 1;
         }
         let less = rows.place;

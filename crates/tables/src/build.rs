@@ -8,6 +8,7 @@ use crate::block::BlockWriter;
 use crate::compression::{Packer, pack, pack_plain, unpack};
 use crate::filter::PrefixHash;
 use crate::index::{NodeWriter, put_node};
+use crate::key::shared_bytes;
 use crate::prefix::prefix_of;
 use crate::{BlockError, BlockKind, Blocks, RunMeta, Table, Window, root};
 
@@ -116,7 +117,7 @@ impl PartBuilder {
         if self.meta.rows == 0 {
             self.first_key.extend_from_slice(key);
         } else if self.rows.is_empty() {
-            let shared = self.rows.last_key().iter().zip(key).take_while(|(one, other)| one == other).count();
+            let shared = shared_bytes(self.rows.last_key(), key);
             self.separator.clear();
             self.separator.extend(key.iter().take(shared + 1));
         }

@@ -5,6 +5,7 @@ use iris_types::BlockRef;
 
 use crate::block::Rows;
 use crate::filter::PrefixHash;
+use crate::key::compare;
 use crate::prefix::prefix_of_range;
 use crate::row_blocks::RowBlocks;
 use crate::sequence::Sequence;
@@ -21,7 +22,7 @@ impl KeyRange<'_> {
     pub(crate) const ALL: Self = Self { from: &[], to: None };
 
     fn contains(&self, key: &[u8]) -> bool {
-        self.from <= key && self.to.is_none_or(|to| key < to)
+        compare(self.from, key).is_le() && self.to.is_none_or(|to| compare(key, to).is_lt())
     }
 }
 
@@ -191,7 +192,7 @@ impl<'a> Merged<'a> {
         let Some(newest) = self.order.pop() else { return Ok(None) };
         let seen = visit(&self.cursors[newest]);
         while let Some(older) =
-            self.order.pop_if(|older| self.cursors[*older].key() == self.cursors[newest].key())
+            self.order.pop_if(|older| compare(self.cursors[*older].key(), self.cursors[newest].key()).is_eq())
         {
             self.advance(older)?;
         }

@@ -26,6 +26,7 @@ mod dense;
 mod error;
 mod filter;
 mod index;
+mod key;
 mod manifest;
 mod mem;
 mod merge;

@@ -12,6 +12,7 @@ use iris_types::RunName;
 
 use crate::arena::{Arena, Place};
 use crate::build::RunBuilder;
+use crate::key::compare;
 use crate::{BuiltRun, Direction, Table, Window};
 
 /// Estimated memory in bytes that a row takes besides its key and value.
@@ -297,9 +298,9 @@ impl Rows {
             order.sorted.extend(new.filter_map(|place| u32::try_from(place).ok()));
             // The sort is stable, so the newest of several rows with the same key comes last. It is fast because most
             // rows are sorted already.
-            order.sorted.sort_by(|one, other| self.key(arena, *one).cmp(self.key(arena, *other)));
+            order.sorted.sort_by(|one, other| compare(self.key(arena, *one), self.key(arena, *other)));
             order.sorted.dedup_by(|newer, older| {
-                let is_same = self.key(arena, *newer) == self.key(arena, *older);
+                let is_same = compare(self.key(arena, *newer), self.key(arena, *older)).is_eq();
                 *older = if is_same { *newer } else { *older };
                 is_same
             });

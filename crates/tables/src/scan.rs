@@ -4,8 +4,8 @@ use std::cmp::Ordering;
 
 use bytes::Bytes;
 
-use crate::Table;
 use crate::cursor::Cursor;
+use crate::{Table, key};
 
 /// Order in which rows are returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,10 +26,11 @@ pub struct Limit {
 
 impl Direction {
     /// Compares two keys. Returns `Less` if `one` comes before `other` in this direction.
+    #[inline]
     pub(crate) fn compare(self, one: &[u8], other: &[u8]) -> Ordering {
         match self {
-            Self::Forward => one.cmp(other),
-            Self::Backward => other.cmp(one),
+            Self::Forward => key::compare(one, other),
+            Self::Backward => key::compare(other, one),
         }
     }
 }
