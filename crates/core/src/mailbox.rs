@@ -7,9 +7,6 @@ use std::time::Duration;
 /// Greatest number of requests that one call of `Mailbox::take` returns. The others stay in the mailbox and count
 /// towards its limit. If all were taken at once, the mailbox could fill again, and twice the limit would be in memory.
 const REQUESTS_PER_TAKE: usize = 1_024; // layout
-/// Capacity, in requests, to which the queue shrinks when it is down to half of it. This frees the memory that a burst
-/// has allocated.
-const REQUESTS_KEPT_ROOM: usize = 64 * REQUESTS_PER_TAKE; // layout
 
 /// Queue of events for one thread. Senders never block: if the queue is full, the sender keeps the requests that did
 /// not fit.
@@ -34,8 +31,10 @@ pub(crate) trait MemorySize {
 }
 
 struct Queue<T> {
-    /// Requests and logins from the edge, in their order.
-    requests: VecDeque<T>,
+    /// Requests and logins from the edge, in their order, in batches of at most [`REQUESTS_PER_TAKE`]. A single buffer
+    /// would keep the size of the largest burst, which is tens of megabytes.
+    requests: VecDeque<Vec<T>>,
+    request_count: usize,
     request_bytes: usize,
     /// Results of calls, events from other workers, and commands of operators.
     internal: VecDeque<T>,
@@ -43,14 +42,23 @@ struct Queue<T> {
 }
 
 impl<T: MemorySize> Queue<T> {
+    fn push_request(&mut self, request: T) {
+        self.request_count += 1;
+        self.request_bytes += request.bytes();
+        match self.requests.back_mut().filter(|batch| batch.len() < REQUESTS_PER_TAKE) {
+            Some(batch) => batch.push(request),
+            None => self.requests.push_back(vec![request]),
+        }
+    }
+
     fn move_requests(&mut self, to: &mut VecDeque<T>) {
-        let count = self.requests.len().min(REQUESTS_PER_TAKE);
-        let bytes: usize = self.requests.iter().take(count).map(T::bytes).sum();
-        self.request_bytes -= bytes;
-        to.extend(self.requests.drain(..count));
-        if self.requests.len() <= REQUESTS_KEPT_ROOM / 2 {
-            // A burst may have left room for tens of megabytes.
-            self.requests.shrink_to(REQUESTS_KEPT_ROOM);
+        let Some(batch) = self.requests.front_mut() else { return }; // No request has come yet.
+        self.request_count -= batch.len();
+        self.request_bytes -= batch.iter().map(T::bytes).sum::<usize>();
+        to.extend(batch.drain(..));
+        // The last batch keeps its memory for the next requests.
+        if self.requests.len() > 1 {
+            self.requests.pop_front();
         }
     }
 }
@@ -61,8 +69,13 @@ pub(crate) struct Closed;
 
 impl<T: MemorySize> Mailbox<T> {
     pub(crate) const fn new(bound: Bound) -> Self {
-        let queue =
-            Queue { requests: VecDeque::new(), request_bytes: 0, internal: VecDeque::new(), closed: false };
+        let queue = Queue {
+            requests: VecDeque::new(),
+            request_count: 0,
+            request_bytes: 0,
+            internal: VecDeque::new(),
+            closed: false,
+        };
         Self { queue: Mutex::new(queue), arrived: Condvar::new(), bound }
     }
 
@@ -70,16 +83,14 @@ impl<T: MemorySize> Mailbox<T> {
     /// requests.
     pub(crate) fn push_while_room<U: Into<T>>(&self, batch: &mut Vec<U>) -> usize {
         let mut queue = self.lock();
-        let room = if queue.closed { 0 } else { self.bound.items.saturating_sub(queue.requests.len()) };
+        let room = if queue.closed { 0 } else { self.bound.items.saturating_sub(queue.request_count) };
         let mut rest = std::mem::take(batch).into_iter();
         let mut taken = 0;
         while taken < room
             && queue.request_bytes < self.bound.bytes
             && let Some(item) = rest.next()
         {
-            let item: T = item.into();
-            queue.request_bytes += item.bytes();
-            queue.requests.push_back(item);
+            queue.push_request(item.into());
             taken += 1;
         }
         drop(queue);
@@ -93,10 +104,7 @@ impl<T: MemorySize> Mailbox<T> {
     /// Adds a request, even if the queue is full. Only for messages that nobody would repeat: the registration of a
     /// session that is open already, and the end of a session.
     pub(crate) fn push_always(&self, item: T) -> Result<(), Closed> {
-        self.add(|queue| {
-            queue.request_bytes += item.bytes();
-            queue.requests.push_back(item);
-        })
+        self.add(|queue| queue.push_request(item))
     }
 
     /// Adds an event that does not come from an edge, such as the result of a call. Such events do not count towards
@@ -126,7 +134,7 @@ impl<T: MemorySize> Mailbox<T> {
         time_left: Option<Duration>,
     ) {
         let mut queue = self.lock();
-        let has_any = !queue.internal.is_empty() || (requests.is_some() && !queue.requests.is_empty());
+        let has_any = !queue.internal.is_empty() || (requests.is_some() && queue.request_count > 0);
         if !has_any && !queue.closed {
             queue = match time_left {
                 Some(time_left) => {
@@ -146,9 +154,9 @@ impl<T: MemorySize> Mailbox<T> {
     /// that wait.
     pub(crate) fn room_below(&self, bound: Bound) -> usize {
         let queue = self.lock();
-        let average_bytes = queue.request_bytes.checked_div(queue.requests.len()).unwrap_or(0);
+        let average_bytes = queue.request_bytes.checked_div(queue.request_count).unwrap_or(0);
         let by_bytes = bound.bytes.saturating_sub(queue.request_bytes) / average_bytes.max(1);
-        bound.items.saturating_sub(queue.requests.len()).min(by_bytes)
+        bound.items.saturating_sub(queue.request_count).min(by_bytes)
     }
 
     /// Closes the mailbox: waiting events are dropped, and new ones are refused.
@@ -157,6 +165,7 @@ impl<T: MemorySize> Mailbox<T> {
         queue.closed = true;
         queue.internal.clear();
         queue.requests.clear();
+        (queue.request_count, queue.request_bytes) = (0, 0);
         drop(queue);
         self.arrived.notify_all();
     }
@@ -212,6 +221,18 @@ mod tests {
         assert_eq!(push_many(), 3 * REQUESTS_PER_TAKE);
         assert_eq!(taken(&mailbox)[1].len(), REQUESTS_PER_TAKE);
         assert_eq!(push_many(), REQUESTS_PER_TAKE);
+    }
+
+    #[test]
+    fn requests_keep_their_order_over_several_takes() {
+        let mailbox = Mailbox::new(Bound { items: usize::MAX, bytes: usize::MAX });
+        let (all, mut got): (Vec<u32>, _) = ((0..5_000).collect(), Vec::new());
+        for burst in all.chunks(2 * REQUESTS_PER_TAKE + 1) {
+            mailbox.push_while_room(&mut burst.to_vec());
+            got.extend(taken(&mailbox).concat());
+        }
+        (0..3).for_each(|_| got.extend(taken(&mailbox).concat()));
+        assert_eq!(got, all);
     }
 
     #[test]
