@@ -11,6 +11,7 @@ mod since;
 mod state;
 mod upgrade;
 
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -48,6 +49,12 @@ const LINES_MAX: usize = 20; // layout
 /// Niceness of a thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
 /// clients. With much less, it would hold the store's locks for too long on a busy machine.
 const NICENESS: i32 = 10; // layout
+
+/// Length of the pause after each piece of a backup while clients write, as a multiple of the time that the piece took.
+/// Niceness does not keep the backup's syncs from delaying those of the log.
+const PAUSE_FACTOR: u64 = 3; // layout
+/// Longest such pause.
+const PAUSE_MAX: Duration = Duration::from_millis(30);
 
 /// Lowers the priority of the calling thread, which is about to make a backup in a running server.
 pub(crate) fn yield_to_clients() {
@@ -122,7 +129,14 @@ impl Source {
         let clock = SystemClock::new();
         let began = clock.now().monotonic;
         let should_stop = || clock.now().monotonic.millis_since(began) > BACKUP_MS_MAX;
-        let target = BackupTarget { shared: &backups.disk, own: &own, known, should_stop: &should_stop };
+        let resumed = Cell::new(began);
+        let give_way = || {
+            let busy_ms = clock.now().monotonic.millis_since(resumed.get()).max(1);
+            std::thread::park_timeout(Duration::from_millis(busy_ms * PAUSE_FACTOR).min(PAUSE_MAX));
+            resumed.set(clock.now().monotonic);
+        };
+        let (should_stop, give_way) = (&should_stop, &give_way);
+        let target = BackupTarget { shared: &backups.disk, own: &own, known, should_stop, give_way };
         let report = self.engine.back_up(&target)?;
         data_key::write(&folder, &self.wrapped)?;
         let missing = self.engine.missing_runs(&|| named_runs(&self.encrypted))?;

@@ -7,6 +7,7 @@
 //! The name of a run file's copy consists of the run file's number and a value derived from its checksums. The number
 //! alone is not unique: after a restore the server gives the same numbers to different files.
 
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::MutexGuard;
 
@@ -56,8 +57,8 @@ impl BackupFile {
     }
 }
 
-/// Destination of a backup: the directories into which it is written, the copies that are already there, and a function
-/// that can stop it.
+/// Destination of a backup: the directories into which it is written, the copies that are already there, and functions
+/// that can stop it and slow it down.
 pub struct BackupTarget<'a> {
     /// Directory that all backups share. It contains the copies of run files.
     pub shared: &'a dyn Disk,
@@ -69,6 +70,9 @@ pub struct BackupTarget<'a> {
     /// Function that the backup calls before it copies each segment or run file. If the function returns `true`, the
     /// backup ends unfinished, with `BackupError::Stopped`.
     pub should_stop: &'a dyn Fn() -> bool,
+    /// Function that the backup calls after each piece that it has copied, if a log has grown meanwhile. It can pause,
+    /// so that the appends have the disk to themselves.
+    pub give_way: &'a dyn Fn(),
 }
 
 /// Result of a finished backup: the files that belong to it, the amount of copied data, and the damage that it found.
@@ -201,12 +205,19 @@ impl Shared {
             }
             false => Ok(()),
         };
+        let durable = Cell::new(self.durable_now());
+        let after_piece = || {
+            let now = self.durable_now();
+            if durable.replace(now.clone()) != now {
+                (target.give_way)();
+            }
+        };
         stop()?;
         let mut report = BackupReport::default();
         target.own.create_directory(LOGS).map_err(BackupError::Target)?;
         for part in &snapshot.segments {
             stop()?;
-            self.copy_segment(part, target.own, &mut report)?;
+            self.copy_segment(part, target.own, &after_piece, &mut report)?;
         }
         write_registers(&snapshot, target.own).map_err(BackupError::Target)?;
         for name in [REGISTERS, COPY, MARK] {
@@ -217,7 +228,7 @@ impl Shared {
             target.known.iter().map(|file| (file.name.as_str(), file)).collect();
         for number in &snapshot.run_files {
             stop()?;
-            self.copy_run_file(*number, target.shared, &known, &mut report)?;
+            self.copy_run_file(*number, target.shared, &known, &after_piece, &mut report)?;
         }
         durable::sync_directory(target.shared, RUNS).map_err(BackupError::Target)?;
         stop()?;
@@ -230,6 +241,7 @@ impl Shared {
         &self,
         part: &SegmentPart,
         to: &dyn Disk,
+        after_piece: &dyn Fn(),
         report: &mut BackupReport,
     ) -> Result<(), BackupError> {
         let read = match segment::read(&*self.disk, &part.name) {
@@ -245,13 +257,19 @@ impl Shared {
         };
         report.damaged.extend(cut(part, &mut bytes).err());
         let write = || {
-            let file = to.create(&part.name)?;
+            let (file, mut hash) = (to.create(&part.name)?, Sha256::new());
             for (number, bytes) in (0..).zip(bytes.chunks(READ_BYTES)) {
                 file.write_at(number * READ_BYTES as u64, bytes)?;
                 file.sync_data()?;
+                hash.update(bytes);
+                after_piece();
             }
             file.forget_cached();
-            read_file(to, &part.name)
+            Ok(BackupFile {
+                name: part.name.clone(),
+                bytes: bytes.len() as u64,
+                sha256: hash.finalize().into(),
+            })
         };
         report.files.push(write().map_err(BackupError::Target)?);
         Ok(())
@@ -265,6 +283,7 @@ impl Shared {
         number: u64,
         to: &dyn Disk,
         known: &BTreeMap<&str, &BackupFile>,
+        after_piece: &dyn Fn(),
         report: &mut BackupReport,
     ) -> Result<(), BackupError> {
         let source = run_file::name(number);
@@ -291,7 +310,7 @@ impl Shared {
             report.files.push(found);
             return Ok(());
         }
-        let (sha256, lost) = write_run_file(&pages, to, NEW).map_err(BackupError::Target)?;
+        let (sha256, lost) = write_run_file(&pages, to, NEW, after_piece).map_err(BackupError::Target)?;
         // A copy with a lost page gets another name, so that it replaces neither a complete copy nor one that lacks
         // other pages.
         let name = if lost.is_some() { copy_name(number, beginning(&sha256)) } else { name };
@@ -309,9 +328,13 @@ pub(crate) fn write_run_file(
     pages: &Pages,
     to: &dyn Disk,
     name: &str,
+    after_piece: &dyn Fn(),
 ) -> Result<([u8; 32], Option<u64>), DiskError> {
     let mut hash = Sha256::new();
-    let copied = write_copy(pages, &|_| None, (to, name), &mut |bytes| hash.update(bytes))?;
+    let copied = write_copy(pages, &|_| None, (to, name), &mut |bytes| {
+        hash.update(bytes);
+        after_piece();
+    })?;
     Ok((hash.finalize().into(), copied.lost))
 }
 

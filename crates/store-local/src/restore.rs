@@ -93,7 +93,7 @@ impl Backup<'_> {
             to.create(name)?.sync_data()?;
             return Ok(false);
         };
-        let (sha256, _) = write_run_file(&pages, to, name)?;
+        let (sha256, _) = write_run_file(&pages, to, name, &|| {})?;
         Ok(sha256 == file.sha256)
     }
 }

@@ -29,11 +29,13 @@ fn open(disk: &SimDisk) -> LocalEngine {
 struct Backups {
     shared: SimDisk,
     known: BTreeSet<BackupFile>,
+    /// Number of times that a backup has given way to appends.
+    pauses: Cell<u32>,
 }
 
 impl Backups {
     fn new() -> Self {
-        Self { shared: SimDisk::new(7), known: BTreeSet::new() }
+        Self { shared: SimDisk::new(7), known: BTreeSet::new(), pauses: Cell::new(0) }
     }
 
     /// Makes a backup. Calls `meanwhile` before each file is copied; if it returns `true`, the backup stops.
@@ -43,7 +45,9 @@ impl Backups {
         own: &SimDisk,
         meanwhile: &dyn Fn() -> bool,
     ) -> Result<BackupReport, BackupError> {
-        let target = BackupTarget { shared: &self.shared, own, known: &self.known, should_stop: meanwhile };
+        let give_way = &|| self.pauses.set(self.pauses.get() + 1);
+        let target =
+            BackupTarget { shared: &self.shared, own, known: &self.known, should_stop: meanwhile, give_way };
         let report = engine.back_up(&target)?;
         self.known.extend(report.files.iter().cloned());
         Ok(report)
@@ -92,6 +96,7 @@ fn backup_has_what_was_acknowledged_when_it_began() {
     };
     let report = backups.back_up(&engine, &own, &change).unwrap();
     assert!(calls.get() > 5);
+    assert_eq!(backups.pauses.get(), 1, "it gives way only after the store has been written to");
     backups.check(&own, &report.files, &model, "changed meanwhile");
     later.borrow().check(&engine.engine(), "the store itself");
     drop(engine);
