@@ -167,7 +167,7 @@ impl Copy<'_> {
         let new: Vec<NewRun> =
             waiting.iter().filter(|run| !self.found.contains_key(&run.name)).cloned().collect();
         self.written += new.len();
-        self.to.runs.put(&new)?;
+        self.to.runs.put(new)?;
         for run in &waiting {
             let places: Vec<BlockRef> = run.places().collect();
             let read = self.to.runs.get(&places);

@@ -87,7 +87,7 @@ pub trait DiskFile: Send + Sync {
     fn sync_data(&self) -> Result<(), DiskError>;
 
     /// Tells the operating system to remove the synced bytes of this file from the page cache. The engine calls it for
-    /// files that are rarely read, to leave memory for others.
+    /// copies, which are rarely read, and before it checks the bytes on the disk.
     fn forget_cached(&self) {}
 
     /// Returns the length of the file in bytes.

@@ -213,6 +213,11 @@ impl Pages {
         Page::Computed(page)
     }
 
+    /// Removes the file from the page cache, so that its pages are next read from the disk.
+    pub(crate) fn forget_cached(&self) {
+        self.file.forget_cached();
+    }
+
     /// Returns `true` if any page that was read through this value had to be restored from parity.
     pub(crate) fn has_computed_page(&self) -> bool {
         self.has_computed_page.load(Ordering::Relaxed)

@@ -52,9 +52,9 @@ struct OpenRunFile {
 }
 
 impl Runs for LocalEngine {
-    fn put(&self, runs: &[NewRun]) -> Result<(), StoreError> {
+    fn put(&self, runs: Vec<NewRun>) -> Result<(), StoreError> {
         let mut writer = lock(&self.shared.runs_writer);
-        self.shared.check_new(runs)?;
+        self.shared.check_new(&runs)?;
         if runs.is_empty() {
             return Ok(());
         }
@@ -286,6 +286,7 @@ impl Shared {
         }
     }
 
+    /// Writes a run file and leaves it in the page cache, because merges read most new runs again soon.
     fn write_run_file(
         &self,
         number: u64,
@@ -302,7 +303,6 @@ impl Shared {
         }
         writer.finish()?;
         durable::sync_data(&*file)?;
-        file.forget_cached();
         // A file gets its final name when it is complete. So a start knows that files with a temporary name are
         // incomplete.
         self.disk.rename(NEW, &run_file::name(number))?;

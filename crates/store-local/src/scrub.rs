@@ -182,7 +182,11 @@ impl Scrub {
         };
         round.file = number;
         match open_pages(&*shared.disk, &run_file::name(number)) {
-            Ok(Ok(pages)) => round.open = Some((pages, 0)),
+            Ok(Ok(pages)) => {
+                // Bytes from the page cache would say nothing about those on the disk.
+                pages.forget_cached();
+                round.open = Some((pages, 0));
+            }
             Ok(Err(_)) => {
                 shared.damaged_files.add(number);
                 round.file += 1;

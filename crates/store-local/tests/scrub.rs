@@ -32,7 +32,7 @@ fn run(number: u8) -> NewRun {
 /// Returns an engine with three runs, each in a separate file.
 fn engine(disk: &SimDisk) -> LocalEngine {
     let engine = open(disk);
-    (1..=3).for_each(|number| engine.engine().runs.put(&[run(number)]).unwrap());
+    (1..=3).for_each(|number| engine.engine().runs.put(vec![run(number)]).unwrap());
     engine
 }
 

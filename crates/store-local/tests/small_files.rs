@@ -45,7 +45,7 @@ fn run_files(disk: &SimDisk) -> Vec<(String, u64)> {
 fn before_packing() -> SimDisk {
     let disk = SimDisk::new(1);
     let engine = open(&disk);
-    (0..PACKED_AT).for_each(|number| engine.runs.put(&[run(number, 100)]).unwrap());
+    (0..PACKED_AT).for_each(|number| engine.runs.put(vec![run(number, 100)]).unwrap());
     assert_eq!(run_files(&disk).len(), SMALL_RUN_FILES_MAX);
     disk.kill();
     disk
@@ -57,7 +57,7 @@ fn many_small_flushes_take_a_bounded_number_of_files_and_bytes() {
     let disk = SimDisk::new(1);
     let engine = open(&disk);
     for number in 0..50 {
-        engine.runs.put(&[run(number, RUN_BYTES)]).unwrap();
+        engine.runs.put(vec![run(number, RUN_BYTES)]).unwrap();
         let (files, live) = (run_files(&disk), (u64::from(number) + 1) * RUN_BYTES as u64);
         let files_max = SMALL_RUN_FILES_MAX as u64 + live / (4 * MIB);
         assert!(files.len() as u64 <= files_max, "{files:?}");
@@ -72,12 +72,12 @@ fn many_small_flushes_take_a_bounded_number_of_files_and_bytes() {
 fn dropped_runs_of_a_small_file_wait_for_the_packing_and_stay_dropped() {
     let disk = SimDisk::new(1);
     let engine = open(&disk);
-    engine.runs.put(&[run(0, 100), run(100, 50_000)]).unwrap();
+    engine.runs.put(vec![run(0, 100), run(100, 50_000)]).unwrap();
     engine.runs.drop_runs(&[run(100, 0).name]).unwrap();
     let before = run_files(&disk);
     engine.runs.compact().unwrap();
     assert_eq!(run_files(&disk), before, "a MiB was written to get 50 KB back");
-    (1..=PACKED_AT).for_each(|number| engine.runs.put(&[run(number, 100)]).unwrap());
+    (1..=PACKED_AT).for_each(|number| engine.runs.put(vec![run(number, 100)]).unwrap());
     assert!(matches!(run_files(&disk)[..], [(_, bytes)] if bytes < MIB + 50_000));
     disk.crash();
     assert_eq!(open(&disk).runs.list().unwrap().len(), SMALL_RUN_FILES_MAX + 1);
@@ -95,7 +95,7 @@ fn power_cut_or_error_in_any_call_of_the_packing_loses_nothing() {
                 Some(error) => disk.fail_change(failing, error.clone()),
                 None => disk.cut_power_after(failing - 1),
             }
-            let is_put = engine.runs.put(&[run(PACKED_AT, 100)]).is_ok();
+            let is_put = engine.runs.put(vec![run(PACKED_AT, 100)]).is_ok();
             if is_put && run_files(&disk).len() == 1 && disk.counters().changes < failing {
                 break;
             }
@@ -112,10 +112,10 @@ fn flush_succeeds_on_a_disk_without_room_for_the_packing() {
     let engine = open(&disk);
     let used: u64 = disk.files().iter().map(|(_, bytes)| bytes).sum();
     disk.set_capacity(Some(used + MIB + MIB / 2));
-    engine.runs.put(&[run(PACKED_AT, 100)]).unwrap();
+    engine.runs.put(vec![run(PACKED_AT, 100)]).unwrap();
     assert_eq!(run_files(&disk).len(), SMALL_RUN_FILES_MAX + 1);
     disk.set_capacity(None);
-    engine.runs.put(&[run(PACKED_AT + 1, 100)]).unwrap();
+    engine.runs.put(vec![run(PACKED_AT + 1, 100)]).unwrap();
     assert_eq!(run_files(&disk).len(), 1);
     assert!(has_runs(&engine, 0..PACKED_AT + 2, 100));
 }
@@ -128,7 +128,7 @@ fn file_with_a_lost_page_is_kept_and_the_others_are_packed() {
     for page in [0, 257] {
         assert!(disk.flip(&lossy, page * PAGE_BYTES + 100, 1));
     }
-    (PACKED_AT..PACKED_AT + 2).for_each(|number| engine.runs.put(&[run(number, 100)]).unwrap());
+    (PACKED_AT..PACKED_AT + 2).for_each(|number| engine.runs.put(vec![run(number, 100)]).unwrap());
     assert!(matches!(&run_files(&disk)[..], [(first, _), _] if *first == lossy));
     assert!(!has_runs(&engine, 0..1, 100) && has_runs(&engine, 1..PACKED_AT + 2, 100));
 }
@@ -138,7 +138,7 @@ fn small_files_that_exceed_one_compaction_are_packed_in_part() {
     const RUN_BYTES: usize = 3 << 20;
     let disk = SimDisk::new(1);
     let engine = open(&disk);
-    (0..=PACKED_AT).for_each(|number| engine.runs.put(&[run(number, RUN_BYTES)]).unwrap());
+    (0..=PACKED_AT).for_each(|number| engine.runs.put(vec![run(number, RUN_BYTES)]).unwrap());
     assert_eq!(run_files(&disk).len(), 3, "six of the eight files reach COMPACT_BYTES");
     assert!(has_runs(&engine, 0..PACKED_AT + 1, RUN_BYTES));
 }
@@ -149,7 +149,7 @@ fn damage_that_the_packing_repairs_is_reported_once() {
     let local = open_local(&disk);
     let (file, _) = run_files(&disk).remove(0);
     assert!(disk.flip(&file, 100, 1));
-    local.engine().runs.put(&[run(PACKED_AT, 100)]).unwrap();
+    local.engine().runs.put(vec![run(PACKED_AT, 100)]).unwrap();
     assert_eq!(run_files(&disk).len(), 1);
     let mut scrub = Scrub::new(local.clone(), 0);
     assert_eq!(scrub.turn(Monotonic::ZERO).found, [Damage::Repaired { file }]);
@@ -161,9 +161,9 @@ fn damage_that_the_packing_repairs_is_reported_once() {
 fn sparse_file_is_compacted_only_when_it_wastes_a_sixteenth_of_the_store() {
     let disk = SimDisk::new(1);
     let engine = LocalEngine::open(Arc::new(disk.clone()), Config::small([0x51; 16])).unwrap().engine();
-    engine.runs.put(&[run(0, 1_000_000)]).unwrap();
+    engine.runs.put(vec![run(0, 1_000_000)]).unwrap();
     let add_sparse_file = |number: u8| {
-        engine.runs.put(&[run(number, 100), run(100 + number, 40_000)]).unwrap();
+        engine.runs.put(vec![run(number, 100), run(100 + number, 40_000)]).unwrap();
         engine.runs.drop_runs(&[run(100 + number, 0).name]).unwrap();
         engine.runs.compact().unwrap();
         run_files(&disk).len()

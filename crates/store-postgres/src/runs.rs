@@ -142,7 +142,7 @@ fn batch_length<'a>(blocks: impl Iterator<Item = &'a BlockRef>) -> usize {
 }
 
 impl Runs for PostgresEngine {
-    fn put(&self, runs: &[NewRun]) -> Result<(), StoreError> {
+    fn put(&self, runs: Vec<NewRun>) -> Result<(), StoreError> {
         let mut names = BTreeSet::new();
         if let Some(twice) = runs.iter().find(|run| !names.insert(run.name)) {
             return Err(StoreError::RunExists(twice.name));
@@ -150,7 +150,7 @@ impl Runs for PostgresEngine {
         let mut may_exist = false;
         let written = self.0.writers.until_answered(|session, is_repeated| {
             may_exist = is_repeated;
-            if runs.is_empty() { Ok(()) } else { write(session, runs) }
+            if runs.is_empty() { Ok(()) } else { write(session, &runs) }
         });
         match written {
             Err(failure) if failure.is(&SqlState::UNIQUE_VIOLATION) => {

@@ -220,12 +220,12 @@ fn runs_and_registers_survive_a_killed_database() {
     for number in 1..=3 {
         let name = iris_types::RunName([number; 16]);
         let run = iris_store::NewRun { vnode: iris_types::VnodeId(1), name, blocks: vec![block.clone(); 3] };
-        engine.runs.put(std::slice::from_ref(&run)).unwrap();
+        engine.runs.put(vec![run.clone()]).unwrap();
         server.kill();
         server.restart();
         let places: Vec<_> = run.places().collect();
         assert_eq!(engine.runs.get(&places), vec![Ok(block.clone()); 3]);
-        assert_eq!(engine.runs.put(&[run]), Err(StoreError::RunExists(name)));
+        assert_eq!(engine.runs.put(vec![run]), Err(StoreError::RunExists(name)));
     }
     assert_eq!(engine.runs.list().unwrap().len(), 3);
 }

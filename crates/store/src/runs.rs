@@ -9,13 +9,13 @@ use crate::StoreError;
 /// dropped as a whole. A reader passes the offset and length of each block, so an engine needs no index of blocks.
 pub trait Runs: Send + Sync {
     /// Writes several runs durably: after the call either all of them exist, or none. An engine on files writes them to
-    /// one file.
+    /// one file. The runs are passed by value, so that encryption can free each block when it has made its copy.
     ///
     /// # Errors
     /// [`StoreError::RunExists`] if a stored run already has the name of one of `runs`. An engine may refuse the name
     /// of a dropped run, too. After any other error it is unknown if the runs exist. The caller can drop them, because
     /// no manifest names them yet.
-    fn put(&self, runs: &[NewRun]) -> Result<(), StoreError>;
+    fn put(&self, runs: Vec<NewRun>) -> Result<(), StoreError>;
 
     /// Reads and verifies blocks of runs. Returns one result per block, in the order of `blocks`. Consecutive blocks of
     /// a run should also be consecutive in `blocks`, so that the engine can fetch them with a single read.

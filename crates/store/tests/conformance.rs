@@ -57,7 +57,7 @@ fn write_one_of_each(engine: &Engine) {
     assert_eq!(engine.logs.append(LOG, Position(1), ChunkId([3; 16]), b"secret text"), Appended::Committed);
     engine.logs.seal(LOG).unwrap();
     let blocks = vec![Bytes::from_static(b"secret text"), Bytes::new()];
-    engine.runs.put(&[NewRun { vnode: VnodeId(1), name: RUN, blocks }]).unwrap();
+    engine.runs.put(vec![NewRun { vnode: VnodeId(1), name: RUN, blocks }]).unwrap();
     let bytes = Bytes::from_static(b"secret text");
     engine.registers.compare_and_set(&[Change { key: "k".to_owned(), expected: None, bytes }]).unwrap();
 }
@@ -92,14 +92,14 @@ fn moved_or_changed_data_is_not_decrypted() {
     assert!(matches!(engine.registers.read("other"), Err(StoreError::Corrupt { .. })));
     let block = read(&memory, RUN, ENCRYPTED).unwrap();
     let other = RunName([9; 16]);
-    memory.runs.put(&[NewRun { vnode: VnodeId(1), name: other, blocks: vec![block.clone()] }]).unwrap();
+    memory.runs.put(vec![NewRun { vnode: VnodeId(1), name: other, blocks: vec![block.clone()] }]).unwrap();
     assert!(matches!(read(&engine, other, PLAIN), Err(StoreError::Corrupt { .. })));
     for at in 0..block.len() {
         let mut changed = block.to_vec();
         changed[at] ^= 1;
         let memory = MemoryEngine::new().engine();
         let run = NewRun { vnode: VnodeId(1), name: RUN, blocks: vec![changed.into()] };
-        memory.runs.put(&[run]).unwrap();
+        memory.runs.put(vec![run]).unwrap();
         let answer = read(&encrypted_with(7, 1, memory), RUN, PLAIN);
         assert!(matches!(answer, Err(StoreError::Corrupt { .. })), "byte {at} of a run's block");
     }

@@ -108,8 +108,8 @@ fn written() -> Option<SimDisk> {
             return None;
         }
     }
-    engine.runs.put(&[new_run(1), new_run(2)]).ok()?;
-    engine.runs.put(&[new_run(3)]).ok()?;
+    engine.runs.put(vec![new_run(1), new_run(2)]).ok()?;
+    engine.runs.put(vec![new_run(3)]).ok()?;
     for version in 1..=2 {
         let changes = KEYS.map(|key| change(key, version));
         (engine.registers.compare_and_set(&changes).ok()? == Compared::Set).then_some(())?;

@@ -121,7 +121,7 @@ pub(crate) fn append_small(local: &LocalEngine, log: LogId, at: u64) {
 
 /// Writes one more run.
 pub(crate) fn put_run(local: &LocalEngine, number: u8) {
-    local.engine().runs.put(&[run(number)]).unwrap();
+    local.engine().runs.put(vec![run(number)]).unwrap();
 }
 
 /// Writes further data, which copies of the small store do not have.
@@ -217,7 +217,7 @@ impl Model {
     fn put(&mut self, engine: &Engine, numbers: &[u8]) -> Option<()> {
         let runs: Vec<NewRun> = numbers.iter().map(|number| run(*number)).collect();
         self.runs_asked.extend(runs.iter().map(|run| run.name));
-        engine.runs.put(&runs).ok()?;
+        engine.runs.put(runs.clone()).ok()?;
         self.runs.extend(runs.into_iter().map(|run| (run.name, run.blocks)));
         Some(())
     }
@@ -400,7 +400,7 @@ pub(crate) fn without_descriptors(disk: &SimDisk, local: &LocalEngine) {
     assert_eq!(waited, 2);
     model.acknowledge(FIRST, 16);
     fails(Call::Create);
-    assert!(engine.runs.put(&[run(1)]).is_err_and(is_passing));
+    assert!(engine.runs.put(vec![run(1)]).is_err_and(is_passing));
     model.put(engine, &[1]).unwrap();
     fails(Call::Read);
     assert!(read_run(engine, 1).remove(0).is_err_and(is_passing));
@@ -427,7 +427,7 @@ pub(crate) fn poison(disk: &SimDisk, local: &LocalEngine) {
     let is_poisoned = |error: StoreError| matches!(error, StoreError::Poisoned(_));
     assert!(engine.logs.create(SECOND).is_err_and(is_poisoned));
     assert!(engine.logs.seal(FIRST).is_err_and(is_poisoned));
-    assert!(engine.runs.put(&[run(1)]).is_err_and(is_poisoned));
+    assert!(engine.runs.put(vec![run(1)]).is_err_and(is_poisoned));
     assert!(local.write_mark().is_err_and(is_poisoned));
     assert!(local.prepare_segment().is_err_and(is_poisoned));
     let change = Change { key: "a".to_owned(), expected: None, bytes: Bytes::new() };

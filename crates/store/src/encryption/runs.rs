@@ -21,15 +21,15 @@ impl EncryptedRuns {
         Self { inner, subkeys: Subkeys::new(keys, Kind::Run) }
     }
 
-    fn encrypt_run(&self, run: &NewRun) -> Result<NewRun, StoreError> {
-        let subkey = self.subkeys.of(run.name.0)?;
-        let encrypt = |(number, plain): (u32, &Bytes)| {
+    fn encrypt_run(&self, NewRun { vnode, name, blocks }: NewRun) -> Result<NewRun, StoreError> {
+        let subkey = self.subkeys.of(name.0)?;
+        let encrypt = |(number, plain): (u32, Bytes)| {
             let mut out = Vec::new();
-            subkey.encrypt(nonce(number), &context(run.name, number), &[], plain, &mut out)?;
+            subkey.encrypt(nonce(number), &context(name, number), &[], &plain, &mut out)?;
             Ok(Bytes::from(out))
         };
-        let blocks = (0..).zip(&run.blocks).map(encrypt).collect::<Result<_, StoreError>>()?;
-        Ok(NewRun { vnode: run.vnode, name: run.name, blocks })
+        let blocks = (0..).zip(blocks).map(encrypt).collect::<Result<_, StoreError>>()?;
+        Ok(NewRun { vnode, name, blocks })
     }
 
     fn decrypt(&self, BlockRef { run, number, .. }: BlockRef, found: Bytes) -> Result<Bytes, StoreError> {
@@ -44,9 +44,8 @@ impl EncryptedRuns {
 }
 
 impl Runs for EncryptedRuns {
-    fn put(&self, runs: &[NewRun]) -> Result<(), StoreError> {
-        let encrypted = runs.iter().map(|run| self.encrypt_run(run)).collect::<Result<Vec<_>, _>>()?;
-        self.inner.put(&encrypted)
+    fn put(&self, runs: Vec<NewRun>) -> Result<(), StoreError> {
+        self.inner.put(runs.into_iter().map(|run| self.encrypt_run(run)).collect::<Result<_, _>>()?)
     }
 
     fn get(&self, blocks: &[BlockRef]) -> Vec<Result<Bytes, StoreError>> {

@@ -18,7 +18,7 @@ pub(super) struct MemoryRun {
 }
 
 impl Runs for MemoryEngine {
-    fn put(&self, runs: &[NewRun]) -> Result<(), StoreError> {
+    fn put(&self, runs: Vec<NewRun>) -> Result<(), StoreError> {
         let mut state = self.state();
         state.faults.check(Operation::PutRuns)?;
         for (index, run) in runs.iter().enumerate() {

@@ -53,8 +53,8 @@ fn names(runs: &dyn Runs) -> Vec<RunName> {
 }
 
 fn read_as_written(engine: &Engine) {
-    engine.runs.put(&[run(1, 3), run(2, 1)]).unwrap();
-    engine.runs.put(&[run(3, 90)]).unwrap();
+    engine.runs.put(vec![run(1, 3), run(2, 1)]).unwrap();
+    engine.runs.put(vec![run(3, 90)]).unwrap();
     for (number, blocks) in [(1, 3), (2, 1), (3, 90)] {
         expect(&*engine.runs, number, blocks);
     }
@@ -62,7 +62,7 @@ fn read_as_written(engine: &Engine) {
 
 fn missing_block(engine: &Engine) {
     let runs = &*engine.runs;
-    runs.put(&[run(1, 3)]).unwrap();
+    runs.put(vec![run(1, 3)]).unwrap();
     let places: Vec<BlockRef> = run(1, 4).places().collect();
     let wrong = [
         places[3],
@@ -83,16 +83,16 @@ fn missing_block(engine: &Engine) {
 }
 
 fn written_once(engine: &Engine) {
-    engine.runs.put(&[run(1, 2)]).unwrap();
+    engine.runs.put(vec![run(1, 2)]).unwrap();
     let taken = Err(StoreError::RunExists(name(1)));
-    assert_eq!(engine.runs.put(&[run(2, 1), run(1, 9)]), taken);
-    assert_eq!(engine.runs.put(&[run(3, 1), run(3, 1)]), Err(StoreError::RunExists(name(3))));
+    assert_eq!(engine.runs.put(vec![run(2, 1), run(1, 9)]), taken);
+    assert_eq!(engine.runs.put(vec![run(3, 1), run(3, 1)]), Err(StoreError::RunExists(name(3))));
     assert_eq!(names(&*engine.runs), [name(1)]);
     expect(&*engine.runs, 1, 2);
 }
 
 fn listed(engine: &Engine) {
-    engine.runs.put(&[run(1, 2), run(2, 5)]).unwrap();
+    engine.runs.put(vec![run(1, 2), run(2, 5)]).unwrap();
     let mut found: Vec<_> = engine.runs.list().unwrap();
     found.sort_unstable_by_key(|info| info.name);
     let info = |number: u8, blocks| {
@@ -103,7 +103,7 @@ fn listed(engine: &Engine) {
 }
 
 fn dropped(engine: &Engine) {
-    engine.runs.put(&[run(1, 2), run(2, 2), run(3, 2)]).unwrap();
+    engine.runs.put(vec![run(1, 2), run(2, 2), run(3, 2)]).unwrap();
     engine.runs.drop_runs(&[name(1), name(3)]).unwrap();
     let gone = run(1, 1).places().next().unwrap();
     assert_eq!(get_error(&*engine.runs, gone), StoreError::NoSuchRun(name(1)));
@@ -112,12 +112,12 @@ fn dropped(engine: &Engine) {
     engine.runs.drop_runs(&[name(2)]).unwrap();
     engine.runs.drop_runs(&[name(2)]).unwrap();
     assert_eq!(names(&*engine.runs), []);
-    engine.runs.put(&[run(4, 1)]).unwrap();
+    engine.runs.put(vec![run(4, 1)]).unwrap();
     expect(&*engine.runs, 4, 1);
 }
 
 fn unknown_dropped(engine: &Engine) {
-    engine.runs.put(&[run(1, 1)]).unwrap();
+    engine.runs.put(vec![run(1, 1)]).unwrap();
     engine.runs.drop_runs(&[name(9), name(8)]).unwrap();
     engine.runs.drop_runs(&[]).unwrap();
     expect(&*engine.runs, 1, 1);
@@ -126,7 +126,7 @@ fn unknown_dropped(engine: &Engine) {
 fn compacted(engine: &Engine) {
     for first in [1, 11, 21] {
         let runs: Vec<_> = (first..first + 10).map(|number| run(number, 2)).collect();
-        engine.runs.put(&runs).unwrap();
+        engine.runs.put(runs).unwrap();
     }
     let dead: Vec<_> = (1..=30).filter(|number| number % 10 != 5).map(name).collect();
     engine.runs.drop_runs(&dead).unwrap();
@@ -140,8 +140,8 @@ fn compacted(engine: &Engine) {
 }
 
 fn empty(engine: &Engine) {
-    engine.runs.put(&[]).unwrap();
-    engine.runs.put(&[run(1, 0)]).unwrap();
+    engine.runs.put(vec![]).unwrap();
+    engine.runs.put(vec![run(1, 0)]).unwrap();
     assert_eq!(names(&*engine.runs), [name(1)]);
     get_error(&*engine.runs, BlockRef { run: name(1), number: 0, offset: 0, length: 0 });
     engine.runs.compact().unwrap();

@@ -97,7 +97,7 @@ pub(crate) fn put_runs<'a>(
         blocks: run.blocks.clone(),
     };
     let runs: Vec<NewRun> = built.map(new).collect();
-    if runs.is_empty() { Ok(()) } else { engine.runs.put(&runs) }
+    if runs.is_empty() { Ok(()) } else { engine.runs.put(runs) }
 }
 
 fn survey(engine: &Engine) -> Result<Survey, StoreError> {
@@ -244,15 +244,19 @@ fn flush(
     engine: &Engine,
     cache: &SharedCache,
 ) -> Result<Vec<(VnodeId, Vec<WrittenRun>)>, StoreError> {
-    let mut built = Vec::with_capacity(work.vnodes.len());
-    for vnode in &work.vnodes {
-        let runs = build_vnode(vnode, &mut || work.names.run());
-        built.push((vnode.vnode, runs));
+    let (mut written, mut new) = (Vec::with_capacity(work.vnodes.len()), Vec::new());
+    for flushed in &work.vnodes {
+        let (vnode, built) = (flushed.vnode, build_vnode(flushed, &mut || work.names.run()));
+        written.push((vnode, built.iter().map(WrittenRun::from).collect()));
+        for run in built {
+            cache.insert_run(&run, work.cached_run_bytes_max);
+            new.push(NewRun { vnode, name: run.meta.name, blocks: run.blocks });
+        }
     }
-    put_runs(built.iter().flat_map(|(vnode, runs)| runs.iter().map(|run| (*vnode, run))), engine)?;
-    built.iter().flat_map(|(_, runs)| runs).for_each(|run| cache.insert_run(run, work.cached_run_bytes_max));
-    let written = |runs: Vec<BuiltRun>| runs.iter().map(WrittenRun::from).collect();
-    Ok(built.into_iter().map(|(vnode, runs)| (vnode, written(runs))).collect())
+    if !new.is_empty() {
+        engine.runs.put(new)?;
+    }
+    Ok(written)
 }
 
 fn build_vnode(vnode: &FlushVnode, names: &mut dyn FnMut() -> RunName) -> Vec<BuiltRun> {

@@ -83,7 +83,7 @@ impl Output<'_> {
         let runs = std::mem::take(&mut self.waiting);
         self.bytes = 0;
         self.named.extend(runs.iter().map(|run| run.name));
-        if runs.is_empty() { Ok(()) } else { self.engine.runs.put(&runs) }
+        if runs.is_empty() { Ok(()) } else { self.engine.runs.put(runs) }
     }
 
     /// Discards the new runs `parts` of a merge that failed, whether they are still buffered or already written.

@@ -63,7 +63,7 @@ fn stream_goes_on_after_a_lost_forward_and_its_recipient_sees_a_gap() {
 struct FailsOnce(Arc<dyn Runs>, AtomicBool);
 
 impl Runs for FailsOnce {
-    fn put(&self, runs: &[NewRun]) -> Result<(), StoreError> {
+    fn put(&self, runs: Vec<NewRun>) -> Result<(), StoreError> {
         self.0.put(runs)
     }
 

@@ -25,7 +25,7 @@ pub(crate) struct DamagedRuns {
 }
 
 impl Runs for DamagedRuns {
-    fn put(&self, runs: &[NewRun]) -> Result<(), StoreError> {
+    fn put(&self, runs: Vec<NewRun>) -> Result<(), StoreError> {
         self.inner.put(runs)
     }
 
