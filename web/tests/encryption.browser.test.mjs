@@ -238,7 +238,7 @@ test('a member whom nobody has let in raises an alarm and is admitted, and a los
   const hidden = next(paul, 'message');
   await write(olga, 'not for paul');
   await olga.waitForSelector('.is-alarm:has-text("no member had let them in")');
-  assert.equal((await hidden).unreadable, 'waiting');
+  assert.equal((await hidden).unreadable, 'no_key');
   await olga.click(LOCK);
   await olga.waitForSelector('[aria-label="Admit paul"]');
   await assertAccessible(olga, 'alarm and admission');

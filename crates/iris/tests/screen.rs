@@ -155,7 +155,7 @@ fn member_whom_a_client_without_keys_has_added_reads_after_an_admission() {
     screen.wait_for("Tea");
     screen.type_in("/open Tea\rnot for bob\r");
     screen.wait_for("/admit");
-    bob.wait_until("message", |message| message["unreadable"] == "waiting");
+    bob.wait_until("message", |message| message["unreadable"] == "no_key");
     screen.type_in("/admit bob\r");
     screen.wait_for("Done.");
     screen.type_in("for bob, too\r");
