@@ -123,7 +123,6 @@ fn check_canary(ring: &mut Ring) {
     grace.wait_for("sent");
 
     let (server, core) = (&ring.server, ring.pid("core-1"));
-    let home = server.directory().join("cluster/core-1");
     let only_control = BTreeSet::from([CONTROL.to_owned()]);
     assert_eq!(found(memory(core).chain(memory(server.pid()))), only_control);
     // An export needs a stopped core, which the edge would start again.
@@ -131,11 +130,7 @@ fn check_canary(ring: &mut Ring) {
     let ended = pidfd_open(as_pid(core), PidfdFlags::empty()).unwrap();
     ring.signal("core-1", Signal::INT);
     assert_eq!(poll(&mut [PollFd::new(&ended, PollFlags::IN)], Some(&PATIENCE.try_into().unwrap())), Ok(1));
-    // With several workers, an export can refuse because a log has events that are in no run.
-    let (own, single) = (home.join("iris.toml"), home.join("export.toml"));
-    std::fs::write(&single, std::fs::read_to_string(own).unwrap().replace("workers = 3", "workers = 1"))
-        .unwrap();
-    let data = stored(server, ("--config", &single));
+    let data = stored(server, ("--config", &server.directory().join("cluster/core-1/iris.toml")));
     kill_process(as_pid(server.pid()), Signal::CONT).unwrap();
     assert_eq!(found(data), only_control);
     let logs =
