@@ -202,8 +202,11 @@ pub(crate) fn try_start(config: &Config) -> Result<()> {
 pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(finish_restore(config, Some(storage)))?;
+    // One worker does it, because one of several could commit the events of another after its own last flush.
+    let mut single = config.clone();
+    single.worker.workers = 1;
     let (reports, mut reported) = mpsc::channel(64);
-    let core = start_core(config, storage, (&[], None), reports)?;
+    let core = start_core(&single, storage, (&[], None), reports)?;
     loop {
         match reported.blocking_recv() {
             Some(CoreEvent::Ready) => core.first.drain(),

@@ -63,10 +63,7 @@ impl StoppedServer {
             bail!(no_data);
         }
         // After this everything is in runs, also if the server was killed.
-        // One worker does it, because one of several could commit the events of another after its own last flush.
-        let mut single = config.clone();
-        single.worker.workers = 1;
-        server::flush(&single, &storage).with_context(|| format!("cannot start with the data of {name}"))?;
+        server::flush(config, &storage).with_context(|| format!("cannot start with the data of {name}"))?;
         // A server on a database would never repeat them.
         if has_revocations_to_repeat(&engine)? {
             bail!(
