@@ -54,7 +54,7 @@ const NICENESS: i32 = 10; // layout
 /// Niceness does not keep the backup's syncs from delaying those of the log.
 const PAUSE_FACTOR: u64 = 3; // layout
 /// Longest such pause.
-const PAUSE_MAX: Duration = Duration::from_millis(30);
+const PAUSE_MAX: Duration = Duration::from_millis(30); // layout
 
 /// Lowers the priority of the calling thread, which is about to make a backup in a running server.
 pub(crate) fn yield_to_clients() {
