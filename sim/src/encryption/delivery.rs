@@ -17,7 +17,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_client_core::Query;
+use iris_client_core::{ClientCore, Query};
 use iris_e2ee::KeyBackup;
 use iris_types::{BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, Seq, UserId};
 
@@ -57,6 +57,20 @@ impl World {
                 self.right(index, message, lists.get_or_insert_with(|| scenario.lists())) == Right::Due
             })
         })
+    }
+
+    /// Records the additions that overlap with a device's removals of users who were not in the group.
+    pub(super) fn note_empty_removals(&mut self, index: usize) {
+        self.forget_empty_removals(index);
+        for (group, user) in self.encryption.devices[index].empty_removals.clone() {
+            self.encryption.note_removal(group, user);
+        }
+    }
+
+    pub(super) fn forget_empty_removals(&mut self, index: usize) {
+        if self.devices[index].core.as_ref().is_some_and(ClientCore::is_idle) {
+            self.encryption.devices[index].empty_removals.clear();
+        }
     }
 
     pub(super) fn check_delivery(&mut self) {
@@ -199,8 +213,16 @@ impl Scenario {
         }
     }
 
-    /// Does the same for a removal that the server has answered. The device acts on it even if the user was not there yet.
-    pub(super) fn note_removal(&mut self, group: ConversationId, user: UserId) {
+    /// Does the same for a removal of a user who was not there yet. The device acts on it, because a server can hide one.
+    pub(super) fn note_empty_removal(&mut self, group: ConversationId, user: UserId) {
+        if self.messages.is_member(group, &user) || self.messages.is_invited(group, &user) {
+            self.messages.overlaps.insert((group, user));
+        } else {
+            self.note_removal(group, user);
+        }
+    }
+
+    fn note_removal(&mut self, group: ConversationId, user: UserId) {
         let changes = [GroupChange::Add(user.clone()), GroupChange::Invite(user.clone())];
         let queries = changes.map(|change| Query::ChangeGroup { group, change });
         if self.devices.iter().any(|device| device.asked.1.values().any(|query| queries.contains(query))) {

@@ -1,6 +1,6 @@
 //! Users, and the life of their devices: they come, are approved, go, lose their storage, and are copied.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::{
     ClientCore, Config, EncryptionConfig, EncryptionQuery, EncryptionStatus, IdentityChanges, MemoryDatabase,
@@ -51,6 +51,8 @@ pub(super) struct Device {
     /// `true` if the device has started with a copy of another one's storage.
     pub(super) is_copy: bool,
     old_storage: Option<MemoryDatabase>,
+    /// Removals that the server has answered without a change, until the device has read the key log and rests.
+    pub(super) empty_removals: BTreeSet<(ConversationId, UserId)>,
     /// The unconfirmed user for whom messages wait in each group.
     pub(super) unconfirmed: BTreeMap<ConversationId, UserId>,
 }
@@ -230,6 +232,7 @@ impl World {
 
     /// Does what the user has to do for a device: gets it approved, and removes other devices with it.
     pub(super) fn attend(&mut self, index: usize) {
+        self.forget_empty_removals(index);
         let device = &self.encryption.devices[index];
         let is_attacked = self.encryption.attacker.is_active && device.was_ready;
         if device.is_off || is_attacked || self.has_open_query(index) {
@@ -327,6 +330,7 @@ impl World {
         }
         self.encryption.people[device.person].has_lost_keys |= query == EncryptionQuery::ResetIdentity.into();
         device.asked.1.insert(number, query);
+        (0..self.devices.len()).for_each(|other| self.note_empty_removals(other));
         self.device_turn(index);
     }
 

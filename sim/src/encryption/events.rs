@@ -98,9 +98,13 @@ impl World {
                     .add(Check::Calm, format!("d{index} believes that the server was restored"));
             }
             ClientEvent::Stopped(refusal) => return self.stopped(index, refusal),
-            ClientEvent::GroupChanged { .. } | ClientEvent::Done { .. } => {
-                self.query_ended(index, asked, None)
+            ClientEvent::GroupChanged { seq: None, .. } => {
+                if let Some(Query::ChangeGroup { group, change: GroupChange::Remove(user) }) = asked {
+                    device.empty_removals.insert((group, user.clone()));
+                    self.encryption.note_empty_removal(group, user);
+                }
             }
+            ClientEvent::Done { .. } => self.query_ended(index, asked, None),
             ClientEvent::QueryFailed { refusal, .. } => self.query_refused(index, asked, refusal),
             ClientEvent::Encryption(event) => self.encryption_event(index, event, asked),
             _ => {}
@@ -167,9 +171,6 @@ impl World {
                         self.switch_off(other);
                     }
                 }
-            }
-            (Some(Query::ChangeGroup { group, change: GroupChange::Remove(user) }), None) => {
-                self.encryption.note_removal(group, user);
             }
             (_, Some(EncryptionFailure::WrongRecoveryKey)) => person.recovery_key = None,
             _ => {}
