@@ -6,7 +6,7 @@
  * tabs of a browser profile share the database. Only the tab that holds the connection writes, and only it reads the keys.
  */
 import type { Entry } from './events.js';
-import type { Restored, StoreOperation, Unsent } from './machine.js';
+import type { Recognised, Restored, StoreOperation, Unsent } from './machine.js';
 import type { FailedSend, KnownSend, StoredEntry } from './stores.js';
 export declare class Database {
     #private;
@@ -15,11 +15,8 @@ export declare class Database {
     static open(factory: IDBFactory, user: string, device: string): Promise<Database>;
     /** Makes this tab the only one that can write, and returns the contents for its machine. */
     restore(): Promise<Restored>;
-    /**
-     * Applies all operations in order and durably, or none. Returns the offsets of messages that the database had before the
-     * server was restored, ascending.
-     */
-    apply(operations: readonly StoreOperation[]): Promise<number[]>;
+    /** Applies all operations in order and durably, or none. */
+    apply(operations: readonly StoreOperation[]): Promise<Recognised>;
     /** Returns the offset at which the server was last restored to an earlier state. 0: never. */
     restoredAt(): Promise<number>;
     /** Returns the newest stored entries of a conversation before a `seq`, ascending. */

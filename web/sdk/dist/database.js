@@ -7,7 +7,7 @@
  */
 import { IrisError } from './error.js';
 import { decryptKey, encryptKey, makeStorageKey } from './keys.js';
-import { applyOne, eventOf, LAYOUT, plain, skipFormer, STORES, upgrade, withFrom } from './stores.js';
+import { applyOne, eventOf, keptKey, LAYOUT, plain, skipFormer, STORES, upgrade, withFrom } from './stores.js';
 export class Database {
     #engine;
     /** `former` may have ids. */
@@ -82,10 +82,7 @@ export class Database {
         this.#leadership = leadership;
         return leadership;
     }
-    /**
-     * Applies all operations in order and durably, or none. Returns the offsets of messages that the database had before the
-     * server was restored, ascending.
-     */
+    /** Applies all operations in order and durably, or none. */
     async apply(operations) {
         const repeated = [];
         const keys = await this.#encrypted(operations);
@@ -97,7 +94,7 @@ export class Database {
                     transaction.objectStore('keys').delete(name);
             }
             for (const operation of operations) {
-                if (operation.type === 'put_keys')
+                if (operation.type === 'put_keys' || operation.type === 'find_kept')
                     continue;
                 applyOne(transaction, operation);
                 if (operation.type === 'start_over')
@@ -106,7 +103,16 @@ export class Database {
                     skipFormer(transaction, operation, repeated);
             }
         });
-        return repeated.sort((one, other) => one - other);
+        return { repeated: repeated.sort((one, other) => one - other), kept: await this.#findKept(operations) };
+    }
+    /** Carries out the searches, in a transaction of their own, because a `start_over` moves the messages until its end. */
+    async #findKept(operations) {
+        const keys = operations.filter((operation) => operation.type === 'find_kept').map(keptKey);
+        if (keys.length === 0)
+            return [];
+        const former = this.#store('former');
+        const found = await Promise.all(keys.map((key) => answer(former.get(key))));
+        return found.flatMap((entry) => (entry ? { offset: 0, event: eventOf(entry) } : []));
     }
     /** Returns the last value that the operations give to each key, encrypted. Null stands for a deletion. */
     async #encrypted(operations) {

@@ -81,8 +81,9 @@ export class Driver {
         this.#ticker.end();
         // Operations must not be stored if earlier ones were not: a sender key could be missing behind its cursor.
         const isStored = (await this.#storing) ?? true;
+        // A failure loses no more than a crash does, and must not keep this tab from giving up the lead.
         if (isStored && this.#unstored.length > 0)
-            await this.#options.database.apply(this.#unstored);
+            await this.#options.database.apply(this.#unstored).catch(console.error);
         this.#machine.free();
     }
     /** Carries out the machine's outputs until there are none left. */
@@ -140,11 +141,11 @@ export class Driver {
             return;
         const [operations, token] = [this.#unstored, this.#unstoredToken];
         this.#unstored = [];
-        this.#storing = this.#options.database.apply(operations).then((repeated) => {
+        this.#storing = this.#options.database.apply(operations).then((recognised) => {
             this.#storing = undefined;
             if (this.#isStopped)
                 return true;
-            this.#machine.stored(token, repeated);
+            this.#machine.stored(token, recognised);
             this.#turn();
             return true;
         }, (error) => {

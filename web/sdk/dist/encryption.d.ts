@@ -66,6 +66,10 @@ export type ConversationEncryption = With & {
     without_keys: string[];
     /** Users in the server's roster whom no member has admitted. They get no keys. */
     not_admitted: string[];
+    /** Users of whom this device cannot verify that they belong to the group. Messages wait until they are admitted. */
+    unconfirmed: string[];
+    /** The other user on whose word this device trusts the group's members. Unlike the changes in the chat, this is checked. */
+    confirmed_by?: string;
     /** Number of received messages that wait for their keys. */
     undecrypted: number;
 };
@@ -82,7 +86,7 @@ export interface Alarm {
 export type SendWaits = Target & {
     /** The `number` of the send. */
     outbox_number: number;
-    name: 'no_keys' | 'identity_changed' | 'not_approved' | 'not_admitted';
+    name: 'no_keys' | 'identity_changed' | 'not_approved' | 'not_admitted' | 'unconfirmed';
     reason: string;
     user?: string;
 };

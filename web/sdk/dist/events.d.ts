@@ -33,10 +33,11 @@ export interface Message extends Content {
     /** The device that signed the text has left the device list since, or has an identity that was not accepted. A thief may be the author. */
     doubtful?: true;
     /**
-     * There is no content. `waiting`: its keys have not come; a `decrypted` event follows if they do. `rejected`: it is forged,
-     * or is plain text in an encrypted conversation. `unsupported`: this version cannot show it.
+     * There is no content. `waiting`: its keys have not come; a `decrypted` event follows if they do. `no_key`: the same,
+     * but they are not expected. `rejected`: it is forged, or is plain text in an encrypted conversation.
+     * `unsupported`: this version cannot show it.
      */
-    unreadable?: 'waiting' | 'rejected' | 'unsupported';
+    unreadable?: 'waiting' | 'no_key' | 'rejected' | 'unsupported';
     id: string;
     /** Opaque, and the same for all members. */
     conversation: string;
@@ -225,7 +226,7 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
         ref?: Reference;
     };
     message: Message;
-    /** A message that was `waiting` has its final content. It comes again after a restart until it is processed. */
+    /** A message that was `waiting` or had `no_key` has its final content. It comes again after a restart until it is processed. */
     decrypted: Message;
     member: Member;
     history_end: With & {

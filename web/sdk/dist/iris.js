@@ -238,10 +238,11 @@ export class Iris {
     }
     /** Returns what this device has stored of a message whose keys it no longer has. Other entries stay as they are. */
     async #withStoredText(entry) {
-        if ('change' in entry || entry.unreadable !== 'waiting')
+        const lacksKey = (it) => !('change' in it) && (it.unreadable === 'waiting' || it.unreadable === 'no_key');
+        if (!lacksKey(entry))
             return entry;
         const [stored] = await this.stored(entry.conversation, entry.seq + 1, 1);
-        return stored?.seq === entry.seq && stored.id === entry.id ? { ...stored, history: true } : entry;
+        return stored?.seq === entry.seq && stored.id === entry.id && !lacksKey(stored) ? { ...stored, history: true } : entry;
     }
     /** Runs a command. Returns the fields of the event that answers it. */
     async #ask(event, command, fields) {

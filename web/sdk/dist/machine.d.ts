@@ -54,6 +54,19 @@ export interface KeyOperation {
     name: string;
     bytes: string | null;
 }
+/** Identifies a message without its `seq`, which can change when the server is restored. */
+export interface MessageName {
+    conversation: string;
+    id: string;
+    from: string;
+}
+/** The messages of a transaction that the database had before the server was restored. */
+export interface Recognised {
+    /** Offsets of those that have come again, ascending. */
+    repeated: number[];
+    /** The results of `find_kept`. Their offsets have no meaning. */
+    kept: Undelivered[];
+}
 export type StoreOperation = KeyOperation | {
     type: 'put_unsent';
     unsent: Unsent;
@@ -87,7 +100,11 @@ export type StoreOperation = KeyOperation | {
  | {
     type: 'start_over';
     at: number;
-} | {
+}
+/** Looks for a decrypted message that a `start_over` has kept. */
+ | ({
+    type: 'find_kept';
+} & MessageName) | {
     type: 'put_read_mark';
     target: With;
     up_to: number;
@@ -194,8 +211,7 @@ export declare class Machine {
     connected(token: string, now: Now): void;
     received(bytes: Uint8Array, now: Now): void;
     disconnected(now: Now): void;
-    /** `repeated`: offsets of messages that the database had before the server was restored, ascending. */
-    stored(token: number, repeated: readonly number[]): void;
+    stored(token: number, { repeated, kept }: Recognised): void;
     /** Checks a connection that may be dead. */
     probe(now: Now): void;
     command(command: Command, now: Now): CommandResult;

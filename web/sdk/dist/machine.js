@@ -60,9 +60,8 @@ export class Machine {
     disconnected(now) {
         this.#bound.disconnected(now.wall, now.monotonic);
     }
-    /** `repeated`: offsets of messages that the database had before the server was restored, ascending. */
-    stored(token, repeated) {
-        this.#bound.stored(token, Float64Array.from(repeated));
+    stored(token, { repeated, kept }) {
+        this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept));
     }
     /** Checks a connection that may be dead. */
     probe(now) {

@@ -14,7 +14,7 @@ export const STORES = [
     'waiting',
     'failed',
     'sends',
-    /** Ids of messages that were received before the server was restored to an earlier state. */
+    /** Ids of messages from before the server was restored to an earlier state, and the decrypted ones by `keptKey`. */
     'former',
     /** The machine's keys by their names, encrypted. */
     'keys',
@@ -127,23 +127,30 @@ function startOver(transaction, at) {
             };
         }
         waiting.put({ offset: at, event: { restored: {} } });
-        rememberIds(transaction);
+        dropMessages(transaction);
     };
 }
-/** Drops all messages but keeps their ids. */
-function rememberIds(transaction) {
-    const messages = transaction.objectStore('messages');
+/** Drops all messages, but keeps their ids and those that can be decrypted ones. */
+function dropMessages(transaction) {
+    const [messages, former] = [transaction.objectStore('messages'), transaction.objectStore('former')];
     const request = messages.openCursor();
     request.onsuccess = () => {
         const cursor = request.result;
         if (cursor) {
-            transaction.objectStore('former').put(true, cursor.value.id);
+            const entry = plain(cursor.value);
+            former.put(true, entry.id);
+            if (!('change' in entry) && !entry.unreadable && (entry.encrypted || entry.text === undefined))
+                former.put(entry, keptKey(entry));
             cursor.continue();
         }
         else {
             messages.clear();
         }
     };
+}
+/** Returns the key of a decrypted message in `former`. */
+export function keptKey({ conversation, id, from }) {
+    return [conversation, id, from];
 }
 /** Removes a message from those that wait for the application if it was received before the server was restored. */
 export function skipFormer(transaction, { offset, event }, repeated) {

@@ -27,7 +27,7 @@ export class Machine {
     constructor(user: string, device: string, restored: string, seed: bigint, encryption: string | null | undefined, entropy: Uint8Array | number[]);
     probe(wall: number, monotonic: number): void;
     received(bytes: Uint8Array | number[], wall: number, monotonic: number): void;
-    stored(token: number, repeated: Float64Array | number[]): void;
+    stored(token: number, repeated: Float64Array | number[], kept: string): void;
     transmit(): Uint8Array;
     turn(wall: number, monotonic: number): string;
     unsettled(): number;
@@ -56,7 +56,7 @@ export interface InitOutput {
     readonly machine_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: bigint, h: number, i: number, j: number, k: number) => [number, number, number];
     readonly machine_probe: (a: number, b: number, c: number) => void;
     readonly machine_received: (a: number, b: number, c: number, d: number, e: number) => void;
-    readonly machine_stored: (a: number, b: number, c: number, d: number) => void;
+    readonly machine_stored: (a: number, b: number, c: number, d: number, e: number, f: number) => void;
     readonly machine_transmit: (a: number) => [number, number];
     readonly machine_turn: (a: number, b: number, c: number) => [number, number];
     readonly machine_unsettled: (a: number) => number;

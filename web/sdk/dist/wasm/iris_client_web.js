@@ -169,12 +169,22 @@ export class Machine {
     /**
      * @param {number} token
      * @param {Float64Array | number[]} repeated
+     * @param {string} kept
      */
-    stored(token, repeated) {
-        const val2 = +token;
-        const ptr0 = passArrayF64ToWasm0(repeated, wasm.__wbindgen_malloc);
-        const len0 = WASM_VECTOR_LEN;
-        wasm.machine_stored(this.__wbg_ptr, val2, ptr0, len0);
+    stored(token, repeated, kept) {
+        const val3 = +token;
+        let ptr0, len0, ptr1, len1;
+        try {
+            ptr0 = passArrayF64ToWasm0(repeated, wasm.__wbindgen_malloc);
+            len0 = WASM_VECTOR_LEN;
+            ptr1 = passStringToWasm0(kept, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len1 = WASM_VECTOR_LEN;
+        } catch (e) {
+            if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+            if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 8, 8); }
+            throw e;
+        }
+        wasm.machine_stored(this.__wbg_ptr, val3, ptr0, len0, ptr1, len1);
     }
     /**
      * @returns {Uint8Array}
