@@ -89,7 +89,7 @@ fn of_conversation(with: Target) -> [EncryptionEvent; 5] {
         without_keys: vec![user("carol")],
         not_admitted: vec![user("eve")],
         unconfirmed: Vec::new(),
-        confirmed_by: None,
+        confirmed_by: Some(user("bob")),
         undecrypted: 0,
     };
     let invalid =
