@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use foldhash::fast::FixedState;
+use iris_e2ee::CollectTree;
 use iris_types::{ConversationId, InboxMessage, Target};
 
 /// Target of each conversation that this device has seen in a message or a conversation list, by conversation id.
@@ -13,7 +14,7 @@ pub(crate) struct Conversations {
 
 impl Conversations {
     pub(crate) fn restore(targets: Vec<(ConversationId, Target)>) -> Self {
-        Self { targets: targets.into_iter().collect() }
+        Self { targets: targets.into_iter().collect_tree() }
     }
 
     pub(crate) fn learn(&mut self, conversation: ConversationId, target: Target) {

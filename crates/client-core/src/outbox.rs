@@ -12,6 +12,7 @@ mod taken;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use foldhash::fast::FixedState;
+use iris_e2ee::CollectTree;
 use iris_types::limits::{OUTBOX_BYTES_MAX, OUTBOX_SENDS_MAX, REFERENCE_BYTES_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::SendMessage;
@@ -111,7 +112,7 @@ impl Outbox {
         settled: &[SettledMessage],
         last_number: MessageNumber,
     ) -> Self {
-        let unprocessed = settled.iter().map(|settled| settled.number).collect();
+        let unprocessed = settled.iter().map(|settled| settled.number).collect_tree();
         let mut outbox = Self { unprocessed, last_number, ..Self::default() };
         for unsent in unsent {
             let queued = unsent.id.filter(|_| unsent.is_queued).map(|id| (id, unsent.number));
@@ -174,7 +175,7 @@ impl Outbox {
             .filter(|lane| lane.state != LaneState::Closed)
             .for_each(|lane| lane.state = LaneState::Open);
         let waiting = |(_, pending): &(&MessageNumber, &Pending)| pending.state == State::Waiting;
-        self.queue = self.sends.iter().filter(waiting).map(|(number, _)| *number).collect();
+        self.queue = self.sends.iter().filter(waiting).map(|(number, _)| *number).collect_tree();
     }
 
     pub(crate) fn connection_lost(&mut self) {

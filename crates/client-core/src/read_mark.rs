@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use iris_e2ee::CollectTree;
 use iris_types::limits::{QUERIES_MAX, READ_MARKER_INTERVAL_MS, READ_MARKERS_MAX};
 use iris_types::request::MarkRead;
 use iris_types::{Monotonic, Refusal, Seq, Target};
@@ -43,7 +44,7 @@ enum State {
 impl ReadMarks {
     pub(crate) fn restore(marks: Vec<(Target, Seq)>) -> Self {
         let waiting = |up_to| PendingMark { up_to, state: State::Due, queries: Vec::new(), refusals: 0 };
-        let marks = marks.into_iter().map(|(target, up_to)| (target, waiting(up_to))).collect();
+        let marks = marks.into_iter().map(|(target, up_to)| (target, waiting(up_to))).collect_tree();
         Self { marks, query_count: 0 }
     }
 

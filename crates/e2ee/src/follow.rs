@@ -10,6 +10,7 @@ use mls_rs::group::proposal::Proposal;
 use mls_rs::group::{CommitEffect, ExportedTree, GroupInfo, ReceivedMessage};
 
 use crate::cipher_suite::Suite;
+use crate::collect_tree::CollectTree;
 use crate::crypto::Label;
 use crate::device_key::{DeviceKey, Member};
 use crate::mls::{self, AFTER_EXTENSION, Loaded, Members, MlsFailure};
@@ -102,7 +103,7 @@ impl MlsGroup {
         let message = MlsMessage::from_bytes(commit)?;
         let members = &self.state().members;
         let (mut added, mut removed) = (Vec::new(), Vec::new());
-        let mut kept: BTreeSet<u32> = members.keys().copied().collect();
+        let mut kept: BTreeSet<u32> = members.keys().copied().collect_tree();
         for proposal in message.proposals_by_value() {
             match proposal {
                 Proposal::Add(add) => added.push(mls::member(add.signing_identity())?),

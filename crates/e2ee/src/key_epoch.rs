@@ -9,6 +9,7 @@ use iris_types::limits::{GENERATIONS_MAX, MLS_GROUP_DEVICES_MAX};
 use iris_types::{ConversationId, KeyEventNumber, MessageId};
 
 use crate::codec::{Malformed, Reader, Stored, Writer};
+use crate::collect_tree::CollectTree;
 use crate::crypto::PublicKey;
 use crate::device_key::DeviceKey;
 use crate::device_list::DeviceList;
@@ -75,7 +76,7 @@ impl KeyEpoch {
         let leaves = members
             .iter()
             .map(|(at, member)| (*at, Leaf { device_key: member.key, sender_key: root.sender_key(*at) }));
-        Self { head, leaves: leaves.collect(), changed_parts: (0..parts).collect() }
+        Self { head, leaves: leaves.collect_tree(), changed_parts: (0..parts).collect_tree() }
     }
 
     /// Returns the number of the key event that began the key epoch.

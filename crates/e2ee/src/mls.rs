@@ -22,6 +22,7 @@ use mls_rs_core::group::GroupState;
 
 use crate::cipher_suite::{CIPHER_SUITE, Suite};
 use crate::codec::Reader;
+use crate::collect_tree::CollectTree;
 use crate::crypto::{PublicKey, is_x25519_key};
 use crate::device_key::{DeviceKey, Member};
 use crate::secret::{Secret, SecretBytes};
@@ -155,7 +156,7 @@ impl Loaded {
             MlsFailure::unless(is_small, "a leaf is too large")?;
         }
         let leaves = self.group.roster().members_iter();
-        leaves.map(|leaf| Ok((leaf.index, member(&leaf.signing_identity)?))).collect()
+        leaves.map(|leaf| Ok((leaf.index, member(&leaf.signing_identity)?))).try_collect_tree()
     }
 
     /// Ends the operation that has begun a key epoch, and returns the state and the root key. There is no other way to a

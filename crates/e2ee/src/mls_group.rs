@@ -6,6 +6,7 @@ use iris_types::{ConversationId, KeyEventNumber, UserId};
 
 use crate::cipher_suite::Suite;
 use crate::codec::{Malformed, Reader, Stored, Writer};
+use crate::collect_tree::CollectTree;
 use crate::device_key::Member;
 use crate::device_list::{DeviceList, DeviceLists};
 use crate::key_epoch::KeyEpoch;
@@ -116,8 +117,8 @@ impl MlsGroup {
     /// conversation now.
     #[must_use]
     pub fn differences<'a>(&self, lists: impl IntoIterator<Item = &'a DeviceList>) -> Differences {
-        let wanted: BTreeSet<&Member> = lists.into_iter().flat_map(DeviceList::devices).collect();
-        let present: BTreeSet<&Member> = self.members().collect();
+        let wanted: BTreeSet<&Member> = lists.into_iter().flat_map(DeviceList::devices).collect_tree();
+        let present: BTreeSet<&Member> = self.members().collect_tree();
         Differences {
             missing: wanted.difference(&present).copied().cloned().collect(),
             surplus: present.difference(&wanted).copied().cloned().collect(),
@@ -175,6 +176,6 @@ pub(crate) fn check_listed<'a>(
     lists: &impl KnownDevices,
 ) -> Result<(), KeyEventError> {
     let unknown = devices.filter(|device| !lists.has_had(device));
-    let users: BTreeSet<UserId> = unknown.map(|device| device.user.clone()).collect();
+    let users: BTreeSet<UserId> = unknown.map(|device| device.user.clone()).collect_tree();
     if users.is_empty() { Ok(()) } else { Err(KeyEventError::UnknownDevices(users.into_iter().collect())) }
 }

@@ -14,6 +14,7 @@ use mls_rs::{Extension, MlsMessage};
 use crate::admissions::Admissions;
 use crate::cipher_suite::Suite;
 use crate::codec::{Malformed, Reader, Stored, Writer};
+use crate::collect_tree::CollectTree;
 use crate::crypto::{Label, PublicKey, Random};
 use crate::device_key::{DeviceKey, Member};
 use crate::epoch_header::{self, Slot};
@@ -97,11 +98,11 @@ impl MlsGroup {
             return Err(ReKeyError::Stale);
         }
         let others = self.state().members.iter().filter(|(leaf, _)| **leaf != self.state().own_leaf);
-        let leaves: BTreeMap<&Member, u32> = others.map(|(leaf, member)| (member, *leaf)).collect();
+        let leaves: BTreeMap<&Member, u32> = others.map(|(leaf, member)| (member, *leaf)).collect_tree();
         let leaf = |member| {
             leaves.get(member).copied().ok_or_else(|| ReKeyError::CannotRemove(Member::clone(member)))
         };
-        let removed_leaves = remove.iter().map(leaf).collect::<Result<_, _>>()?;
+        let removed_leaves = remove.iter().map(leaf).try_collect_tree()?;
         let current = self.load(Suite::new(random))?;
         Plan::new(self.conversation(), after, removed_leaves, add, random).prepare(&current, random)
     }

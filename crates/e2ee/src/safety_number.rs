@@ -20,8 +20,8 @@ pub struct SafetyNumber {
 impl SafetyNumber {
     #[must_use]
     pub fn of(own: &DeviceList, other: &DeviceList) -> Self {
-        let mut halves = [half(own), half(other)];
-        halves.sort();
+        let (one, two) = (half(own), half(other));
+        let halves = if one <= two { [one, two] } else { [two, one] };
         Self { groups: halves.concat(), own: own.identity(), other: other.identity() }
     }
 

@@ -9,6 +9,7 @@ use mls_rs::crypto::{HpkeCiphertext, HpkePublicKey};
 use mls_rs::group::{LeafNode, Sender};
 use mls_rs::mls_rs_codec::{Error, MlsDecode, byte_vec};
 
+use crate::collect_tree::CollectTree;
 use crate::mls::MlsFailure;
 
 struct Path {
@@ -24,7 +25,7 @@ pub(crate) fn check(commit: &[u8], kept: &BTreeSet<u32>, added: usize) -> Result
     let is_complete = |Path { author, nodes }| {
         // The path has a node on each level at which the way from another leaf to the root meets the author's.
         let levels = kept.iter().copied().chain(new).filter_map(|leaf| (leaf ^ author).checked_ilog2());
-        levels.collect::<BTreeSet<u32>>().len() == nodes
+        levels.collect_tree::<BTreeSet<u32>>().len() == nodes
     };
     MlsFailure::unless(path.is_none_or(is_complete), "the UpdatePath has a wrong length")
 }

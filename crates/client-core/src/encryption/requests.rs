@@ -97,7 +97,7 @@ impl KeyRequests {
     }
 
     pub(super) fn connection_lost(&mut self) {
-        self.due.append(&mut self.in_flight);
+        self.due.extend(std::mem::take(&mut self.in_flight));
     }
 
     /// Ends a request and returns its tag. `None` if it was cancelled.

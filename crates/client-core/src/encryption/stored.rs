@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_e2ee::{Malformed, SecretBytes};
+use iris_e2ee::{CollectTree, Malformed, SecretBytes};
 
 /// Stored values by their names. Each part takes its own. Values that nobody takes stay in the database.
 #[derive(Debug)]
@@ -12,7 +12,7 @@ pub(crate) struct StoredKeys(BTreeMap<String, SecretBytes>);
 
 impl StoredKeys {
     pub(crate) fn new(values: Vec<(String, SecretBytes)>) -> Self {
-        Self(values.into_iter().collect())
+        Self(values.into_iter().collect_tree())
     }
 
     pub(crate) fn take(&mut self, name: &str) -> Option<SecretBytes> {

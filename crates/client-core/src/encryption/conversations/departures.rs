@@ -4,7 +4,7 @@
 //! earlier key log. Their key events are valid, because all members have to agree on that. But a device that knows better
 //! counts the users whom they admit as departed, too. A user stays departed until a key event drops them.
 
-use iris_e2ee::{Admissions, ListMark, Member};
+use iris_e2ee::{Admissions, CollectTree, ListMark, Member};
 use iris_types::keys::KeyEvent;
 use iris_types::{Body, BodyKind, Change, Target, UserId};
 
@@ -94,6 +94,6 @@ impl Conversation {
                 admission.list.is_none_or(|mark| !mark.names(list) || list.has_withdrawn_after(mark.entry));
             is_newer.then(|| (user.clone(), ListMark::of(list)))
         });
-        (self.record.newer_lists, self.unsaved.record) = (newer.collect(), true);
+        (self.record.newer_lists, self.unsaved.record) = (newer.collect_tree(), true);
     }
 }

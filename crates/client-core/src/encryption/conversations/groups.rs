@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::Admissions;
+use iris_e2ee::{Admissions, CollectTree};
 use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{ReadRoster, Request, Sent};
 use iris_types::{ErrorCode, GroupChange, GroupSummary, Policy, RosterPage, Seq, Target, UserId};
@@ -96,7 +96,7 @@ impl Conversation {
         let (group, state) = match &self.target {
             Target::Group(group) => (*group, &self.roster),
             Target::User(other) => {
-                let users = [(other.clone(), true), (w.me.clone(), true)].into();
+                let users = [(other.clone(), true), (w.me.clone(), true)].into_iter().collect_tree();
                 return Ok(Roster { users, has_open_history: false });
             }
         };
@@ -192,7 +192,7 @@ impl Conversation {
                 .flat_map(|users| users.iter().filter(|(_, it)| it.since.is_none()).map(|(user, _)| user)),
         );
         let readers: BTreeSet<UserId> =
-            users.filter(is_reader).filter(|_| !self.writes_plain_text()).cloned().collect();
+            users.filter(is_reader).filter(|_| !self.writes_plain_text()).cloned().collect_tree();
         let unconfirmed = self.unconfirmed(w, readers.iter(), roster);
         let members = || roster.users.keys().filter(|user| roster.is_member(user)).cloned();
         let is_left_out = |user: &UserId| {
@@ -314,7 +314,8 @@ impl ClientCore {
         let Some(((members, policy), sent)) = keys.founders.remove(&number).zip(sent) else { return }; // No group was created.
         let conversation = keys.conversation(sent.conversation, &Target::Group(sent.conversation));
         // The server knows the id from the request on, so the device may already have followed a false key log.
-        let users = members.into_iter().chain([me.clone()]).map(|user| (user, Default::default())).collect();
+        let users =
+            members.into_iter().chain([me.clone()]).map(|user| (user, Default::default())).collect_tree();
         let admissions = Admissions { history_from: None, users };
         (conversation.trusted, conversation.unsaved.admissions) =
             (Some(Trusted { admissions, ..Trusted::default() }), true);
@@ -365,7 +366,7 @@ impl ClientCore {
             let admitted = conversation.admissions.iter().flat_map(|admissions| admissions.users.keys());
             let admitted = admitted
                 .chain(conversation.readers.admitted.iter().filter(|_| conversation.admissions.is_none()));
-            let admitted: BTreeSet<UserId> = admitted.filter(|_| !ended.is_empty()).cloned().collect();
+            let admitted: BTreeSet<UserId> = admitted.filter(|_| !ended.is_empty()).cloned().collect_tree();
             for (number, query) in &ended {
                 match (query, result) {
                     (GroupQuery::Held(user), Ok(())) => {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use iris_e2ee::{KeyEventHash, Pending};
+use iris_e2ee::{CollectTree, KeyEventHash, Pending};
 use iris_types::keys::{KeyEvent, KeyEventKind, KeyRequest, PutKeyEvent, PutKeyEventPart};
 use iris_types::limits::{KEY_EVENT_NOTIFIED_MAX, KEY_EVENT_PART_BYTES, KEY_EVENTS_WITHOUT_PAUSE};
 use iris_types::{Monotonic, Refusal, UserId};
@@ -86,7 +86,7 @@ impl Conversation {
             .requests
             .values()
             .filter(|it| it.wishes.wants_welcome && !it.wishes.helpers.is_empty());
-        let askers: BTreeSet<&UserId> = askers.map(|request| &request.device.user).collect();
+        let askers: BTreeSet<&UserId> = askers.map(|request| &request.device.user).collect_tree();
         let Some(own) = &mut self.own_event else { return Ok(()) }; // There is nothing to send.
         let (hash, bytes) = (own.hash, own.bytes.clone());
         let parts = (bytes.len().saturating_sub(1) / KEY_EVENT_PART_BYTES) as u16;
@@ -110,7 +110,7 @@ impl Conversation {
                             PutKeyEventPart { target: target.clone(), after, hash, part: number, bytes };
                         (Asked::Put(Some(number)), KeyRequest::PutKeyEventPart(part))
                     }));
-                    Progress::Parts((0..parts).collect())
+                    Progress::Parts((0..parts).collect_tree())
                 }
                 Progress::Parts(missing) if missing.is_empty() => {
                     let askers = askers.iter().copied().filter(|_| own.pending.is_some());

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{Admission, Admissions, DeviceList, ListMark, Member, MlsGroup, Prekey, ReKeyError};
+use iris_e2ee::{
+    Admission, Admissions, CollectTree, DeviceList, ListMark, Member, MlsGroup, Prekey, ReKeyError,
+};
 use iris_types::keys::{ClaimPrekeys, ClaimedPrekey, KeyEventKind, KeyRequest};
 use iris_types::limits::{
     DEVICES_PER_USER_MAX, MLS_GROUP_DEVICES_MAX, RE_KEY_PERIODS, SMALL_CONVERSATION_USERS_MAX,
@@ -106,7 +108,7 @@ impl Conversation {
         self.read_lists(w, &next, &roster, since)?;
         let has_changed = self.update_admissions(w, &mut next, &roster);
         let (missing, mut surplus) = self.differences(w, &next);
-        let leaves: BTreeSet<Member> = self.group.iter().flat_map(MlsGroup::members).cloned().collect();
+        let leaves: BTreeSet<Member> = self.group.iter().flat_map(MlsGroup::members).cloned().collect_tree();
         let mut add = self.claim(w, &missing, true)?;
         add.truncate((MLS_GROUP_DEVICES_MAX + surplus.len()).saturating_sub(leaves.len().max(1)));
         surplus.extend(add.iter().map(Prekey::member).filter(|device| leaves.contains(device)).cloned());
@@ -132,7 +134,7 @@ impl Conversation {
                 |user: &&UserId| trusted.is_none_or(|it| it.admissions.users.contains_key(*user));
             let users =
                 roster.users.keys().filter(is_trusted).map(|user| (user.clone(), Admission::default()));
-            Admissions { history_from: None, users: users.collect() }
+            Admissions { history_from: None, users: users.collect_tree() }
         });
         next.users.retain(|user, admission| {
             let is_withdrawn = self.record.admitting.contains_key(user) && !self.is_admitting(user, roster);
@@ -240,7 +242,7 @@ impl Conversation {
     /// Returns the devices that need a Welcome, and those that have to leave the MLS group.
     fn differences(&self, w: &Work<'_>, next: &Admissions) -> (Vec<Member>, BTreeSet<Member>) {
         let own = w.users.own().map(|own| own.key.member());
-        let leaves: BTreeSet<&Member> = self.group.iter().flat_map(MlsGroup::members).collect();
+        let leaves: BTreeSet<&Member> = self.group.iter().flat_map(MlsGroup::members).collect_tree();
         let asks = |device: &Member| {
             self.record
                 .requests
@@ -266,7 +268,7 @@ impl Conversation {
                 }
             }
         }
-        (missing, leaves.difference(&wanted).copied().cloned().collect())
+        (missing, leaves.difference(&wanted).copied().cloned().collect_tree())
     }
 
     /// Returns the valid prekeys of `devices`, which are sorted by user.

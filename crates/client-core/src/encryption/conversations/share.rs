@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{DeviceList, EpochHeader, KeysRequested, KeysShared, ListMark, Member, RootKey};
+use iris_e2ee::{CollectTree, DeviceList, EpochHeader, KeysRequested, KeysShared, ListMark, Member, RootKey};
 use iris_types::keys::{KeyEvent, KeyEventKind, KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::{ASKED_ROOT_KEYS_MAX, KEY_EVENT_NOTIFIED_MAX, OPEN_KEY_REQUESTS_MAX};
 use iris_types::planted::{Bug, is_planted};
@@ -170,7 +170,7 @@ impl Conversation {
             let mut roots = self.roots_for(w, request)?;
             if let Some(list) = w.users.lists().get(&asker).filter(|_| asker != *w.me).map(ListMark::of) {
                 let unproven = roots.extract_if(.., |root| !self.known_roots.is_from_mls(root));
-                let unproven = unproven.map(|root| (root.key_event(), root)).collect();
+                let unproven = unproven.map(|root| (root.key_event(), root)).collect_tree();
                 roots.extend(self.granted_roots(w, (asker.clone(), list), unproven)?);
                 roots.retain(|_| !self.record.departed.contains(&asker));
                 roots.sort_by_key(RootKey::key_event);

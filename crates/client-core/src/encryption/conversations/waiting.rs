@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_e2ee::CollectTree;
 use iris_types::limits::{
     ASKED_ROOT_KEYS_MAX, ROOT_KEY_REPEAT_MS, ROOT_KEY_REPEATS_MAX, UNDECRYPTED_BYTES_MAX, UNDECRYPTED_MAX,
     WANTED_ROOT_KEYS_MAX,
@@ -194,7 +195,7 @@ impl Conversation {
     fn forget_answered(&mut self) {
         self.waiting.lost_roots.retain(|(named, _)| !self.record.asked_roots.contains(named));
         let named: BTreeSet<_> =
-            self.waiting.messages.values().filter_map(|(it, _)| it.body.key_event()).collect();
+            self.waiting.messages.values().filter_map(|(it, _)| it.body.key_event()).collect_tree();
         if !self.record.asked_roots.is_subset(&named) {
             self.change().asked_roots.retain(|number| named.contains(number));
         }

@@ -8,8 +8,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{
-    DeviceKey, IdentityHash, KeyBackup, Malformed, PrekeySecrets, Reader, RecoveryKey, SecretBytes, Stored,
-    Writer,
+    CollectTree, DeviceKey, IdentityHash, KeyBackup, Malformed, PrekeySecrets, Reader, RecoveryKey,
+    SecretBytes, Stored, Writer,
 };
 use iris_types::{DeviceId, Offset};
 
@@ -216,10 +216,10 @@ impl State {
             signed_prekey: reader.sized()?.try_into().ok(),
             has_filled_prekeys: reader.flag()?,
             recovery_x_wing_key: reader.sized()?.to_vec(),
-            seen_sessions: (0..reader.u32()?).map(|_| reader.device()).collect::<Result<_, _>>()?,
+            seen_sessions: (0..reader.u32()?).map(|_| reader.device()).try_collect_tree()?,
             removals: (0..reader.u32()?)
                 .map(|_| Ok((reader.device()?, reader.flag()?)))
-                .collect::<Result<_, Malformed>>()?,
+                .try_collect_tree::<_, Malformed, _>()?,
         })
     }
 }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_e2ee::{DeviceList, PublicKey, Signer};
+use iris_e2ee::{CollectTree, DeviceList, PublicKey, Signer};
 use iris_types::keys::KeyRequest;
 use iris_types::{DeviceId, Refusal};
 
@@ -218,15 +218,19 @@ impl Users {
     }
 
     fn own_devices(&self, view: &View) -> Vec<OwnDevice> {
-        let listed: BTreeSet<&DeviceId> =
-            self.own_list().into_iter().flat_map(DeviceList::devices).map(|member| &member.device).collect();
+        let listed: BTreeSet<&DeviceId> = self
+            .own_list()
+            .into_iter()
+            .flat_map(DeviceList::devices)
+            .map(|member| &member.device)
+            .collect_tree();
         let applicants = self.applicants(view);
         let asks = |device: &DeviceId| match *device == self.device {
             true => self.keys.device.is_some() && !self.has_entry(),
             false => applicants.iter().any(|applicant| applicant.member().device == *device),
         };
         let all: BTreeSet<&DeviceId> =
-            view.sessions.iter().map(|session| &session.device).chain(listed.iter().copied()).collect();
+            view.sessions.iter().map(|session| &session.device).chain(listed.iter().copied()).collect_tree();
         let item = |device: &DeviceId| OwnDevice {
             device: device.clone(),
             state: match (asks(device), listed.contains(device)) {

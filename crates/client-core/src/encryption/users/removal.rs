@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{ListChange, Signer};
+use iris_e2ee::{CollectTree, ListChange, Signer};
 use iris_types::keys::KeyRequest;
 use iris_types::limits::ENDED_SESSION_WAIT_MS;
 use iris_types::request::{Request, RevokeDevice};
@@ -117,7 +117,7 @@ impl Users {
         let is_seen =
             |device: &&DeviceId| view.has_session(device) || self.keys.state.seen_sessions.contains(*device);
         let seen: BTreeSet<DeviceId> =
-            listed.filter(|device| **device != self.device).filter(is_seen).cloned().collect();
+            listed.filter(|device| **device != self.device).filter(is_seen).cloned().collect_tree();
         let before = std::mem::take(&mut self.removals.ended);
         for device in seen.iter().filter(|device| !view.has_session(device)) {
             let at = before.get(device).copied().unwrap_or(cx.now.plus_millis(ENDED_SESSION_WAIT_MS));

@@ -14,8 +14,8 @@
 
 use bytes::Bytes;
 use iris_e2ee::{
-    ApprovalCode, ApprovalProofs, Credential, DeviceKey, DeviceList, IdentityHash, KeyBackup, Prekey, Random,
-    Reader, Writer,
+    ApprovalCode, ApprovalProofs, CollectTree, Credential, DeviceKey, DeviceList, IdentityHash, KeyBackup,
+    Prekey, Random, Reader, Writer,
 };
 use iris_types::DeviceId;
 use iris_types::keys::{KeyRequest, SharedValue};
@@ -110,7 +110,8 @@ impl Users {
             self.membership.has_asked |= self.keys.device.is_some() && self.missing_own_value(view).is_none();
         }
         let Some(own) = self.own() else { return }; // The other values are for approved devices.
-        let applicants = self.applicants(view).iter().map(|credential| credential.member().clone()).collect();
+        let applicants =
+            self.applicants(view).iter().map(|credential| credential.member().clone()).collect_tree();
         if self.membership.reported.difference(&applicants).any(|member| !own.list.has(member)) {
             cx.event(EncryptionEvent::OwnDevicesChanged { added: Vec::new(), removed: Vec::new() });
         }
