@@ -1,10 +1,9 @@
 //! Devices that lack keys although everybody is honest. The simulator has found most of these cases.
 
 use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, Query};
-use iris_types::limits::BACKUP_SECRETS_WAIT_MS;
 use iris_types::{BodyKind, GroupChange, KeyEventNumber, Policy, Target};
 
-use crate::account::{add, secrets, stored};
+use crate::account::{add, add_without_secrets, secrets, stored};
 use crate::chat::*;
 use crate::world::{World, user};
 
@@ -45,14 +44,7 @@ fn own_commit_from_before_a_restore_of_the_database_raises_no_alarm() {
 fn root_key_gets_a_spare_place_if_the_secret_of_its_record_is_lost() {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, 1, &to("alice"), "hello");
-    let laptop = add(&mut world, "alice", "laptop");
-    let code = world.code(laptop);
-    world.turn_off(laptop);
-    world.carry_out(0, EncryptionQuery::Approve { code });
-    world.turn_off(0);
-    world.change_keys("alice", |keys| drop(keys.values.remove(b"copy/laptop".as_slice())));
-    world.restart(laptop);
-    world.run_for_ms(BACKUP_SECRETS_WAIT_MS + 10_000);
+    let laptop = add_without_secrets(&mut world);
     assert!(!secrets(&world, laptop).includes(&secrets(&world, 0)));
     history(&mut world, laptop, &to("bob"));
     world.calm();

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use iris_client_core::EncryptionEvent;
 use iris_types::Policy;
-use iris_types::limits::{PREKEY_CHECK_MS, SIGNED_PREKEY_RENEWAL_MS};
+use iris_types::limits::{PREKEY_CHECK_MS, SIGNED_PREKEY_KEPT_MS, SIGNED_PREKEY_RENEWAL_MS};
 
 use crate::account::{alice_with, assert_in_order, device, list};
 use crate::chat::*;
@@ -47,6 +47,30 @@ fn device_whose_one_time_prekeys_are_used_up_joins_several_groups_and_refills_th
     world.calm();
     assert_eq!([read(&world, 0, group), read(&world, 0, direct())], [["in the group"], ["direct"]]);
     assert_eq!((prekeys(&mut world).one_time.len(), warnings(&world)), (100, vec![0]));
+    assert_quiet(&world);
+}
+
+#[test]
+fn device_whose_welcome_has_expired_gets_the_root_key_and_writes() {
+    let mut world = world_of(&["alice", "bob"]);
+    world.turn_off(0);
+    prekeys(&mut world).one_time.clear();
+    say(&mut world, 1, &to("alice"), "one");
+    world.turn_off(1);
+    // Alice's device renews its signed prekey and deletes the old secret before it gets the Welcome.
+    world.server.key_log(direct()).is_stalled = true;
+    for pause_ms in [SIGNED_PREKEY_RENEWAL_MS, SIGNED_PREKEY_KEPT_MS] {
+        world.pass_ms(pause_ms);
+        world.restart(0);
+        world.run_for_ms(30_000);
+    }
+    world.server.key_log(direct()).is_stalled = false;
+    world.restart(1);
+    world.run_for_ms(120_000);
+    assert!(world.server.key_log(direct()).kinds().contains(&SHARED));
+    say(&mut world, 0, &to("bob"), "two");
+    world.calm();
+    assert_eq!([0, 1].map(|at| read(&world, at, direct())), [["one", "two"]; 2]);
     assert_quiet(&world);
 }
 
