@@ -69,6 +69,7 @@ test('two browsers, a terminal and a bot talk, and the canary is in no frame', L
   terminal.command({ send: { group, text: `${CANARY} of the terminal` } });
   await openChat(bob, 'Visible title');
   await waitForText(bob, 'of the terminal');
+  await bob.waitForSelector('.about-keys:has-text("trusts the list of members on the word of alice")');
   await write(bob, `${CANARY} of bob`);
   await waitForText(alice, 'of bob');
   assert.equal((await terminal.next('message')).text, `${CANARY} of bob`);

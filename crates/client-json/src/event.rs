@@ -145,6 +145,11 @@ pub enum Event {
         seq: u64,
     },
     #[serde(skip_deserializing)]
+    MembersConfirmed {
+        group: String,
+        user: String,
+    },
+    #[serde(skip_deserializing)]
     Decrypted(Message),
     #[serde(skip_deserializing)]
     ConversationEncryption(ConversationEncryption),

@@ -55,6 +55,7 @@ names! {
     Alarm "alarm",
     SendWaits "send_waits",
     Encrypted "encrypted",
+    MembersConfirmed "members_confirmed",
     Decrypted "decrypted",
     ConversationEncryption "conversation_encryption",
 }

@@ -125,6 +125,12 @@ impl EpochHeader {
         sha256(&before.encode()) == self.hash_before
     }
 
+    /// Returns `true` if the author has signed that no admissions come before these.
+    #[must_use]
+    pub fn is_first(&self) -> bool {
+        self.hash_before == [0; 32]
+    }
+
     /// Returns `true` if the header was made with this root key.
     #[must_use]
     pub fn is_proven_by(&self, root: &RootKey) -> bool {

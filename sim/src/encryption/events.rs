@@ -247,8 +247,10 @@ impl World {
             BodyKind::DOUBTFUL_TEXT if !is_attacked => written.is_some_and(|written| {
                 scenario.people[scenario.devices[written.device].person].has_lost_keys
             }),
-            // The application marks such a text, but only a change of the author's keys can be the reason.
-            BodyKind::DOUBTFUL_TEXT => written.is_some() || scenario.attacker.has_reset(from),
+            // The application marks such a text. The attacker can sign only with an invented identity, or as the accomplice.
+            BodyKind::DOUBTFUL_TEXT => {
+                written.is_some() || scenario.attacker.has_reset(from) || scenario.is_accomplice(from)
+            }
             BodyKind::REJECTED => is_attacked,
             // A copy of an outbox learns from the inbox that the original has sent a message, but not in which form.
             BodyKind::TEXT if written.is_some_and(|written| written.is_copied) => {

@@ -110,6 +110,8 @@ export interface EncryptionEvents {
   send_waits: SendWaits;
   /** The messages of a conversation are encrypted from `seq` on, for good. */
   encrypted: With & { conversation: string; seq: number };
+  /** This device now trusts the members of a group on the signature of `user`. Show that, because the history need not name `user`. */
+  members_confirmed: { group: string; user: string };
 }
 
 /** Answers to the questions about encryption. */

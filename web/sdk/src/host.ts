@@ -70,7 +70,7 @@ interface Queued {
 }
 
 /** Events of the moment that are dropped last. */
-const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'approval_requested', 'send_waits'];
+const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'members_confirmed', 'approval_requested', 'send_waits'];
 
 export class Host {
   readonly #options: HostOptions;

@@ -203,6 +203,7 @@ impl ClientCore {
         let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
         let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
         users.logged_in(attached.cursor, self.inbox.is_behind(attached.cursor), &mut cx);
+        self.check_key_logs(now);
     }
 
     pub(crate) fn encryption_server_restored(&mut self, now: Now) {

@@ -38,6 +38,12 @@ impl Outbox {
         sends.filter(|pending| pending.state == State::Waiting).map(|pending| &pending.unsent)
     }
 
+    /// Returns the messages to `to` that are being stored or wait, and so have yet to be transmitted.
+    pub(crate) fn untransmitted(&self, to: &Target) -> impl Iterator<Item = MessageNumber> {
+        let sends = self.lanes.get(to).into_iter().flat_map(|lane| lane.sends.iter().copied());
+        sends.filter(|number| matches!(self.state(*number), Some(State::Waiting | State::StoringId)))
+    }
+
     pub(crate) fn is_empty_for(&self, to: &Target) -> bool {
         !self.lanes.contains_key(to)
     }

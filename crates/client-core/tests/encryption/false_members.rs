@@ -1,17 +1,22 @@
 //! A server that shows false admissions to a device without state, and the ways in which such a device confirms true ones.
 
 use iris_client_core::{
-    ClientEvent, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, Query,
-    WaitReason,
+    ClientEvent, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, NewMessage,
+    Query, WaitReason,
 };
+use iris_e2ee::{Content, ContentKind, KeyEventHash, Outgoing, Place, Transcript};
+use iris_types::keys::KeyEventKind;
 use iris_types::limits::{KEY_CLOCK_SLACK_MS, UNCONFIRMED_WAIT_MS};
-use iris_types::{BodyKind, Change, ConversationId, GroupChange, Policy, Role, Target};
+use iris_types::{
+    BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, MessageId, Policy, Role, Target,
+};
 
-use crate::account::{add, create_recovery_key, device};
+use crate::account::{add, create_recovery_key, device, device_key, list};
 use crate::attacks::false_identity;
 use crate::chat::*;
 use crate::collusion::force;
-use crate::world::{World, user};
+use crate::hostile::prepared;
+use crate::world::{World, text, user};
 
 const EVE: usize = 2;
 
@@ -171,6 +176,77 @@ fn new_member_remembers_who_has_added_them() {
         world.restart(at);
         assert_eq!(waits_for(&mut world, at, &target), None);
         assert_eq!(state(&mut world, at, &target).confirmed_by, Some(user("alice")));
+    }
+}
+
+#[test]
+fn application_is_told_whose_word_a_new_device_trusts_before_the_first_message_leaves() {
+    let (mut world, group, target) = old_group();
+    let laptop = newcomer(&mut world, 1, group, "laptop");
+    withhold_key_backup(&mut world, "bob");
+    *world.server.key_log(group) = Default::default();
+    force(&mut world, EVE, group, &["alice", "bob", "eve"]);
+    show_change(&mut world, "eve", &target, &Change::Added(user("bob")));
+    let confirmations = |world: &World, at: usize| -> Vec<EncryptionEvent> {
+        let events = world.devices[at].encryption_events();
+        events.filter(|event| matches!(event, EncryptionEvent::MembersConfirmed { .. })).cloned().collect()
+    };
+    world.restart(laptop);
+    world.drain();
+    let sends = world.server.sends.len();
+    world.send(laptop, NewMessage::new(target.clone(), text("secret")));
+    world.run_until(|world| world.server.sends.len() > sends);
+    assert_eq!(confirmations(&world, laptop), [EncryptionEvent::MembersConfirmed { group, by: user("eve") }]);
+    say(&mut world, laptop, &target, "more");
+    assert_eq!((confirmations(&world, laptop).len(), confirmations(&world, 0).len()), (1, 0));
+}
+
+/// Lets Eve begin a key epoch for all three users and write in it, as the server's accomplice.
+fn eve_writes(world: &mut World, group: ConversationId) {
+    let (key, list) = (device_key(world, EVE), list(world, "eve"));
+    let after = KeyEventNumber(world.server.key_log(group).events.len() as u64);
+    let prepared = prepared(world, EVE, group, after.0, &["alice", "bob", "eve"]);
+    let (number, hash) = (after.next().unwrap(), KeyEventHash::of(&prepared.key_event));
+    let place = Place { conversation: group, number, applied: after };
+    let mut epoch = prepared.pending.confirm(place, hash).unwrap();
+    world.server.append_key_event(group, CREATED, &user("eve"), prepared.key_event.into());
+    world.server.set_role(group, &user("eve"), Some(Some(Role::Member)));
+    let (id, content) =
+        (MessageId::from_parts(world.server.now, [7; 10]), &Content::new(ContentKind::TEXT, b"hi").unwrap());
+    let message =
+        Outgoing { id, last_key_event: number, seen: Transcript::new(group, number).mark(), content };
+    let bytes = epoch.keys.encrypt(&key, &list, message).unwrap();
+    inject(world, "eve", &Target::Group(group), Some(id), BodyKind::ENCRYPTED, &bytes);
+}
+
+#[test]
+fn text_of_an_unverified_member_is_doubtful_after_a_sign_of_a_false_key_log() {
+    for sign in ["damaged", "hidden", "replaced"] {
+        let mut world = world_of(&["alice", "bob", "eve"]);
+        world.turn_off(EVE);
+        if sign != "replaced" {
+            world.turn_off(1);
+        }
+        let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
+        say(&mut world, 0, &target, "old");
+        (0..2).for_each(|at| world.turn_off(at));
+        if sign == "replaced" {
+            *world.server.key_log(group) = Default::default();
+        }
+        eve_writes(&mut world, group);
+        let (first, _) = &mut world.server.key_log(group).events[0];
+        match sign {
+            "damaged" => first.author = user("eve"),
+            "hidden" => first.kind = KeyEventKind(99),
+            _ => {}
+        }
+        world.restart(1);
+        world.calm();
+        assert_eq!(read(&world, 1, group).pop().unwrap(), "(doubtful) hi", "{sign}");
+        world.restart(1);
+        // The key backup keeps the first root key under each number.
+        let lines = if sign == "replaced" { ["old", "(waiting)"] } else { ["(waiting)", "(doubtful) hi"] };
+        assert_eq!(history(&mut world, 1, &target), lines, "{sign}");
     }
 }
 

@@ -4,7 +4,7 @@ use std::num::NonZeroU64;
 
 use bytes::Bytes;
 use iris_client_core::{Alarm, ClientEvent, HistoryQuery};
-use iris_e2ee::{Admission, Admissions, EpochHeader, ListMark, MlsGroup, Prekey, Random, Slot};
+use iris_e2ee::{Admission, Admissions, EpochHeader, ListMark, MlsGroup, Prekey, Prepared, Random, Slot};
 use iris_types::limits::TRANSCRIPT_MARKS_MAX;
 use iris_types::request::HistoryFrom;
 use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
@@ -22,6 +22,17 @@ pub(crate) fn created(
     after: u64,
     users: &[&str],
 ) -> Bytes {
+    prepared(world, by, conversation, after, users).key_event.into()
+}
+
+/// Returns the same with its secrets.
+pub(crate) fn prepared(
+    world: &mut World,
+    by: usize,
+    conversation: ConversationId,
+    after: u64,
+    users: &[&str],
+) -> Prepared {
     let (key, mut admissions, mut add) = (device_key(world, by), Admissions::default(), Vec::new());
     for name in users {
         let list = list(world, name);
@@ -42,7 +53,7 @@ pub(crate) fn created(
         let header = EpochHeader::decode(slot, bytes).ok()?;
         header.admissions(bytes.get(header.admissions_range())?).ok()
     });
-    made.unwrap().signed_after(before.as_ref(), CREATED, &key, &admissions).unwrap().key_event.into()
+    made.unwrap().signed_after(before.as_ref(), CREATED, &key, &admissions).unwrap()
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! Conversations after the server or the database of a device was restored from a backup.
 
-use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionQuery, NewMessage};
+use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionQuery, NewMessage, Query};
 use iris_protocol::Versions;
-use iris_types::{ErrorCode, Policy, Refusal, Target};
+use iris_types::{ErrorCode, GroupChange, Policy, Refusal, Role, Target};
 
 use crate::account::{at_each_store, copy_of};
 use crate::chat::*;
@@ -183,6 +183,134 @@ fn message_from_the_outage_is_not_sent_under_a_lost_key_event_whose_number_is_us
 }
 
 #[test]
+fn device_without_an_inbox_entry_since_the_backup_sends_nothing_under_a_lost_key_event() {
+    for is_restarted in [false, true] {
+        let mut world = alice_and_bob(true);
+        let backup = world.server.clone();
+        world.server.refuse_sends.push_back(Some(Refusal::after(ErrorCode::Unavailable, 1_000)));
+        say(&mut world, ALICE, &to("bob"), "from the outage");
+        world.restore_server(backup);
+        if is_restarted {
+            world.turn_off(ALICE);
+        }
+        world.restart(BOB);
+        say(&mut world, BOB, &to("alice"), "new");
+        assert_eq!(world.server.key_log(direct()).events[0].0.author, user("bob"));
+        if is_restarted {
+            world.restart(ALICE);
+        }
+        world.calm();
+        assert_eq!(read(&world, BOB, direct()), ["new", "from the outage"]);
+        assert_quiet(&world);
+    }
+}
+
+#[test]
+fn device_without_an_inbox_entry_since_the_backup_uploads_no_root_key_of_a_lost_key_event() {
+    let mut world = alice_and_bob(true);
+    let backup = world.server.clone();
+    world.send(ALICE, NewMessage::new(to("bob"), text("one")));
+    world.run_until(|world| has_root_key(world, ALICE));
+    world.turn_off(ALICE);
+    world.restore_server(backup);
+    world.turn_off(BOB);
+    world.restart(ALICE);
+    world.calm();
+    assert_eq!(history(&mut world, ALICE, &to("bob")), ["one"]);
+}
+
+#[test]
+fn device_without_an_inbox_entry_since_the_backup_builds_on_no_lost_key_event() {
+    let mut world = world_of(&["alice", "bob", "carol", "dave"]);
+    let (group, target) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
+    change(&mut world, ALICE, group, GroupChange::SetRole(user("bob"), Role::Admin));
+    say(&mut world, BOB, &target, "kept");
+    world.calm();
+    let backup = world.server.clone();
+    // Each signs an invitation as the second key event, and stops before it is sent.
+    for (at, name) in [(ALICE, "carol"), (BOB, "dave")] {
+        world.restore_server(backup.clone());
+        world.restart(at);
+        let invitation = Query::ChangeGroup { group, change: GroupChange::Invite(user(name)) };
+        world.devices[at].core.ask(invitation).unwrap();
+        world.run_until(|world| has_root_key(world, at));
+        world.turn_off(at);
+    }
+    world.restart(ALICE);
+    say(&mut world, ALICE, &target, "new");
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(delivered(&world, BOB), ["new"]);
+    assert_quiet(&world);
+}
+
+#[test]
+fn own_message_that_the_inbox_settles_after_a_restore_is_stored_as_encrypted() {
+    let mut world = alice_and_bob(true);
+    say(&mut world, ALICE, &to("bob"), "one");
+    world.calm();
+    world.send(ALICE, NewMessage::new(to("bob"), text("two")));
+    world.holds_decisions = 1;
+    world.drain();
+    assert_eq!(world.devices[ALICE].core.unsettled(), 1);
+    // A hostile server refuses the cursor, although it has lost nothing.
+    world.server.refuses_next_cursor = true;
+    world.restart(ALICE);
+    world.calm();
+    assert!(!world.server.refuses_next_cursor);
+    assert_eq!(read(&world, ALICE, direct()).pop().unwrap(), "two");
+}
+
+#[test]
+fn message_of_a_copy_of_the_device_raises_no_alarm() {
+    for steps in 0.. {
+        println!("{steps} steps");
+        let mut world = alice_and_bob(true);
+        world.send(ALICE, NewMessage::new(to("bob"), text("one")));
+        world.step();
+        if !take_steps(&mut world, steps) || !world.server.sends.is_empty() {
+            return assert!(steps > 4);
+        }
+        let original = world.devices[ALICE].database.clone();
+        // The copy stops before it acknowledges anything, so that the original does not notice it.
+        world.run_until(|world| !world.server.sends.is_empty());
+        world.devices[ALICE].database = original;
+        world.restart(ALICE);
+        world.drain();
+        say(&mut world, ALICE, &to("bob"), "two");
+        say(&mut world, BOB, &to("alice"), "three");
+        world.calm();
+        assert_eq!(read(&world, BOB, direct()), ["one", "two", "three"]);
+        assert_quiet(&world);
+    }
+}
+
+#[test]
+fn message_that_a_copy_of_the_device_has_encrypted_again_raises_no_alarm() {
+    let mut world = alice_and_bob(true);
+    say(&mut world, ALICE, &to("bob"), "one");
+    world.calm();
+    world.server.refuse_sends.push_back(Some(Refusal::after(ErrorCode::Unavailable, 1_000)));
+    say(&mut world, ALICE, &to("bob"), "two");
+    let original = world.devices[ALICE].database.clone();
+    world.turn_off(ALICE);
+    // Bob's new device causes a re-key.
+    approved(&mut world, BOB, "laptop");
+    world.calm();
+    world.restart(ALICE);
+    world.run_until(|world| world.server.history_of(&user("alice"), &user("bob")).len() == 2);
+    world.devices[ALICE].database = original;
+    world.restart(ALICE);
+    world.drain();
+    say(&mut world, BOB, &to("alice"), "three");
+    world.calm();
+    let bodies = world.server.history_of(&user("alice"), &user("bob"));
+    assert!(bodies[1].body.key_event() > bodies[0].body.key_event());
+    assert_eq!(delivered(&world, ALICE), ["three"]);
+    assert_quiet(&world);
+}
+
+#[test]
 fn device_whose_own_database_is_set_back_writes_in_a_new_key_epoch_and_its_copy_reads_no_more() {
     let mut world = alice_and_bob(true);
     say(&mut world, BOB, &to("alice"), "one");
@@ -216,6 +344,9 @@ fn assert_recovered(world: &mut World, targets: &[[Target; 2]], written: &[(usiz
         let mut had = delivered(world, at);
         had.extend(written.iter().filter(|(by, _)| *by == at).map(|(_, words)| words.clone()));
         for (number, target) in targets.iter().enumerate() {
+            // A device that has not noticed a restore has to ask the author for a root key that the key backup has lost.
+            history(world, at, &target[at]);
+            world.calm();
             let lines = history(world, at, &target[at]);
             assert!(lines.iter().all(|line| had.contains(line)), "{at}: {lines:?}, but had {had:?}");
             let words = format!("last {at} {number}");
@@ -252,7 +383,7 @@ fn conversation_goes_on_whenever_the_backup_was_made() {
     }
 }
 
-/// Adds an entry to both inboxes. A device notices a restore only if it has received an entry since the backup.
+/// Adds an entry to both inboxes, so that the cursors of the devices reveal a restore.
 fn move_cursors(world: &mut World) {
     world.pass_ms(1);
     ["alice", "bob"].into_iter().for_each(|name| world.change_keys(name, |_| {}));
@@ -267,7 +398,6 @@ fn devices_lose_no_text_in_random_restores() {
         let (_, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
         let targets = [[to("bob"), to("alice")], [group.clone(), group]];
         let (mut backup, mut written) = (world.server.clone(), Vec::new());
-        move_cursors(&mut world);
         for number in 0..40 {
             let at = random.usize(..2);
             let store = world.devices[at].stores_seen() + random.usize(1..8);
@@ -277,14 +407,8 @@ fn devices_lose_no_text_in_random_restores() {
                     world.send(at, NewMessage::new(target, text(&words)));
                     written.push((at, words));
                 }
-                5 => {
-                    backup = world.server.clone();
-                    move_cursors(&mut world);
-                }
-                6 => {
-                    world.restore_server(backup.clone());
-                    move_cursors(&mut world);
-                }
+                5 => backup = world.server.clone(),
+                6 => world.restore_server(backup.clone()),
                 7 => world.turn_off(at),
                 8 | 9 => world.restart(at),
                 10 => world.pass_ms(25 * 3_600_000),

@@ -50,6 +50,8 @@ pub(crate) struct Server {
     pub(crate) refuse_sends: VecDeque<Option<Refusal>>,
     /// Refusals of the next queries and syncs.
     pub(crate) refuse_reads: VecDeque<Refusal>,
+    /// `true` if the next sync is refused as after a restore.
+    pub(crate) refuses_next_cursor: bool,
     /// The devices of every user.
     pub(crate) devices: Vec<DeviceSummary>,
     pub(crate) revoked: Vec<DeviceId>,
@@ -115,6 +117,9 @@ impl Server {
                 .refuse_reads
                 .pop_front()
                 .map_or_else(|| self.refused(ErrorCode::Busy), |r| self.refused(r)),
+            Request::ReadInbox { .. } if std::mem::take(&mut self.refuses_next_cursor) => {
+                self.refused(ErrorCode::CursorInvalid)
+            }
             Request::ReadInbox { after, check: CursorCheck::Claimed(Some(fingerprint)) }
                 if self.entry(user, after).is_none_or(|entry| entry.item.fingerprint() != fingerprint) =>
             {

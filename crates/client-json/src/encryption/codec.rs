@@ -39,6 +39,9 @@ impl EventCodec {
                 let (with, group) = target_fields(with);
                 Event::Encrypted { conversation: conversation.to_string(), with, group, seq: from.0 }
             }
+            EncryptionEvent::MembersConfirmed { group, by } => {
+                Event::MembersConfirmed { group: group.to_string(), user: by.to_string() }
+            }
             EncryptionEvent::Decrypted { message, .. } => match self.message(message) {
                 Event::Message(message) => Event::Decrypted(message),
                 other => other,

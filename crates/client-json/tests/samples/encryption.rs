@@ -108,6 +108,7 @@ pub(crate) fn client_events() -> Vec<ClientEvent> {
     let decrypted = |message| EncryptionEvent::Decrypted { number: DecryptedNumber(1), message };
     let mut events = of_devices();
     events.extend([Target::User(user("bob")), Target::Group(GROUP)].into_iter().flat_map(of_conversation));
+    events.push(EncryptionEvent::MembersConfirmed { group: GROUP, by: user("bob") });
     events.extend(messages().into_iter().map(decrypted));
     let received = messages().into_iter().map(|message| ClientEvent::Message { offset: Offset(5), message });
     events.into_iter().map(ClientEvent::Encryption).chain(received).collect()

@@ -6,4 +6,4 @@ mod words;
 #[cfg(feature = "tui")]
 pub(super) use commands::Command;
 pub(super) use commands::{COMMANDS, parse};
-pub(super) use words::{answer, asks, obstacle, remark, status, waits, warning, without_text};
+pub(super) use words::{answer, asks, confirmation, obstacle, remark, status, waits, warning, without_text};

@@ -306,6 +306,9 @@ impl Screen {
                 print_line!("  … {to}: {}", encryption::waits(&reason))
             }
             EncryptionEvent::Encrypted { with, .. } => print_line!("* 🔒 {with}: encrypted end to end"),
+            EncryptionEvent::MembersConfirmed { group, by } => {
+                print_line!("* {}: {}", Target::Group(group), encryption::confirmation(&by))
+            }
             EncryptionEvent::Decrypted { message, .. } => self.message(message),
             EncryptionEvent::Contact { contact, .. } => self.contact = Some(contact),
             EncryptionEvent::Failed { failure, .. } => print_line!("! {failure}"),

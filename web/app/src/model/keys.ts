@@ -54,6 +54,7 @@ export class Keys {
     iris.on('identity_changed', ({ user }) => (changed(), this.#warn({ name: 'identity_changed', user })));
     iris.on('alarm', ({ reason: _, ...alarm }) => (changed(), this.#warn(alarm)));
     iris.on('encrypted', changed);
+    iris.on('members_confirmed', changed);
     iris.on('member', changed);
     iris.on('send_waits', (wait) => {
       this.waits.value = new Map(this.waits.value).set(wait.outbox_number, wait);

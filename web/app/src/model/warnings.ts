@@ -59,6 +59,10 @@ export function warningText({ name, user }: Warning, me: string): string {
   }
 }
 
+export function confirmationText(by: string): string {
+  return `This browser trusts the list of members on the word of ${displayName(by)}. If you do not, do not write here.`;
+}
+
 /** Returns the lines of a chat, by the index of the loaded entry before which they stand. */
 export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): Map<number, Line[]> {
   const { timeline } = chat;
@@ -68,6 +72,12 @@ export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): M
   const from = chat.encryption.value?.encrypted_from ?? 0;
   const first = timeline.indexOf(from);
   if (from > 0 && entries.slice(0, first).some(isText)) add(first, { text: 'Older messages are not encrypted end to end.', isAlarm: false });
+  const by = chat.encryption.value?.confirmed_by;
+  if (by !== undefined) {
+    // The line stays at the end until the user has written, so that the server cannot bury it under messages.
+    const own = entries.findIndex((entry) => !('change' in entry) && entry.from === me && entry.encrypted && !entry.doubtful);
+    if (own < 0 || timeline.atStart) add(own < 0 ? entries.length : own, { text: confirmationText(by), isAlarm: false });
+  }
   for (const warning of warnings.filter((one) => concerns(one, chat))) {
     const later = warning.seq === undefined ? entries.findIndex(({ sent_at }) => sent_at > warning.at) : timeline.indexOf(warning.seq + 1);
     if (later !== 0 || timeline.atStart) add(later < 0 ? entries.length : later, { text: warningText(warning, me), isAlarm: isAlarm(warning) });

@@ -6,7 +6,7 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { explain } from '../model/errors.js';
-import { isText } from '../model/warnings.js';
+import { confirmationText, isText } from '../model/warnings.js';
 import { Icon } from './icons.js';
 import { PersonName } from './names.js';
 import { IconButton, SidePanel, Switch } from './parts.js';
@@ -98,9 +98,7 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
           set={(on) => void app.keys.change(() => encryption.allowPlain(chat.with, on))}
         />
       )}
-      {state.confirmed_by && (
-        <p class="hint">This browser trusts the list of members on the word of {displayName(state.confirmed_by)}. If you do not, do not write here.</p>
-      )}
+      {state.confirmed_by && <p class="hint">{confirmationText(state.confirmed_by)}</p>}
       {undecrypted > 0 && <p class="hint">Messages that wait for their keys: {undecrypted}</p>}
       {chat.isGroup && without_keys.length > 0 && (
         <section aria-label="Without keys">

@@ -96,7 +96,7 @@ export const Row = memo(function Row({ entry, place, own, tick, showsName, found
         >
           <div class="bubble">
             {showsName && place.opens && <span class={`bubble-name ink-${colourOf(entry.from)}`}>{displayName(entry.from)}</span>}
-            {entry.doubtful && <span class="bubble-doubt">From a removed device, or with keys that you had not accepted. Somebody else may have written this.</span>}
+            {entry.doubtful && <span class="bubble-doubt">From a removed device, with keys that you had not accepted, or from an unverified member. Do not rely on it.</span>}
             <Content text={entry.text} kind={entry.kind} />
             <span class="bubble-meta">
               <time title={fullTime(entry.sent_at)}>{timeOfDay(entry.sent_at)}</time>

@@ -83,7 +83,8 @@ impl Conversation {
         Ok(())
     }
 
-    fn report_invalid(&self, w: &mut Work<'_>, event: &KeyEvent) {
+    fn report_invalid(&mut self, w: &mut Work<'_>, event: &KeyEvent) {
+        self.suspect();
         w.alarm(Alarm::InvalidKeyEvent {
             conversation: self.id,
             number: event.number,
@@ -279,6 +280,13 @@ impl Conversation {
         self.admissions_signed(w, header.signer(), &admissions);
         self.carry_departures(w, header.signer(), &admissions);
         let before = self.admissions.take();
+        // The device did not begin at this key event, so the server has withheld the admissions before it.
+        if before.is_none()
+            && !header.is_first()
+            && self.record.followed.is_some_and(|(_, hash)| hash != [0; 32])
+        {
+            self.suspect();
+        }
         let mark = before.as_ref().and_then(|before| before.users.get(&event.author)?.list);
         w.users.expect_identity(&event.author, mark, &mut w.cx);
         if before.is_none() && self.trusted.is_none() {

@@ -86,7 +86,7 @@ impl Conversation {
         if let Some(epoch) = number.and_then(|number| self.epochs.get_mut(&number)) {
             let is_repeated = epoch.has_had(message.id, message.seq)
                 || source != Source::Waiting && epoch.may_have_had(message.id);
-            let steps = epoch.keys.steps_to(header);
+            let (steps, is_vouched) = (epoch.keys.steps_to(header), epoch.is_vouched);
             let attempt = with_lists(w, message, (since, steps), |incoming| epoch.keys.decrypt(incoming))?;
             // A message that waits is tried in every turn. It must store nothing, because each store causes a turn.
             self.unsaved.epochs.extend(number.filter(|_| attempt.is_ok()));
@@ -96,7 +96,7 @@ impl Conversation {
                 Err(DecryptError::WrongKey) if source == (Source::Inbox { has_read_log: false }) => {
                     return Ok(Decryption::Withheld);
                 }
-                attempt => return Ok(self.conclude(w, message, attempt)),
+                attempt => return Ok(self.conclude(w, message, attempt, is_vouched)),
             }
         }
         let mut tried = None;
@@ -119,18 +119,26 @@ impl Conversation {
                     if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root) {
                         self.report_fork(w, message.seq, message.from);
                     }
-                    return Ok(self.conclude(w, message, attempt));
+                    return Ok(self.conclude(w, message, attempt, root.is_vouched()));
                 }
             }
         }
         Ok(Decryption::NoKey)
     }
 
-    fn conclude(&self, w: &mut Work<'_>, message: &Encrypted<'_>, attempt: Attempt) -> Decryption {
+    /// Returns the result for the application. `is_vouched` is `true` if a device has vouched for the message's key epoch.
+    fn conclude(
+        &mut self,
+        w: &mut Work<'_>,
+        message: &Encrypted<'_>,
+        attempt: Attempt,
+        is_vouched: bool,
+    ) -> Decryption {
         match attempt {
             Ok(mut decrypted) => {
                 // The server can invent an identity, and the user wants to confirm this author's new one first.
-                if w.users.blocks_sending(message.from) {
+                if w.users.blocks_sending(message.from) || !is_vouched && self.doubts_member(w, message.from)
+                {
                     decrypted.withdrawn = Some(Withdrawal::Lost);
                 }
                 Decryption::Final(body_of(&decrypted), Some(decrypted.seen))

@@ -24,6 +24,8 @@ pub(super) struct Epoch {
     transcript: Option<Transcript>,
     /// `true` once the device has raised an alarm. It still sends its marks, so that the others notice, too.
     pub(super) is_contradicted: bool,
+    /// `true` if the device has vouched for its root key.
+    pub(super) is_vouched: bool,
     /// The newest messages, with the beginning of the transcript hash after each.
     marks: VecDeque<(Seq, ([u8; 8], MessageId))>,
     /// The greatest time in the ids of the messages before those.
@@ -98,27 +100,40 @@ impl Epoch {
         let fields = encode(|writer| {
             put(put(put(put(writer, &self.parts), &self.began_at), &self.end), &self.transcript);
             put(put(put(writer, &self.marks), &self.forgotten_up_to), &self.is_contradicted);
+            put(writer, &self.is_vouched);
         });
         cx.put(name.to_owned(), fields);
     }
 
     /// Reads a key epoch, and removes its values unless one is damaged.
     pub(super) fn restore(name: &str, values: &mut BTreeMap<String, SecretBytes>) -> Option<Self> {
-        let ((((parts, began_at), end), transcript), ((marks, forgotten_up_to), is_contradicted)): (
-            (((u32, _), _), _),
-            _,
-        ) = decode(values.get(name)?)?;
+        let (
+            (((parts, began_at), end), transcript),
+            ((marks, forgotten_up_to), (is_contradicted, is_vouched)),
+        ): ((((u32, _), _), _), _) = decode(values.get(name)?)?;
         let names = || (0..parts).map(|part| format!("{name}/{part}"));
         let keys =
             KeyEpoch::from_stored(names().map_while(|name| values.get(&name)).map(|part| &**part)).ok()?;
         names().chain([name.to_owned()]).for_each(|name| drop(values.remove(&name)));
-        Some(Self { keys, parts, began_at, end, transcript, is_contradicted, marks, forgotten_up_to })
+        Some(Self {
+            keys,
+            parts,
+            began_at,
+            end,
+            transcript,
+            is_contradicted,
+            is_vouched,
+            marks,
+            forgotten_up_to,
+        })
     }
 }
 
 impl Conversation {
     /// Ends the current key epoch with `event`. `next` is `None` if this device is outside the new one.
     pub(super) fn begin_epoch(&mut self, w: &mut Work<'_>, event: &KeyEvent, next: Option<NewEpoch>) {
+        // The inbox has passed a message of the new key epoch as one of an earlier.
+        let has_missed = self.record.unplaced.max(self.record.seen) > event.seq;
         if let Some(epoch) = self.epochs.get_mut(&self.record.epoch) {
             epoch.end = Some((event.number, (event.seq, event.at)));
             self.unsaved.epochs.insert(self.record.epoch);
@@ -130,8 +145,7 @@ impl Conversation {
             let root = root.vouched(self.vouches(w));
             w.users.back_up(&root, &mut w.cx);
             self.known_roots.add(&root);
-            let transcript =
-                (self.record.unplaced <= event.seq).then(|| Transcript::new(self.id, event.number));
+            let transcript = (!has_missed).then(|| Transcript::new(self.id, event.number));
             let (marks, forgotten_up_to, is_contradicted) = Default::default();
             let epoch = Epoch {
                 keys,
@@ -140,6 +154,7 @@ impl Conversation {
                 end: None,
                 transcript,
                 is_contradicted,
+                is_vouched: root.is_vouched(),
                 marks,
                 forgotten_up_to,
             };
@@ -161,6 +176,12 @@ impl Conversation {
     pub(super) fn epoch_number(&self, named: KeyEventNumber) -> Option<KeyEventNumber> {
         let (number, epoch) = self.epochs.range(..=named).next_back()?;
         (named <= self.last() && epoch.end.is_none_or(|(end, _)| named < end)).then_some(*number)
+    }
+
+    /// Returns `true` if the key epoch of the key event `named` is known to have ended before the message `seq`.
+    pub(super) fn has_ended_before(&self, named: KeyEventNumber, seq: Seq) -> bool {
+        let epoch = self.epoch_number(named).and_then(|number| self.epochs.get(&number));
+        epoch.is_none_or(|epoch| epoch.end.is_some_and(|(_, (end, _))| end < seq))
     }
 
     /// Gives up the transcripts of the key epochs in which the message `seq` can be.

@@ -255,6 +255,7 @@ impl Conversation {
 
     /// Raises one alarm for the messages whose authors have another key log than this device. It may lack a removal.
     pub(super) fn report_fork(&mut self, w: &mut Work<'_>, seq: Seq, from: &UserId) {
+        self.suspect();
         if !std::mem::replace(&mut self.reading.is_fork_reported, true) {
             w.alarm(Alarm::TranscriptMismatch { conversation: self.id, seq, from: from.clone() });
         }
@@ -267,12 +268,16 @@ impl Conversation {
         trusted.admissions.users.entry(w.me.clone()).or_default();
         (self.trusted, self.unsaved.admissions) = (Some(trusted), true);
         self.change().is_anchored = true;
+        self.suspect();
         self.confirm();
     }
 
     /// Begins again after the server has lost key events. The device keeps only what it knows of confirmed admissions.
     fn begin_again(&mut self, w: &mut Work<'_>) {
         self.drop_secrets(w);
+        self.suspect();
+        self.check.has_lost = true;
+        self.unproven_roots.extend(w.users.doubt_root_keys_of(self.id, &mut w.cx));
         if !self.is_confirmed(w) {
             (self.admissions, self.known_roots, self.readers.signers) = Default::default();
             self.search_anchor_again();

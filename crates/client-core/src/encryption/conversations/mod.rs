@@ -4,7 +4,7 @@
 //! halted. Answers only record facts and make the conversation due. This file schedules the steps.
 //!
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
-//! - `follow.rs`, `apply.rs`, `departures.rs`: the key log is read, and its key events are checked.
+//! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`: the key log is read, and its key events are checked.
 //! - `readers.rs`: the reasons to trust the admitted users.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
 //! - `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
@@ -21,6 +21,7 @@ mod groups;
 mod history;
 mod kept;
 mod known_roots;
+mod log_check;
 mod put;
 mod re_key;
 mod readers;
@@ -275,6 +276,7 @@ impl ClientCore {
             (progress, is_refused || was_following && !conversation.is_following())
         });
         let Some((Progress { write, rest }, has_progressed)) = stepped else { return false }; // Likewise.
+        self.end_log_check(target);
         let id = target.conversation(&self.config.user);
         let Some(keys) = self.conversation_keys() else { return false }; // Likewise.
         let halts = || write.iter().chain(&rest).filter_map(|step| step.as_ref().err());
@@ -393,6 +395,7 @@ impl Conversation {
                 let record = self.change();
                 (record.seen, record.unplaced, record.named, record.entered, record.ahead) =
                     Default::default();
+                record.witnessed = KeyEventNumber::ZERO;
                 // All key backups may have lost the root key of the current key epoch.
                 record.must_re_key = true;
                 // The next read shows if the key log has lost anything.
@@ -409,6 +412,7 @@ impl Conversation {
     }
 
     fn answered(&mut self, w: &mut Work<'_>, asked: Asked, answer: Result<Answer, Refusal>) {
+        self.check.has_answer |= asked == Asked::Page;
         match (asked, answer) {
             (Asked::Put(part), answer) => self.put_answered(w, part, answer.map(drop)),
             (Asked::Page, Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => self.reading.page = Some(page),

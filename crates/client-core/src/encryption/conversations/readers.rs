@@ -5,6 +5,8 @@
 //! or one whom the user has admitted. An unconfirmed device reads, but signs no admissions and encrypts nothing.
 //!
 //! A confirmed device still encrypts for nobody whom the application was shown as not being a member.
+//!
+//! After a sign of a false key log, a text is doubtful unless the device can verify that its author belongs to the group.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,6 +32,8 @@ pub(super) struct Readers {
     /// The other user whose signature has confirmed the admissions. The chat need not show that user's change.
     pub(super) confirmed_by: Option<UserId>,
     pub(super) removals: BTreeMap<UserId, Removal>,
+    /// `true` once the device has seen a sign of a false key log.
+    pub(super) is_suspicious: bool,
     pub(super) unstored: Unstored,
 }
 
@@ -49,6 +53,8 @@ pub(super) struct Unstored {
     listed: Option<(BTreeSet<UserId>, Option<UserId>)>,
     /// Time until which the inbox may still explain an unconfirmed user.
     patient_until: Option<Monotonic>,
+    /// The user whose signature has confirmed the admissions in this turn.
+    pub(super) unreported: Option<UserId>,
 }
 
 impl Readers {
@@ -97,6 +103,7 @@ impl Conversation {
     pub(super) fn is_confirmed(&mut self, w: &Work<'_>) -> bool {
         if let Some(signer) = self.readers.signers.iter().find(|user| self.trusts_signer(w, user)) {
             self.readers.confirmed_by = Some(signer.clone()).filter(|signer| signer != w.me);
+            self.readers.unstored.unreported.clone_from(&self.readers.confirmed_by);
             self.confirm();
         }
         self.readers.is_confirmed
@@ -126,6 +133,24 @@ impl Conversation {
         self.is_confirmed(w)
             && self.record.departed.is_empty()
             && self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied)
+    }
+
+    /// Records a sign of a false key log.
+    pub(super) fn suspect(&mut self) {
+        self.unsaved.admissions |= !std::mem::replace(&mut self.readers.is_suspicious, true);
+    }
+
+    /// Returns `true` if a false key log may have made `user` a member.
+    pub(super) fn doubts_member(&mut self, w: &Work<'_>, user: &UserId) -> bool {
+        if !self.readers.is_suspicious || matches!(self.target, Target::User(_)) || user == w.me {
+            return false;
+        }
+        if !self.is_confirmed(w) {
+            return !self.trusts_signer(w, user);
+        }
+        let unapplied = self.trusted.as_ref().filter(|trusted| !trusted.is_applied);
+        let admissions = unapplied.map(|trusted| &trusted.admissions).or(self.admissions.as_ref());
+        self.record.departed.contains(user) || !admissions.is_some_and(|it| it.users.contains_key(user))
     }
 
     /// Records this user's word that `user` belongs to the group.

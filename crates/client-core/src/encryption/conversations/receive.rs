@@ -189,6 +189,7 @@ impl Conversation {
                 // The `seq` of a key event is not signed.
                 let after = &mut self.change().encrypted_after;
                 *after = after.map(|after| after.min(Seq(seq.0.saturating_sub(1))));
+                self.record.witnessed = self.record.witnessed.max(named);
                 self.epoch_of(named).into_iter().for_each(|epoch| epoch.add(seq, id, author, &hash))
             }
             None => self.miss_message(seq),
@@ -319,14 +320,14 @@ impl ClientCore {
 
     fn own_message_passed(&mut self, conversation: ConversationId, seq: Seq, id: MessageId, now: Now) {
         let known = self.conversation_keys().and_then(|keys| keys.all.get(&conversation));
-        let Some(target) = known.filter(|known| known.admissions.is_some()).map(|known| known.target.clone())
-        else {
-            return; // The message was plain text.
-        };
+        // A copy of this device may have sent it, in a key epoch or a conversation that this one does not know yet.
+        let target = known.map_or(Target::Group(conversation), |known| known.target.clone());
         self.with_conversation(&target, now, |conversation, w| {
             let at = conversation.own_hashes.iter().position(|(own, ..)| *own == id);
             let body =
                 at.and_then(|at| conversation.own_hashes.remove(at)).map(|(_, named, hash)| (named, hash));
+            // A copy may also have encrypted it again, after a later key event.
+            let body = body.filter(|(named, _)| !conversation.has_ended_before(*named, seq));
             conversation.passed(w, (seq, id, w.me), body);
         });
     }

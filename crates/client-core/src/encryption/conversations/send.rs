@@ -1,7 +1,7 @@
 //! Encrypts the messages of the outbox when they can be sent.
 //!
 //! A ciphertext is stored with the sender key before it is transmitted, and every retry sends it again. It is replaced only
-//! if the server has refused exactly these bytes with `keys_changed`, if the server was restored, or if the message has got a
+//! if the server has refused exactly these bytes with `keys_changed`, if the server has lost key events or was restored, or if the message has got a
 //! new id.
 
 use iris_e2ee::{Content, ContentKind, EncryptError, Outgoing, Transcript};
@@ -66,10 +66,15 @@ impl ClientCore {
         let Some(Turn { unsent, before }) = self.outbox.turn_of(number) else { return Outbound::Held };
         let Some(encryption) = &mut self.encryption else { return Outbound::Plain };
         let (keys, to) = (&mut encryption.conversations, unsent.to.clone());
+        let (id, version, gap_at) = (to.conversation(&self.config.user), keys.version, keys.gap_at);
+        if encryption.users.own().is_some() && keys.conversation(id, &to).check_key_log() {
+            keys.due.insert(id);
+            self.outbox.wait_for_keys(&to);
+            return Outbound::Held;
+        }
         if let Some(body) = keys.ciphertext(unsent) {
             return Outbound::Encrypted(body.clone());
         }
-        let (id, version, gap_at) = (to.conversation(&self.config.user), keys.version, keys.gap_at);
         // The key events that two ciphertexts name: that of the message before this one, and that for this one's former id.
         let named_before = before.map(|before| keys.ciphertext(before).and_then(Body::key_event));
         let named_by_former = keys.ciphertexts.get(&number).and_then(|(_, body)| body.key_event());
@@ -114,14 +119,20 @@ impl ClientCore {
             && self.encryption.as_ref().is_some_and(|it| it.may_sync() && it.conversations.inbox.is_empty())
     }
 
-    /// Has the outbox encrypted again after a restore of the server. Its backup has none of these messages, because the device
-    /// has received inbox entries from after the backup, and so the results of all earlier messages.
+    /// Has the outbox encrypted again after a restore of the server. The inbox still settles those that the server has.
     pub(super) fn drop_ciphertexts(&mut self) {
         let numbers = self.conversation_keys().map(|keys| Vec::from_iter(keys.ciphertexts.keys().copied()));
         for number in numbers.unwrap_or_default() {
             if self.outbox.in_flight(number).is_none() {
                 self.set_ciphertext(number, None);
             }
+        }
+    }
+
+    /// Has the waiting messages of one conversation encrypted again.
+    pub(super) fn drop_ciphertexts_to(&mut self, to: &Target) {
+        for number in Vec::from_iter(self.outbox.untransmitted(to)) {
+            self.set_ciphertext(number, None);
         }
     }
 
@@ -210,10 +221,19 @@ impl ClientCore {
     pub(crate) fn encrypted_settled(&mut self, unsent: &UnsentMessage, outcome: Outcome) -> Option<Body> {
         let ciphertext = self.set_ciphertext(unsent.number, None);
         self.outbox.keys_ready(&unsent.to);
-        let (id, body) = ciphertext.filter(|_| !matches!(outcome, Outcome::Failed(_)))?;
         let conversation = unsent.to.conversation(&self.config.user);
+        let decrypted = Body::new(BodyKind::DECRYPTED_TEXT, unsent.body.bytes().clone())
+            .ok()
+            .filter(|_| unsent.body.kind().is_text());
         let is_last = self.outbox.is_empty_for(&unsent.to);
-        let keys = self.conversation_keys()?;
+        let keys = self.conversation_keys().filter(|_| !matches!(outcome, Outcome::Failed(_)))?;
+        let Some((id, body)) = ciphertext else {
+            // The device has dropped the ciphertext after a restore, or a copy of the device has sent the message.
+            let record = &keys.all.get(&conversation)?.record;
+            let Outcome::Sent { seq, .. } = outcome else { return None };
+            let is_encrypted = record.encrypted_after.is_some_and(|after| after < seq);
+            return decrypted.filter(|_| is_encrypted && !record.allows_plain_text);
+        };
         let state = keys.conversation(conversation, &unsent.to);
         if state.own_hashes.len() >= OWN_HASHES_MAX {
             state.own_hashes.pop_front();
@@ -224,8 +244,6 @@ impl ClientCore {
             state.has_written = true;
             keys.due.insert(conversation);
         }
-        Body::new(BodyKind::DECRYPTED_TEXT, unsent.body.bytes().clone())
-            .ok()
-            .filter(|_| unsent.body.kind().is_text())
+        decrypted
     }
 }

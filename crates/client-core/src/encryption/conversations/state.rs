@@ -14,6 +14,7 @@ use super::epoch::Epoch;
 use super::follow::Reading;
 use super::groups::{GroupQuery, RosterState};
 use super::known_roots::KnownRoots;
+use super::log_check::LogCheck;
 use super::put::OwnKeyEvent;
 use super::re_key::Planning;
 use super::readers::Readers;
@@ -98,6 +99,8 @@ pub(super) struct Record {
     pub(super) unplaced: Seq,
     /// The greatest key event that a decrypted message of the inbox has named.
     pub(super) named: KeyEventNumber,
+    /// The greatest known key event that any message of the inbox has named: see `log_check.rs`.
+    pub(super) witnessed: KeyEventNumber,
     /// The greatest key event that a message of the inbox has named and that the device lacks, with its `seq` and author.
     pub(super) ahead: Option<((KeyEventNumber, Seq), UserId)>,
     /// Time of this device's last change of its own keys in the MLS group.
@@ -197,6 +200,7 @@ pub(super) struct Conversation {
     /// Hash of the last value that was stored for `record`.
     pub(super) stored_record: Option<[u8; 32]>,
     pub(super) reading: Reading,
+    pub(super) check: LogCheck,
     pub(super) roster: RosterState,
     pub(super) planning: Planning,
     pub(super) title: Option<GroupTitle>,
@@ -245,6 +249,7 @@ impl Conversation {
             unsaved: Unsaved::default(),
             stored_record: None,
             reading: Reading::default(),
+            check: LogCheck::default(),
             roster: RosterState::default(),
             planning: Planning::default(),
             title: None,
@@ -309,6 +314,9 @@ impl Conversation {
 
     /// Does all that can be done now.
     pub(super) fn step(&mut self, w: &mut Work<'_>) -> Progress {
+        if self.own_event.is_some() || self.has_to_write(w) {
+            self.check_key_log();
+        }
         let followed =
             self.follow(w).and_then(|()| self.prove_roots(w)).and_then(|()| self.send_own_event(w));
         if let Err(halt) = followed {

@@ -14,8 +14,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 use iris_e2ee::{
-    Admissions, KeyEventHash, KeysRequested, ListMark, Malformed, Member, MlsGroup, Pending, PublicKey,
-    Reader, SecretBytes, Stored, Transcript, Writer,
+    Admissions, CollectTree, KeyEventHash, KeysRequested, ListMark, Malformed, Member, MlsGroup, Pending,
+    PublicKey, Reader, SecretBytes, Stored, Transcript, Writer,
 };
 use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, GroupTitle, InboxMessage, KeyEventNumber, MessageId,
@@ -27,6 +27,7 @@ use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
 use super::readers::{Readers, Removal};
 use super::state::{Conversation, OpenRequest, Record, Trusted};
+use crate::EncryptionEvent;
 use crate::encryption::Context;
 
 const KIND: Stored = Stored::new(192, "stored state of a conversation");
@@ -62,7 +63,7 @@ impl Conversation {
         format!("c/{:032x}/{end}", u128::from_be_bytes(self.id.0))
     }
 
-    /// Returns a conversation with the same id and without state, which deletes the values of this one when it is stored.
+    /// Returns a conversation with the same id and without keys, which deletes the values of this one when it is stored.
     pub(super) fn replacement(&self, target: Target) -> Self {
         let epochs = self
             .epochs
@@ -72,10 +73,11 @@ impl Conversation {
         let obsolete = epochs.chain(waiting).chain([self.name("own")]).collect();
         let unsaved =
             Unsaved { record: true, admissions: true, group: true, epochs: BTreeSet::new(), obsolete };
-        Self { unsaved, ..Self::new(self.id, target) }
+        let record = Record { unplaced: self.record.unplaced, ..Record::default() };
+        Self { unsaved, record, ..Self::new(self.id, target) }
     }
 
-    /// Stores the values that have changed.
+    /// Stores the values that have changed, and reports a confirmation of the admissions.
     pub(super) fn save(&mut self, cx: &mut Context<'_>) {
         let unsaved = std::mem::take(&mut self.unsaved);
         let mut store = |name, bytes: Option<SecretBytes>| match bytes {
@@ -109,6 +111,9 @@ impl Conversation {
             if let Some(epoch) = self.epochs.get_mut(&number) {
                 epoch.save(&name, cx);
             }
+        }
+        if let Some(by) = self.readers.unstored.unreported.take() {
+            cx.event(EncryptionEvent::MembersConfirmed { group: self.id, by });
         }
     }
 
@@ -218,12 +223,12 @@ structs! {
     Record {
         followed, is_behind, is_anchored, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
         re_keyed_at, sent_since_re_key, must_re_key, departed, admitting, opens_history, doubted, announced, requests,
-        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead
+        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }
-    Readers { is_confirmed, signers, admitted, introduction, confirmed_by, removals; unstored: Default::default() }
+    Readers { is_confirmed, signers, admitted, introduction, confirmed_by, removals, is_suspicious; unstored: Default::default() }
     Removal { shown, logged, is_out }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
@@ -260,14 +265,14 @@ impl<A: Field, B: Field> Field for (A, B) {
     }
 }
 
-fn collect<T: Field, C: FromIterator<T>>(reader: &mut Reader<'_>) -> Result<C, Malformed> {
-    (0..reader.count(reader.rest().len())?).map(|_| T::get(reader)).collect()
+fn collect<T: Field, C: Default + Extend<T>>(reader: &mut Reader<'_>) -> Result<C, Malformed> {
+    (0..reader.count(reader.rest().len())?).map(|_| T::get(reader)).try_collect_tree()
 }
 
 fields! {
-    VecDeque<(Seq, ([u8; 8], MessageId))>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect(r);
-    BTreeSet<UserId>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect(r);
-    BTreeSet<KeyEventNumber>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect(r);
+    VecDeque<(Seq, ([u8; 8], MessageId))>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<(_, _), _>(r);
+    BTreeSet<UserId>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<UserId, _>(r);
+    BTreeSet<KeyEventNumber>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<KeyEventNumber, _>(r);
 }
 
 impl<K: Field + Ord, V: Field> Field for BTreeMap<K, V> {
@@ -276,7 +281,7 @@ impl<K: Field + Ord, V: Field> Field for BTreeMap<K, V> {
     }
 
     fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
-        collect(reader)
+        collect::<(K, V), _>(reader)
     }
 }
 

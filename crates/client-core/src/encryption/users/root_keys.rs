@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use iris_e2ee::RootKey;
+use iris_e2ee::{CollectTree, RootKey};
 use iris_types::keys::{KeyAnswer, KeyBackupRecord, KeyRequest, ReadKeyBackup};
 use iris_types::limits::{
     KEY_BACKUP_CACHED_PAGES_MAX, KEY_BACKUP_PAGE_MAX, KEY_BACKUP_PAGE_RECORDS, KEY_PAUSE_MS,
@@ -72,6 +72,8 @@ pub(super) struct RootKeys {
     spares: BTreeMap<Place, Option<KeyEventNumber>>,
     /// Root keys that were waiting when the server was restored, until their conversations take them in the same turn.
     unproven: Vec<RootKey>,
+    /// Conversations whose root keys stay waiting, because the server may have lost their key events.
+    held: BTreeSet<ConversationId>,
     /// End of the pause after a refusal.
     paused_until: Option<Monotonic>,
     /// The newest page first.
@@ -84,7 +86,7 @@ impl RootKeys {
     pub(super) fn restore(stored: &mut StoredKeys) -> Self {
         let keys =
             stored.take_all(PREFIX).into_iter().filter_map(|(_, bytes)| RootKey::from_stored(&bytes).ok());
-        Self { waiting: keys.map(|root| (place(&root), root)).collect(), ..Self::default() }
+        Self { waiting: keys.map(|root| (place(&root), root)).collect_tree(), ..Self::default() }
     }
 
     pub(super) const fn deadline(&self) -> Option<Monotonic> {
@@ -206,7 +208,8 @@ impl Users {
             Some((place(root), KeyBackupRecord { conversation: root.conversation(), key_event, bytes }))
         };
         let keys = &self.root_keys;
-        let roots = keys.waiting.iter().filter_map(|(place, root)| Some((root, keys.number(*place)?)));
+        let roots = keys.waiting.iter().filter(|((conversation, _), _)| !keys.held.contains(conversation));
+        let roots = roots.filter_map(|(place, root)| Some((root, keys.number(*place)?)));
         let (sent, records): (_, Vec<_>) = roots.take(KEY_BACKUP_PAGE_MAX).map_while(record).unzip();
         if !records.is_empty() {
             self.root_keys.sent = sent;
@@ -234,7 +237,8 @@ impl Users {
         }
         let keys = &mut self.root_keys;
         // Earlier reads may lack these keys, which a lookup no longer finds among the waiting ones.
-        let changed: BTreeSet<ConversationId> = sent.iter().map(|(conversation, _)| *conversation).collect();
+        let changed: BTreeSet<ConversationId> =
+            sent.iter().map(|(conversation, _)| *conversation).collect_tree();
         keys.pages.retain(|page| !changed.contains(&page.conversation));
         keys.reads.retain(|(conversation, _), _| !changed.contains(conversation));
     }
@@ -245,6 +249,39 @@ impl Users {
         let unproven = self.root_keys.waiting.values().cloned().collect();
         self.forget_root_keys(cx);
         self.root_keys.unproven = unproven;
+    }
+
+    /// Stops the upload of a conversation's root keys until [`Self::release_root_keys`]. Returns `false` if none is waiting.
+    pub(crate) fn hold_root_keys(&mut self, conversation: ConversationId) -> bool {
+        let places = (conversation, KeyEventNumber::ZERO)..=(conversation, KeyEventNumber(u64::MAX));
+        let has_any = self.root_keys.waiting.range(places).next().is_some();
+        self.root_keys.held.extend(has_any.then_some(conversation));
+        has_any
+    }
+
+    pub(crate) fn release_root_keys(&mut self, conversation: ConversationId) {
+        self.is_touched |= self.root_keys.held.remove(&conversation);
+    }
+
+    /// Sets aside the waiting root keys of a conversation whose key events the server has lost, and returns them.
+    pub(crate) fn doubt_root_keys_of(
+        &mut self,
+        conversation: ConversationId,
+        cx: &mut Context<'_>,
+    ) -> Vec<RootKey> {
+        let keys = &mut self.root_keys;
+        let roots: Vec<RootKey> =
+            keys.waiting.values().filter(|root| root.conversation() == conversation).cloned().collect();
+        for place in roots.iter().map(place) {
+            keys.waiting.remove(&place);
+            keys.spares.remove(&place);
+            cx.delete(name(place));
+        }
+        if keys.sent.iter().any(|(of, _)| *of == conversation) {
+            cx.requests.cancel(Tag::PutRootKeys);
+            (keys.sent, self.is_touched) = (Vec::new(), true);
+        }
+        roots
     }
 
     pub(crate) fn take_unproven_roots(

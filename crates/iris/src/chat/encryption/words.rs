@@ -2,7 +2,7 @@
 
 use iris_client::{
     Alarm, BodyKind, Contact, ContactTrust, ConversationEncryption, DeviceId, DeviceState, EncryptionEvent,
-    EncryptionStatus, OwnDevice, WaitReason,
+    EncryptionStatus, OwnDevice, UserId, WaitReason,
 };
 
 /// Groups of digits in one line of a safety number.
@@ -169,7 +169,7 @@ fn conversation(state: &ConversationEncryption) -> Vec<String> {
         lines.push(format!("Admitted by no member, so without keys: {}", names(&state.not_admitted, ", ")));
     }
     if let Some(user) = &state.confirmed_by {
-        lines.push(format!("This device trusts the list of members on the word of {user}."));
+        lines.push(confirmation(user));
     }
     if !state.unconfirmed.is_empty() {
         lines.push(format!(
@@ -183,11 +183,16 @@ fn conversation(state: &ConversationEncryption) -> Vec<String> {
     lines
 }
 
+/// Returns the sentence that names the user whose signature has confirmed the members of a group.
+pub(crate) fn confirmation(by: &UserId) -> String {
+    format!("This device trusts the list of members on the word of {by}. If you do not, do not write here.")
+}
+
 /// Returns the remark beside a text that deserves less trust than the user expects, or an empty text.
 pub(crate) const fn remark(kind: BodyKind, encrypts: bool) -> &'static str {
     match kind {
         BodyKind::TEXT if encrypts => " (not encrypted)",
-        BodyKind::DOUBTFUL_TEXT => " (from a removed or unaccepted device)",
+        BodyKind::DOUBTFUL_TEXT => " (from a removed or unverified device)",
         _ => "",
     }
 }

@@ -26,6 +26,8 @@ pub(super) struct Thread {
     pub(super) needs_preview: bool,
     /// `None` until the client has told it.
     pub(super) protection: Option<Protection>,
+    /// The user whose signature has confirmed the members of the group to this device.
+    pub(super) confirmed_by: Option<UserId>,
     /// The loaded messages by `seq`. They are contiguous, except where damaged data on the server cannot be read.
     pub(super) messages: BTreeMap<Seq, ShownMessage>,
     /// The last `seq` of each range of messages that the server cannot read because its data is damaged. A notice is
@@ -160,6 +162,7 @@ impl Thread {
             preview: String::new(),
             needs_preview: false,
             protection: None,
+            confirmed_by: None,
             messages: BTreeMap::new(),
             lost: BTreeSet::new(),
             newest: Seq::default(),
@@ -235,6 +238,13 @@ impl Thread {
         self.messages
             .values()
             .any(|shown| matches!(shown.content, ShownContent::Other(BodyKind::ENCRYPTED | BodyKind::NO_KEY)))
+    }
+
+    /// Returns `true` if a loaded message is an encrypted text of `user`.
+    pub(super) fn has_encrypted_text_of(&self, user: &UserId) -> bool {
+        self.messages.values().any(|shown| {
+            shown.from == *user && matches!(shown.content, ShownContent::Text(_, BodyKind::DECRYPTED_TEXT))
+        })
     }
 
     /// Returns the kind of a text that this device has sent as `seq`.

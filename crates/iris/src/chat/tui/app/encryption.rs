@@ -118,6 +118,10 @@ impl App {
                 let thread = self.threads.entry(conversation).or_insert_with(|| Thread::new(with));
                 thread.protection = Some(Protection::EncryptedFrom(from));
             }
+            EncryptionEvent::MembersConfirmed { group, by } => {
+                let thread = self.threads.entry(group).or_insert_with(|| Thread::new(Target::Group(group)));
+                thread.confirmed_by = Some(by);
+            }
             EncryptionEvent::Decrypted { message, .. } => self.decrypted(message),
             _ => {}
         }
@@ -148,6 +152,7 @@ impl App {
                         None if state.allows_plain_text => Protection::Plain,
                         None => Protection::NotYet,
                     });
+                    thread.confirmed_by = state.confirmed_by;
                 }
             }
             EncryptionEvent::Devices { items, .. } => self.encryption.asking.retain(|device| {

@@ -8,7 +8,7 @@ use ratatui::style::{Color, Stylize};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::Paragraph;
 
-use crate::chat::encryption::{remark, without_text};
+use crate::chat::encryption::{confirmation, remark, without_text};
 use crate::chat::tui::app::{App, RenderResult};
 use crate::chat::tui::thread::{Pending, ShownContent, ShownMessage, Thread, Tick};
 use crate::chat::tui::wrap::{cut, one_line, printable, width, wrap};
@@ -46,6 +46,10 @@ fn backward<'a>(app: &App, thread: &Thread, columns: usize, wanted: usize) -> (V
     for pending in thread.pending.iter().rev() {
         put(pending_lines(app, pending, columns), &mut lines);
         day = day.or(Some(app.calendar.day(pending.at)));
+    }
+    // The line stays at the end until the user has written, so that the server cannot bury it under messages.
+    if let Some(by) = thread.confirmed_by.as_ref().filter(|_| !thread.has_encrypted_text_of(&app.me)) {
+        put(notice_lines(&confirmation(by), columns), &mut lines);
     }
     if thread.ends_with_loss() {
         put(notice_lines(LOST, columns), &mut lines);

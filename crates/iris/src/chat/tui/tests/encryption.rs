@@ -91,6 +91,16 @@ fn title_has_a_lock_or_says_that_there_is_none() {
 }
 
 #[test]
+fn chat_names_the_user_whose_word_the_device_trusts_until_its_user_has_written() {
+    for (author, is_shown) in [("bob", true), ("alice", false)] {
+        let mut screen =
+            TestScreen::with_bob(vec![entry(1, author, 0, body(BodyKind::DECRYPTED_TEXT, "hi"))]);
+        screen.tell_keys(EncryptionEvent::MembersConfirmed { group: direct("bob"), by: user("mallory") });
+        assert_eq!(screen.shows("mallory"), is_shown);
+    }
+}
+
+#[test]
 fn messages_say_how_far_they_can_be_trusted() {
     let kinds = [BodyKind::TEXT, BodyKind::DOUBTFUL_TEXT, BodyKind::REJECTED, BodyKind::ENCRYPTED];
     let entries = kinds.into_iter().zip(1..).map(|(kind, seq)| entry(seq, "bob", 0, body(kind, "hi")));
