@@ -124,6 +124,11 @@ export interface EncryptionEvents {
         conversation: string;
         seq: number;
     };
+    /** This device now trusts the members of a group on the signature of `user`. Show that, because the history need not name `user`. */
+    members_confirmed: {
+        group: string;
+        user: string;
+    };
 }
 /** Answers to the questions about encryption. */
 export interface EncryptionAnswers {

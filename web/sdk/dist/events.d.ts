@@ -30,7 +30,10 @@ export interface Content {
 export interface Message extends Content {
     /** The text was encrypted end to end, and a device of its author has signed it. */
     encrypted?: true;
-    /** The device that signed the text has left the device list since, or has an identity that was not accepted. A thief may be the author. */
+    /**
+     * The device that signed the text has left the device list since, or has an identity that was not accepted, so a thief may be the
+     * author. Or the server has shown signs of a false key log, and the author may not belong to the group.
+     */
     doubtful?: true;
     /**
      * There is no content. `waiting`: its keys have not come; a `decrypted` event follows if they do. `no_key`: the same,
