@@ -234,7 +234,7 @@ fn terminal_removes_a_lost_device_and_resets_the_identity_and_a_script_logs_no_c
     say(&mut laptop, &json!({"to": "bob"}), "from the laptop");
     enter("/lost laptop", "* done");
     assert_eq!(laptop.wait_for("error")["name"], "device_revoked");
-    enter("/history", "you (from a removed or unaccepted device): from the laptop");
+    enter("/history", "you (from a removed or unverified device): from the laptop");
     bob.wait_until("message", |message| message["text"] == "from the laptop");
     say(&mut bob, &json!({"to": "alice"}), "without the laptop");
     enter("", "bob: without the laptop");
