@@ -13,6 +13,7 @@ pub enum Notification {
     State { conversation: Conversation, read: u64, unread: u64, flags: u8 },
     Settings(PrivacySettings),
     Keys,
+    QueuedResult,
 }
 
 /// Privacy settings of a user.

@@ -104,6 +104,7 @@ impl Recording {
                 typing: settings.typing,
             }),
             InboxItem::Keys(_) => Notification::Keys,
+            InboxItem::Queued(_) => Notification::QueuedResult,
         })
     }
 

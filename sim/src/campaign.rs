@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use iris_types::planted::Bug;
 
 use crate::server::ServerCounters;
-use crate::{Report, run};
+use crate::{CELL_SEEDS_FROM, Report, run};
 
 /// Planted bugs that the checkers have to detect.
 pub const BUGS: &[Bug] = &[
@@ -55,6 +55,15 @@ pub const BUGS: &[Bug] = &[
     Bug::DefectIgnored,
 ];
 
+/// Planted bugs that the checkers have to detect in worlds with several cells.
+pub const CELL_BUGS: &[Bug] = &[
+    Bug::QueuedBeforeCommit,
+    Bug::QueuedRefusalDropped,
+    Bug::BodyNotMirrored,
+    Bug::GroupHomeNotStored,
+    Bug::CellStreamNotResumed,
+];
+
 /// Planted faults that the server has to survive without any client noticing.
 pub const SURVIVED: &[Bug] = &[Bug::ImpossibleState, Bug::DecisionPanics];
 
@@ -74,7 +83,12 @@ pub struct Summary {
 #[must_use]
 pub fn bug_named(name: &str) -> Option<Bug> {
     let of_encryption = crate::encryption::campaign::BUGS.iter().map(|(bug, ..)| bug);
-    BUGS.iter().chain(SURVIVED).chain(of_encryption).copied().find(|bug| format!("{bug:?}") == name)
+    BUGS.iter()
+        .chain(CELL_BUGS)
+        .chain(SURVIVED)
+        .chain(of_encryption)
+        .copied()
+        .find(|bug| format!("{bug:?}") == name)
 }
 
 /// Runs `count` seeds, beginning with `from`. If `until_failure` is `true`, starts no further seed after the first
@@ -104,7 +118,8 @@ pub fn seeds(from: u64, count: u64, bug: Option<Bug>, threads: usize, until_fail
 /// `seeds_max` seeds detects the bug.
 #[must_use]
 pub fn catch(bug: Bug, seeds_max: u64, threads: usize) -> Option<(u64, String)> {
-    let summary = seeds(1, seeds_max, Some(bug), threads, true);
+    let from = if CELL_BUGS.contains(&bug) { CELL_SEEDS_FROM } else { 0 };
+    let summary = seeds(from + 1, seeds_max, Some(bug), threads, true);
     summary.failures.into_iter().next()
 }
 

@@ -131,7 +131,8 @@ impl DeviceProcess {
         if self.is_retired() || self.is_asleep {
             return true;
         }
-        let core_rests = self.core.as_ref().is_some_and(|core| core.is_ready() && core.is_idle());
+        let core_rests =
+            self.core.as_ref().is_some_and(|core| core.is_ready() && core.is_idle() && core.unsettled() == 0);
         core_rests && self.synced && !self.database.has_queued()
     }
 }

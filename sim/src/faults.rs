@@ -26,10 +26,11 @@ pub(crate) enum Fault {
     DeviceRevocation,
     VnodeMove,
     Member,
+    CellCut,
 }
 
 impl Fault {
-    const ALL: [Self; 12] = [
+    const ALL: [Self; 13] = [
         Self::ServerCrash,
         Self::LinkCut,
         Self::DeviceCrash,
@@ -42,6 +43,7 @@ impl Fault {
         Self::DeviceRevocation,
         Self::VnodeMove,
         Self::Member,
+        Self::CellCut,
     ];
 }
 
@@ -66,6 +68,7 @@ impl World {
             Fault::DeviceRevocation => options.revoke_device_every_ms,
             Fault::VnodeMove => options.move_every_ms,
             Fault::Member => options.member_fault_every_ms,
+            Fault::CellCut => options.cell_cut_every_ms,
         }
     }
 
@@ -107,6 +110,7 @@ impl World {
             Fault::DeviceRevocation => self.revoke_some_device(),
             Fault::VnodeMove => self.change_plan(),
             Fault::Member => self.harm_some_member(),
+            Fault::CellCut => self.cut_some_cells(),
             Fault::Days => {
                 // No connection survives several days without data.
                 self.cut_all_links();
@@ -141,6 +145,7 @@ impl World {
             self.crash_server(false);
         }
         self.server.skew_ms = 0;
+        self.server.cut_until.clear();
         for process in &mut self.devices {
             process.skew_ms = 0;
         }

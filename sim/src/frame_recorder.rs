@@ -5,7 +5,7 @@ mod requests;
 
 use std::collections::BTreeMap;
 
-use iris_history::{Device, Fact, LoginFact, Message};
+use iris_history::{Device, Fact, LoginFact, Message, Notification};
 use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
 use iris_protocol::read_inbox::OwnSent;
@@ -138,8 +138,12 @@ impl Connection<'_> {
             Entry::OwnSent(OwnSent { offset, conversation, seq, id, .. }) => {
                 Fact::Delivered(recorder.seen(offset.0, (*conversation, seq.0), *id, self.user, None))
             }
+            Entry::QueuedSent(_) | Entry::QueuedRefused(_) => {
+                recorder.note(|| format!("device {} gets {entry:?}", self.device.0));
+                Fact::Noticed { offset: entry.offset().0, notice: Notification::QueuedResult }
+            }
             // Only a server of a later version sends such an entry.
-            Entry::Unknown(_) | Entry::QueuedSent(_) | Entry::QueuedRefused(_) => return,
+            Entry::Unknown(_) => return,
         };
         self.fact(fact, recorder);
     }

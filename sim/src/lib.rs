@@ -35,5 +35,5 @@ mod storage;
 mod trace;
 pub mod world;
 
-pub use options::Options;
+pub use options::{CELL_SEEDS_FROM, Options};
 pub use run::{Report, run};

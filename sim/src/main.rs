@@ -20,6 +20,9 @@ struct Arguments {
     /// Take the first seed from the clock, so that nobody has run these seeds before
     #[arg(long, conflicts_with = "from")]
     fresh: bool,
+    /// Run worlds with 2 to 5 cells. They have seeds of their own
+    #[arg(long)]
+    regions: bool,
     /// Run worlds whose devices encrypt
     #[arg(long)]
     encryption: bool,
@@ -69,6 +72,9 @@ fn main() -> anyhow::Result<ExitCode> {
         let since_1970 = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH)?;
         arguments.from = since_1970.as_secs() * FRESH_SEEDS_PER_SECOND;
         println!("base seed {}", arguments.from);
+    }
+    if arguments.regions {
+        arguments.from += iris_sim::CELL_SEEDS_FROM;
     }
     let bug = match &arguments.bug {
         Some(name) => Some(
@@ -173,7 +179,8 @@ fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bo
 
 fn planted(arguments: &Arguments) -> bool {
     let mut missed = 0;
-    for bug in campaign::BUGS {
+    let bugs = if arguments.regions { campaign::CELL_BUGS } else { campaign::BUGS };
+    for bug in bugs {
         match campaign::catch(*bug, PLANTED_SEEDS_MAX, arguments.threads) {
             Some((seed, problem)) => println!("{bug:?}: caught by seed {seed}: {problem}"),
             None => {
@@ -182,8 +189,8 @@ fn planted(arguments: &Arguments) -> bool {
             }
         }
     }
-    println!("{} planted bugs caught, {missed} missed", campaign::BUGS.len() - missed);
-    missed == 0 && campaign::SURVIVED.iter().all(|bug| survived(*bug, arguments))
+    println!("{} planted bugs caught, {missed} missed", bugs.len() - missed);
+    missed == 0 && (arguments.regions || campaign::SURVIVED.iter().all(|bug| survived(*bug, arguments)))
 }
 
 fn survived(bug: iris_types::planted::Bug, arguments: &Arguments) -> bool {

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use iris_history::Observation;
 use iris_store::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
-use iris_types::{ChunkId, LogId, Position};
+use iris_types::{CellId, ChunkId, LogId, Position};
 use iris_vnode::{ChunkReader, Event};
 
 use crate::recorder::Recorder;
@@ -84,7 +84,7 @@ impl ObservedChunk {
         &self.bytes
     }
 
-    pub(crate) fn record(self, recorder: &mut Recorder) {
+    pub(crate) fn record(self, cell: CellId, recorder: &mut Recorder) {
         let log = recorder.log(self.log);
         let position = self.position.0;
         let chunk = iris_history::recording::body_hash(0, &self.chunk.0);
@@ -96,7 +96,7 @@ impl ObservedChunk {
             let Event::Message(event) = event else { continue };
             let (conversation, message) =
                 (recorder.conversation(event.conversation), recorder.message(event.id));
-            let (vnode, epoch, seq) = (u32::from(vnode.0), epoch.0, event.seq.0);
+            let (vnode, epoch, seq) = (u32::from(cell.0) << 16 | u32::from(vnode.0), epoch.0, event.seq.0);
             recorder.observe(Observation::Durable {
                 log,
                 position,

@@ -5,12 +5,25 @@
 
 use std::fmt;
 
+/// First seed of the worlds with several cells.
+pub const CELL_SEEDS_FROM: u64 = 1_000_000_000_000_000;
+
 /// The choices for one seed. They are printed if the seed fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
     pub users: u16,
     pub devices_per_user: u16,
+    /// Number of workers in each cell.
     pub workers: u16,
+    /// Number of cells. If there are several, each is a cluster.
+    pub cells: u16,
+    /// Milliseconds that a message takes from one cell to another.
+    pub cell_delay_ms: u64,
+    /// Milliseconds by which the clock of each cell is ahead of that of the cell before it.
+    pub cell_skew_ms: i64,
+    /// Average time in milliseconds between two cuts between cells, or 0 if there are none.
+    pub cell_cut_every_ms: u64,
+    pub cell_queue_bytes_max: usize,
     /// Milliseconds between two heartbeats if the workers are members of a cluster, each in a process of its own. 0 if they
     /// are one server.
     pub heartbeat_ms: u64,
@@ -104,6 +117,11 @@ impl Options {
         // These choices have a generator of their own, so that they do not change the others.
         let mut apart = fastrand::Rng::with_seed(seed ^ 0x6475_7261_626c_6521);
         let options = Self {
+            cells: 1,
+            cell_delay_ms: 0,
+            cell_skew_ms: 0,
+            cell_cut_every_ms: 0,
+            cell_queue_bytes_max: 0,
             heartbeat_ms: 0,
             member_fault_every_ms: 0,
             users: random.u16(2..=6),
@@ -156,10 +174,17 @@ impl Options {
             critical_directs: apart.u8(..5) == 0,
             refuses_unknown: apart.u8(..3) == 0,
         };
-        if random.u8(..3) == 0 {
-            options.into_cluster(&mut random)
+        options.spread(seed, &mut random)
+    }
+
+    /// Chooses between one server, a cluster and several cells.
+    fn spread(self, seed: u64, random: &mut fastrand::Rng) -> Self {
+        if (CELL_SEEDS_FROM..2 * CELL_SEEDS_FROM).contains(&seed) {
+            self.into_cluster(random).into_cells(random)
+        } else if random.u8(..3) == 0 {
+            self.into_cluster(random)
         } else {
-            Self { move_every_ms: 0, ..options }
+            Self { move_every_ms: 0, ..self }
         }
     }
 
@@ -176,6 +201,25 @@ impl Options {
         }
     }
 
+    /// Returns the choices for several cells. Some cuts outlast every time-out, and during some the clocks jump by days.
+    fn into_cells(self, random: &mut fastrand::Rng) -> Self {
+        let is_long = random.u8(..4) == 0;
+        Self {
+            cells: [2, 2, 3, 5][random.usize(..4)],
+            workers: random.u16(1..=2),
+            users: self.users.max(3),
+            cell_delay_ms: [1, 40, 150][random.usize(..3)],
+            // The checkers date revocations by one clock.
+            cell_skew_ms: if self.revoke_every_ms > 0 { 0 } else { random.i64(-2_000..=2_000) },
+            cell_cut_every_ms: often(random, 3, 500..=5_000),
+            cell_queue_bytes_max: [2_000, 1_000_000, 1_000_000][random.usize(..3)],
+            member_fault_every_ms: often(random, 3, 600..=4_000),
+            traffic_ms: if is_long { 3 * self.traffic_ms } else { self.traffic_ms },
+            pace_ms: if is_long { 3 * self.pace_ms } else { self.pace_ms },
+            ..self
+        }
+    }
+
     pub(crate) const fn is_cluster(&self) -> bool {
         self.heartbeat_ms > 0
     }
@@ -186,7 +230,10 @@ impl Options {
     /// other traffic. It consists of the way through the network and back, a lookup, and a commit that may have to wait
     /// for another one.
     pub(crate) const fn answer_ms_max(&self) -> u64 {
-        2 * self.latency_ms_max + 3 * self.disk_ms_max + 2 * self.slow_log_ms_max + self.slow_read_ms_max
+        let in_cell =
+            2 * self.latency_ms_max + 3 * self.disk_ms_max + 2 * self.slow_log_ms_max + self.slow_read_ms_max;
+        // A queued message is committed in two cells, and so is its result.
+        if self.cells > 1 { 4 * in_cell + 2 * self.cell_delay_ms } else { in_cell }
     }
 
     /// Returns `true` if the server may leave out no receipt, because its queues are long enough and no data expires.

@@ -118,13 +118,15 @@ impl World {
             // requests matter, too.
             let rests = self.is_idle()
                 && self.server.waiting() == 0
+                && !self.server.has_forwards_for_other_cells()
                 && self.devices.iter().all(DeviceProcess::is_idle);
             if rests && self.server.accepts() && self.server.is_settled() && !self.server.is_read_only() {
-                if self.now >= self.active_at + STILL_MS {
+                let still_at = self.active_at + STILL_MS;
+                if self.now >= still_at {
                     self.recorder.observe(Observation::Converged);
                     return true;
                 }
-                self.step(self.active_at + STILL_MS);
+                self.step(still_at);
             } else if !self.step(deadline) {
                 self.record_unfinished();
                 return false;

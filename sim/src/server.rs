@@ -2,6 +2,7 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+mod cells;
 mod counters;
 mod edge;
 mod members;
@@ -17,14 +18,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
-use iris_cluster::{ToCore, ToEdge};
+use iris_cluster::{Routes, ToCore, ToEdge};
 use iris_edge::{CoreBatch, EdgeMachine, Now};
 use iris_history::Observation;
 use iris_protocol::server::ServerConfig;
 use iris_protocol::{Capabilities, ServerLimits, Versions};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{ConnectionId, RequestId};
-use iris_types::{UserId, VnodeId};
+use iris_types::{CellId, UserId, VnodeId};
 use iris_worker::{
     Call, CallId, CallQueue, Input, Pacing, Placement, SharedCache, StopReason, Worker, WorkerConfig,
     WorkerIndex, WorkerLimits, execute,
@@ -61,12 +62,15 @@ pub(crate) struct Server {
     placement: Placement,
     limits: WorkerLimits,
     pub(crate) skew_ms: i64,
+    /// Time until which nothing gets from one cell to another, for each direction that has been cut.
+    pub(crate) cut_until: BTreeMap<(CellId, CellId), u64>,
     pub(crate) counters: ServerCounters,
 }
 
 /// The state of a running server process.
 struct Process {
-    opened: Opened,
+    /// Storage of each cell.
+    opened: Vec<Opened>,
     cache: SharedCache,
     /// In a cluster, each process that a member has had is a worker of its own.
     workers: Vec<Worker>,
@@ -109,6 +113,7 @@ impl Server {
             waiting_max: options.waiting_max,
             message_reads_max: options.message_reads_max,
             stream_backlog_max: options.stream_backlog_max,
+            cell_queue_bytes_max: options.cell_queue_bytes_max,
             flush_bytes: options.flush_bytes,
             flush_interval_ms: options.flush_interval_ms,
             state_cache_bytes: options.state_cache_bytes,
@@ -130,6 +135,7 @@ impl Server {
             placement: Placement::spread(options.workers),
             limits: worker_limits,
             skew_ms: 0,
+            cut_until: BTreeMap::new(),
             counters: ServerCounters::default(),
         }
     }
@@ -185,18 +191,20 @@ impl World {
         self.recorder.note(|| format!("server life {life} starts"));
         self.server.counters.starts += 1;
         let seed = self.random.u64(..);
-        let opened = match self.storage.open(seed) {
-            Ok(opened) => opened,
-            Err(reason) => return self.start_failed(&reason),
-        };
+        let opened =
+            match [&self.storage].into_iter().chain(&self.other_storages).map(|one| one.open(seed)).collect()
+            {
+                Ok(opened) => opened,
+                Err(reason) => return self.start_failed(&reason),
+            };
         if self.storage.is_power_off() {
             return self.crash_server(true);
         }
-        let cluster = self.options.is_cluster().then(|| Cluster::new(self.server.vnodes));
+        let cluster = self.options.is_cluster().then(|| Cluster::new(self.server.vnodes, self.all_cells()));
         let fixed = if cluster.is_some() { 0 } else { self.options.workers };
         let (wall, monotonic) = (self.wall(self.server.skew_ms), self.monotonic());
         let cache = SharedCache::new(40_000);
-        let mut worker = |index| Worker::new(self.worker_config(index), wall, monotonic);
+        let mut worker = |index| Worker::new(self.worker_config(CellId(0), index), wall, monotonic);
         let workers: Vec<_> = (0..fixed).map(|index| worker(index).with_block_cache(cache.clone())).collect();
         let count = workers.len();
         self.server.process = Some(Process {
@@ -225,7 +233,7 @@ impl World {
         for worker in 0..count {
             self.worker_turn(worker);
         }
-        (fixed..self.options.workers).for_each(|number| self.start_member(life, number));
+        (fixed..self.options.workers * self.options.cells).for_each(|number| self.start_member(life, number));
     }
 
     /// Ends the server process like `kill -9`. If `power` is `true`, also simulates a power cut, which loses data that
@@ -249,7 +257,7 @@ impl World {
         // The server is down, or the worker has stopped and handles the input after its restart.
         let Some(input) = self.queue_for_restart(worker, input) else { return };
         self.observe_input(&input);
-        let (wall, monotonic) = (self.wall(self.server.skew_ms), self.monotonic());
+        let (wall, monotonic) = (self.wall_of(self.server.cell_of(worker)), self.monotonic());
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let machine = &mut process.workers[worker];
@@ -269,13 +277,15 @@ impl World {
         let Some(process) = &mut self.server.process else { return };
         let slow_ms = if call.queue() == CallQueue::Read { self.options.slow_read_ms_max } else { 0 };
         let is_heartbeat = call.queue() == CallQueue::Heartbeat;
-        let result = execute(call, &process.opened.engine, &process.cache);
-        let observed = process.opened.observed.take();
+        let cell = process.cell_of(worker);
+        let opened = &process.opened[usize::from(cell.0)];
+        let result = execute(call, &opened.engine, &process.cache);
+        let observed = opened.observed.take();
         process.promises.durable_chunks += observed.len();
         if self.encryption.is_on {
             observed.iter().for_each(|chunk| self.encryption.observe_chunk(chunk.bytes()));
         } else {
-            observed.into_iter().for_each(|chunk| chunk.record(&mut self.recorder));
+            observed.into_iter().for_each(|chunk| chunk.record(cell, &mut self.recorder));
         }
         if self.storage.is_power_off() {
             return self.crash_server(true);
@@ -327,11 +337,12 @@ impl World {
         }
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
-        let local = &process.opened.local;
-        // If this fails, the storage also refuses the next append, which reports the error.
-        let _ = local.write_mark();
-        let _ = local.prepare_segment();
-        let is_low = local.free_space().is_ok_and(|space| space.low);
+        for Opened { local, .. } in &process.opened {
+            // If this fails, the storage also refuses the next append, which reports the error.
+            let _ = local.write_mark();
+            let _ = local.prepare_segment();
+        }
+        let is_low = process.opened[0].local.free_space().is_ok_and(|space| space.low);
         if self.storage.is_power_off() {
             return self.crash_server(true);
         }
@@ -347,11 +358,12 @@ impl World {
         self.schedule(self.now + pause, Event::Maintain { life });
     }
 
-    fn worker_config(&mut self, index: u16) -> WorkerConfig {
+    fn worker_config(&mut self, cell: CellId, index: u16) -> WorkerConfig {
         let mut seed = [0; 32];
         self.random.fill(&mut seed);
         WorkerConfig {
             vnodes: self.server.vnodes,
+            cells: self.cells_of(cell),
             placement: self.server.placement,
             index: WorkerIndex(index),
             limits: self.server.limits,
@@ -379,6 +391,7 @@ impl World {
             }
         }
         self.storage.restart(power);
+        self.other_storages.iter_mut().for_each(|storage| storage.restart(power));
         self.server.life += 1;
         let ends: Vec<LinkId> =
             self.network.links.iter().filter(|(_, link)| link.server_open).map(|(id, _)| *id).collect();
@@ -405,7 +418,7 @@ impl World {
         let Some(process) = &mut self.server.process else { return };
         let edges = process.edges.values().filter_map(EdgeMachine::deadline);
         let workers = process.running().filter_map(|(_, worker)| worker.deadline());
-        let routes = process.cluster.as_ref().and_then(|cluster| cluster.routes.deadline());
+        let routes = process.cluster.iter().flat_map(|cluster| &cluster.routes).filter_map(Routes::deadline);
         // No machine has a timer.
         let Some(deadline) = edges.chain(workers).chain(routes).min() else { return };
         let at = deadline.0.max(now + 1);

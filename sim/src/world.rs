@@ -35,6 +35,8 @@ pub(crate) struct World {
     pub(crate) devices: Vec<DeviceProcess>,
     pub(crate) server: Server,
     pub(crate) storage: Storage,
+    /// Storages of the cells behind the first. Their disks lose power with the first, and have no other faults.
+    pub(crate) other_storages: Vec<Storage>,
     /// `true` during the first phase, in which devices send messages and faults happen.
     pub(crate) is_traffic: bool,
     /// Total time in milliseconds by which the wall clock has jumped forward.
@@ -167,6 +169,7 @@ impl World {
     pub(crate) fn new(seed: u64, options: Options, lines_max: usize) -> Self {
         let mut random = fastrand::Rng::with_seed(seed);
         let storage = Storage::new(random.u64(..), &options);
+        let other_storages = (1..options.cells).map(|_| Storage::new(random.u64(..), &options)).collect();
         let server = Server::new(&options);
         let mut world = Self {
             now: 0,
@@ -179,6 +182,7 @@ impl World {
             devices: Vec::new(),
             server,
             storage,
+            other_storages,
             is_traffic: true,
             days_ms: 0,
             in_flight: 0,

@@ -1,7 +1,7 @@
 //! Tests of the simulator itself. A few seeds pass, a seed always gives the same trace, and planted bugs are detected.
 //! The command `iris-sim` runs many more seeds.
 
-use iris_sim::{campaign, run};
+use iris_sim::{CELL_SEEDS_FROM, campaign, run};
 use iris_types::planted::Bug;
 
 #[test]
@@ -9,6 +9,13 @@ fn seeds_without_planted_bugs_pass() {
     let summary = campaign::seeds(1, 4, None, 2, false);
     assert_eq!(summary.failures, Vec::new());
     assert!(summary.acked > 100 && summary.counters.flushes > 0, "{summary:?}");
+}
+
+#[test]
+fn seeds_with_several_cells_pass() {
+    let summary = campaign::seeds(CELL_SEEDS_FROM + 1, 4, None, 2, false);
+    assert_eq!(summary.failures, Vec::new());
+    assert!(summary.counters.queued > 20, "{summary:?}");
 }
 
 #[test]

@@ -61,6 +61,12 @@ pub(crate) fn encryption(root: &Path) -> Result<Outcome> {
     simulate(root, &["--encryption", "--planted"])
 }
 
+/// Runs worlds with several cells: as they are, and with planted bugs.
+pub(crate) fn regions(root: &Path) -> Result<Outcome> {
+    let outcome = simulate(root, &["--regions", "--seeds", "100"])?;
+    if outcome.is_failed() { Ok(outcome) } else { simulate(root, &["--regions", "--planted"]) }
+}
+
 fn simulate(root: &Path, arguments: &[&str]) -> Result<Outcome> {
     let mut command = Command::new(build::simulator(root)?);
     command.current_dir(root).args(arguments);

@@ -84,6 +84,7 @@ const COMPUTING: &[Step] = &[
     Step { name: "planted bugs", when: Full, minutes_max: 20, work: Own(seeds::planted_bugs) },
     Step { name: "same seed, same trace", when: Full, minutes_max: 10, work: Own(seeds::determinism) },
     Step { name: "seeds with encryption", when: Full, minutes_max: 10, work: Own(seeds::encryption) },
+    Step { name: "seeds with regions", when: Full, minutes_max: 10, work: Own(seeds::regions) },
 ];
 
 /// Checks that are separate commands and not steps: benchmarks with limits, because a busy machine must not make the tests

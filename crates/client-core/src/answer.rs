@@ -224,7 +224,8 @@ impl ClientCore {
                 }
             }
             (Some(RequestPurpose::Send(number)), Answer::Queued(_)) => {
-                self.outbox.queued(number, &mut self.outputs)
+                let retry = self.retry(ErrorCode::Unavailable.into(), now);
+                self.outbox.queued(number, retry, &mut self.outputs);
             }
             (Some(RequestPurpose::ReadMark(target)), Answer::Done) => {
                 self.read_marks.done(&target, now.monotonic, &mut self.outputs);
@@ -292,6 +293,8 @@ impl ClientCore {
                         number,
                         &Sent { id, conversation, seq, sent_at, offset: None, durability },
                     );
+                } else {
+                    self.outbox.unawaited_result(id);
                 }
             }
             Entry::QueuedRefused(QueuedRefused { id, code, .. }) => {
@@ -307,8 +310,7 @@ impl ClientCore {
                         }
                     }
                     Some((number, _)) => self.fail(number, code.into()),
-                    // The message is settled, or is being repeated and will get another result.
-                    None => {}
+                    None => self.outbox.unawaited_result(id),
                 }
             }
             Entry::Whole(_) | Entry::Unknown(_) => {}

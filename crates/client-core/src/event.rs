@@ -143,7 +143,7 @@ impl ClientEvent {
             InboxItem::GroupReceipt(receipt) => Self::GroupReceipt { offset, receipt },
             InboxItem::State(state) => Self::State { offset, state },
             InboxItem::Settings(settings, at) => Self::SettingsChanged { offset, settings, at },
-            InboxItem::Keys(_) => return None,
+            InboxItem::Keys(_) | InboxItem::Queued(_) => return None,
         })
     }
 

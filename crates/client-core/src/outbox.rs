@@ -61,6 +61,9 @@ struct Pending {
     was_sent: bool,
     /// Id of the lane's previous message, as the last request for this message named it. `None` if it named none.
     previous: Option<MessageId>,
+    /// `true` if the inbox has had a result for this id while the message was in flight. The answer Queued takes another
+    /// way than the result, and may come after it.
+    is_overtaken: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -363,7 +366,8 @@ impl Outbox {
             self.by_id.entry(id).or_insert(number);
         }
         self.lanes.entry(unsent.to.clone()).or_default().sends.push_back(number);
-        self.sends.insert(number, Pending { unsent, state, was_sent: false, previous: None });
+        self.sends
+            .insert(number, Pending { unsent, state, was_sent: false, previous: None, is_overtaken: false });
     }
 
     /// Removes a settled message. `failed` means that the server has refused it for good.

@@ -300,6 +300,19 @@ fn queued_messages_are_repeated_in_order_after_a_temporary_refusal() {
 }
 
 #[test]
+fn message_whose_result_overtakes_the_answer_queued_is_repeated_once() {
+    let mut device = Device::live();
+    let (request, SendMessage { id, .. }) = device.send(Durability::Quorum);
+    device.hear(&ServerFrame::Entry(queued_refused(1, id, ErrorCode::NotAccepted)));
+    device.hear(&ServerFrame::Answer(request, Answer::Queued(id)));
+    let (request, repeated) = device.retries().remove(0);
+    device.hear(&ServerFrame::Answer(request, Answer::Queued(id)));
+    assert_eq!((repeated.id, device.retried_ids()), (id, vec![]));
+    device.hear(&ServerFrame::Entry(queued_refused(2, id, ErrorCode::NotAccepted)));
+    assert_eq!(device.outcomes(), [Outcome::Failed(ErrorCode::NotAccepted.into())]);
+}
+
+#[test]
 fn queued_message_is_repeated_if_its_entry_may_be_lost() {
     let mut device = Device::live();
     device.hear(&own_entry(1, MessageId::from_parts(START, [1; 10])));

@@ -130,7 +130,9 @@ impl EventCodec {
             InboxItem::State(state) => Event::Conversation(state.into()),
             InboxItem::Settings(settings, at) => settings_event(*settings, Some(*at)),
             // The client core consumes key notices. One that gets here is a defect, and must not pass for another event.
-            InboxItem::Keys(_) => Event::Error(Refusal::new(ErrorCode::WrongState).into()),
+            InboxItem::Keys(_) | InboxItem::Queued(_) => {
+                Event::Error(Refusal::new(ErrorCode::WrongState).into())
+            }
         }
     }
 

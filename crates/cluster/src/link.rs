@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_types::placement::VnodeCount;
+use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
-use iris_types::{DeviceId, Epoch, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
+use iris_types::{CellId, DeviceId, Epoch, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
 
 /// Request id with which a [`ToCore::Account`] is refused.
 pub const ACCOUNT_REQUEST: RequestId = RequestId(1);
@@ -68,6 +68,16 @@ impl ToCore {
             Self::Register { registration, .. } => vnodes.of_user(&registration.user),
             Self::Detach { user, .. } | Self::Account { user, .. } => vnodes.of_user(user),
             Self::Request { user, request, .. } => request.home(user, vnodes),
+        }
+    }
+
+    /// Returns the user whose cell processes the message.
+    #[must_use]
+    pub const fn user(&self) -> &UserId {
+        match self {
+            Self::Attach { login, .. } => &login.user,
+            Self::Register { registration, .. } => &registration.user,
+            Self::Detach { user, .. } | Self::Account { user, .. } | Self::Request { user, .. } => user,
         }
     }
 
@@ -178,15 +188,17 @@ impl ToEdge {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RestartedVnodes {
     pub vnodes: BTreeSet<VnodeId>,
-    /// Number of vnodes in the whole deployment.
+    /// Number of vnodes in each cell.
     pub count: VnodeCount,
+    /// The cells, as the one with these vnodes sees them.
+    pub cells: Cells,
 }
 
 impl RestartedVnodes {
     /// Returns `true` if the user belongs to one of these vnodes.
     #[must_use]
     pub fn include_home_of(&self, user: &UserId) -> bool {
-        self.vnodes.contains(&self.count.of_user(user))
+        self.vnodes.contains(&self.count.of_user(user)) && self.cells.remote_home(user).is_none()
     }
 }
 
@@ -203,8 +215,8 @@ pub trait CoreLink: Send + Sync {
     }
 
     /// Sends `sessions`, the [`ToCore::Register`] messages with which an event loop answers
-    /// [`ToEdge::RegisterSessions`]. Never blocks, and none of them is refused for lack of room.
-    fn register(&self, _event_loop: u16, mut sessions: Vec<ToCore>) {
+    /// [`ToEdge::RegisterSessions`] for a cell. Never blocks, and none of them is refused for lack of room.
+    fn register(&self, _event_loop: u16, _cell: CellId, mut sessions: Vec<ToCore>) {
         self.submit(&mut sessions);
     }
 }

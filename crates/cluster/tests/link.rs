@@ -235,7 +235,11 @@ fn every_message_to_the_edge_arrives_unchanged() {
         ToEdge::Cores(["one:1".to_owned(), "[::1]:2".to_owned()].into()),
     ];
     assert_eq!(format!("{:?}", pair.carry(messages.clone()).1), format!("{messages:?}"));
-    let restarted = Arc::new(RestartedVnodes { vnodes, count: self::vnodes() });
+    let restarted = Arc::new(RestartedVnodes {
+        vnodes,
+        count: self::vnodes(),
+        cells: iris_types::placement::Cells::SINGLE,
+    });
     assert_eq!(pair.carry(vec![ToEdge::VnodesRestarted(restarted)]).0, 0, "new epochs say that");
 }
 

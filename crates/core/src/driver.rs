@@ -16,6 +16,7 @@ use iris_worker::{
 };
 
 use crate::call_queues::Job;
+use crate::cells::CellPackets;
 use crate::edges::Outbox;
 use crate::event::Event;
 use crate::isolations::Order;
@@ -64,6 +65,7 @@ pub(crate) struct Driver {
     worker: Worker,
     /// Sender of packets to the other members of the cluster. `None` if the worker is not a member of one.
     peers: Option<Peers>,
+    cells: CellPackets,
     /// Queue of events for this worker.
     mailbox: Arc<Mailbox<Event>>,
     shared: Arc<CoreState>,
@@ -94,7 +96,7 @@ impl Driver {
         clock: CoreClock,
         progress: Arc<Progress>,
     ) -> Self {
-        let (index, placement, count) = (config.index, config.placement, config.vnodes);
+        let (index, placement, count, cells) = (config.index, config.placement, config.vnodes, config.cells);
         let vnodes = count.all().filter(|vnode| placement.worker_of(*vnode) == index).collect();
         let (now, mono) = clock();
         let worker = match &member {
@@ -107,12 +109,13 @@ impl Driver {
             index,
             worker: worker.with_block_cache(shared.block_cache.clone()),
             peers: member.map(Peers::new),
+            cells: CellPackets::new(shared.to_cells.clone()),
             mailbox,
             outbox: Outbox::new(Arc::clone(&shared.edges)),
             shared,
             clock,
             progress,
-            vnodes: Arc::new(RestartedVnodes { vnodes, count }),
+            vnodes: Arc::new(RestartedVnodes { vnodes, count, cells }),
             blocking_calls: 0,
             admin: BTreeMap::new(),
             stopped: None,
@@ -278,6 +281,7 @@ impl Driver {
                     Some(peers) => peers.push(to, message),
                     None => self.shared.send_to_worker(to, Event::FromWorker(message)),
                 },
+                Output::ToCell { to, message } => self.cells.push(to, message),
                 Output::Admin { id, answer } => match self.admin.remove(&id).flatten() {
                     Some(session) => answer_edge(&self.shared, outbox, session, answer),
                     None => self.shared.answer_admin(id, answer),
@@ -306,6 +310,7 @@ impl Driver {
         }
         self.outbox.deliver();
         self.peers.iter_mut().for_each(Peers::send);
+        self.cells.send();
         if let Some(served) = served {
             self.shared.edges.set_serving(self.index, served.to_vec());
         }

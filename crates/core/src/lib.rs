@@ -6,6 +6,7 @@
 //! - [`Core`]: the running core; [`CoreConfig`]: its configuration; [`CoreEvent`]: what it reports.
 
 mod call_queues;
+mod cells;
 mod driver;
 mod edges;
 mod event;
@@ -23,7 +24,7 @@ use std::thread::JoinHandle;
 
 use iris_cluster::{CoreLink, EdgeLink, LinkedCore, Routed, ToCore};
 use iris_store::Engine;
-use iris_types::placement::VnodeCount;
+use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
 use iris_worker::account::AccountCall;
@@ -33,6 +34,7 @@ use iris_worker::{
 };
 
 use crate::call_queues::CallQueues;
+pub use crate::cells::CellSender;
 use crate::driver::Driver;
 use crate::edges::Edges;
 use crate::event::Event;
@@ -57,6 +59,9 @@ pub type RevocationHandler = Box<dyn Fn(Revocation) + Send + Sync>;
 /// Configuration of a core.
 pub struct CoreConfig {
     pub vnodes: VnodeCount,
+    pub cells: Cells,
+    /// Way to the other cells. `None` if there are none, or if the core only runs for a command.
+    pub to_cells: Option<CellSender>,
     /// Number of workers. Each has its own thread and its own log.
     pub workers: u16,
     pub limits: WorkerLimits,
@@ -100,6 +105,7 @@ pub(crate) struct CoreState {
     pub(crate) mailboxes: Vec<Arc<Mailbox<Event>>>,
     pub(crate) edges: Arc<Edges>,
     pub(crate) cluster: ClusterState,
+    pub(crate) to_cells: Option<CellSender>,
     pub(crate) call_queues: CallQueues,
     block_cache: SharedCache,
     pub(crate) statistics: Vec<Mutex<Statistics>>,
@@ -131,6 +137,7 @@ impl Core {
             mailboxes: (0..workers).map(mailbox).collect(),
             edges: Arc::new(Edges::new(config.edges)),
             cluster: ClusterState::new(config.member.is_some()),
+            to_cells: config.to_cells,
             call_queues: CallQueues::new(workers),
             block_cache: SharedCache::new(config.block_cache_bytes),
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
@@ -147,6 +154,7 @@ impl Core {
         for ((index, mailbox), seed) in (0..workers).zip(&shared.mailboxes).zip(config.seeds) {
             let worker_config = WorkerConfig {
                 vnodes: config.vnodes,
+                cells: config.cells,
                 placement,
                 index: WorkerIndex(index),
                 limits: config.limits,
@@ -398,6 +406,8 @@ mod tests {
     fn config(clock: CoreClock, report: EventHandler) -> CoreConfig {
         CoreConfig {
             vnodes: VnodeCount::new(1).unwrap(),
+            cells: Cells::SINGLE,
+            to_cells: None,
             workers: 1,
             limits: WorkerLimits::default(),
             engine: iris_store::memory::MemoryEngine::new().engine(),

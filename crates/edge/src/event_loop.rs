@@ -391,7 +391,7 @@ impl EventLoop {
         self.for_each(|connection, _| {
             sessions.extend(connection.machine().and_then(|machine| machine.register(vnodes)));
         });
-        self.core.register(self.context.event_loop, sessions);
+        self.core.register(self.context.event_loop, vnodes.cells.own(), sessions);
     }
 
     fn schedule_flush(&mut self, key: Key) {

@@ -143,9 +143,14 @@ fn registered_connection_stays_open_and_is_told_to_sync() {
     pair.answer(SYNC_REQUEST, Answer::InboxPage(page));
     let count = iris_types::placement::VnodeCount::new(2).unwrap();
     let home = count.of_user(&UserId::new("alice").unwrap());
-    let others = RestartedVnodes { vnodes: count.all().filter(|vnode| *vnode != home).collect(), count };
+    let others = RestartedVnodes {
+        vnodes: count.all().filter(|vnode| *vnode != home).collect(),
+        count,
+        cells: iris_types::placement::Cells::SINGLE,
+    };
     assert!(pair.server.register(&others).is_none(), "the user's vnode has the same owner");
-    let vnodes = RestartedVnodes { vnodes: [home].into(), count };
+    let vnodes =
+        RestartedVnodes { vnodes: [home].into(), count, cells: iris_types::placement::Cells::SINGLE };
     let register = |pair: &mut Pair| {
         pair.heard.clear();
         let message = pair.server.register(&vnodes);
@@ -172,7 +177,11 @@ fn restarted_vnodes_close_only_connections_that_they_forgot() {
     let home = count.of_user(&UserId::new("alice").unwrap());
     let restarted = |is_home: bool| {
         let vnodes = count.all().filter(|vnode| (*vnode == home) == is_home).collect();
-        ToEdge::VnodesRestarted(Arc::new(RestartedVnodes { vnodes, count }))
+        ToEdge::VnodesRestarted(Arc::new(RestartedVnodes {
+            vnodes,
+            count,
+            cells: iris_types::placement::Cells::SINGLE,
+        }))
     };
     for (is_home, has_asked, closed) in [
         (true, false, Some(ErrorCode::Unavailable)),

@@ -72,6 +72,12 @@ pub(crate) struct Dev {
     /// Run a cluster of this many cores on three PostgreSQL servers, all on this machine
     #[arg(long, value_name = "CORES", value_parser = clap::value_parser!(u8).range(1..=9))]
     pub(crate) cluster: Option<u8>,
+    /// Run this many regions on this machine: eu, us, asia, africa, oceania. Commands on standard input cut and heal them
+    #[arg(long, conflicts_with = "cluster", value_parser = clap::value_parser!(u8).range(2..=5))]
+    pub(crate) regions: Option<u8>,
+    /// Delay in each direction between two regions, like eu-us=90ms
+    #[arg(long, requires = "regions")]
+    pub(crate) delay: Vec<String>,
     /// TOML file with values that replace defaults of [server], [storage], [limits] and [worker]
     #[arg(long, hide = true)]
     pub(crate) overrides: Option<PathBuf>,

@@ -4,6 +4,7 @@ mod backup;
 mod cluster;
 mod named;
 mod notifications;
+mod regions;
 mod storage;
 
 use std::net::SocketAddr;
@@ -18,6 +19,7 @@ pub(crate) use backup::{Backup, interval};
 pub(crate) use cluster::{Cluster, NODE_NAME_RULE, Role};
 pub(crate) use named::{Acme, NAME_RULE, OwnAuthority, is_server_name};
 pub(crate) use notifications::Notifications;
+pub(crate) use regions::Region;
 pub(crate) use storage::{IN_A_DATABASE, OF_AN_EDGE, Postgres, Storage};
 
 /// The configuration that `iris serve --print-config` prints. It contains every key with its default and an
@@ -66,6 +68,9 @@ pub(crate) struct Config {
     pub(crate) worker: Worker,
     /// Settings of this process as a node of a cluster. `None` if this process is the whole server.
     pub(crate) cluster: Option<Cluster>,
+    /// All regions of the deployment. Empty if it has none.
+    #[serde(default)]
+    pub(crate) regions: Vec<Region>,
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
@@ -385,7 +390,7 @@ impl Config {
         {
             return Err(("workers", format!("1 to {most}, and not more than vnodes")));
         }
-        Ok(())
+        self.check_regions()
     }
 
     fn resolve(&mut self, folder: &Path) {

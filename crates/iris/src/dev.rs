@@ -2,7 +2,9 @@
 
 pub(crate) mod cluster;
 mod databases;
+mod network;
 mod processes;
+mod regions;
 mod writeback;
 
 use std::collections::BTreeMap;
@@ -66,10 +68,12 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
     Ready::remove(&files.ready())?;
     let plain = PlainWeb { port: arguments.http_port() };
     let mut config = configuration(arguments, &files)?;
-    // With a cluster, this process is its edge.
+    // With a cluster or regions, this process is their edge.
     let start =
         |cores| cluster::DevCluster::start(&files, cores, arguments.overrides.as_deref(), &mut config);
     let cluster = arguments.cluster.map(start).transpose()?;
+    let start = |count| regions::DevRegions::start(&files, count, arguments, &mut config);
+    let regions = arguments.regions.map(start).transpose()?;
     let result = server::run(&config, Some(&plain), async |serving| {
         // `announce` writes this file, so a first start that was killed before it is a first start again.
         if !arguments.no_accounts && !files.last_address().exists() {
@@ -77,6 +81,7 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
         }
         announce(&files, &config.limits, serving)?;
         cluster.iter().for_each(cluster::DevCluster::show);
+        regions.iter().for_each(regions::DevRegions::show);
         Ok(())
     });
     Ready::remove(&files.ready())?;
@@ -157,6 +162,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         limits: Limits::HIGH,
         worker: Worker::default(),
         cluster: None,
+        regions: Vec::new(),
     }
 }
 

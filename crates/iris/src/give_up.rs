@@ -28,6 +28,11 @@ pub(crate) fn run(server: &ServerSelection, accept_loss: bool) -> Result<()> {
     let storage = Storage::open(&config)?;
     let (local, engine) = (storage.local().context("no files")?, storage.engine());
     let cell = Cell::read(&engine)?.ok_or(CellError::Missing)?;
+    if cell.cells > 1 {
+        bail!(
+            "these data are those of one region among several, which cannot give up data yet: use `iris repair --from BACKUPS`"
+        );
+    }
     let files = local.lossy_files()?;
     if files.is_empty() && local.missing_runs(&|| named_runs(&engine))?.is_empty() {
         print_line!("no run file lacks anything");

@@ -113,7 +113,8 @@ async fn serve(
     let parts = running.as_ref().map_or(&[][..], |running| &running.all);
     let notifications = crate::notifications::start(&config.notifications, parts, &on_failure)?;
     let recorder = Recorder::start(core.zip(storage.as_ref()))?;
-    let mut links = node.map(|node| node.link(parts, inboxes.queues())).transpose()?.unwrap_or_default();
+    let mut links =
+        node.map(|node| node.link(config, parts, inboxes.queues())).transpose()?.unwrap_or_default();
 
     let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
     let health = Arc::new(Health {
@@ -156,8 +157,7 @@ async fn serve(
 
 /// Returns the way from this process's edge to the cores: the links of a cluster, or else its own core.
 fn link_to_cores(core: Option<&Arc<Core>>, links: &Links) -> Option<Arc<dyn CoreLink>> {
-    let to_cores = links.edge.clone().map(|links| links as Arc<dyn CoreLink>);
-    to_cores.or(core.map(|core| Arc::clone(core) as _))
+    links.to_cores.clone().or(core.map(|core| Arc::clone(core) as _))
 }
 
 /// Begins to handle signals, and returns them with the status of a starting server. A signal that asks a core to stop
@@ -358,9 +358,9 @@ fn start_core(
     reports: mpsc::Sender<CoreEvent>,
 ) -> Result<Parts> {
     let worker = &config.worker;
-    let cell = storage.cell(worker)?;
+    let cell = storage.cell(config)?;
     tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
-    node.inspect(|node| node.set_cluster(cell.cluster));
+    let to_cells = node.map(|node| node.enter_cell(config, &cell)).transpose()?.flatten();
     let members = node.map(|node| node.members(config, storage)).transpose()?.unwrap_or_default();
     let log_tail_bytes_max = if members.is_empty() { u64::MAX } else { MEMBER_LOG_TAIL_BYTES_MAX };
     let count = members.len().max(1);
@@ -373,21 +373,9 @@ fn start_core(
         anyhow::Ok(Core::start(CoreConfig {
             vnodes: cell.vnodes,
             workers: worker.workers,
-            limits: WorkerLimits {
-                flush_bytes: worker.flush_bytes,
-                flush_interval_ms: worker.flush_interval_ms,
-                dirty_bytes_max: worker.dirty_bytes,
-                log_tail_bytes_max: worker.log_tail_bytes.min(log_tail_bytes_max),
-                state_cache_bytes: worker.state_cache_bytes,
-                linger_ms: worker.linger_ms,
-                critical_direct_conversations: worker.critical_direct_conversations,
-                refuses_unknown_users: config.users.refuse_unknown,
-                requires_encryption: config.encryption.required,
-                pacing: storage.pacing(),
-                group_members_max: config.limits.group_members as usize,
-                messages: config.limits.messages(),
-                ..WorkerLimits::default()
-            },
+            cells: config.cells(),
+            to_cells: to_cells.clone(),
+            limits: worker_limits(config, storage, log_tail_bytes_max),
             engine: storage.engine(),
             block_cache_bytes: worker.block_cache_bytes / count,
             seeds: (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?,
@@ -408,6 +396,25 @@ fn start_core(
         parts.all.push(start(Some(member))?);
     }
     Ok(parts)
+}
+
+fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) -> WorkerLimits {
+    let worker = &config.worker;
+    WorkerLimits {
+        flush_bytes: worker.flush_bytes,
+        flush_interval_ms: worker.flush_interval_ms,
+        dirty_bytes_max: worker.dirty_bytes,
+        log_tail_bytes_max: worker.log_tail_bytes.min(log_tail_bytes_max),
+        state_cache_bytes: worker.state_cache_bytes,
+        linger_ms: worker.linger_ms,
+        critical_direct_conversations: worker.critical_direct_conversations,
+        refuses_unknown_users: config.users.refuse_unknown,
+        requires_encryption: config.encryption.required,
+        pacing: storage.pacing(),
+        group_members_max: config.limits.group_members as usize,
+        messages: config.limits.messages(),
+        ..WorkerLimits::default()
+    }
 }
 
 /// Logs the restart of a worker: as an error if a defect caused it, otherwise as a warning that the core has lost its

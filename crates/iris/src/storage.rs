@@ -16,7 +16,7 @@ use iris_store::Engine;
 use iris_store::keys::{DataKey, MasterKey};
 use iris_store_local::LocalEngine;
 use iris_types::placement::VnodeCount;
-use iris_worker::{Cell, ClusterId};
+use iris_worker::{Cell, ClusterId, Generation};
 
 use crate::backup;
 use crate::clock::wall;
@@ -76,10 +76,15 @@ impl Storage {
     /// start. No worker may start before this.
     ///
     /// # Errors
-    /// The data have another number of vnodes than `worker`, or the engine fails.
-    pub(crate) fn cell(&self, worker: &config::Worker) -> Result<Cell> {
+    /// The data have another number of vnodes or other regions than `config`, or the engine fails.
+    pub(crate) fn cell(&self, config: &config::Config) -> Result<Cell> {
+        let (worker, cells) = (&config.worker, config.cells());
         let vnodes = VnodeCount::new(worker.vnodes).context("worker.vnodes: 1 to 65536")?;
-        Ok(Cell::read_or_create(&self.engine(), vnodes, ClusterId(*random::<8>()?), wall())?)
+        let cluster =
+            if cells.count() > 1 { config.id_of_cell(cells.own()) } else { ClusterId(*random::<8>()?) };
+        let (number, generation) = (cells.own().0, Generation(0));
+        Ok(Cell { number, cells: cells.count(), generation, cluster, vnodes, created: wall() }
+            .read_or_store(&self.engine())?)
     }
 
     /// Opens a store that may have only a part of the data, because an import was interrupted.

@@ -35,6 +35,8 @@ struct Queue {
     messages: VecDeque<Vec<u8>>,
     bytes: usize,
     wake: Arc<Notify>,
+    /// `true` from the greeting of the other core until the connection ends.
+    is_open: bool,
 }
 
 impl CoreSender {
@@ -57,14 +59,36 @@ impl CoreSender {
             return tracing::error!(bytes = message.len(), "a message to the core at {address} is too long");
         }
         let mut queues = lock(&self.shared.queues);
-        if !queues.contains_key(address) && queues.len() < CORES_MAX {
-            let wake = Arc::clone(&queues.entry(address.to_owned()).or_default().wake);
-            self.shared.tasks.spawn(Arc::clone(&self.shared).dial(address.to_owned(), wake));
-        }
+        self.connect(&mut queues, address);
         if let Some(queue) = queues.get_mut(address).filter(|queue| queue.bytes < CORE_QUEUE_BYTES_MAX) {
             queue.bytes += memory_of(&message);
             queue.messages.push_back(message);
             queue.wake.notify_one();
+        }
+    }
+
+    /// Sends a message to one of the cores at `addresses`, as [`Self::send`] does. It is the same core as long as its
+    /// connection stays open, so that messages keep their order. If no connection is open, tries to open all.
+    pub fn send_to_any(&self, addresses: &[String], message: Vec<u8>) {
+        // Each process prefers another core, so that they share the work.
+        let first = usize::from(self.shared.node.process[0]) % addresses.len().max(1);
+        let mut preferred = addresses.iter().cycle().skip(first).take(addresses.len());
+        let mut queues = lock(&self.shared.queues);
+        let open = preferred.clone().find(|address| queues.get(*address).is_some_and(|queue| queue.is_open));
+        if open.is_none() {
+            addresses.iter().for_each(|address| self.connect(&mut queues, address));
+        }
+        drop(queues);
+        if let Some(address) = open.or_else(|| preferred.next()) {
+            self.send(address, message);
+        }
+    }
+
+    /// Starts a task that connects to `address`, unless there is one.
+    fn connect(&self, queues: &mut BTreeMap<String, Queue>, address: &str) {
+        if !queues.contains_key(address) && queues.len() < CORES_MAX {
+            let wake = Arc::clone(&queues.entry(address.to_owned()).or_default().wake);
+            self.shared.tasks.spawn(Arc::clone(&self.shared).dial(address.to_owned(), wake));
         }
     }
 }
@@ -126,8 +150,13 @@ struct ToCore<'a> {
 
 impl End for ToCore<'_> {
     fn receive(&mut self, bytes: &[u8], now: Monotonic) -> Result<(), LinkError> {
+        let was_open = self.end.is_open();
         // The other core sends its messages over a connection of its own.
-        self.end.receive(bytes, now, drop)
+        self.end.receive(bytes, now, drop)?;
+        if !was_open && let Some(queue) = lock(&self.shared.queues).get_mut(self.address) {
+            queue.is_open = self.end.is_open();
+        }
+        Ok(())
     }
 
     fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {

@@ -8,9 +8,9 @@ use std::time::Duration;
 
 use iris_cluster::frame::hello::Hello;
 use iris_cluster::{CoreLink, EdgeEnd, EdgeLink, LinkError, LinkId, Routes, ToCore, ToEdge};
-use iris_types::Monotonic;
 use iris_types::limits::{CORES_MAX, LINK_HEARTBEAT_MS};
-use iris_types::placement::VnodeCount;
+use iris_types::placement::{Cells, VnodeCount};
+use iris_types::{CellId, Monotonic};
 use tokio::sync::{Notify, watch};
 
 use crate::connection::{self, End, PeerError, Retries, Stream};
@@ -35,6 +35,7 @@ pub struct LinkStatus {
 
 struct Shared {
     node: Node,
+    cells: Cells,
     tasks: Tasks,
     /// Addresses of the cores that the configuration lists. The edge keeps connecting to them even if no core reports
     /// them.
@@ -79,10 +80,23 @@ impl EdgeLinks {
     /// # Errors
     /// The system's error if the thread cannot be started.
     pub fn start(node: Node, cores: Vec<String>, inboxes: Vec<Arc<dyn EdgeLink>>) -> io::Result<Self> {
+        Self::to_cell(node, Cells::SINGLE, cores, inboxes)
+    }
+
+    /// Does the same as [`Self::start`] for the own cell of `cells`, whose id `node` has to have.
+    ///
+    /// # Errors
+    /// The system's error if the thread cannot be started.
+    pub fn to_cell(
+        node: Node,
+        cells: Cells,
+        cores: Vec<String>,
+        inboxes: Vec<Arc<dyn EdgeLink>>,
+    ) -> io::Result<Self> {
         let thread = Thread::start("edge-links", &node)?;
         let state = Mutex::new(State { batches: vec![Vec::new(); inboxes.len()], ..State::default() });
         let (tasks, has_greeted) = (thread.tasks(), watch::Sender::new(false));
-        let shared = Arc::new(Shared { node, tasks, configured: cores, inboxes, has_greeted, state });
+        let shared = Arc::new(Shared { node, cells, tasks, configured: cores, inboxes, has_greeted, state });
         shared.dial_new(&mut lock(&shared.state));
         shared.tasks.spawn(Arc::clone(&shared).keep_deadlines());
         Ok(Self { shared, _thread: thread })
@@ -111,7 +125,7 @@ impl CoreLink for EdgeLinks {
         self.shared.change(|routes, now| routes.submit(batch, now));
     }
 
-    fn register(&self, event_loop: u16, sessions: Vec<ToCore>) {
+    fn register(&self, event_loop: u16, _: CellId, sessions: Vec<ToCore>) {
         self.shared.change(|routes, _| routes.register(event_loop, sessions));
     }
 }
@@ -230,7 +244,10 @@ impl Shared {
         if state.links.values().any(|link| link.process == process) {
             return Err(LinkError::Duplicate);
         }
-        if state.routes.get_or_insert_with(|| Routes::new(vnodes, self.inboxes.len() as u16)).vnodes()
+        if state
+            .routes
+            .get_or_insert_with(|| Routes::new(vnodes, self.inboxes.len() as u16).of_cell(self.cells))
+            .vnodes()
             != vnodes
         {
             return Err(LinkError::Placement);

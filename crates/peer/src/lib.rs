@@ -2,12 +2,13 @@
 //! `iris-cluster`. This crate decides nothing about messages or owners.
 //!
 //! - [`Node`]: this process, with the [`Identity`] that its certificate proves. [`NodeNames`]: the names in it.
-//! - [`EdgeLinks`]: the links of an edge to all cores.
+//! - [`EdgeLinks`]: the links of an edge to all cores of a cell. [`CellLinks`]: those to all cells.
 //! - [`CoreListener`]: accepts the connections of edges and of other cores.
 //! - [`CoreSender`]: sends messages from one core to others.
 //!
 //! Each of the last three has one thread, which ends when the value is dropped.
 
+mod cell_links;
 mod connection;
 mod core_listener;
 mod core_sender;
@@ -18,6 +19,7 @@ mod names;
 mod node;
 mod write_pace;
 
+pub use cell_links::CellLinks;
 pub use core_listener::{CoreListener, CoreListenerConfig};
 pub use core_sender::CoreSender;
 pub use edge_links::{EdgeLinks, LinkStatus};

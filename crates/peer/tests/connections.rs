@@ -113,7 +113,7 @@ fn edge_finds_a_core_through_another_and_follows_the_vnode_there() {
     let serving = |epoch| ToEdge::Serving([(VnodeId(0), Epoch(epoch))].into());
     let register = || {
         assert!(matches!(next(&heard), ToEdge::RegisterSessions(_)));
-        links.register(0, Vec::new());
+        links.register(0, iris_types::CellId(0), Vec::new());
     };
     let members = ToEdge::Cores([first.address.clone(), second.address.clone()].into());
     next(&first.edges).deliver(&mut vec![serving(1), members]);

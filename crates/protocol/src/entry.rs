@@ -4,11 +4,14 @@
 //! conversation in [`crate::set_flags`], settings in [`crate::settings`], key notices in [`crate::keys::key_log`].
 
 use bytes::Bytes;
-use iris_types::{BodyKind, ConversationTitle, DeviceId, InboxEntry, InboxItem, InboxMessage, Offset};
+use iris_types::{
+    BodyKind, ConversationTitle, DeviceId, InboxEntry, InboxItem, InboxMessage, Offset, QueuedOutcome,
+    QueuedResult,
+};
 
 use crate::frame::{opcode, put_frame};
 use crate::keys::key_log::{notice_len, put_notice, read_notice};
-use crate::queued::{QueuedRefused, QueuedSent};
+use crate::queued::{QueuedRefused, QueuedSent, put_result, result_len};
 use crate::read_inbox::{OWN_BYTES, OwnSent, message_len, put_message, put_own, read_message};
 use crate::read_receipts::{
     GROUP_RECEIPT_BYTES, put_group_receipt, put_receipt, read_group_receipt, read_receipt, receipt_len,
@@ -108,6 +111,8 @@ impl EntryKind {
             InboxItem::State(_) => Self::ConversationState,
             InboxItem::Settings(..) => Self::Settings,
             InboxItem::Keys(_) => Self::KeyNotice,
+            InboxItem::Queued(QueuedResult { outcome: QueuedOutcome::Sent { .. }, .. }) => Self::QueuedSent,
+            InboxItem::Queued(_) => Self::QueuedRefused,
         }
     }
 }
@@ -289,6 +294,7 @@ impl<'a> EntryEncoder<'a> {
                 InboxItem::State(_) => STATE_BYTES,
                 InboxItem::Settings(..) => SETTINGS_ENTRY_BYTES,
                 InboxItem::Keys(notice) => notice_len(notice),
+                InboxItem::Queued(result) => result_len(result),
             },
         }
     }
@@ -319,6 +325,7 @@ impl<'a> EntryEncoder<'a> {
                 InboxItem::State(state) => put_state(out, *offset, state),
                 InboxItem::Settings(settings, at) => put_settings_entry(out, *offset, *settings, *at),
                 InboxItem::Keys(notice) => put_notice(out, *offset, notice),
+                InboxItem::Queued(result) => put_result(out, *offset, result),
             },
         }
     }

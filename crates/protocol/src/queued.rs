@@ -1,7 +1,10 @@
 //! The inbox entries QueuedSent and QueuedRefused, which tell a device the result of a message that the server has
-//! answered with Queued. Clients understand them, but this version of the server never sends them.
+//! answered with Queued.
 
-use iris_types::{ConversationId, ErrorCode, MessageId, Offset, Seq, Timestamp};
+use iris_types::{
+    ConversationId, ErrorCode, InboxEntry, InboxItem, MessageId, Offset, QueuedOutcome, QueuedResult, Seq,
+    Timestamp,
+};
 
 use crate::wire::{DecodeError, Reader, put_u16, put_u64};
 
@@ -69,5 +72,41 @@ impl QueuedRefused {
     pub(crate) fn read(offset: Offset, reader: &mut Reader<'_>) -> Result<Self, DecodeError> {
         let (id, code) = (reader.message_id()?, ErrorCode::from_number(reader.u16()?));
         Ok(Self { offset, id, code: code.unwrap_or(ErrorCode::BadFrame) })
+    }
+}
+
+impl From<QueuedSent> for InboxEntry {
+    fn from(QueuedSent { offset, id, conversation, seq, sent_at }: QueuedSent) -> Self {
+        let outcome = QueuedOutcome::Sent { conversation, seq, sent_at };
+        Self { offset, item: InboxItem::Queued(QueuedResult { id, outcome, at: Timestamp(0) }) }
+    }
+}
+
+impl From<QueuedRefused> for InboxEntry {
+    fn from(QueuedRefused { offset, id, code }: QueuedRefused) -> Self {
+        let outcome = QueuedOutcome::Refused(code);
+        Self { offset, item: InboxItem::Queued(QueuedResult { id, outcome, at: Timestamp(0) }) }
+    }
+}
+
+/// Appends the fields of the entry QueuedSent or QueuedRefused.
+pub(crate) fn put_result(
+    out: &mut Vec<u8>,
+    offset: Offset,
+    &QueuedResult { id, outcome, .. }: &QueuedResult,
+) {
+    match outcome {
+        QueuedOutcome::Sent { conversation, seq, sent_at } => {
+            QueuedSent { offset, id, conversation, seq, sent_at }.put(out)
+        }
+        QueuedOutcome::Refused(code) => QueuedRefused { offset, id, code }.put(out),
+    }
+}
+
+/// Returns the number of bytes that [`put_result`] appends.
+pub(crate) const fn result_len(result: &QueuedResult) -> usize {
+    match result.outcome {
+        QueuedOutcome::Sent { .. } => 56,
+        QueuedOutcome::Refused(_) => 26,
     }
 }

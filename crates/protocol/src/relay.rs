@@ -204,8 +204,11 @@ pub fn put_entry(out: &mut Vec<u8>, entry: &InboxEntry) {
 /// [`DecodeError`] if the bytes are malformed or contain an invalid value, or if only a newer version knows the kind of
 /// entry.
 pub fn read_entry(reader: &mut Reader<'_>) -> Result<InboxEntry, DecodeError> {
-    let ServerFrame::Entry(Entry::Whole(mut entry)) = read_server_frame(reader)? else {
-        return Err(DecodeError::Value);
+    let mut entry = match read_server_frame(reader)? {
+        ServerFrame::Entry(Entry::Whole(entry)) => entry,
+        ServerFrame::Entry(Entry::QueuedSent(sent)) => sent.into(),
+        ServerFrame::Entry(Entry::QueuedRefused(refused)) => refused.into(),
+        _ => return Err(DecodeError::Value),
     };
     let device = reader.name()?;
     if let (InboxItem::Message(message), false) = (&mut entry.item, device.is_empty()) {

@@ -17,8 +17,7 @@ pub enum Answer {
     /// it. Only messages with [`Durability::BestEffort`] get this answer.
     Accepted(MessageId),
     /// The message with this id is durable in the sender's region, and waits for the region of its conversation. An
-    /// inbox entry tells the result later. Clients understand this answer, but this version of the server never gives
-    /// it.
+    /// inbox entry tells the result later.
     Queued(MessageId),
     InboxPage(InboxPage),
     HistoryPage(HistoryPage),

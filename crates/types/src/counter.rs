@@ -61,6 +61,11 @@ counter! {
     VnodeId(u16)
 }
 
+counter! {
+    /// Number of a cell, counted from 0. A cell is one storage engine with its own vnodes.
+    CellId(u16)
+}
+
 /// Time in milliseconds since 1970-01-01 UTC. Crates without input and output never read the clock, but get the time as
 /// an argument.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

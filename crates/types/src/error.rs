@@ -91,8 +91,7 @@ catalogue! {
     304 OutOfOrder "out_of_order" retry,
     /// The message id is not a UUID version 7.
     305 InvalidId "invalid_id" final,
-    /// The message was queued, and has waited 7 days for the region of its conversation. It was not committed. This
-    /// version of the server queues no messages.
+    /// The message was queued, and has waited 7 days for the region of its conversation. It was not committed.
     306 Expired "expired" final,
     /// The device's cursor is beyond the end of the inbox.
     400 CursorAhead "cursor_ahead" final,

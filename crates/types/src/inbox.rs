@@ -4,8 +4,8 @@ use bytes::Bytes;
 
 use crate::keys::KeyNotice;
 use crate::{
-    Body, BodyKind, ConversationId, ConversationTitle, DeviceId, GroupReceipt, MessageId, Offset, Receipt,
-    Seq, Settings, Timestamp, UserId,
+    Body, BodyKind, ConversationId, ConversationTitle, DeviceId, ErrorCode, GroupReceipt, MessageId, Offset,
+    Receipt, Seq, Settings, Timestamp, UserId,
 };
 
 /// An entry of a user's inbox.
@@ -64,6 +64,23 @@ pub enum InboxItem<B = Body> {
     /// The user's new privacy settings after one of the user's devices has changed them, and the time of the change.
     Settings(Settings, Timestamp),
     Keys(KeyNotice),
+    Queued(QueuedResult),
+}
+
+/// Result of a message that was answered with [`crate::request::Answer::Queued`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QueuedResult {
+    pub id: MessageId,
+    pub outcome: QueuedOutcome,
+    /// Time at which the result reached the sender's cell. Only cores know it; it is 0 at edges and clients.
+    pub at: Timestamp,
+}
+
+/// Decision of a conversation about a queued message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QueuedOutcome {
+    Sent { conversation: ConversationId, seq: Seq, sent_at: Timestamp },
+    Refused(ErrorCode),
 }
 
 impl<B> InboxItem<B> {
@@ -71,7 +88,9 @@ impl<B> InboxItem<B> {
     #[must_use]
     pub const fn fingerprint(&self) -> Fingerprint {
         match self {
-            Self::Message(message) => Fingerprint::of_message(message.id),
+            Self::Message(InboxMessage { id, .. }) | Self::Queued(QueuedResult { id, .. }) => {
+                Fingerprint::of_message(*id)
+            }
             other => Fingerprint::of_time(other.at()),
         }
     }
@@ -86,6 +105,7 @@ impl<B> InboxItem<B> {
             Self::State(state) => state.at,
             Self::Settings(_, at) => *at,
             Self::Keys(notice) => notice.at,
+            Self::Queued(result) => result.at,
         }
     }
 
@@ -99,6 +119,7 @@ impl<B> InboxItem<B> {
             Self::State(state) => InboxItem::State(state),
             Self::Settings(settings, at) => InboxItem::Settings(settings, at),
             Self::Keys(notice) => InboxItem::Keys(notice),
+            Self::Queued(result) => InboxItem::Queued(result),
         })
     }
 }

@@ -8,7 +8,7 @@
 //! - [`request::Request`], [`request::Answer`]: requests and answers as data.
 //! - [`ErrorCode`]: reasons for refusals, stable over versions.
 //! - [`limits`]: all limits, with unit and reason.
-//! - [`placement`]: the vnode of a user or conversation.
+//! - [`placement`]: the cell and the vnode of a user or conversation.
 
 mod answer;
 pub mod conversation;
@@ -30,7 +30,7 @@ pub mod text;
 pub mod user;
 
 pub use conversation::{ConversationId, ConversationTitle, Target};
-pub use counter::{Epoch, KeyEventNumber, Monotonic, Offset, Position, Seq, Timestamp, VnodeId};
+pub use counter::{CellId, Epoch, KeyEventNumber, Monotonic, Offset, Position, Seq, Timestamp, VnodeId};
 pub use durability::Durability;
 pub use error::{ErrorCode, Refusal};
 pub use group::{
@@ -39,7 +39,7 @@ pub use group::{
 };
 pub use inbox::{
     ConversationState, ConversationSummary, Cursor, Fingerprint, Flags, HistoryEntry, InboxEntry, InboxItem,
-    InboxMessage, MembershipStatus, Preview,
+    InboxMessage, MembershipStatus, Preview, QueuedOutcome, QueuedResult,
 };
 pub use message::{Body, BodyKind, MessageId};
 pub use presence::{Audience, Presence, PresenceState, PresenceTarget, Settings, SettingsChange, Typing};

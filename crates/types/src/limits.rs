@@ -1,6 +1,7 @@
 //! All limits of Iris, with unit and reason.
 
 mod accounts;
+mod cells;
 mod clients;
 mod conversation_keys;
 mod database;
@@ -18,6 +19,7 @@ mod restores;
 mod runs;
 
 pub use accounts::*;
+pub use cells::*;
 pub use clients::*;
 pub use conversation_keys::*;
 pub use database::*;

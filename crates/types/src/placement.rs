@@ -1,8 +1,9 @@
-//! Placement of users and conversations in vnodes.
+//! Placement of users and conversations in cells and vnodes.
 //!
 //! The results of these functions must never change. Otherwise existing data would be looked for in the wrong vnode.
 
-use crate::{ConversationId, Target, UserId, VnodeId};
+use crate::limits::CELLS_MAX;
+use crate::{CellId, ConversationId, Target, UserId, VnodeId};
 
 /// Returns the bucket of a key in `0..buckets` by jump consistent hash (Lamping and Veach, 2014). If one bucket is
 /// added, about 1 / `buckets` of the keys move.
@@ -84,6 +85,80 @@ impl VnodeCount {
     }
 }
 
+/// The cells of a deployment, as one of them sees them. Every cell has the same number of vnodes, and vnodes with the
+/// same number are *twins*.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cells {
+    own: CellId,
+    count: u16,
+}
+
+impl Cells {
+    /// A deployment without regions.
+    pub const SINGLE: Self = Self { own: CellId(0), count: 1 };
+
+    /// Returns the view of the cell `own` among `count` cells. `None` if there is no such cell, if there are more than
+    /// [`CELLS_MAX`], or if the vnodes would leave no ids for [`CellId::twin`].
+    #[must_use]
+    pub const fn new(own: CellId, count: u16, vnodes: VnodeCount) -> Option<Self> {
+        let has_ids = count == 1 || vnodes.0 + CELLS_MAX as u32 <= 65_536;
+        if own.0 < count && count <= CELLS_MAX && has_ids { Some(Self { own, count }) } else { None }
+    }
+
+    #[must_use]
+    pub const fn own(self) -> CellId {
+        self.own
+    }
+
+    #[must_use]
+    pub const fn count(self) -> u16 {
+        self.count
+    }
+
+    /// Returns the cells besides the own one.
+    pub fn others(self) -> impl Iterator<Item = CellId> {
+        (0..self.count).map(CellId).filter(move |cell| *cell != self.own)
+    }
+
+    /// Returns `true` if `cell` exists and is not the own one.
+    #[must_use]
+    pub const fn is_other(self, cell: CellId) -> bool {
+        cell.0 < self.count && cell.0 != self.own.0
+    }
+
+    /// Returns the cell in which a user is at home.
+    #[must_use]
+    pub fn of_user(self, user: &UserId) -> CellId {
+        // The name is hashed twice, so that the cell says nothing about the vnode.
+        let key = name_hash(&name_hash(user.as_bytes()).to_be_bytes());
+        CellId(u16::try_from(jump_hash(key, self.count.into())).unwrap_or(0))
+    }
+
+    /// Returns the home of a user if that is another cell, and `None` if it is the own one.
+    #[inline]
+    #[must_use]
+    pub fn remote_home(self, user: &UserId) -> Option<CellId> {
+        if self.count == 1 { None } else { Some(self.of_user(user)).filter(|cell| *cell != self.own) }
+    }
+
+    /// Returns the cell at the other end of a stream whose end is named `end`. `None` for a vnode of the own cell.
+    #[inline]
+    #[must_use]
+    pub const fn behind(self, end: VnodeId) -> Option<CellId> {
+        let cell = CellId(u16::MAX - end.0);
+        if self.is_other(cell) { Some(cell) } else { None }
+    }
+}
+
+impl CellId {
+    /// Returns the id by which a vnode names its twin in this cell as the other end of a stream. Only twins have streams
+    /// between cells, so the cell is enough to name it.
+    #[must_use]
+    pub const fn twin(self) -> VnodeId {
+        VnodeId(u16::MAX - self.0)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -96,6 +171,29 @@ mod tests {
         for (key, buckets, expected) in vectors {
             assert_eq!(jump_hash(key, buckets), expected, "key {key}, {buckets} buckets");
         }
+    }
+
+    #[test]
+    fn every_cell_has_users_in_every_vnode() -> Result<(), crate::InvalidName> {
+        let (vnodes, cells) = (VnodeCount(5), Cells { own: CellId(0), count: 5 });
+        let mut users = [0; 25];
+        for number in 0..5_000 {
+            let user = UserId::new(&format!("user{number}"))?;
+            users[usize::from(cells.of_user(&user).0 * 5 + vnodes.of_user(&user).0)] += 1;
+        }
+        assert!(users.iter().all(|count| (150..250).contains(count)), "{users:?}");
+        // Data on disk depend on these values, so they must never change.
+        assert_eq!(users[..5], [204, 217, 202, 198, 199]);
+        Ok(())
+    }
+
+    #[test]
+    fn no_vnode_is_taken_for_a_twin() {
+        assert_eq!(Cells::new(CellId(0), 2, VnodeCount(65_473)), None);
+        assert_eq!(Cells::SINGLE.behind(VnodeId(u16::MAX)), None);
+        let cells = Cells { own: CellId(1), count: CELLS_MAX };
+        assert_eq!(cells.behind(VnodeId(65_471)), None);
+        assert!(cells.others().all(|cell| cells.behind(cell.twin()) == Some(cell)));
     }
 
     #[test]

@@ -84,6 +84,16 @@ pub enum Bug {
     BlockNotStored,
     /// Planted bug: the server does not renew the watches of users' presence, so they end after a limited time.
     LeaseNotRenewed,
+    /// Planted bug: a message for another cell is answered with Queued before it is committed.
+    QueuedBeforeCommit,
+    /// Planted bug: the sender of a queued message is not told that its conversation has refused it.
+    QueuedRefusalDropped,
+    /// Planted bug: a large body is not stored in the cells of its recipients.
+    BodyNotMirrored,
+    /// Planted bug: a cell does not store in which other cell a group is at home.
+    GroupHomeNotStored,
+    /// Planted bug: a stream to another cell stays silent after a confirm is overdue.
+    CellStreamNotResumed,
     /// Planted bug: the client acknowledges entries before it has stored them.
     ClientAcksBeforeStore,
     /// Planted bug: the client gives a retry a new message id.

@@ -100,8 +100,8 @@ pub struct Presence {
 /// Presence of a user as another user sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PresenceState {
-    /// The presence is not shown: the users are not contacts, one of them hides presence or has blocked the other, or
-    /// the user was never online.
+    /// The presence is not shown: the users are not contacts, one of them hides presence or has blocked the other, the
+    /// user was never online, or the user's region cannot be reached.
     Hidden,
     Online,
     /// The user is offline, and was last online at this time, with a precision of

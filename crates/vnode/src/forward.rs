@@ -7,13 +7,16 @@
 //!    message as in [`crate::item`]
 //! 3. receipt markers: user, the other user of the conversation, or 0 and a group 16, delivered, read
 //! 4. block: user, blocked user, on 1
+//! 5. queued message: sender, device, target as in 3, id 16, 1 and the previous id 16 or 0, body
 
 use bytes::{BufMut, Bytes};
+use iris_types::request::SendMessage;
 use iris_types::{
-    Body, ConversationTitle, DeviceId, InboxItem, MembershipStatus, ReceiptMarkers, Target, UserId,
+    Body, ConversationTitle, DeviceId, Durability, InboxItem, MembershipStatus, ReceiptMarkers, Target,
+    UserId,
 };
 
-use crate::codec::{Malformed, Reader, put_name, put_varint};
+use crate::codec::{Malformed, Reader, put_body, put_name, put_varint};
 use crate::entry_body::{BodyReference, EntryBody, StoredItem, StoredMessage};
 use crate::item;
 
@@ -33,6 +36,8 @@ pub enum Forward {
     ReceiptMarkers { user: UserId, target: Target, marks: ReceiptMarkers },
     /// Tells the vnode of `user` that `user` has blocked `other`, or has unblocked `other` if `on` is `false`.
     Block { user: UserId, other: UserId, on: bool },
+    /// Asks the cell of a conversation to decide a message that was answered with Queued. Its durability is not stored.
+    Send { user: UserId, device: DeviceId, send: Box<SendMessage> },
 }
 
 /// An encoded forward on its way to another vnode.
@@ -146,13 +151,7 @@ impl Forward {
             Self::ReceiptMarkers { user, target, marks } => {
                 bytes.put_u8(3);
                 put_name(&mut bytes, user.as_bytes());
-                match target {
-                    Target::User(other) => put_name(&mut bytes, other.as_bytes()),
-                    Target::Group(group) => {
-                        bytes.put_u8(0);
-                        bytes.put_slice(&group.0);
-                    }
-                }
+                put_target(&mut bytes, target);
                 item::put_marks(&mut bytes, *marks);
             }
             Self::Block { user, other, on } => {
@@ -160,6 +159,16 @@ impl Forward {
                 put_name(&mut bytes, user.as_bytes());
                 put_name(&mut bytes, other.as_bytes());
                 bytes.put_u8(u8::from(*on));
+            }
+            Self::Send { user, device, send } => {
+                bytes.put_u8(5);
+                put_name(&mut bytes, user.as_bytes());
+                put_name(&mut bytes, device.as_bytes());
+                put_target(&mut bytes, &send.to);
+                bytes.put_slice(&send.id.to_bytes());
+                bytes.put_u8(u8::from(send.previous.is_some()));
+                send.previous.iter().for_each(|previous| bytes.put_slice(&previous.to_bytes()));
+                put_body(&mut bytes, &send.body);
             }
         }
         Bytes::from(bytes)
@@ -191,11 +200,7 @@ impl Forward {
                 Ok(Self::Group { message: item::decode_group(reader.rest())?, recipients })
             }
             3 => {
-                let user = reader.user()?;
-                let target = match reader.optional_user()? {
-                    Some(other) => Target::User(other),
-                    None => Target::Group(reader.conversation()?),
-                };
+                let (user, target) = (reader.user()?, read_target(&mut reader)?);
                 let marks = item::read_marks(&mut reader)?;
                 reader.end()?;
                 Ok(Self::ReceiptMarkers { user, target, marks })
@@ -205,17 +210,47 @@ impl Forward {
                 reader.end()?;
                 Ok(Self::Block { user, other, on })
             }
+            5 => {
+                let (user, device) = (reader.user()?, reader.device()?);
+                let (to, id) = (read_target(&mut reader)?, reader.message()?);
+                let previous = reader.flag()?.then(|| reader.message()).transpose()?;
+                let send =
+                    SendMessage { id, to, previous, body: reader.body()?, durability: Durability::Quorum };
+                reader.end()?;
+                Ok(Self::Send { user, device, send: Box::new(send) })
+            }
             _ => Err(reader.malformed()),
         }
     }
 
     /// Returns the reference to the body of the forwarded message, if the forward has one.
     fn body_reference_mut(&mut self) -> Option<&mut BodyReference> {
-        let message = match self {
-            Self::Group { message, .. } | Self::Entry { item: InboxItem::Message(message), .. } => message,
-            Self::Entry { .. } | Self::ReceiptMarkers { .. } | Self::Block { .. } => return None,
-        };
-        if let EntryBody::Reference(reference) = &mut message.body { Some(reference) } else { None }
+        if let EntryBody::Reference(reference) = &mut self.message_mut()?.body {
+            Some(reference)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the message that the forward brings to inboxes, if any.
+    pub const fn message_mut(&mut self) -> Option<&mut StoredMessage> {
+        match self {
+            Self::Group { message, .. } | Self::Entry { item: InboxItem::Message(message), .. } => {
+                Some(message)
+            }
+            Self::Entry { .. } | Self::ReceiptMarkers { .. } | Self::Block { .. } | Self::Send { .. } => None,
+        }
+    }
+
+    /// Encodes the forward for another cell, which cannot read bodies from this one. So it has a copy of its message's body
+    /// instead of a reference. Returns `None` if that body is not in memory.
+    #[must_use]
+    pub fn for_other_cell(mut self) -> Option<QueuedForward> {
+        if let Some(message) = self.message_mut() {
+            message.body = EntryBody::Copy(message.body.clone().into_body()?);
+        }
+        // The copy has no spare capacity, which matters because forwards may wait for days.
+        Some(Bytes::copy_from_slice(&self.encode()).into())
     }
 
     /// Drops the body that is attached to the forward's reference for pushes, to save memory while the forward waits. A
@@ -240,7 +275,10 @@ impl Forward {
                 };
                 recipients.iter().map(of).collect()
             }
-            Self::Entry { to: user, .. } | Self::ReceiptMarkers { user, .. } | Self::Block { user, .. } => {
+            Self::Entry { to: user, .. }
+            | Self::ReceiptMarkers { user, .. }
+            | Self::Block { user, .. }
+            | Self::Send { user, .. } => {
                 vec![(user.clone(), self.clone())]
             }
         }
@@ -251,9 +289,26 @@ impl Forward {
         let (one, many) = match self {
             Self::Entry { to, .. } => (Some(to), &[][..]),
             Self::Group { recipients, .. } => (None, &recipients[..]),
-            Self::ReceiptMarkers { .. } => (None, &[][..]),
+            Self::ReceiptMarkers { .. } | Self::Send { .. } => (None, &[][..]),
             Self::Block { user, .. } => (Some(user), &[][..]),
         };
         one.into_iter().chain(many.iter().map(|recipient| &recipient.user))
     }
+}
+
+fn put_target(bytes: &mut Vec<u8>, target: &Target) {
+    match target {
+        Target::User(other) => put_name(bytes, other.as_bytes()),
+        Target::Group(group) => {
+            bytes.put_u8(0);
+            bytes.put_slice(&group.0);
+        }
+    }
+}
+
+fn read_target(reader: &mut Reader) -> Result<Target, Malformed> {
+    Ok(match reader.optional_user()? {
+        Some(other) => Target::User(other),
+        None => Target::Group(reader.conversation()?),
+    })
 }

@@ -11,12 +11,14 @@
 //! 5. conversation state: conversation 16, read, unread, flags 1, at
 //! 6. settings: read receipts 1, last seen 1, typing 1, at
 //! 7. key notice: at, key event (0: none), and if there is one: other user, or a zero byte and group 16
+//! 8. a queued message was sent: id 16, at, conversation 16, seq, sent-at
+//! 9. a queued message was refused: id 16, at, error code 2
 
 use bytes::{BufMut, Bytes};
 use iris_types::keys::KeyNotice;
 use iris_types::{
-    ConversationState, ConversationTitle, DeviceId, Flags, GroupReceipt, InboxItem, KeyEventNumber, Receipt,
-    ReceiptMarkers, Target, UserId,
+    ConversationState, ConversationTitle, DeviceId, ErrorCode, Flags, GroupReceipt, InboxItem,
+    KeyEventNumber, QueuedOutcome, QueuedResult, Receipt, ReceiptMarkers, Target, UserId,
 };
 
 use crate::codec::{Malformed, Reader, put_date, put_name, put_sent_at, put_varint};
@@ -75,6 +77,7 @@ pub fn put(bytes: &mut Vec<u8>, item: &StoredItem) {
             put_date(bytes, *at);
         }
         InboxItem::Keys(notice) => put_key_notice(bytes, notice),
+        InboxItem::Queued(result) => put_queued_result(bytes, result),
     }
 }
 
@@ -133,6 +136,7 @@ pub fn decode(value: Bytes, owner: &UserId) -> Result<StoredItem, Malformed> {
         }),
         6 => InboxItem::Settings(read_settings(&mut reader)?, reader.date()?),
         7 => InboxItem::Keys(read_key_notice(&mut reader)?),
+        kind @ (8 | 9) => InboxItem::Queued(read_queued_result(&mut reader, kind == 8)?),
         _ => return Err(Malformed(LAYOUT)),
     };
     reader.end()?;
@@ -193,6 +197,34 @@ fn read_key_notice(reader: &mut Reader) -> Result<KeyNotice, Malformed> {
         None => Target::Group(reader.conversation()?),
     };
     Ok(KeyNotice { key_event: Some((target, number)), at })
+}
+
+fn put_queued_result(bytes: &mut Vec<u8>, result: &QueuedResult) {
+    bytes.put_u8(if matches!(result.outcome, QueuedOutcome::Sent { .. }) { 8 } else { 9 });
+    bytes.put_slice(&result.id.to_bytes());
+    put_date(bytes, result.at);
+    match result.outcome {
+        QueuedOutcome::Sent { conversation, seq, sent_at } => {
+            bytes.put_slice(&conversation.0);
+            put_varint(bytes, seq.0);
+            put_sent_at(bytes, result.id, sent_at);
+        }
+        QueuedOutcome::Refused(code) => bytes.put_u16(code as u16),
+    }
+}
+
+fn read_queued_result(reader: &mut Reader, is_sent: bool) -> Result<QueuedResult, Malformed> {
+    let (id, at) = (reader.message()?, reader.date()?);
+    let outcome = if is_sent {
+        QueuedOutcome::Sent {
+            conversation: reader.conversation()?,
+            seq: reader.seq()?,
+            sent_at: reader.sent_at(id)?,
+        }
+    } else {
+        QueuedOutcome::Refused(ErrorCode::from_number(reader.u16()?).ok_or(reader.malformed())?)
+    };
+    Ok(QueuedResult { id, outcome, at })
 }
 
 pub(crate) fn put_marks(bytes: &mut impl BufMut, marks: ReceiptMarkers) {

@@ -122,7 +122,11 @@ pub(crate) fn repeated_answer(
     Some((Ok(sent), after))
 }
 
-pub(crate) fn check_id(id: MessageId, now: Timestamp, lookups: &DedupLookup) -> Result<(), ErrorCode> {
+/// Checks the date in the id of a message that is not known as a retry.
+///
+/// # Errors
+/// `id_too_old` or `id_in_future`.
+pub fn check_id(id: MessageId, now: Timestamp, lookups: &DedupLookup) -> Result<(), ErrorCode> {
     let is_old = now.millis_since(id.timestamp()) > DEDUP_WINDOW_MS;
     if is_old || id.timestamp() < lookups.dedup_horizon {
         Err(ErrorCode::IdTooOld)

@@ -8,6 +8,7 @@ use iris_vnode::ChunkNumber;
 use iris_vnode::conversation::Conversation;
 
 use crate::admin::AdminAnswer;
+use crate::cells::state::{TwinStream, is_stand_in};
 use crate::commands::{Caller, UserCommand};
 use crate::config::WorkerIndex;
 use crate::context::Context;
@@ -107,9 +108,25 @@ impl Context {
     /// Sends an answer without waiting for a commit, so the state on which it is based must be committed already. The
     /// answer goes to the session or, if another worker has passed the request on, back to that worker.
     pub(crate) fn send_answer(&mut self, session: ConnectionId, id: RequestId, answer: Answer) {
-        match ReplyTo::behind(session) {
-            Some(reply_to) => self.answer_relayed(reply_to, answer),
-            None => self.push_output(Output::Answer { session, id, answer }),
+        if is_stand_in(session) {
+            self.answer_stand_in(session, id, answer);
+        } else {
+            self.push_output(Output::Answer { session, id, answer });
+        }
+    }
+
+    #[cold]
+    fn answer_stand_in(&mut self, session: ConnectionId, id: RequestId, answer: Answer) {
+        match (ReplyTo::behind(session), TwinStream::behind(session), answer) {
+            (Some(reply_to), _, answer) if id == ReplyTo::CLIENT_REQUEST => {
+                self.reply(reply_to, Ephemeral::Answer { number: reply_to.number, answer: Box::new(answer) });
+            }
+            (Some(reply_to), _, answer) => self.answer_relayed(reply_to, answer),
+            (None, Some(stream), Answer::Refused { refusal, .. }) => {
+                self.tasks.push_back(Task::QueuedRefused(stream, refusal.code))
+            }
+            // The result of a queued message is committed with its decision.
+            (None, ..) => {}
         }
     }
 

@@ -2,11 +2,11 @@
 
 use iris_types::VnodeId;
 use iris_types::limits::{
-    ACKNOWLEDGE_INTERVAL_MS_MIN, BODY_COPIES_BYTES_MAX, CHUNK_BYTES_MAX, DIRTY_BYTES_MAX, EXPIRY_CAUTION_MS,
-    FLUSH_BYTES, FLUSH_INTERVAL_MS, GROUP_MEMBERS_MAX, LOG_TAIL_BYTES_MAX, MESSAGE_READS_MAX,
-    STATE_CACHE_BYTES, UNCOMMITTED_BYTES_MAX,
+    ACKNOWLEDGE_INTERVAL_MS_MIN, BODY_COPIES_BYTES_MAX, CELL_QUEUE_BYTES_MAX, CHUNK_BYTES_MAX,
+    DIRTY_BYTES_MAX, EXPIRY_CAUTION_MS, FLUSH_BYTES, FLUSH_INTERVAL_MS, GROUP_MEMBERS_MAX,
+    LOG_TAIL_BYTES_MAX, MESSAGE_READS_MAX, STATE_CACHE_BYTES, UNCOMMITTED_BYTES_MAX,
 };
-use iris_types::placement::VnodeCount;
+use iris_types::placement::{Cells, VnodeCount};
 use iris_vnode::token_bucket::Rate;
 
 use crate::pacing::Pacing;
@@ -46,6 +46,7 @@ impl Placement {
 #[derive(Clone, Debug)]
 pub struct WorkerConfig {
     pub vnodes: VnodeCount,
+    pub cells: Cells,
     pub placement: Placement,
     pub index: WorkerIndex,
     pub limits: WorkerLimits,
@@ -104,6 +105,9 @@ pub struct WorkerLimits {
     /// Greatest number of unconfirmed forwards in one stream. At this limit, messages that need the stream are refused
     /// with `busy`.
     pub stream_backlog_max: u64,
+    /// Greatest size in bytes of the unconfirmed forwards for one other cell. At this limit, new messages that need the
+    /// cell are refused with `busy`.
+    pub cell_queue_bytes_max: usize,
     /// Handling of a direct message whose recipient belongs to this worker but is not in memory. If `true`, the message
     /// waits until the recipient is loaded, so that it needs no forward. If `false`, it is decided at once and sent as
     /// a forward, unless the recipient and the conversation are on the same vnode.
@@ -147,6 +151,7 @@ impl Default for WorkerLimits {
             waiting_max: 65_536,
             message_reads_max: MESSAGE_READS_MAX,
             stream_backlog_max: 4_096,
+            cell_queue_bytes_max: CELL_QUEUE_BYTES_MAX,
             waits_for_recipient: true,
             body_copies_bytes_max: BODY_COPIES_BYTES_MAX,
             group_members_max: GROUP_MEMBERS_MAX,

@@ -8,6 +8,7 @@ use iris_types::{Monotonic, RunName, Timestamp};
 use iris_vnode::{Map, Times};
 
 use crate::admission::state::{Room, SendQuotas};
+use crate::cells::state::CellStreams;
 use crate::config::WorkerConfig;
 use crate::defects::{Decision, Defects};
 use crate::delivery::parked_forwards::Parked;
@@ -99,6 +100,7 @@ pub(crate) struct Context {
     pub(crate) room: Room,
     pub(crate) stream_transport: StreamTransport,
     pub(crate) forwards: WaitingForwards,
+    pub(crate) cell_streams: CellStreams,
     pub(crate) parked: Parked,
     pub(crate) dirty_bytes: usize,
     /// Bytes of rows that may still be decided before the running merges end. `None`, which means no limit, unless merges
@@ -162,6 +164,7 @@ impl Context {
             room: Room::default(),
             stream_transport: StreamTransport::default(),
             forwards: WaitingForwards::default(),
+            cell_streams: CellStreams::default(),
             parked: Parked::default(),
             dirty_bytes: 0,
             row_allowance: None,

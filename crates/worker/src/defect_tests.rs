@@ -65,6 +65,7 @@ impl Harness {
     /// Returns a serving worker with the conversation of Alice and Bob in memory.
     fn new() -> Self {
         let config = WorkerConfig {
+            cells: iris_types::placement::Cells::SINGLE,
             vnodes: VnodeCount::new(4).unwrap(),
             placement: Placement::SINGLE,
             index: WorkerIndex(0),

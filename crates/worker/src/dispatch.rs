@@ -1,5 +1,6 @@
 //! Hands over commands, results of loads, and tasks to the functions that process them.
 
+use iris_types::keys::KeySubject;
 use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId};
 use iris_types::{ErrorCode, Refusal, UserId};
 use iris_vnode::ChunkNumber;
@@ -17,7 +18,7 @@ use crate::delivery::arrivals::apply_ready_forwards;
 use crate::delivery::parked::deliver_parked;
 use crate::engine::call::Loaded;
 use crate::engine::isolation::RequestIdentity;
-use crate::ephemeral::{Ephemeral, RemoteCaller};
+use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::loading::conversations::conversation_read;
 use crate::loading::state::LoadPurpose;
 use crate::loading::user_conversations::user_conversation_read;
@@ -32,21 +33,28 @@ use crate::references::find::message_read;
 use crate::relays::state::Origin;
 use crate::requests::acknowledge::acknowledge;
 use crate::requests::attach::run_attach;
+use crate::requests::block_user::block_user;
+use crate::requests::change_group::{change_group, create_group};
 use crate::requests::directory::directory_read;
+use crate::requests::keys::key_request;
 use crate::requests::leave_groups::run_group_command;
 use crate::requests::list_conversations::list_conversations;
 use crate::requests::list_devices::list_devices;
 use crate::requests::mark_read::mark_read;
 use crate::requests::page::page_read;
+use crate::requests::read_group::read_group;
+use crate::requests::read_history::read_history;
 use crate::requests::read_inbox::read_inbox;
 use crate::requests::read_receipts::{ask_receipts, read_receipts};
+use crate::requests::read_roster::read_roster;
 use crate::requests::register::run_registration;
 use crate::requests::rename_device::rename_device;
 use crate::requests::revoke::run_admin;
 use crate::requests::revoke_device::revoke_device;
+use crate::requests::send_message::send_message;
 use crate::requests::set_flags::set_flags;
 use crate::requests::settings::{change_settings, read_settings};
-use crate::requests::typing::{show_typing, typing, typing_in};
+use crate::requests::typing::{show_typing, spread_typing, typing, typing_in};
 use crate::requests::user_keys::{key_rows_read, user_key_request};
 
 /// Handles a login that an edge has verified: loads the user if necessary, then decides the login. Refuses it at once
@@ -95,10 +103,42 @@ pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command:
     }
     let user = command.user().clone();
     let home = command.home(cx.config.vnodes);
-    if !vnodes.accepts(home) || matches!(command, AdminCommand::Groups { .. }) {
-        return cx.relay(Origin::Admin(id), home, |reply_to| Ephemeral::Admin { reply_to, command });
+    let cell = cx.config.cells.remote_home(&user);
+    if cell.is_some() || !vnodes.accepts(home) || matches!(command, AdminCommand::Groups { .. }) {
+        return cx.relay_in(Origin::Admin(id), cell, home, |reply_to| Ephemeral::Admin { reply_to, command });
     }
     user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
+}
+
+/// Hands a request to the conversation or to the user that decides it.
+#[inline]
+pub(crate) fn take_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, request: Request) {
+    if !matches!(cx.phase, Phase::Serving) {
+        let code = if cx.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
+        return refuse_user_command(vnodes, cx, UserCommand::Request { caller, request }, code);
+    }
+    match request {
+        Request::SendMessage(send) => send_message(vnodes, cx, caller, send),
+        Request::ReadHistory(read) => read_history(vnodes, cx, caller, read),
+        Request::CreateGroup(create) => create_group(vnodes, cx, caller, create),
+        Request::ChangeGroup(change) => change_group(vnodes, cx, caller, change),
+        Request::ReadGroup { group } => read_group(vnodes, cx, caller, group),
+        Request::ReadRoster(read) => read_roster(vnodes, cx, caller, read),
+        Request::BlockUser(block) => block_user(vnodes, cx, caller, block),
+        // The keys of a user are in the user's vnode, whoever asks for them.
+        Request::Keys(ref keys) if let KeySubject::User(owner) = keys.subject(&caller.user) => {
+            let owner = owner.clone();
+            match cx.config.cells.remote_home(&owner) {
+                Some(cell) => cx.relay_request(caller, (cell, cx.config.vnodes.of_user(&owner)), request),
+                None => user_command(vnodes, cx, &owner, UserCommand::Request { caller, request }),
+            }
+        }
+        Request::Keys(request) => key_request(vnodes, cx, caller, request),
+        request => {
+            let user = caller.user.clone();
+            user_command(vnodes, cx, &user, UserCommand::Request { caller, request });
+        }
+    }
 }
 
 /// Processes an ephemeral message from another vnode. Drops the message if the worker is still starting or has stopped.
@@ -108,11 +148,16 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
     }
     match ephemeral {
         Ephemeral::Receipts { asker, read, shows_reads } => {
-            let RemoteCaller { reply_to, user, device } = asker;
-            let caller =
-                Caller { session: reply_to.stand_in(), id: RequestId(0), user, device, arrived: cx.mono };
-            ask_receipts(vnodes, cx, caller, read, shows_reads);
+            ask_receipts(vnodes, cx, asker.into_caller(RequestId(0), cx.mono), read, shows_reads);
         }
+        // If the vnode has left, the sender repeats the request or refuses it.
+        Ephemeral::Request { asker, request }
+            if !vnodes.accepts(request.home(&asker.user, cx.config.vnodes)) => {}
+        Ephemeral::Request { asker, request } => {
+            take_request(vnodes, cx, asker.into_caller(ReplyTo::CLIENT_REQUEST, cx.mono), *request);
+        }
+        Ephemeral::Answer { number, answer } => cx.request_answered(number, *answer),
+        Ephemeral::SpreadTyping { to, typing } => spread_typing(cx, to, &typing),
         Ephemeral::ReceiptsAnswer { number, answer } => cx.receipts_answered(number, answer),
         // If the vnode has left, the sender passes the command on to the next owner.
         Ephemeral::Admin { command, .. } if !vnodes.accepts(command.home(cx.config.vnodes)) => {}

@@ -42,6 +42,7 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
             forward_committed(vnodes, cx, source, destination, position);
         }
         Effect::Confirm(confirm) => cx.confirm(confirm),
+        Effect::RefusalStored(conversation, id) => cx.cell_streams.refusal_committed((conversation, id)),
     }
 }
 

@@ -2,8 +2,11 @@
 
 use std::sync::Arc;
 
-use iris_types::request::ReadReceipts;
-use iris_types::{ConversationId, DeviceId, PresenceState, ReceiptPage, Refusal, Target, Typing, UserId};
+use iris_types::keys::KeyRequest;
+use iris_types::request::{Access, Answer, ReadReceipts, Request};
+use iris_types::{
+    CellId, ConversationId, DeviceId, PresenceState, ReceiptPage, Refusal, Target, Typing, UserId,
+};
 
 use crate::admin::AdminAnswer;
 use crate::admin::AdminCommand;
@@ -58,12 +61,33 @@ pub enum Ephemeral {
     /// Passes a typing notice to the users `to`, who are members of the conversation and all belong to the receiving
     /// worker.
     ShowTyping { to: Vec<UserId>, typing: Arc<Typing> },
+    /// Passes a typing notice to the users `to`, who all belong to the receiving cell.
+    SpreadTyping { to: Vec<UserId>, typing: Arc<Typing> },
+    /// Passes the request of a client on to the cell that decides it.
+    Request { asker: RemoteCaller, request: Box<Request> },
+    /// Answer to a [`Self::Request`]. `number` is copied from its `ReplyTo`.
+    Answer { number: u64, answer: Box<Answer> },
+}
+
+impl Ephemeral {
+    /// Returns `false` for a relay that is sent only once. A late copy of a block could undo a later request, and each copy
+    /// of a claim would use up a prekey.
+    pub(crate) fn may_repeat(&self) -> bool {
+        let Self::Request { request, .. } = self else { return true };
+        request.properties().access == Access::Read
+            || matches!(
+                **request,
+                Request::SendMessage(_)
+                    | Request::Keys(KeyRequest::PutKeyEvent(_) | KeyRequest::PutKeyEventPart(_))
+            )
+    }
 }
 
 /// Return address of a request between workers: the worker that waits for the answer, and the number by which it
 /// recognises the answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplyTo {
+    pub cell: CellId,
     pub worker: WorkerIndex,
     pub number: u64,
 }

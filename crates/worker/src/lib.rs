@@ -16,6 +16,7 @@
 pub mod admin;
 mod admission;
 mod answers;
+mod cells;
 mod commands;
 pub mod config;
 mod context;
@@ -66,7 +67,9 @@ pub use iris_vnode::account;
 pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::token_bucket::Rate;
 pub use members::status::{ClusterStatus, MemberStatus};
-pub use messages::{Confirm, MessageAnswer, MessagePart, MessageQuery, StreamFrame, WorkerMessage};
+pub use messages::{
+    Addressee, CellMessage, Confirm, MessageAnswer, MessagePart, MessageQuery, StreamFrame, WorkerMessage,
+};
 pub use output::{Arrival, Output, StopReason};
 pub use pacing::Pacing;
 pub use restart::Restarted;

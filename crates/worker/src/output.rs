@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use iris_types::request::{Answer, ConnectionId, RequestId};
 use iris_types::{
-    ConversationId, ConversationTitle, DeviceId, ErrorCode, InboxEntry, Offset, Presence, Seq, Typing, UserId,
+    CellId, ConversationId, ConversationTitle, DeviceId, ErrorCode, InboxEntry, Offset, Presence, Seq,
+    Typing, UserId,
 };
 use iris_vnode::revocation::Revocation;
 
@@ -62,6 +63,11 @@ pub enum Output {
     /// A message for the worker `to`, which gets it as [`crate::input::Input::FromWorker`].
     ToWorker {
         to: WorkerIndex,
+        message: WorkerMessage,
+    },
+    /// A message for the cell `to`. Any worker there can take it as [`crate::input::Input::FromWorker`].
+    ToCell {
+        to: CellId,
         message: WorkerMessage,
     },
     Admin {

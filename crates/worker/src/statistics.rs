@@ -25,6 +25,10 @@ pub struct Statistics {
     pub forwards_dropped: u64,
     /// Streams that are stalled, because the stored row of an unconfirmed forward is damaged (gauge).
     pub streams_stopped: u64,
+    /// Messages that were answered with Queued.
+    pub sends_queued: u64,
+    /// Bytes of forwards that other cells have not confirmed (gauge).
+    pub cell_queue_bytes: u64,
     pub chunks: u64,
     pub chunk_bytes: u64,
     pub flushes: u64,

@@ -5,12 +5,15 @@
 use std::collections::VecDeque;
 
 use iris_types::request::{Answer, ConnectionId, RequestId, TokenInfo};
-use iris_types::{DeviceId, ErrorCode, Offset, Position, Refusal, UserId, VnodeId};
+use iris_types::{
+    ConversationId, DeviceId, ErrorCode, MessageId, Offset, Position, Refusal, UserId, VnodeId,
+};
 use iris_vnode::deliver::NewEntry;
 use iris_vnode::revocation::Revocation;
 
 use crate::admin::AdminAnswer;
 use crate::admin::AdminId;
+use crate::cells::state::TwinStream;
 use crate::commands::Waiter;
 use crate::ephemeral::Ephemeral;
 use crate::log::guarantees::GuaranteedSend;
@@ -82,6 +85,8 @@ pub(crate) enum Effect {
     },
     /// Tells the source of a stream up to which position the destination has committed its forwards.
     Confirm(Confirm),
+    /// Records that the refusal of a message from another cell can be found in its row.
+    RefusalStored(ConversationId, MessageId),
 }
 
 #[derive(Debug)]
@@ -99,6 +104,8 @@ pub(crate) enum Task {
     Refuse { waiter: Waiter, code: ErrorCode, needed: NeededRows },
     /// Gives a queued command, named by its conversation and number, the answer of a recipient's vnode.
     RecipientChecked { command: (ConversationKey, u64), result: Result<(), Refusal> },
+    /// Handles the refusal of the queued message at the front of a stream, which its conversation has not decided.
+    QueuedRefused(TwinStream, ErrorCode),
     /// Runs an effect whose decision is committed.
     Run(Box<Effect>),
     /// Processes an ephemeral message that one vnode of this worker has sent to another.

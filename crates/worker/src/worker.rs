@@ -8,20 +8,19 @@ use std::collections::BTreeSet;
 use std::vec::Drain;
 
 use iris_store::StoreError;
-use iris_types::keys::KeySubject;
-use iris_types::request::Request;
 use iris_types::{Epoch, ErrorCode, Monotonic, Timestamp, VnodeId};
+use iris_vnode::ChunkNumber;
 
-use crate::answers::refuse_user_command;
+use crate::cells::queued::refused_undecided;
+use crate::commands::Caller;
 use crate::commands::recipients::recipient_checked;
 use crate::commands::run::{run_commands_that_waited_for_room, run_ready_commands};
-use crate::commands::{Caller, UserCommand};
 use crate::config::{MemberConfig, WorkerConfig};
 use crate::context::{CallPurpose, Context, Phase};
 use crate::delivery::arrivals::{apply_ready_forwards, apply_waiting_forwards};
 use crate::delivery::parked::{deliver_parked, deliver_readable};
 use crate::delivery::streams::{confirmed, send_confirms, send_frames, take_frame};
-use crate::dispatch::{admin, attach, loaded, refuse_waiter, register, take_ephemeral, user_command, wake};
+use crate::dispatch::{admin, attach, loaded, refuse_waiter, register, take_ephemeral, take_request, wake};
 use crate::effects::run_effect;
 use crate::engine::blocks::SharedCache;
 use crate::engine::call::{CallId, CallResult, Outcome};
@@ -45,13 +44,6 @@ use crate::references::pages::{answer_late_pages, messages_found};
 use crate::references::state::ReferringPages;
 use crate::relays::state::Relays;
 use crate::requests::attach::detach;
-use crate::requests::block_user::block_user;
-use crate::requests::change_group::{change_group, create_group};
-use crate::requests::keys::key_request;
-use crate::requests::read_group::read_group;
-use crate::requests::read_history::read_history;
-use crate::requests::read_roster::read_roster;
-use crate::requests::send_message::send_message;
 use crate::statistics::Statistics;
 use crate::storage::Storage;
 use crate::takeover::{Takeover, log_is_proven};
@@ -76,6 +68,9 @@ impl Worker {
     #[must_use]
     pub fn new(config: WorkerConfig, now: Timestamp, mono: Monotonic) -> Self {
         let mut worker = Self::unstarted(config, now, mono);
+        if worker.cx.config.cells.count() > 1 {
+            worker.number_queries_at_random();
+        }
         worker.begin_takeover();
         worker
     }
@@ -84,11 +79,8 @@ impl Worker {
     #[must_use]
     pub fn join(config: WorkerConfig, member: MemberConfig, now: Timestamp, mono: Monotonic) -> Self {
         let mut worker = Self::unstarted(config, now, mono);
-        let cx = &mut worker.cx;
-        let (process, first) = (cx.names.process(), cx.names.first_number());
-        (cx.presence_queries, cx.referring_pages) =
-            (PresenceQueries::after(first), ReferringPages::after(first));
-        cx.relays = Relays::after(first);
+        let process = worker.cx.names.process();
+        worker.number_queries_at_random();
         worker.become_member(Membership::new(member, process, mono));
         worker
     }
@@ -99,6 +91,14 @@ impl Worker {
     pub fn with_block_cache(mut self, cache: SharedCache) -> Self {
         self.cx.block_cache = cache;
         self
+    }
+
+    /// Keeps the late answers that other processes have for an earlier one from matching the queries of this one.
+    fn number_queries_at_random(&mut self) {
+        let (first, cx) = (self.cx.names.first_number(), &mut self.cx);
+        (cx.presence_queries, cx.referring_pages) =
+            (PresenceQueries::after(first), ReferringPages::after(first));
+        cx.relays = Relays::after(first);
     }
 
     pub(crate) fn become_member(&mut self, membership: Membership) {
@@ -140,7 +140,11 @@ impl Worker {
             Input::Detach { session, user } => detach(vnodes, cx, session, &user),
             Input::Request { session, user, device, id, request } => {
                 let caller = Caller { session, id, user, device, arrived: cx.mono };
-                self::request(vnodes, cx, caller, request);
+                match cx.config.cells.remote_home(&caller.user) {
+                    // The edge has to send the requests of a user to the user's own cell.
+                    Some(_) => cx.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default()),
+                    None => take_request(vnodes, cx, caller, request),
+                }
             }
             Input::FromWorker(message) => take_message(vnodes, cx, membership.as_deref_mut(), message),
             Input::Unreachable(member) => membership.iter_mut().for_each(|own| own.refused_by(member)),
@@ -249,6 +253,7 @@ impl Worker {
             storage.publish(vnodes, cx);
         }
         cx.statistics.dirty_bytes = cx.dirty_bytes as u64;
+        cx.statistics.cell_queue_bytes = cx.cell_streams.all_queued_bytes() as u64;
         if vnodes.has_changed() {
             self.announce_vnodes();
         }
@@ -421,6 +426,11 @@ fn take_message(
         WorkerMessage::Ephemeral(ephemeral) => take_ephemeral(vnodes, cx, ephemeral),
         WorkerMessage::MessageQuery(query) => find_messages(vnodes, cx, query),
         WorkerMessage::MessageAnswer(answer) => messages_found(vnodes, cx, answer),
+        WorkerMessage::Cell(message) => {
+            if let Some(message) = cx.unwrap_message(*message) {
+                take_message(vnodes, cx, membership, message);
+            }
+        }
         WorkerMessage::Member(member, record) => {
             if let Some(membership) = membership {
                 membership.announced(cx, member, *record);
@@ -445,6 +455,7 @@ fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
             Task::Wake(slot, waiter) => wake(vnodes, cx, slot, waiter),
             Task::Refuse { waiter, code, needed } => refuse_waiter(vnodes, cx, waiter, code, &needed),
             Task::RecipientChecked { command, result } => recipient_checked(vnodes, cx, command, result),
+            Task::QueuedRefused(stream, code) => refused_undecided(vnodes, cx, stream, code),
             Task::Run(effect) => run_effect(vnodes, cx, *effect),
             Task::Take(ephemeral) => take_ephemeral(vnodes, cx, *ephemeral),
             Task::FindMessages(query) => find_messages(vnodes, cx, *query),
@@ -453,30 +464,4 @@ fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
     }
     // A defect in the rest of the turn is not the fault of the last request.
     cx.deciding = None;
-}
-
-/// Hands a request to the conversation or to the user that decides it.
-fn request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, request: Request) {
-    if !matches!(cx.phase, Phase::Serving) {
-        let code = if cx.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
-        return refuse_user_command(vnodes, cx, UserCommand::Request { caller, request }, code);
-    }
-    match request {
-        Request::SendMessage(send) => send_message(vnodes, cx, caller, send),
-        Request::ReadHistory(read) => read_history(vnodes, cx, caller, read),
-        Request::CreateGroup(create) => create_group(vnodes, cx, caller, create),
-        Request::ChangeGroup(change) => change_group(vnodes, cx, caller, change),
-        Request::ReadGroup { group } => read_group(vnodes, cx, caller, group),
-        Request::ReadRoster(read) => read_roster(vnodes, cx, caller, read),
-        Request::BlockUser(block) => block_user(vnodes, cx, caller, block),
-        // The keys of a user are in the user's vnode, whoever asks for them.
-        Request::Keys(ref keys) if let KeySubject::User(owner) = keys.subject(&caller.user) => {
-            user_command(vnodes, cx, &owner.clone(), UserCommand::Request { caller, request });
-        }
-        Request::Keys(request) => key_request(vnodes, cx, caller, request),
-        request => {
-            let user = caller.user.clone();
-            user_command(vnodes, cx, &user, UserCommand::Request { caller, request });
-        }
-    }
 }

@@ -80,6 +80,7 @@ fn check(event: &Event) {
         }
         Event::Unparked(_)
         | Event::GroupEntries(_)
+        | Event::Cell(_)
         | Event::KeyLog(_)
         | Event::Message(_)
         | Event::Entry(_)

@@ -135,7 +135,10 @@ fn last_notifications(index: &Index<'_>, end: usize) -> LastNotification {
                 let last = received.counts.entry((owner, group)).or_default();
                 *last = (*last).max((offset, [delivered, read], seq));
             }
-            Notification::State { .. } | Notification::Settings(_) | Notification::Keys => {}
+            Notification::State { .. }
+            | Notification::Settings(_)
+            | Notification::Keys
+            | Notification::QueuedResult => {}
         }
     }
     received

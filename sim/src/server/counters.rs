@@ -13,6 +13,8 @@ pub struct ServerCounters {
     pub restarts: u64,
     pub chunks: u64,
     pub sends: u64,
+    /// Messages that were answered with Queued.
+    pub queued: u64,
     pub duplicates: u64,
     pub flushes: u64,
     pub runs: u64,
@@ -30,6 +32,7 @@ impl ServerCounters {
         self.moves += statistics.claims;
         self.chunks += statistics.chunks;
         self.sends += statistics.sends;
+        self.queued += statistics.sends_queued;
         self.duplicates += statistics.duplicates;
         self.flushes += statistics.flushes;
         self.runs += statistics.runs;
@@ -46,7 +49,7 @@ impl ServerCounters {
         }
     }
 
-    fn fields(&mut self) -> [&mut u64; 16] {
+    fn fields(&mut self) -> [&mut u64; 17] {
         [
             &mut self.starts,
             &mut self.crashes,
@@ -55,6 +58,7 @@ impl ServerCounters {
             &mut self.restarts,
             &mut self.chunks,
             &mut self.sends,
+            &mut self.queued,
             &mut self.duplicates,
             &mut self.flushes,
             &mut self.runs,

@@ -5,9 +5,9 @@
 use std::collections::BTreeMap;
 
 use iris_cluster::{LinkId, Routes};
-use iris_types::UserId;
-use iris_types::placement::VnodeCount;
+use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::ConnectionId;
+use iris_types::{CellId, UserId};
 use iris_worker::{ClusterStatus, Input, MemberConfig, ServedVnodes, Worker, WorkerIndex, member_index};
 
 use super::{Process, Server};
@@ -15,7 +15,8 @@ use crate::world::{Event, World};
 
 /// The members of a cluster, and the routes of the edge to them.
 pub(super) struct Cluster {
-    pub(super) routes: Routes,
+    /// Routes to each cell.
+    pub(super) routes: Vec<Routes>,
     /// All processes that members have had, in the order of the workers.
     pub(super) members: Vec<MemberProcess>,
     /// Number of links that the edge has had.
@@ -25,8 +26,9 @@ pub(super) struct Cluster {
 /// One process of a member.
 #[derive(Default)]
 pub(super) struct MemberProcess {
-    /// Number of the member, from which its name is made.
+    /// Number of the member among those of all cells, from which its name is made.
     number: u16,
+    pub(super) cell: CellId,
     index: WorkerIndex,
     has_ended: bool,
     fault: Option<MemberFault>,
@@ -57,8 +59,12 @@ pub(crate) enum MemberFault {
 }
 
 impl Cluster {
-    pub(super) fn new(vnodes: VnodeCount) -> Self {
-        Self { routes: Routes::new(vnodes, 1), members: Vec::new(), links: 0 }
+    pub(super) fn new(vnodes: VnodeCount, cells: impl Iterator<Item = Cells>) -> Self {
+        Self {
+            routes: cells.map(|cells| Routes::new(vnodes, 1).of_cell(cells)).collect(),
+            members: Vec::new(),
+            links: 0,
+        }
     }
 }
 
@@ -96,20 +102,16 @@ impl World {
     pub(super) fn start_member(&mut self, life: u32, number: u16) {
         // The server is down.
         let Some(process) = self.server.process.as_ref().filter(|_| life == self.server.life) else { return };
-        let name = format!("core-{number}");
-        let index = match member_index(&process.opened.engine, &name) {
+        let (name, cell) = (format!("core-{number}"), CellId(number / self.options.workers));
+        let index = match member_index(&process.opened[usize::from(cell.0)].engine, &name) {
             Ok(index) if !self.storage.is_power_off() => index,
             Ok(_) => return self.crash_server(true),
             Err(error) => return self.start_failed(&error.to_string()),
         };
         let member =
             MemberConfig { address: name.clone(), name, weight: 1, heartbeat_ms: self.options.heartbeat_ms };
-        let machine = Worker::join(
-            self.worker_config(index.0),
-            member,
-            self.wall(self.server.skew_ms),
-            self.monotonic(),
-        );
+        let machine =
+            Worker::join(self.worker_config(cell, index.0), member, self.wall_of(cell), self.monotonic());
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let (worker, read_only) = (process.workers.len(), process.read_only);
@@ -117,7 +119,7 @@ impl World {
         process.to_worker_at.push(0);
         process.to_edge_at.push(0);
         process.cluster.iter_mut().for_each(|cluster| {
-            cluster.members.push(MemberProcess { number, index, ..MemberProcess::default() })
+            cluster.members.push(MemberProcess { number, cell, index, ..MemberProcess::default() })
         });
         self.recorder.note(|| format!("worker {worker} is core-{number}"));
         self.link_member(worker);
@@ -200,7 +202,8 @@ impl World {
     /// Returns the worker that gets messages for the member `to`. If its process has ended, the sender learns that.
     pub(super) fn reach_member(&mut self, from: usize, to: WorkerIndex) -> Option<usize> {
         let members = &self.server.cluster()?.members;
-        let worker = members.iter().rposition(|member| member.index == to)?;
+        let worker =
+            members.iter().rposition(|member| member.index == to && member.cell == members[from].cell)?;
         if [from, worker].iter().any(|end| members[*end].fault == Some(MemberFault::NoMembers)) {
             return None;
         }

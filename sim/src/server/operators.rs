@@ -46,10 +46,12 @@ impl World {
         let (vnode, member) =
             (VnodeId(self.random.u16(..count)), WorkerIndex(self.random.u16(..self.options.workers)));
         let drains = self.random.u8(..4) == 0;
+        let cell =
+            if self.options.cells > 1 { self.random.usize(..usize::from(self.options.cells)) } else { 0 };
         // The server is down.
         let Some(process) = &self.server.process else { return };
         // If this fails, the disk is full, or the next append fails as well.
-        let _ = change_plan(&process.opened.engine, |plan| {
+        let _ = change_plan(&process.opened[cell].engine, |plan| {
             if !drains {
                 plan.pins.insert(vnode, member);
             } else if !plan.drained.remove(&member) {

@@ -53,6 +53,7 @@ impl Promises {
         let promise = self.open.remove(&key)?;
         let is_broken = match (promise, answer) {
             (Promise::Durability(asked), Answer::Accepted(_)) => asked != Durability::BestEffort,
+            (Promise::Durability(asked), Answer::Queued(_)) => asked == Durability::Guaranteed,
             (Promise::Durability(asked), Answer::Sent(sent)) => {
                 sent.durability != asked.max(Durability::Quorum)
             }

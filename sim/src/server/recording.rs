@@ -41,7 +41,9 @@ impl World {
                 let message = self.recorder.message(*id);
                 self.recorder.observe(Observation::Accepted { message });
             }
-            Answer::Queued(_) => self.defect(|| "a server with one region has queued a message".to_owned()),
+            Answer::Queued(_) if self.options.cells == 1 => {
+                self.defect(|| "a server with one region has queued a message".to_owned())
+            }
             Answer::InboxPage(page) => {
                 for entry in &page.entries {
                     if let InboxItem::Message(message) = &entry.item {
@@ -63,6 +65,7 @@ impl World {
             }
             Answer::Keys(answer) => self.encryption.observe_key_answer(answer),
             Answer::Attached(_)
+            | Answer::Queued(_)
             | Answer::Conversations(_)
             | Answer::Devices(_)
             | Answer::Done

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use iris_cluster::{RestartedVnodes, ToEdge};
+use iris_types::placement::Cells;
 use iris_worker::{Input, ServedVnodes, StopReason};
 
 use crate::network::LinkId;
@@ -12,7 +13,7 @@ impl World {
     /// Restarts a stopped worker, unless one of its calls is still being executed. Ends the process if there were too
     /// many defects.
     pub(super) fn restart_worker(&mut self, worker: usize) {
-        let (wall, monotonic) = (self.wall(self.server.skew_ms), self.monotonic());
+        let (wall, monotonic) = (self.wall_of(self.server.cell_of(worker)), self.monotonic());
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         if process.unfinished_calls.iter().any(|(of, _)| *of == worker) {
@@ -44,7 +45,7 @@ impl World {
     fn notify_edges_of_restart(&mut self, worker: usize) {
         let count = self.server.vnodes;
         let vnodes = count.all().filter(|vnode| self.server.worker_of(*vnode) == worker).collect();
-        let restarted = Arc::new(RestartedVnodes { vnodes, count });
+        let restarted = Arc::new(RestartedVnodes { vnodes, count, cells: Cells::SINGLE });
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let links: Vec<LinkId> = process.edges.keys().copied().collect();

@@ -1,6 +1,7 @@
 //! The links between the edge and the members of a cluster.
 
 use iris_cluster::{LinkId, RestartedVnodes, Routed, ToCore, ToEdge};
+use iris_types::CellId;
 use iris_worker::{Input, ServedVnodes};
 
 use super::edge::input_of;
@@ -23,7 +24,8 @@ impl World {
         let Some(cluster) = self.server.cluster() else { return }; // The server is down.
         let member = &mut cluster.members[worker];
         let sessions = std::mem::take(&mut member.sessions);
-        member.link.take().into_iter().for_each(|link| cluster.routes.link_lost(link, now));
+        let routes = &mut cluster.routes[usize::from(member.cell.0)];
+        member.link.take().into_iter().for_each(|link| routes.link_lost(link, now));
         for (session, user) in sessions {
             self.send_to_worker(
                 worker,
@@ -54,16 +56,23 @@ impl World {
     pub(crate) fn routes_receive(&mut self, life: u32, link: LinkId, message: ToEdge) {
         let (is_current, now) = (life == self.server.life, self.monotonic());
         if let Some(cluster) = self.server.cluster().filter(|_| is_current)
-            && cluster.members.iter().any(|member| member.link == Some(link))
+            && let Some(member) = cluster.members.iter().find(|member| member.link == Some(link))
         {
-            cluster.routes.receive(link, message, now);
+            cluster.routes[usize::from(member.cell.0)].receive(link, message, now);
             self.flush_routes();
         }
     }
 
     pub(super) fn submit_to_routes(&mut self, mut messages: Vec<ToCore>) {
-        let now = self.monotonic();
-        self.server.cluster().into_iter().for_each(|cluster| cluster.routes.submit(&mut messages, now));
+        let (now, cells) = (self.monotonic(), self.cells_of(CellId(0)));
+        for (cell, routes) in
+            (0..).zip(self.server.cluster().into_iter().flat_map(|cluster| &mut cluster.routes))
+        {
+            let mut own =
+                messages.extract_if(.., |message| cells.of_user(message.user()) == CellId(cell)).collect();
+            routes.submit(&mut own, now);
+            messages.append(&mut own);
+        }
         if !messages.is_empty() {
             self.defect(|| "the routes have no room for a few requests".to_owned());
         }
@@ -76,7 +85,7 @@ impl World {
         let sessions = process.edges.values_mut().filter_map(|machine| machine.register(vnodes)).collect();
         let links: Vec<_> = process.edges.keys().copied().collect();
         if let Some(cluster) = &mut process.cluster {
-            cluster.routes.register(0, sessions);
+            cluster.routes[usize::from(vnodes.cells.own().0)].register(0, sessions);
         }
         for link in links {
             self.resume_edge(link);
@@ -87,7 +96,11 @@ impl World {
 
     pub(super) fn routes_tick(&mut self) {
         let now = self.monotonic();
-        self.server.cluster().into_iter().for_each(|cluster| cluster.routes.handle_deadline(now));
+        self.server
+            .cluster()
+            .into_iter()
+            .flat_map(|cluster| &mut cluster.routes)
+            .for_each(|routes| routes.handle_deadline(now));
         self.flush_routes();
     }
 
@@ -97,7 +110,9 @@ impl World {
         let Some(cluster) = self.server.cluster() else { return }; // The server is down, or has no cluster.
         let (mut to_members, mut to_edge) = (Vec::new(), Vec::new());
         for (worker, member) in cluster.members.iter_mut().enumerate() {
-            while let Some(routed) = member.link.and_then(|link| cluster.routes.next(link)) {
+            while let Some(routed) =
+                member.link.and_then(|link| cluster.routes[usize::from(member.cell.0)].next(link))
+            {
                 match &routed.message {
                     ToCore::Attach { session, login } => {
                         drop(member.sessions.insert(*session, login.user.clone()))
@@ -111,7 +126,7 @@ impl World {
                 to_members.push((worker, routed));
             }
         }
-        cluster.routes.take_messages(&mut to_edge);
+        cluster.routes.iter_mut().for_each(|routes| routes.take_messages(&mut to_edge));
         for (worker, routed) in to_members {
             self.send_to_worker(worker, Event::ToMember { life, worker, routed });
         }

@@ -67,6 +67,7 @@ impl World {
                 self.send_to_edge(worker, ToEdge::Typing { session, typing });
             }
             Output::ToWorker { to, message } => self.send_between_workers(worker, to, message),
+            Output::ToCell { to, message } => self.send_between_cells(worker, to, message),
             Output::Admin { id, answer } => self.admin_answered(id.0, &answer),
             Output::Ready => {
                 if let Some(process) = &mut self.server.process {

@@ -68,7 +68,11 @@ impl Outbox {
     }
 
     /// Processes the answer Queued. The application is told once the device has stored the new state.
-    pub(crate) fn queued(&mut self, number: MessageNumber, outputs: &mut TurnOutputs) {
+    /// A message whose result may have come already is repeated instead, so that it gets another one.
+    pub(crate) fn queued(&mut self, number: MessageNumber, retry: RetryDelay, outputs: &mut TurnOutputs) {
+        if self.sends.get_mut(&number).is_some_and(|pending| std::mem::take(&mut pending.is_overtaken)) {
+            return self.refused(number, retry);
+        }
         let pending = self.sends.get(&number).filter(|pending| pending.state == State::InFlight);
         let Some(UnsentMessage { to, id: Some(id), reference, .. }) = pending.map(|one| one.unsent.clone())
         else {
@@ -78,6 +82,13 @@ impl Outbox {
         self.store_state(number, State::Queued, outputs);
         self.keys_ready(&to);
         outputs.then(AfterStored::Event(ClientEvent::Queued { number, to, id, reference }));
+    }
+
+    /// Processes the result of a queued message for which no message waits.
+    pub(crate) fn unawaited_result(&mut self, id: MessageId) {
+        if let Some(pending) = self.by_id.get(&id).and_then(|number| self.sends.get_mut(number)) {
+            pending.is_overtaken = pending.state == State::InFlight;
+        }
     }
 
     /// Returns the number and the durability of the oldest queued message with this id whose recipient `is_wanted`

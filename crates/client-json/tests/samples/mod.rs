@@ -218,7 +218,7 @@ fn other_events() -> Vec<ClientEvent> {
         InboxItem::GroupReceipt(receipt) => ClientEvent::GroupReceipt { offset: Offset(5), receipt },
         InboxItem::State(state) => ClientEvent::State { offset: Offset(5), state },
         InboxItem::Settings(settings, at) => ClientEvent::SettingsChanged { offset: Offset(5), settings, at },
-        InboxItem::Keys(_) => unreachable!("applications get no key notices"),
+        InboxItem::Keys(_) | InboxItem::Queued(_) => unreachable!("applications get no such entries"),
     }));
     events
 }

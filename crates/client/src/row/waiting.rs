@@ -116,7 +116,7 @@ fn put_item(row: &mut Vec<u8>, item: &InboxItem) {
             row.extend(at.0.to_be_bytes());
         }
         // The client core consumes key notices, and stores none.
-        InboxItem::Keys(_) => {}
+        InboxItem::Keys(_) | InboxItem::Queued(_) => {}
     }
 }
 

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use iris_protocol::server::ACKNOWLEDGE_REQUEST;
-use iris_types::placement::VnodeCount;
+use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::{Answer, ConnectionId, RequestId, Sent};
 use iris_types::{ErrorCode, Monotonic, Timestamp, VnodeId};
 
@@ -27,6 +27,7 @@ use crate::{ACCOUNT_REQUEST, RestartedVnodes, Routed, ToCore, ToEdge};
 #[derive(Debug)]
 pub struct Routes {
     vnodes: VnodeCount,
+    cells: Cells,
     event_loops: u16,
     owners: Owners,
     sessions: BTreeMap<ConnectionId, Session>,
@@ -67,6 +68,7 @@ impl Routes {
     pub fn new(vnodes: VnodeCount, event_loops: u16) -> Self {
         Self {
             vnodes,
+            cells: Cells::SINGLE,
             event_loops,
             owners: Owners::default(),
             sessions: BTreeMap::new(),
@@ -76,6 +78,12 @@ impl Routes {
             outgoing: Outgoing::default(),
             to_edge: Vec::new(),
         }
+    }
+
+    /// Makes this the router for the users of one cell among several. An edge has one for each.
+    #[must_use]
+    pub fn of_cell(self, cells: Cells) -> Self {
+        Self { cells, ..self }
     }
 
     #[must_use]
@@ -313,7 +321,8 @@ impl Routes {
     fn begin_round(&mut self) {
         if self.round.is_none() && !self.unregistered.is_empty() {
             let current = std::mem::take(&mut self.unregistered);
-            let asked = Arc::new(RestartedVnodes { vnodes: current.clone(), count: self.vnodes });
+            let asked =
+                Arc::new(RestartedVnodes { vnodes: current.clone(), count: self.vnodes, cells: self.cells });
             self.to_edge.push(ToEdge::RegisterSessions(Arc::clone(&asked)));
             self.round = Some(Round { asked, current, missing: (0..self.event_loops).collect() });
         }

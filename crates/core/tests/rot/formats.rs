@@ -27,6 +27,7 @@ const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 /// File with what the users see of a data directory.
 const SEEN: &str = "seen.txt";
 const CELL: Cell = Cell {
+    cells: 1,
     number: 0,
     generation: Generation(0),
     cluster: ClusterId([0xc1; 8]),
@@ -146,6 +147,7 @@ fn inbox(server: &mut Server, name: &str, seen: &mut String) {
                 InboxItem::State(state) => format!("{} unread, flags {}", state.unread, state.flags.bits()),
                 InboxItem::Settings(..) => "settings".to_owned(),
                 InboxItem::Keys(_) => "keys".to_owned(),
+                InboxItem::Queued(_) => "queued".to_owned(),
             };
             writeln!(seen, "  inbox {}: {item}", entry.offset).unwrap();
         }

@@ -3,7 +3,7 @@
 //! For the link to the cores, the API is one more event loop, without connections. So its calls find the owner of a
 //! vnode, wait during a fail-over and are sent again exactly as the requests of clients are.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -11,7 +11,7 @@ use std::time::Duration;
 use iris_cluster::{AccountBytes, CoreLink, EdgeLink, ToCore, ToEdge};
 use iris_types::limits::{API_CALL_MS_MAX, BUSY_RETRY_AFTER_MS};
 use iris_types::request::{Answer, ConnectionId};
-use iris_types::{ErrorCode, Refusal, UserId};
+use iris_types::{CellId, ErrorCode, Refusal, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
 use tokio::sync::{Notify, oneshot};
 
@@ -27,6 +27,8 @@ pub(crate) struct Answers {
     waiting: Mutex<BTreeMap<ConnectionId, oneshot::Sender<AccountAnswer>>>,
     /// Signal that the link waits for the API's answer to a [`ToEdge::RegisterSessions`].
     registration: Notify,
+    /// Cells whose links wait for that answer.
+    registering: Mutex<BTreeSet<CellId>>,
 }
 
 /// The API's end of the link to the cores.
@@ -37,11 +39,21 @@ pub(super) struct Calls {
 
 impl Answers {
     pub(crate) fn new(event_loop: u16) -> Self {
-        Self { event_loop, last_call: 0.into(), waiting: Mutex::default(), registration: Notify::new() }
+        Self {
+            event_loop,
+            last_call: 0.into(),
+            waiting: Mutex::default(),
+            registration: Notify::new(),
+            registering: Mutex::default(),
+        }
     }
 
     fn waiting(&self) -> MutexGuard<'_, BTreeMap<ConnectionId, oneshot::Sender<AccountAnswer>>> {
         self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn registering(&self) -> MutexGuard<'_, BTreeSet<CellId>> {
+        self.registering.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns an address that no other call has.
@@ -64,7 +76,8 @@ impl EdgeLink for Answers {
                 ToEdge::Answer { session, answer: Answer::Refused { refusal, .. }, .. } => {
                     (session, Some(AccountAnswer::Refused(refusal.into())))
                 }
-                ToEdge::RegisterSessions(_) => {
+                ToEdge::RegisterSessions(vnodes) => {
+                    self.registering().insert(vnodes.cells.own());
                     self.registration.notify_one();
                     continue;
                 }
@@ -112,6 +125,7 @@ impl Calls {
     /// requests for vnodes with a new owner until then.
     pub(super) async fn answer_registration(&self) {
         self.answers.registration.notified().await;
-        self.core.register(self.answers.event_loop, Vec::new());
+        let cells = std::mem::take(&mut *self.answers.registering());
+        cells.into_iter().for_each(|cell| self.core.register(self.answers.event_loop, cell, Vec::new()));
     }
 }

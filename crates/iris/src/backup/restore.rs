@@ -180,7 +180,7 @@ fn finish(
     let storage = Storage::open_restored(&config.storage)?;
     let (engine, since) = (storage.engine(), Since::of(backups));
     // A backup without the register gets it as at a start. The others need no configuration with their number of vnodes.
-    let cell = Cell::read(&engine)?.map_or_else(|| storage.cell(&config.worker), Ok)?;
+    let cell = Cell::read(&engine)?.map_or_else(|| storage.cell(config), Ok)?;
     let used = used.max(since.last_generation());
     // Backups on a disk that can only be read are restored, too.
     let used = since.reserve_generation(&cell, used).unwrap_or_else(|error| {

@@ -35,6 +35,8 @@ pub(crate) enum Role {
 pub(crate) struct Cluster {
     /// Name of this node, as in its certificate.
     pub(crate) node: String,
+    /// Name of the region to which this node belongs. `None` if the deployment has no regions.
+    pub(crate) region: Option<String>,
     /// Address at which a core listens for edges and other cores.
     pub(crate) listen: Option<SocketAddr>,
     /// Address (`HOST:PORT`) at which other nodes reach this core. `None` if they can use `listen` itself.
@@ -128,7 +130,7 @@ impl Config {
             Some(cluster) if role.has_core() && cluster.listen.is_none() => {
                 bail!("a core needs `listen` in [cluster]: the address to which edges connect")
             }
-            Some(cluster) if role == Role::Edge && cluster.cores.is_empty() => {
+            Some(cluster) if role == Role::Edge && cluster.cores.is_empty() && self.regions.is_empty() => {
                 bail!("an edge needs `cores` in [cluster]: the address of at least one core")
             }
             Some(_)
@@ -155,7 +157,7 @@ impl Config {
 
 /// Returns `true` if the text has the form `HOST:PORT` and at most 255 bytes. Longer addresses do not fit into the list
 /// of cores that edges receive.
-fn is_address(text: &str) -> bool {
+pub(super) fn is_address(text: &str) -> bool {
     let has_port =
         |(host, port): (&str, &str)| !host.is_empty() && port.parse::<u16>().is_ok_and(|port| port > 0);
     u8::try_from(text.len()).is_ok() && text.rsplit_once(':').is_some_and(has_port)

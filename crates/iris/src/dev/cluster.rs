@@ -56,7 +56,7 @@ struct Supervisor {
     shown: Vec<(String, String, usize)>,
 }
 
-fn directory(files: &DevFiles) -> PathBuf {
+pub(super) fn directory(files: &DevFiles) -> PathBuf {
     files.directory.join("cluster")
 }
 
@@ -82,9 +82,7 @@ impl DevCluster {
             names.iter().map(|_| reserve_ports(config.worker.workers)).collect::<Result<Vec<_>, _>>()?;
         let addresses: Vec<String> =
             sockets.iter().map(|one| Ok(one[0].local_addr()?.to_string())).collect::<Result<_>>()?;
-        let mut overrides: Table =
-            overrides.map(fs::read_to_string).transpose()?.unwrap_or_default().parse()?;
-        overrides.retain(|section, _| matches!(section, "worker" | "notifications"));
+        let overrides = overrides_of_cores(overrides)?;
         for (name, address) in names.iter().zip(&addresses) {
             let (home, mut table) =
                 (directory(files).join(name), core_configuration(files, name, address, config));
@@ -92,19 +90,7 @@ impl DevCluster {
             fs::create_dir_all(&home).with_context(|| format!("cannot create {}", home.display()))?;
             fs::write(home.join("iris.toml"), table.to_string())?;
         }
-        let [ca_file, certificate_file, key_file] = node_files(files, EDGE);
-        let (node, listen, advertise) = (EDGE.to_owned(), None, None);
-        config.cluster = Some(config::Cluster {
-            node,
-            listen,
-            advertise,
-            cores: addresses,
-            weight: 1,
-            ca_file,
-            certificate_file,
-            key_file,
-        });
-        config.role = Role::Edge;
+        become_edge(config, files, addresses, None);
         let ((show, is_shown), (report, started)) = (sync_channel(1), sync_channel(1));
         let files = DevFiles::new(&files.directory)?;
         let supervise = move || match Supervisor::start(files, &names, sockets) {
@@ -149,7 +135,8 @@ fn node_files(files: &DevFiles, node: &str) -> [PathBuf; 3] {
     names.map(|name| directory(files).join("certs").join(name))
 }
 
-fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Config) -> Table {
+/// Returns the configuration of a core on the databases of the development cluster.
+pub(super) fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Config) -> Table {
     let text = |path: PathBuf| path.display().to_string();
     let ([ca, certificate, key], servers) =
         (node_files(files, name).map(text), databases::addresses(&directory(files)).map(text));
@@ -193,29 +180,64 @@ fn core_configuration(files: &DevFiles, name: &str, address: &str, config: &Conf
     }
 }
 
+/// Modifies `config` so that this process is the edge of the cores at `cores`, or an edge in `region`.
+pub(super) fn become_edge(config: &mut Config, files: &DevFiles, cores: Vec<String>, region: Option<String>) {
+    let [ca_file, certificate_file, key_file] = node_files(files, EDGE);
+    let (node, listen, advertise) = (EDGE.to_owned(), None, None);
+    config.cluster = Some(config::Cluster {
+        node,
+        region,
+        listen,
+        advertise,
+        cores,
+        weight: 1,
+        ca_file,
+        certificate_file,
+        key_file,
+    });
+    config.role = Role::Edge;
+}
+
+/// Returns the tables of the TOML file `overrides` that are copied into the configuration of each core.
+pub(super) fn overrides_of_cores(overrides: Option<&Path>) -> Result<Table> {
+    let mut overrides: Table = overrides.map(fs::read_to_string).transpose()?.unwrap_or_default().parse()?;
+    overrides.retain(|section, _| matches!(section, "worker" | "notifications"));
+    Ok(overrides)
+}
+
+/// Makes a new authority, and certificates for the edge and for `cores`.
+pub(super) fn issue_certificates(files: &DevFiles, cores: &[String]) -> Result<()> {
+    let (iris, certs) = (std::env::current_exe()?, directory(files).join("certs"));
+    if certs.exists() {
+        fs::remove_dir_all(&certs)?;
+    }
+    let certify = |arguments: &[&str]| {
+        run(Command::new(&iris).args(["admin", "certs"]).args(arguments).arg("--dir").arg(&certs))
+    };
+    certify(&["init"])?;
+    certify(&["issue", "--role", "edge", "--node", EDGE])?;
+    cores.iter().try_for_each(|name| certify(&["issue", "--role", "core", "--node", name]))
+}
+
+/// Starts the core whose configuration is in the folder `name`. It ends with the calling thread.
+pub(super) fn start_core(files: &DevFiles, name: &str) -> Result<Process> {
+    let (home, mut command) =
+        (directory(files).join(name), bound_to_this_thread(&[], "KILL", &std::env::current_exe()?));
+    command.args(["serve", "--role", "core", "--config"]).arg(home.join("iris.toml"));
+    Process::start(name.to_owned(), command, home.join("log"))
+}
+
 impl Supervisor {
     /// Starts the databases and the cores, and waits until the cores have joined the cluster. Each of `sockets`
     /// reserves the port of a core until that core starts.
     fn start(files: DevFiles, names: &[String], sockets: Vec<Vec<TcpListener>>) -> Result<Self> {
-        let (iris, certs) = (std::env::current_exe()?, directory(&files).join("certs"));
-        if certs.exists() {
-            fs::remove_dir_all(&certs)?;
-        }
-        let certify = |arguments: &[&str]| {
-            run(Command::new(&iris).args(["admin", "certs"]).args(arguments).arg("--dir").arg(&certs))
-        };
-        certify(&["init"])?;
-        certify(&["issue", "--role", "edge", "--node", EDGE])?;
+        issue_certificates(&files, names)?;
         let databases = databases::start(&directory(&files))?;
         let mut supervisor =
             Self { files, cores: Vec::new(), databases, ended: BTreeMap::new(), shown: Vec::new() };
         for (name, socket) in names.iter().zip(sockets) {
-            certify(&["issue", "--role", "core", "--node", name])?;
-            let (home, mut command) =
-                (directory(&supervisor.files).join(name), bound_to_this_thread(&[], "KILL", &iris));
-            command.args(["serve", "--role", "core", "--config"]).arg(home.join("iris.toml"));
             drop(socket);
-            supervisor.cores.push(Process::start(name.clone(), command, home.join("log"))?);
+            supervisor.cores.push(start_core(&supervisor.files, name)?);
         }
         for core in &mut supervisor.cores {
             let socket = core.log.with_file_name("admin.sock");

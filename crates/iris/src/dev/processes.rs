@@ -86,6 +86,14 @@ impl Process {
         bail!("{} does not start. The end of {}:\n{}", self.name, self.log.display(), last.join("\n"))
     }
 
+    /// Ends the process with SIGKILL, if it runs.
+    pub(super) fn kill(&mut self) {
+        if let Some(mut child) = self.child.take() {
+            // It may have ended in this moment.
+            let _ = child.kill().and_then(|()| child.wait());
+        }
+    }
+
     /// Asks the process to stop cleanly, without waiting for it.
     pub(super) fn interrupt(&mut self) {
         if let Some(pid) = self.pid().and_then(|pid| Pid::from_raw(pid.try_into().ok()?)) {
@@ -98,9 +106,8 @@ impl Process {
     pub(super) fn wait(&mut self) {
         let has_ended =
             (0..LOOKS).any(|_| self.pid().inspect(|_| std::thread::park_timeout(PAUSE)).is_none());
-        if let Some(mut child) = self.child.take().filter(|_| !has_ended) {
-            // It may have ended in this moment.
-            let _ = child.kill().and_then(|()| child.wait());
+        if !has_ended {
+            self.kill();
         }
     }
 }

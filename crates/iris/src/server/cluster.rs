@@ -3,16 +3,18 @@
 //! Each worker of a core on PostgreSQL is a member of the cluster, with a name, a listener and links of its own. So a
 //! vnode moves between two workers of one process exactly as between two machines.
 
+use std::collections::BTreeMap;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, OnceLock, Weak};
 
-use anyhow::{Context, Result};
-use iris_core::{Core, CoreClock, Member};
-use iris_edge::{EdgeLink, FailureHandler};
-use iris_peer::{CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node};
+use anyhow::{Context, Result, bail};
+use iris_core::{CellSender, Core, CoreClock, Member};
+use iris_edge::{CoreLink, EdgeLink, FailureHandler};
+use iris_peer::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node};
 use iris_server_files::random;
+use iris_types::CellId;
 use iris_types::limits::HEARTBEAT_MS;
-use iris_worker::{ClusterId, MemberConfig, member_index};
+use iris_worker::{Cell, Generation, MemberConfig, member_index};
 
 use crate::config::{Cluster, Config};
 use crate::credentials::Credentials;
@@ -45,8 +47,10 @@ struct Endpoint {
 pub(super) struct Links {
     /// Listeners of this process's core, each with the address at which other nodes reach it.
     pub(super) listeners: Vec<(CoreListener, String)>,
-    /// Links of this process's edge to all cores, its own included.
+    /// Links of this process's edge to all cores of its region, its own included.
     pub(super) edge: Option<Arc<EdgeLinks>>,
+    /// Way from that edge to the cores of all regions.
+    pub(super) to_cores: Option<Arc<dyn CoreLink>>,
 }
 
 impl ClusterNode {
@@ -69,8 +73,28 @@ impl ClusterNode {
     }
 
     /// Records the cluster to which the data of this process's core belong. Nodes of other clusters are refused.
-    pub(super) fn set_cluster(&self, cluster: ClusterId) {
-        self.node.cluster.get_or_init(|| cluster.0);
+    /// Returns the way to the other regions, if there are any.
+    pub(super) fn enter_cell(&self, config: &Config, cell: &Cell) -> Result<Option<CellSender>> {
+        self.node.cluster.get_or_init(|| cell.cluster.0);
+        if cell.cells == 1 {
+            return Ok(None);
+        }
+        if cell.generation != Generation(0) {
+            bail!(
+                "these data are restored, and a restored region cannot join the others yet, because they would drop its \
+                 messages as duplicates: see docs/regions.md"
+            );
+        }
+        let mut senders = BTreeMap::new();
+        for (cells, region) in config.all_cells().filter(|(cells, _)| *cells != config.cells()) {
+            let sender = CoreSender::start(node_in(&self.node, config, cells.own()), Arc::new(|_| {}))?;
+            senders.insert(cells.own(), (sender, region.cores.clone()));
+        }
+        Ok(Some(Arc::new(move |cell, packet| {
+            if let Some((sender, cores)) = senders.get(&cell) {
+                sender.send_to_any(cores, packet);
+            }
+        })))
     }
 
     /// Returns the settings with which each worker of this process joins the cluster. Returns none if the process has no
@@ -84,26 +108,53 @@ impl ClusterNode {
 
     /// Lets other nodes reach `parts`, the parts of this process's core in the order of [`Self::members`], and links the
     /// edge to all cores. `inboxes` is empty if there is no edge.
-    pub(super) fn link(self, parts: &[Arc<Core>], inboxes: Vec<Arc<dyn EdgeLink>>) -> Result<Links> {
+    pub(super) fn link(
+        self,
+        config: &Config,
+        parts: &[Arc<Core>],
+        inboxes: Vec<Arc<dyn EdgeLink>>,
+    ) -> Result<Links> {
         let Self { node, endpoints, mut cores } = self;
         let mut links = Links::default();
         for (endpoint, core) in endpoints.into_iter().zip(parts) {
             endpoint.core.get_or_init(|| Arc::downgrade(core));
             let receiver = Arc::clone(core);
-            let config = CoreListenerConfig {
+            let listener = CoreListenerConfig {
                 node: endpoint.node,
                 vnodes: core.vnodes(),
                 core: Arc::clone(core) as _,
                 on_message: Arc::new(move |packet| receiver.receive_packet(packet)),
             };
             cores.push(endpoint.advertised.clone());
-            links.listeners.push((CoreListener::start(endpoint.socket, config)?, endpoint.advertised));
+            links.listeners.push((CoreListener::start(endpoint.socket, listener)?, endpoint.advertised));
         }
-        if !inboxes.is_empty() {
-            links.edge = Some(Arc::new(EdgeLinks::start(node, cores, inboxes)?));
+        if inboxes.is_empty() {
+            return Ok(links);
         }
-        Ok(links)
+        if config.regions.is_empty() {
+            let edge = Arc::new(EdgeLinks::start(node, cores, inboxes)?);
+            return Ok(Links { edge: Some(Arc::clone(&edge)), to_cores: Some(edge), ..links });
+        }
+        let mut all = CellLinks { cells: config.cells(), links: Vec::new() };
+        for (cells, region) in config.all_cells() {
+            let is_own = cells == all.cells;
+            let cores = region.cores.iter().chain(cores.iter().filter(|_| is_own)).cloned().collect();
+            let edge = Arc::new(EdgeLinks::to_cell(
+                node_in(&node, config, cells.own()),
+                cells,
+                cores,
+                inboxes.clone(),
+            )?);
+            links.edge = links.edge.or(is_own.then(|| Arc::clone(&edge)));
+            all.links.push(edge);
+        }
+        Ok(Links { to_cores: Some(Arc::new(all)), ..links })
     }
+}
+
+/// Returns `node` as it greets the cores of `cell`: with their id, so that it reaches no others.
+fn node_in(node: &Node, config: &Config, cell: CellId) -> Node {
+    Node { cluster: Arc::new(config.id_of_cell(cell).0.into()), ..node.clone() }
 }
 
 impl Endpoint {

@@ -129,7 +129,8 @@ impl DevServer {
         if let Some(file) = &self.overrides {
             command.arg("--overrides").arg(file);
         }
-        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::inherit()).spawn().unwrap();
+        let mut child =
+            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::inherit()).spawn().unwrap();
         self.lines = Some(lines_of(child.stdout.take().unwrap()));
         self.child = Some(child);
     }
@@ -164,6 +165,11 @@ impl DevServer {
             }
         }
         panic!("the server did not say {end}");
+    }
+
+    /// Types a command of `iris dev --regions`.
+    pub fn command(&mut self, line: &str) {
+        writeln!(self.child.as_mut().unwrap().stdin.as_mut().unwrap(), "{line}").unwrap();
     }
 
     pub fn directory(&self) -> &Path {

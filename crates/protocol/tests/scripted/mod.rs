@@ -399,6 +399,7 @@ fn shown(entry: &Entry) -> String {
         InboxItem::State(_) => "(state)".to_owned(),
         InboxItem::Settings(..) => "(settings)".to_owned(),
         InboxItem::Keys(_) => "(keys)".to_owned(),
+        InboxItem::Queued(_) => "(queued)".to_owned(),
     }
 }
 

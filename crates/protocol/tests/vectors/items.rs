@@ -74,6 +74,7 @@ pub(crate) fn entry_to_json(entry: &Entry) -> (&'static str, Value) {
                 ("SettingsEntry", fields)
             }
             InboxItem::Keys(notice) => ("KeyNotice", crate::key_fields::notice_to_json(notice)),
+            InboxItem::Queued(_) => unreachable!("clients decode results as entries of their own"),
         },
     };
     fields["offset"] = json!(entry.offset().0);

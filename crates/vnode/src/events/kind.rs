@@ -27,6 +27,9 @@ pub(super) const KEY_EVENT: u8 = 24;
 pub(super) const KEY_EVENT_PIECE: u8 = 25;
 pub(super) const USER_KEYS: u8 = 26;
 pub(super) const KEY_ROW: u8 = 27;
+pub(super) const GROUP_HOME: u8 = 28;
+pub(super) const MIRRORED: u8 = 29;
+pub(super) const REFUSED: u8 = 30;
 // The events of the following kinds refer to the last message of the chunk.
 pub(super) const ENTRY_OF_MESSAGE: u8 = 32;
 pub(super) const GROUP_ENTRIES_OF_MESSAGE: u8 = 33;

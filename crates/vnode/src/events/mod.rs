@@ -35,6 +35,9 @@
 //! 25. piece of a key event: conversation 16, number, hash 32, index 2, at, bytes behind their length
 //! 26. counters of a user's keys: user, [`crate::user_keys::UserKeys`]
 //! 27. row of the table UserKeys: key behind its length, value
+//! 28. home of a group in another cell: group 16, cell 2
+//! 29. copy of a message of another cell: conversation 16, seq, row of [`crate::rows::MessageRow`]
+//! 30. refusal of a queued message: conversation 16, id 16, error code 2
 //!
 //! Most events of a chunk follow from a message. They name the last message of the chunk instead of repeating it:
 //!
@@ -47,6 +50,7 @@
 //!
 //! Replay turns events into rows without deciding anything, so it fails only if an event is malformed.
 
+mod cells;
 mod key_log;
 mod kind;
 mod message_rows;
@@ -69,6 +73,7 @@ use crate::group::LastSent;
 use crate::rows::{self, DUE, ListRowKind, PendingWork, UnsentReceipts};
 use crate::stream_ends::StreamProgress;
 
+pub use cells::CellEvent;
 pub use key_log::{KeyEventPiece, KeyLogEvent};
 pub use parked::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
 pub use reader::ChunkReader;
@@ -148,6 +153,7 @@ pub enum Event {
     },
     GroupEntries(GroupEntriesEvent),
     KeyLog(Box<KeyLogEvent>),
+    Cell(Box<CellEvent>),
     /// New read marker and flags of a user in a conversation. `row` is an encoded `UserConversation`.
     UserConversation {
         user: UserId,
@@ -295,6 +301,7 @@ impl Event {
             }
             Self::Forward { forward, .. } => OVERHEAD_BYTES + forward.len(),
             Self::KeyRow { value, .. } => OVERHEAD_BYTES + value.len(),
+            Self::Cell(event) => OVERHEAD_BYTES + event.body_bytes(),
             Self::KeyLog(event) => 2 * OVERHEAD_BYTES + event.stored_bytes(),
             _ => OVERHEAD_BYTES,
         }
@@ -356,6 +363,7 @@ impl Event {
                 rows.put(Table::Conversations, none, &rows::member_key(*group, user.as_bytes()), member);
             }
             Self::GroupEntries(event) => event.rows(rows),
+            Self::Cell(event) => event.rows(rows),
             Self::KeyLog(event) => event.rows(rows),
             Self::UserConversation { user, conversation, row } => {
                 rows.put(

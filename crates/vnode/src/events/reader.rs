@@ -5,8 +5,8 @@ use iris_types::{Body, ConversationTitle, Epoch, InboxItem, Position, VnodeId};
 
 use super::writer::{REFERS, VERSION};
 use super::{
-    Authorship, EntryEvent, Event, GroupEntriesEvent, GroupEntry, KeyLogEvent, MessageEvent, ParkedEvent,
-    SkippedEvent, UnparkedEvent, kind,
+    Authorship, CellEvent, EntryEvent, Event, GroupEntriesEvent, GroupEntry, KeyLogEvent, MessageEvent,
+    ParkedEvent, SkippedEvent, UnparkedEvent, kind,
 };
 use crate::account::Field;
 use crate::codec::{Malformed, Reader};
@@ -148,6 +148,7 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         }
         kind::KEY_EVENT => KeyLogEvent::read_appended(fields)?.into(),
         kind::KEY_EVENT_PIECE => KeyLogEvent::read_piece(fields)?.into(),
+        kind::GROUP_HOME | kind::MIRRORED | kind::REFUSED => CellEvent::read(kind, fields)?.into(),
         kind::PARKED => Event::Parked(ParkedEvent::read(fields)?),
         kind::UNPARKED => Event::Unparked(UnparkedEvent::read(fields)?),
         kind::SKIPPED => Event::Skipped(SkippedEvent::read(fields)?),

@@ -142,6 +142,7 @@ impl ChunkWriter {
             Event::Message(event) => self.put_message(event),
             Event::Entry(event) => self.put_entry(event),
             Event::GroupEntries(event) => self.put_group_entries(event),
+            Event::Cell(event) => event.put(bytes),
             Event::KeyLog(event) => event.put(bytes),
             Event::Forward { destination, position, confirmed, forward } => {
                 self.put_forward(*destination, (*position, *confirmed), forward)

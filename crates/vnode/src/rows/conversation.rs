@@ -3,7 +3,9 @@
 use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
-use iris_types::{Body, ConversationId, HistoryEntry, MessageId, ReceiptMarkers, Seq, Timestamp, UserId};
+use iris_types::{
+    Body, CellId, ConversationId, ErrorCode, HistoryEntry, MessageId, ReceiptMarkers, Seq, Timestamp, UserId,
+};
 
 use super::build;
 use crate::codec::{Malformed, Reader, put_body_without_bytes, put_name, put_sent_at, put_varint};
@@ -25,6 +27,7 @@ enum Part {
     Member = 4,
     LastSent = 5,
     KeyLog = 6,
+    GroupHome = 7,
 }
 
 #[must_use]
@@ -305,6 +308,35 @@ pub fn last_sent_key(group: ConversationId, user: &[u8]) -> Bytes {
     part_key(group, Part::LastSent, user)
 }
 
+/// Returns the key of the only row that a group has outside its home.
+#[must_use]
+pub fn group_home_key(group: ConversationId) -> Bytes {
+    part_key(group, Part::GroupHome, &[])
+}
+
+/// Returns the home of a group from its `rows`, if that is another cell.
+///
+/// # Errors
+/// [`Malformed`].
+pub fn read_group_home(rows: &[Row]) -> Result<Option<CellId>, Malformed> {
+    let row = rows.last().filter(|(key, _)| key.get(16..) == Some(&[Part::GroupHome as u8]));
+    let read = |(_, value): &Row| Some(CellId(u16::from_be_bytes(*value.first_chunk()?)));
+    row.map(|row| read(row).ok_or(Malformed("home of a group"))).transpose()
+}
+
+/// Returns the value in the table MessageIds for a queued message that was refused: seq 0 and the code.
+#[must_use]
+pub const fn refused_id_value(code: ErrorCode) -> [u8; 3] {
+    let [high, low] = (code as u16).to_be_bytes();
+    [0, high, low]
+}
+
+/// Returns the code in a value of the table MessageIds. `None` if the message was accepted.
+#[must_use]
+pub fn read_refused_id(value: &[u8]) -> Option<ErrorCode> {
+    if let [0, high, low] = *value { ErrorCode::from_number(u16::from_be_bytes([high, low])) } else { None }
+}
+
 /// Reads a group from the rows that follow its head row, ascending by key. Returns `None` if there are no such rows,
 /// because the group does not exist.
 fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
@@ -318,7 +350,7 @@ fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
         let (part, user) = split_group_key(&key).ok_or(Malformed("group key"))?;
         let user = UserId::from_bytes(user).map_err(|_| Malformed("group key"))?;
         match part {
-            Part::GroupInfo | Part::Head | Part::DirectMembers | Part::KeyLog => {
+            Part::GroupInfo | Part::Head | Part::DirectMembers | Part::KeyLog | Part::GroupHome => {
                 return Err(Malformed("rows of a group"));
             }
             Part::Member => group.put(user, Member::decode(value)?),

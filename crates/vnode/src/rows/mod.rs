@@ -5,7 +5,7 @@
 //! |---------------|-----------------------------------------|-------|
 //! | Messages      | conversation 16, seq 8                  | author, id 16, sent-at, body |
 //! | Inbox         | user, 0, offset 8                       | [`crate::item`] |
-//! | MessageIds    | id 16, first 8 bytes of the conversation | seq |
+//! | MessageIds    | id 16, first 8 bytes of the conversation | seq; for a queued message that was refused: 0, error code 2 |
 //! | Users         | `#`, 0, user                            | [`crate::account::DirectoryEntry`]; in one vnode only |
 //! | Users         | `%`, 0, inverted id 16                  | [`crate::account::AuditEntry`]; in the same vnode only |
 //! | Users         | `#`, 2, name                            | [`crate::account::Setting`]; in one vnode only |
@@ -24,6 +24,7 @@
 //! | Conversations | conversation 16, 4, user                | [`crate::group::Member`] |
 //! | Conversations | conversation 16, 5, user                | last message of the member, without changes: seq, receipt sent for it: delivered, read |
 //! | Conversations | conversation 16, 6                      | end of the key log: last, created; hash 32 of the last key event |
+//! | Conversations | group 16, 7                             | cell 2 in which the group is at home; only in other cells |
 //! | KeyEvents     | conversation 16, 0, key event 8         | kind 1, author's name, seq, at, length, hash 32, length of the head, head |
 //! | KeyEvents     | conversation 16, 1, key event 8, hash 32, index 2 | a piece of the bytes behind the head, [`KEY_EVENT_PIECE_BYTES`] but for the last |
 //! | Pending       | 1, destination vnode 2, position 8      | [`crate::Forward`] |

@@ -251,18 +251,22 @@ fn read_id(
 pub(crate) fn is_own_message(author: &Author, id: Option<Bytes>, message: Option<Bytes>) -> bool {
     match decode_accepted(id, message) {
         LookupResult::Known(accepted) => accepted.is_some_and(|accepted| accepted.message.author == *author),
-        LookupResult::Failed(_) => true,
+        LookupResult::Failed(code) => code == ErrorCode::DataCorrupt,
         LookupResult::Waiting => false,
     }
 }
 
 /// Decodes an accepted message from its two rows: `id` from the table MessageIds, and `message` from the table
-/// Messages. If `id` is `None`, no message with that id was accepted.
+/// Messages. If `id` is `None`, no message with that id was accepted. A queued message that was refused gets the same
+/// refusal again.
 pub(crate) fn decode_accepted(
     id: Option<Bytes>,
     message: Option<Bytes>,
 ) -> LookupResult<Option<Box<AcceptedMessage>>> {
     let Some(id) = id else { return LookupResult::Known(None) };
+    if let Some(code) = rows::read_refused_id(&id) {
+        return LookupResult::Failed(code);
+    }
     match (rows::read_message_id(id), message.map(MessageRow::decode)) {
         (Ok(seq), Some(Ok(message))) => LookupResult::Known(Some(Box::new(AcceptedMessage { seq, message }))),
         _ => LookupResult::Failed(ErrorCode::DataCorrupt),

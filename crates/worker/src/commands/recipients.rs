@@ -74,7 +74,9 @@ fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
             (check.asked, check.unanswered) = (check.asked + 1, check.unanswered + 1);
             let (origin, home) =
                 (Origin::Command { conversation, number: front.number }, cx.config.vnodes.of_user(user));
-            cx.relay(origin, home, |reply_to| Ephemeral::CheckRecipient { reply_to, user: user.clone() });
+            cx.relay_in(origin, cx.config.cells.remote_home(user), home, |reply_to| {
+                Ephemeral::CheckRecipient { reply_to, user: user.clone() }
+            });
         }
     }
     let (refusal, unanswered, is_confirmed) = (check.refusal, check.unanswered, !check.has_unreadable);

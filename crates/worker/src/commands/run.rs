@@ -2,13 +2,14 @@
 
 use iris_tables::TableError;
 use iris_types::limits::CRITICAL_READS_MAX;
-use iris_types::{ErrorCode, Refusal, Seq, Timestamp, UserId};
+use iris_types::{CellId, ErrorCode, Refusal, Seq, Timestamp, UserId};
 use iris_vnode::ChunkNumber;
 use iris_vnode::send_message::DedupLookup;
 
 use crate::admission::overload::BUSY_RETRY_MS;
 use crate::admission::room::{has_room, row_bytes_of_next};
 use crate::admission::send_quota::{QuotaDecision, consume_quota, permit};
+use crate::cells::requests::{is_queued, pass_to_home};
 use crate::commands::enqueue::{decode_accepted, find_accepted, find_previous, is_own_message, load_members};
 use crate::commands::queue::{refuse_queue, take_front, take_queued};
 use crate::commands::recipients::{find_unknown_user, mark_suspended};
@@ -37,6 +38,8 @@ use crate::tasks::Task;
 /// Result of checking the first command in a conversation's queue: it can be decided now, has to wait, or is refused.
 enum Readiness {
     Ready(DedupLookup),
+    /// The conversation is at home in this other cell, which gets the command.
+    Remote(CellId),
     Waiting,
     Refused(Refusal),
 }
@@ -53,6 +56,7 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
         cx.deciding = Some(Decision::Request(request));
         let readiness = match &front.command {
             _ if is_refused => Readiness::Refused(Refusal::new(ErrorCode::DataCorrupt)),
+            _ if let Some(home) = state.remote_home => prepare_remote(vnodes, cx, slot, home),
             // A repetition gets the first answer, even if the device was revoked since.
             command if command.needs_author() && (command.id().is_some() || !is_revoked) => {
                 prepare_change(vnodes, cx, slot)
@@ -80,6 +84,7 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
         let checked = counts.then(|| (pending.caller.user.clone(), vnodes.last_seq(slot)));
         match readiness {
             Readiness::Ready(lookups) => run_conversation_command(vnodes, cx, slot, pending, lookups),
+            Readiness::Remote(home) => pass_to_home(vnodes, cx, slot, home, pending),
             Readiness::Refused(refusal) => cx.refuse(&pending.caller, refusal, ChunkNumber::default()),
             Readiness::Waiting => return,
         }
@@ -207,6 +212,30 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
             })
         }
     }
+}
+
+/// Checks what the cell `home` cannot check of the first queued command: the device and the quota of its author.
+#[cold]
+fn prepare_remote(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, home: CellId) -> Readiness {
+    let Some((_, front)) = vnodes.queued(slot, 0) else { return Readiness::Waiting };
+    let is_counted = front.command.id().is_some();
+    if vnodes.is_revoked(front.caller.session) {
+        // `device_revoked` would say that a message was not accepted, which only its home knows.
+        let code = if is_counted { ErrorCode::Unavailable } else { ErrorCode::DeviceRevoked };
+        return Readiness::Refused(code.into());
+    }
+    if matches!(&front.command, ConversationCommand::Send(send) if is_queued(send, cx.now))
+        && !cx.has_room_for_new(home)
+    {
+        return Readiness::Refused(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS));
+    }
+    if !is_counted {
+        return Readiness::Remote(home);
+    }
+    if !load_members(vnodes, cx, slot, 0) {
+        return Readiness::Waiting;
+    }
+    check_quota(vnodes, cx, slot).unwrap_or(Readiness::Remote(home))
 }
 
 #[cold]

@@ -3,6 +3,9 @@
 use iris_types::{Position, UserId, VnodeId};
 use iris_vnode::{Event, Forward};
 
+use crate::cells::arrivals::{missing_for_twin, spread};
+use crate::cells::queued::begin_decision;
+use crate::cells::state::TwinStream;
 use crate::commands::Waiter;
 use crate::context::Context;
 use crate::defects::Decision;
@@ -21,6 +24,10 @@ pub(crate) fn apply_ready_forwards(
     source: VnodeId,
     destination: VnodeId,
 ) {
+    let twin = cx.config.cells.behind(source).map(|from| TwinStream { from, vnode: destination });
+    if twin.is_some_and(|stream| cx.cell_streams.is_deciding(stream)) {
+        return;
+    }
     loop {
         cx.deciding = None;
         let incoming = vnodes.get(destination).and_then(|hosted| hosted.incoming.get(&source));
@@ -31,7 +38,9 @@ pub(crate) fn apply_ready_forwards(
         cx.deciding = Some(decision);
         let forward = forward.decode();
         if is_given_up {
-            apply_forward(vnodes, cx, Applied::Dropped(forward.ok()), source, destination, position);
+            // The recipients of a forward from a twin are not in this vnode, so nothing can be kept for them.
+            let forward = forward.ok().filter(|_| twin.is_none());
+            apply_forward(vnodes, cx, Applied::Dropped(forward), source, destination, position);
             continue;
         }
         let Ok(forward) = forward else {
@@ -42,34 +51,57 @@ pub(crate) fn apply_ready_forwards(
             cx.forwards.awaiting_log.insert((source, destination));
             return;
         }
-        match missing(vnodes, cx, &forward) {
-            MissingState::Nothing => {
-                let forward = Applied::Delivered(forward);
-                apply_forward(vnodes, cx, forward, source, destination, position);
-            }
-            MissingState::Conversation(slot) => {
-                let state = vnodes.conversations.get_mut(slot);
-                if let Some(state) = state.filter(|state| !state.streams.contains(&(source, destination))) {
-                    state.streams.push((source, destination));
-                }
-                return;
-            }
-            MissingState::User(slot) => {
-                pin_recipients(vnodes, cx, source, destination, &forward);
-                return wait_for_user(vnodes, cx, slot, Waiter::Stream { source, destination });
-            }
-            MissingState::UserConversation(slot, conversation) => {
-                pin_recipients(vnodes, cx, source, destination, &forward);
-                return wait_for_user_conversation(
-                    vnodes,
-                    cx,
-                    slot,
-                    conversation,
-                    Waiter::Stream { source, destination },
-                );
-            }
-            MissingState::NotHere => return drop_queued_forwards(vnodes, cx, source, destination),
+        let missing = match twin {
+            Some(_) => missing_for_twin(vnodes, cx, &forward, destination),
+            None => missing(vnodes, cx, &forward),
+        };
+        if !matches!(missing, MissingState::Nothing) {
+            return wait_for(vnodes, cx, missing, (source, destination), &forward);
         }
+        let forward = match (forward, twin) {
+            (Forward::Send { user, device, send }, Some(stream)) => {
+                return begin_decision(vnodes, cx, stream, (user, device), *send);
+            }
+            (forward @ Forward::ReceiptMarkers { .. }, _) | (forward, None) => Applied::Delivered(forward),
+            (forward, Some(stream)) => Applied::Spread(forward, stream),
+        };
+        apply_forward(vnodes, cx, forward, source, destination, position);
+    }
+}
+
+/// Lets a stream wait until the state that its next forward misses is there.
+fn wait_for(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    missing: MissingState,
+    (source, destination): (VnodeId, VnodeId),
+    forward: &Forward,
+) {
+    match missing {
+        MissingState::Nothing | MissingState::Room => {
+            _ = cx.forwards.awaiting_log.insert((source, destination))
+        }
+        MissingState::Conversation(slot) => {
+            let state = vnodes.conversations.get_mut(slot);
+            if let Some(state) = state.filter(|state| !state.streams.contains(&(source, destination))) {
+                state.streams.push((source, destination));
+            }
+        }
+        MissingState::User(slot) => {
+            pin_recipients(vnodes, cx, source, destination, forward);
+            wait_for_user(vnodes, cx, slot, Waiter::Stream { source, destination });
+        }
+        MissingState::UserConversation(slot, conversation) => {
+            pin_recipients(vnodes, cx, source, destination, forward);
+            wait_for_user_conversation(
+                vnodes,
+                cx,
+                slot,
+                conversation,
+                Waiter::Stream { source, destination },
+            );
+        }
+        MissingState::NotHere => drop_queued_forwards(vnodes, cx, source, destination),
     }
 }
 
@@ -116,6 +148,8 @@ fn unpin_recipients(vnodes: &mut Vnodes, cx: &mut Context, source: VnodeId, dest
 enum Applied {
     /// The forward is delivered. All rows that it needs are loaded, or known to be unreadable.
     Delivered(Forward),
+    /// The forward comes from a twin, and goes on to the vnodes of its recipients.
+    Spread(Forward, TwinStream),
     /// The forward is dropped, because it has stopped the worker too often. `None` means that it cannot be decoded.
     Dropped(Option<Forward>),
 }
@@ -139,6 +173,10 @@ fn apply_forward(
             if let Some(forward) = park_unreadable(vnodes, cx, forward, (source, position), destination) {
                 act_on_forward(vnodes, cx, forward, destination, Some((source, position)), chunk);
             }
+        }
+        Applied::Spread(forward, stream) => {
+            commit(vnodes, cx, destination, Event::ForwardApplied { source, position }, None);
+            spread(vnodes, cx, forward, stream, chunk);
         }
         Applied::Dropped(Some(forward)) => drop_forward(vnodes, cx, forward, (source, position), destination),
         Applied::Dropped(None) => {

@@ -1,6 +1,6 @@
 //! Forwards: the state that they need, and what they do at their destination.
 
-use iris_types::{ConversationId, ErrorCode, InboxItem, Position, VnodeId};
+use iris_types::{ConversationId, ErrorCode, InboxItem, Position, Target, UserId, VnodeId};
 use iris_vnode::{ChunkNumber, Event, Forward, Recipient};
 
 use crate::context::Context;
@@ -23,6 +23,8 @@ pub(crate) enum MissingState {
     User(UserRef),
     UserConversation(UserRef, ConversationId),
     Conversation(ConversationRef),
+    /// The worker has no room for what a forward from another cell would add.
+    Room,
     /// A user or conversation that the forward needs belongs to another worker. This happens only if the source has
     /// sent the forward to the wrong vnode.
     NotHere,
@@ -56,23 +58,9 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
         }
         Forward::Block { user, other, .. } => Some((user, ConversationId::direct(user, other))),
         Forward::ReceiptMarkers { user, target, .. } => {
-            let needed = || NeededRows::Conversation(ConversationKey::of(user, target));
-            if cx.is_given_up(needed) {
-                return MissingState::Nothing;
-            }
-            return match conversation_of(vnodes, cx, user, target) {
-                Some(slot) if vnodes.is_conversation_loaded(slot) => MissingState::Nothing,
-                Some(slot) => MissingState::Conversation(slot),
-                None if vnodes.get(cx.config.vnodes.of_target(user, target)).is_none() => {
-                    MissingState::NotHere
-                }
-                None => {
-                    cx.rows_failed(&needed(), ErrorCode::DataCorrupt);
-                    MissingState::Nothing
-                }
-            };
+            return missing_conversation(vnodes, cx, user, target);
         }
-        Forward::Entry { .. } => None,
+        Forward::Entry { .. } | Forward::Send { .. } => None,
     };
     if let Some((user, conversation)) = own
         && let Some(slot) = vnodes.user_index.get(user).copied()
@@ -83,6 +71,28 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
         missing = MissingState::UserConversation(slot, conversation);
     }
     missing
+}
+
+/// Does the same as [`missing`] for the conversation that `user` names as `target`.
+pub(crate) fn missing_conversation(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    user: &UserId,
+    target: &Target,
+) -> MissingState {
+    let needed = || NeededRows::Conversation(ConversationKey::of(user, target));
+    if cx.is_given_up(needed) {
+        return MissingState::Nothing;
+    }
+    match conversation_of(vnodes, cx, user, target) {
+        Some(slot) if vnodes.is_conversation_loaded(slot) => MissingState::Nothing,
+        Some(slot) => MissingState::Conversation(slot),
+        None if vnodes.get(cx.config.vnodes.of_target(user, target)).is_none() => MissingState::NotHere,
+        None => {
+            cx.rows_failed(&needed(), ErrorCode::DataCorrupt);
+            MissingState::Nothing
+        }
+    }
 }
 
 /// Applies a forward whose users and conversation are loaded. `from` is the forward's source vnode and its position in
@@ -113,6 +123,7 @@ pub(crate) fn act_on_forward(
             apply_receipt(vnodes, cx, slot, &user, marks, chunk);
             Vec::new()
         }
+        Forward::Send { .. } => return cx.defect("a queued message from a vnode of the same cell"),
         Forward::Block { user, other, on } => {
             takes.into_iter().for_each(|event| commit(vnodes, cx, destination, event, None));
             let Some(slot) = vnodes.user_index.get(&user).copied() else { return cx.defect(NOT_LOADED) };

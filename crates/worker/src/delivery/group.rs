@@ -84,10 +84,10 @@ fn members_by_home(
 }
 
 impl Context {
-    fn by_home(&self, recipients: Vec<Recipient>) -> Vec<(VnodeId, Vec<Recipient>)> {
+    pub(crate) fn by_home(&self, recipients: Vec<Recipient>) -> Vec<(VnodeId, Vec<Recipient>)> {
         let mut homes: BTreeMap<VnodeId, Vec<Recipient>> = BTreeMap::new();
         for recipient in recipients {
-            homes.entry(self.config.vnodes.of_user(&recipient.user)).or_default().push(recipient);
+            homes.entry(self.destination_of(&recipient.user)).or_default().push(recipient);
         }
         homes.into_iter().collect()
     }

@@ -18,7 +18,6 @@ pub(crate) fn members_by_vnode(
     cx: &mut Context,
     slot: ConversationRef,
 ) -> Option<MembersByVnode> {
-    let count = cx.config.vnodes;
     let state = vnodes.conversations.get_mut(slot)?;
     let group = state.conversation.as_ref()?.group()?;
     let Participants::Group { homes } = &mut state.participants else { return None }; // It is direct.
@@ -29,7 +28,7 @@ pub(crate) fn members_by_vnode(
     }
     let mut found: BTreeMap<VnodeId, Vec<UserId>> = BTreeMap::new();
     for (user, _) in group.members() {
-        found.entry(count.of_user(user)).or_default().push(user.clone());
+        found.entry(cx.destination_of(user)).or_default().push(user.clone());
     }
     let found: MembersByVnode = Arc::new(found.into_iter().collect());
     *homes = Some((group.version, Arc::clone(&found)));

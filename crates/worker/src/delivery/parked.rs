@@ -130,7 +130,10 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
                 );
             }
             // The delivery continues when the state is loaded.
-            MissingState::User(_) | MissingState::Conversation(_) | MissingState::NotHere => return,
+            MissingState::User(_)
+            | MissingState::Conversation(_)
+            | MissingState::NotHere
+            | MissingState::Room => return,
         }
     }
     cx.parked.unreadable.remove(needed);
@@ -210,7 +213,7 @@ impl Vnodes {
             }
             Forward::Entry { to, .. } => to,
             Forward::Group { recipients, .. } => &recipients.first()?.user,
-            Forward::Block { user, .. } => user,
+            Forward::Block { user, .. } | Forward::Send { user, .. } => user,
         };
         if !self.can_receive_entries(user) {
             return Some(NeededRows::User(user.clone()));

@@ -11,7 +11,7 @@ pub(crate) struct WaitingForwards {
     /// For each stream, the users that its next forward needs. They are protected from eviction until that forward is
     /// applied.
     pub(super) pinned: BTreeMap<(VnodeId, VnodeId), Vec<UserId>>,
-    /// Streams whose next forward waits because too many events wait for their commit.
+    /// Streams whose next forward waits because too many events wait for their commit, or for other room.
     pub(super) awaiting_log: BTreeSet<(VnodeId, VnodeId)>,
 }
 
@@ -20,7 +20,7 @@ pub(crate) struct WaitingForwards {
 pub(crate) struct StreamTransport {
     /// Streams with committed forwards that were not sent.
     pub(super) unsent: BTreeSet<(VnodeId, VnodeId)>,
-    /// Streams with forwards that were sent and not confirmed, each with the time since which it waits for a confirm.
+    /// Streams with forwards that were sent and not confirmed, each with the time at which it stops waiting for a confirm.
     pub(super) unconfirmed: BTreeMap<(VnodeId, VnodeId), Monotonic>,
     /// For each stream that ends at this worker, the committed position that the worker will confirm to the source at
     /// the end of the turn.

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Monotonic, Position, Target, UserId, VnodeId};
+use iris_types::{CellId, Monotonic, Position, Target, UserId, VnodeId};
 use iris_vnode::streams::{Arrival, Incoming, Outgoing};
 use iris_vnode::{ChunkNumber, Event, Forward, QueuedForward};
 
+use crate::cells::state::TwinStream;
 use crate::commands::QueuedCommand;
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
@@ -15,7 +16,7 @@ use crate::memory::conversations::Participants;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
-use crate::messages::{Confirm, StreamFrame, WorkerMessage};
+use crate::messages::{Addressee, Confirm, StreamFrame, WorkerMessage};
 use crate::output::Output;
 use crate::tasks::{Effect, Task};
 
@@ -59,20 +60,30 @@ pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: C
         return false;
     };
     let source = state.vnode;
-    let has_room = |destination: VnodeId| !is_stream_full(vnodes, cx, source, destination);
+    let has_room_for_queued = |cell| {
+        let is_queued =
+            state.queue.front().is_some_and(|front| TwinStream::behind(front.caller.session).is_some());
+        is_queued && cx.has_room_for_queued(cell)
+    };
+    let has_room = |destination: VnodeId| {
+        !is_stream_full(vnodes, cx, source, destination)
+            || cx.config.cells.behind(destination).is_some_and(has_room_for_queued)
+    };
     match &state.participants {
         Participants::Direct { homes, .. } => homes.iter().copied().all(has_room),
         Participants::Group { .. } => {
             let mut members = members.iter().flat_map(|homes| homes.iter());
             let mut named = state.queue.front().into_iter().flat_map(QueuedCommand::affected_users);
-            members.all(|(home, _)| has_room(*home))
-                && named.all(|user| has_room(cx.config.vnodes.of_user(user)))
+            members.all(|(home, _)| has_room(*home)) && named.all(|user| has_room(cx.destination_of(user)))
         }
     }
 }
 
 pub(crate) fn is_stream_full(vnodes: &Vnodes, cx: &Context, source: VnodeId, destination: VnodeId) -> bool {
-    vnodes.backlog(source, destination) >= cx.config.limits.stream_backlog_max
+    match cx.config.cells.behind(destination) {
+        Some(cell) => !cx.has_room_for_new(cell),
+        None => vnodes.backlog(source, destination) >= cx.config.limits.stream_backlog_max,
+    }
 }
 
 /// Returns `true` if a change from vnode `source` can be applied at vnode `destination` directly, without a forward.
@@ -118,13 +129,15 @@ pub(crate) fn queue_forward(
 ) {
     let Some(hosted) = vnodes.get_mut(source) else { return cx.defect(NO_SOURCE) };
     let outgoing = hosted.outgoing.entry(destination).or_default();
-    let queued = QueuedForward::from(forward);
+    let cell = cx.config.cells.behind(destination);
+    let queued = if cell.is_some() { forward.for_other_cell() } else { Some(QueuedForward::from(forward)) };
+    let Some(queued) = queued else { return cx.defect("a message for another cell without its body") };
     let forward = queued.bytes.clone();
     let Some(position) = outgoing.push(queued) else {
         return cx.defect("a stream without a next position");
     };
     let confirmed = outgoing.confirmed;
-    cx.stream_transport.queued_bytes += forward.len();
+    cx.count_queued(source, destination, forward.len());
     cx.statistics.forwards += 1;
     commit(vnodes, cx, source, Event::Forward { destination, position, confirmed, forward }, None);
     cx.after_commit(chunk, Effect::Forwarded { source, destination, position });
@@ -150,7 +163,8 @@ pub(crate) fn forward_committed(
 pub(crate) fn schedule_stream(vnodes: &mut Vnodes, cx: &mut Context, source: VnodeId, destination: VnodeId) {
     cx.stream_transport.unsent.insert((source, destination));
     let outgoing = vnodes.get(source).and_then(|hosted| hosted.outgoing.get(&destination));
-    cx.stream_transport.queued_bytes += outgoing.map_or(0, |outgoing| outgoing.queued_bytes);
+    cx.count_queued(source, destination, outgoing.map_or(0, |outgoing| outgoing.queued_bytes));
+    cx.begin_probing(source, destination);
 }
 
 /// Sends committed forwards, and repeats those that were not confirmed in time.
@@ -176,22 +190,30 @@ fn next_frame(
     if !vnodes.accepts(source) {
         return None;
     }
-    let mono = cx.mono;
     let outgoing = vnodes.get_mut(source)?.outgoing.get_mut(&destination)?;
-    let (first, forwards) = outgoing.unsent(FRAME_FORWARDS_MAX);
-    // A stored forward could not be read. An empty frame asks if the destination has applied it before.
-    let asks = !outgoing.is_complete();
+    let window = match cx.config.cells.behind(destination) {
+        Some(cell) => cx.cell_streams.window(source, cell, outgoing),
+        None => Some(FRAME_FORWARDS_MAX),
+    };
+    let (first, forwards) = outgoing.unsent(window.unwrap_or(0));
+    // An empty frame asks for a confirm: the stream is probing, or a stored forward could not be read, which the destination
+    // may have applied before.
+    let asks = window.is_none() || !outgoing.is_complete();
     if forwards.is_empty() && (!asks || cx.stream_transport.unconfirmed.contains_key(&(source, destination)))
     {
         return None;
     }
     outgoing.sent = Position(outgoing.sent.0 + forwards.len() as u64);
     // Later frames do not delay the repetition of earlier ones.
-    cx.stream_transport.unconfirmed.entry((source, destination)).or_insert(mono);
+    let due = if forwards.is_empty() { cx.mono.plus_millis(RESEND_MS) } else { cx.confirm_due(destination) };
+    cx.stream_transport.unconfirmed.entry((source, destination)).or_insert(due);
     Some(StreamFrame { source, destination, first, forwards })
 }
 
 fn send_frame(vnodes: &mut Vnodes, cx: &mut Context, frame: StreamFrame) {
+    if let Some(cell) = cx.config.cells.behind(frame.destination) {
+        return cx.send_to_cell(cell, Addressee::Vnode(frame.source), WorkerMessage::Frame(frame));
+    }
     match cx.owners.of(frame.destination) {
         Some(to) if to == cx.config.index => take_frame(vnodes, cx, frame),
         Some(to) => cx.push_output(Output::ToWorker { to, message: WorkerMessage::Frame(frame) }),
@@ -201,7 +223,7 @@ fn send_frame(vnodes: &mut Vnodes, cx: &mut Context, frame: StreamFrame) {
 
 fn resend(vnodes: &mut Vnodes, cx: &mut Context) {
     let mono = cx.mono;
-    let late = |(_, since): &(&(VnodeId, VnodeId), &Monotonic)| mono.millis_since(**since) >= RESEND_MS;
+    let late = |(_, due): &(&(VnodeId, VnodeId), &Monotonic)| **due <= mono;
     let late = cx.stream_transport.unconfirmed.iter().filter(late).map(|(stream, _)| *stream).collect();
     rewind(vnodes, cx, late);
 }
@@ -222,6 +244,7 @@ fn rewind(vnodes: &mut Vnodes, cx: &mut Context, streams: Vec<(VnodeId, VnodeId)
             && let Some(outgoing) = hosted.outgoing.get_mut(&destination)
         {
             outgoing.sent = outgoing.confirmed;
+            cx.begin_probing(source, destination);
             cx.stream_transport.unsent.insert((source, destination));
         }
     }
@@ -279,6 +302,10 @@ pub(crate) fn confirm_watermark(
 pub(crate) fn send_confirms(vnodes: &mut Vnodes, cx: &mut Context) {
     for ((source, destination), up_to) in std::mem::take(&mut cx.stream_transport.confirms) {
         let confirm = Confirm { source, destination, up_to };
+        if let Some(cell) = cx.config.cells.behind(source) {
+            cx.send_to_cell(cell, Addressee::Vnode(destination), WorkerMessage::Confirm(confirm));
+            continue;
+        }
         match cx.owners.of(source) {
             Some(to) if to == cx.config.index => confirmed(vnodes, cx, confirm),
             Some(to) => cx.push_output(Output::ToWorker { to, message: WorkerMessage::Confirm(confirm) }),
@@ -297,10 +324,14 @@ pub(crate) fn confirmed(vnodes: &mut Vnodes, cx: &mut Context, confirm: Confirm)
     }
     // This is a new decision, which may need a new chunk.
     let _ = cx.log.open_chunk(&cx.config.limits);
-    let mono = cx.mono;
     let outgoing = vnodes.get_mut(source).and_then(|hosted| hosted.outgoing.get_mut(&destination));
     let Some(outgoing) = outgoing else { return }; // No forward was sent, so there is nothing to confirm.
     let (before, was_complete) = (outgoing.queued_bytes, outgoing.is_complete());
+    if let Some(cell) = cx.config.cells.behind(destination)
+        && !cx.twin_has_answered((source, cell), outgoing, up_to)
+    {
+        return;
+    }
     if !outgoing.confirm(up_to) {
         return;
     }
@@ -310,9 +341,9 @@ pub(crate) fn confirmed(vnodes: &mut Vnodes, cx: &mut Context, confirm: Confirm)
     let freed = before - outgoing.queued_bytes;
     let (last, confirmed) = (outgoing.last, outgoing.confirmed);
     let is_sent = outgoing.sent > confirmed;
-    cx.stream_transport.queued_bytes = cx.stream_transport.queued_bytes.saturating_sub(freed);
+    cx.count_freed(source, destination, freed, last == confirmed);
     if is_sent {
-        cx.stream_transport.unconfirmed.insert((source, destination), mono);
+        cx.stream_transport.unconfirmed.insert((source, destination), cx.confirm_due(destination));
     } else {
         cx.stream_transport.unconfirmed.remove(&(source, destination));
     }
@@ -336,15 +367,74 @@ impl Context {
         transport.unconfirmed.retain(|(source, _), _| *source != vnode.id);
         transport.confirms.retain(|(_, destination), _| *destination != vnode.id);
         transport.holding_receipts.retain(|(source, _)| *source != vnode.id);
-        let queued: usize = vnode.outgoing.values().map(|outgoing| outgoing.queued_bytes).sum();
-        transport.queued_bytes = transport.queued_bytes.saturating_sub(queued);
+        for (destination, outgoing) in &vnode.outgoing {
+            self.count_freed(vnode.id, *destination, outgoing.queued_bytes, true);
+        }
+    }
+
+    /// Returns the time by which `destination` has to confirm forwards that are sent now.
+    fn confirm_due(&self, destination: VnodeId) -> Monotonic {
+        let is_remote = self.config.cells.behind(destination).is_some();
+        self.mono.plus_millis(if is_remote { iris_types::limits::CELL_RESEND_MS } else { RESEND_MS })
+    }
+
+    /// Counts `bytes` of new forwards of a stream. Those for other cells have a limit of their own, so that a cut link does
+    /// not take the memory of messages within this cell.
+    fn count_queued(&mut self, source: VnodeId, destination: VnodeId, bytes: usize) {
+        match self.config.cells.behind(destination) {
+            Some(cell) => self.cell_streams.add(source, cell, bytes),
+            None => self.stream_transport.queued_bytes += bytes,
+        }
+    }
+
+    /// Undoes [`Self::count_queued`]. `is_empty` is `true` if the stream has no further forwards.
+    fn count_freed(&mut self, source: VnodeId, destination: VnodeId, bytes: usize, is_empty: bool) {
+        let local = &mut self.stream_transport.queued_bytes;
+        match self.config.cells.behind(destination) {
+            Some(cell) => self.cell_streams.remove(source, cell, bytes, is_empty),
+            None => *local = local.saturating_sub(bytes),
+        }
+    }
+
+    /// Lets the stream from `source` to `cell` go on, because a confirm shows that the link works, and may have made room
+    /// in the window. Returns `false` if the confirm must not be used.
+    fn twin_has_answered(
+        &mut self,
+        (source, cell): (VnodeId, CellId),
+        stream: &Outgoing,
+        up_to: Position,
+    ) -> bool {
+        if up_to > stream.committed && self.cell_streams.note_ahead(cell) {
+            self.warn(format!(
+                "region {cell} has had messages of which this one knows nothing, so nothing more is sent to it: \
+                 unless this core has just lost its vnodes, the data of this region were replaced by older ones"
+            ));
+        }
+        if self.cell_streams.is_ahead(cell) {
+            return false;
+        }
+        if !is_planted(Bug::CellStreamNotResumed) {
+            // A stream with an unreadable forward keeps its timer, because it would ask again at once.
+            if self.cell_streams.end_probing(source, cell) && stream.is_complete() {
+                self.stream_transport.unconfirmed.remove(&(source, cell.twin()));
+            }
+            self.stream_transport.unsent.insert((source, cell.twin()));
+        }
+        true
+    }
+
+    /// Makes a stream to another cell wait for a confirm before it sends forwards. Other streams do not probe.
+    fn begin_probing(&mut self, source: VnodeId, destination: VnodeId) {
+        if let Some(cell) = self.config.cells.behind(destination) {
+            self.cell_streams.begin_probing(source, cell);
+        }
     }
 
     pub(crate) fn stream_deadline(&self) -> Option<Monotonic> {
         if !self.stream_transport.unsent.is_empty() || !self.stream_transport.confirms.is_empty() {
             return Some(self.mono);
         }
-        self.stream_transport.unconfirmed.values().min().map(|since| since.plus_millis(RESEND_MS))
+        self.stream_transport.unconfirmed.values().min().copied()
     }
 
     pub(crate) fn confirm(&mut self, confirm: Confirm) {

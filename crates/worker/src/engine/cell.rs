@@ -1,7 +1,8 @@
 //! The register `cell`, which says what the stored data are: their format, their cluster, their number of vnodes, and how
 //! often they were restored. A process reads it before it starts a worker.
 //!
-//! Layout: format 2, cell 2, generation 2, cluster id 8, number of vnodes 4, created 8, tagged fields.
+//! Layout: format 2, cell 2, generation 2, cluster id 8, number of vnodes 4, created 8, tagged fields: 1, the number of
+//! cells 2, if there are several.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -10,11 +11,12 @@ use bytes::{BufMut, Bytes};
 use iris_store::{Change, Compared, Engine, StoreError, Value};
 use iris_types::placement::VnodeCount;
 use iris_types::{Epoch, FORMAT, Timestamp};
-use iris_vnode::codec::{Malformed, Reader};
+use iris_vnode::codec::{Malformed, Reader, put_tagged};
 
 use crate::engine::directory::{self, Entry};
 
 const KEY: &str = "cell";
+const CELLS_TAG: u64 = 1;
 /// Number of low bits of an epoch, which count the changes of the vnode's owner. The remaining high bits hold the
 /// generation.
 const COUNT_BITS: u32 = 48;
@@ -24,6 +26,8 @@ const COUNT_BITS: u32 = 48;
 pub struct Cell {
     /// Number of the cell in its cluster. The first one has 0.
     pub number: u16,
+    /// Number of cells in the deployment, by which users are placed.
+    pub cells: u16,
     pub generation: Generation,
     pub cluster: ClusterId,
     pub vnodes: VnodeCount,
@@ -52,6 +56,11 @@ pub enum CellError {
          vnodes = {stored} in [worker]"
     )]
     OtherVnodeCount { stored: u32, configured: u32 },
+    #[error(
+        "the data are those of region {number} of {cells}, and were made with other regions than the configuration has: \
+         names, order and number of the regions cannot be changed yet, so put back [[regions]] and `region` in [cluster]"
+    )]
+    OtherRegions { number: u16, cells: u16 },
     #[error("no server has ever started with these data: check that the configuration names the right ones")]
     Missing,
     #[error("another process has changed {0}: stop all servers that use these data, and try again")]
@@ -82,13 +91,26 @@ impl Cell {
         cluster: ClusterId,
         now: Timestamp,
     ) -> Result<Self, CellError> {
-        let new = Self { number: 0, generation: Generation(0), cluster, vnodes, created: now };
+        Self { number: 0, cells: 1, generation: Generation(0), cluster, vnodes, created: now }
+            .read_or_store(engine)
+    }
+
+    /// Reads the register `cell`, or stores this value if it does not exist. The id of one cell among several follows from
+    /// the configuration, so it has to be the stored one.
+    ///
+    /// # Errors
+    /// As [`Self::read_or_create`], and [`CellError::OtherRegions`].
+    pub fn read_or_store(self, engine: &Engine) -> Result<Self, CellError> {
+        let vnodes = self.vnodes;
         let cell = match Self::read(engine)? {
             Some(cell) => cell,
-            None => new.create(engine)?,
+            None => self.create(engine)?,
         };
         if cell.vnodes != vnodes {
             return Err(CellError::OtherVnodeCount { stored: cell.vnodes.get(), configured: vnodes.get() });
+        }
+        if (cell.cells > 1 || self.cells > 1) && cell.cluster != self.cluster {
+            return Err(CellError::OtherRegions { number: cell.number + 1, cells: cell.cells });
         }
         Ok(cell)
     }
@@ -146,6 +168,9 @@ impl Cell {
         bytes.put_slice(&self.cluster.0);
         bytes.put_u32(self.vnodes.get());
         bytes.put_u64(self.created.0);
+        if self.cells > 1 {
+            put_tagged(&mut bytes, CELLS_TAG, &self.cells.to_be_bytes());
+        }
         bytes.into()
     }
 
@@ -165,8 +190,10 @@ impl Cell {
         let cluster = ClusterId(reader.array()?);
         let vnodes = VnodeCount::new(reader.u32()?).ok_or(reader.malformed())?;
         let created = Timestamp(reader.u64()?);
-        reader.tagged().end()?;
-        Ok(Self { number, generation, cluster, vnodes, created })
+        let mut tagged = reader.tagged();
+        let cells = tagged.take(CELLS_TAG)?.map_or(Ok(1), |mut field| field.u16())?;
+        tagged.end()?;
+        Ok(Self { number, cells, generation, cluster, vnodes, created })
     }
 }
 
@@ -253,6 +280,18 @@ mod tests {
             assert_eq!(start(&engine, 8, 1), Err(CellError::OtherVnodeCount { stored: 2, configured: 8 }));
         }
         assert!(start(&engine, 2, 1).is_ok());
+    }
+
+    #[test]
+    fn data_are_served_only_with_the_regions_with_which_they_were_made() {
+        let (single, engine) = (MemoryEngine::new().engine(), MemoryEngine::new().engine());
+        let second =
+            Cell { number: 1, cells: 3, cluster: ClusterId([2; 8]), ..start(&single, 4, 1).unwrap() };
+        assert_eq!(second.read_or_store(&single), Err(CellError::OtherRegions { number: 1, cells: 1 }));
+        (0..2).for_each(|_| assert_eq!(second.read_or_store(&engine), Ok(second)));
+        let refused = Err(CellError::OtherRegions { number: 2, cells: 3 });
+        assert_eq!(start(&engine, 4, 1), refused);
+        assert_eq!(Cell { cluster: ClusterId([3; 8]), ..second }.read_or_store(&engine), refused);
     }
 
     #[test]

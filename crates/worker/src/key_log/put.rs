@@ -114,7 +114,7 @@ fn commit_key_event(
     }
     cx.answer(caller, Answer::Done, chunk);
     for (user, notice) in decided.notices {
-        let home = cx.config.vnodes.of_user(&user);
+        let home = cx.destination_of(&user);
         if let Some(delivered) = deliver(vnodes, cx, vnode, (&user, home), InboxItem::Keys(notice), chunk) {
             cx.push_entry(delivered, None, chunk);
         }

@@ -42,7 +42,7 @@ pub(crate) fn ensure_direct(
     let vnode = cx.config.vnodes.of_direct(lower, higher);
     let key = ConversationKey::Direct(vnodes.direct_ids.of(&names));
     ensure_conversation(vnodes, cx, key, vnode, |cx| {
-        let homes = names.each_ref().map(|member| cx.config.vnodes.of_user(member));
+        let homes = names.each_ref().map(|member| cx.destination_of(member));
         Participants::Direct { names, homes }
     })
 }
@@ -75,11 +75,16 @@ fn ensure_conversation(
         return None;
     }
     let (participants, id) = (participants(cx), key.id());
+    let remote_home = match &participants {
+        Participants::Direct { homes: [lower, _], .. } => cx.config.cells.behind(*lower),
+        Participants::Group { .. } => None,
+    };
     let (conversation, queue) = (None, std::collections::VecDeque::new());
     let slot = CachedConversation {
         id,
         key,
         vnode,
+        remote_home,
         participants,
         conversation,
         queue,
@@ -150,9 +155,15 @@ fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationR
     };
     let key_log = found.last().filter(|(key, _)| rows::is_key_log_key(key));
     let key_log = key_log.map(|(_, value)| rows::read_key_log(value.clone()).map(Box::new)).transpose();
-    match (rows::read_members(found, names), key_log) {
-        (Ok((members, last)), Ok(key_log)) => {
+    let group_home = rows::read_group_home(&found);
+    // Outside its home a group is empty.
+    let found = if matches!(group_home, Ok(Some(_))) { Vec::new() } else { found };
+    match (rows::read_members(found, names), key_log, group_home) {
+        (Ok((members, last)), Ok(key_log), Ok(group_home)) => {
             let conversation = Conversation { key_log, ..Conversation::of(state.id, members, last) };
+            if let Some(state) = vnodes.conversations.get_mut(slot) {
+                state.remote_home = state.remote_home.or(group_home);
+            }
             conversation_loaded(vnodes, cx, slot, conversation);
         }
         _ => conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt),

@@ -24,7 +24,7 @@ const NOT_LOADING: &str = "a load of a user who is not in memory";
 const USER: Limit = Limit { rows: rows::USER_ROWS_MAX, bytes: usize::MAX };
 
 /// Returns a reference to a user and starts to load the user if necessary. `None` means that the user's vnode is on
-/// another worker or being released, or that the rows are damaged.
+/// another worker, in another cell or being released, or that the rows are damaged.
 pub(crate) fn ensure_user(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) -> Option<UserRef> {
     if let Some(slot) = vnodes.user_index.get(user) {
         if let Some(state) = vnodes.users.get_mut(*slot) {
@@ -33,7 +33,7 @@ pub(crate) fn ensure_user(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) 
         return Some(*slot);
     }
     let vnode = cx.config.vnodes.of_user(user);
-    if !vnodes.accepts(vnode) {
+    if !vnodes.accepts(vnode) || cx.config.cells.remote_home(user).is_some() {
         return None;
     }
     let slot = vnodes.users.insert(CachedUser::new(user.clone(), vnode))?;

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use iris_types::{ConversationId, UserId, VnodeId};
+use iris_types::{CellId, ConversationId, UserId, VnodeId};
 use iris_vnode::conversation::KeyLog;
 use iris_vnode::{ChunkNumber, Conversation};
 
@@ -21,6 +21,9 @@ pub(crate) struct CachedConversation {
     pub(crate) id: ConversationId,
     pub(crate) key: ConversationKey,
     pub(crate) vnode: VnodeId,
+    /// Cell that decides the conversation, if that is another one. The conversation is then empty here. For a group it is
+    /// known once the group is loaded.
+    pub(crate) remote_home: Option<CellId>,
     pub(crate) participants: Participants,
     /// State of the conversation, with its members and recent messages. `None` while it is being loaded.
     pub(crate) conversation: Option<Conversation>,

@@ -5,10 +5,12 @@
 use std::sync::Arc;
 
 use bytes::BufMut;
-use iris_types::request::ReadReceipts;
+use iris_protocol::{relay, wire};
+use iris_types::limits::CELLS_MAX;
+use iris_types::request::{Answer, ReadReceipts, Request};
 use iris_types::{
-    ConversationId, DeviceSummary, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage, Refusal, Target,
-    Timestamp, Typing, UserId,
+    CellId, ConversationId, DeviceSummary, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage, Refusal,
+    Target, Timestamp, Typing, UserId,
 };
 use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor};
 use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
@@ -29,6 +31,9 @@ const SHOW_TYPING: u8 = 23;
 const ASK_PERMITS: u8 = 24;
 const PERMITS: u8 = 25;
 const CHECK_RECIPIENT: u8 = 28;
+const SPREAD_TYPING: u8 = 29;
+const REQUEST: u8 = 30;
+const ANSWER: u8 = 31;
 
 /// A value that can be encoded and decoded as a field of an ephemeral message.
 trait Field: Sized {
@@ -85,6 +90,9 @@ pub(super) fn put(into: &mut Vec<u8>, message: &Ephemeral) -> u8 {
         }
         Ephemeral::Typing { user, target, on } => (TYPING, put!(into, user, target, on)),
         Ephemeral::ShowTyping { to, typing } => (SHOW_TYPING, put!(into, to, &**typing)),
+        Ephemeral::SpreadTyping { to, typing } => (SPREAD_TYPING, put!(into, to, &**typing)),
+        Ephemeral::Request { asker, request } => (REQUEST, put!(into, asker, request)),
+        Ephemeral::Answer { number, answer } => (ANSWER, put!(into, number, answer)),
         Ephemeral::CheckRecipient { reply_to, user } => (CHECK_RECIPIENT, put!(into, reply_to, user)),
         Ephemeral::AskPermits { user, reply_to } => (ASK_PERMITS, put!(into, user, reply_to)),
         Ephemeral::Permits { user, granted, retry_after_ms } => {
@@ -112,6 +120,9 @@ pub(super) fn read(kind: u8, from: &mut Reader) -> Result<Option<Ephemeral>, Mal
         },
         TYPING => Ephemeral::Typing { user: get(from)?, target: get(from)?, on: get(from)? },
         SHOW_TYPING => Ephemeral::ShowTyping { to: get(from)?, typing: Arc::new(get(from)?) },
+        SPREAD_TYPING => Ephemeral::SpreadTyping { to: get(from)?, typing: Arc::new(get(from)?) },
+        REQUEST => Ephemeral::Request { asker: get(from)?, request: get(from)? },
+        ANSWER => Ephemeral::Answer { number: get(from)?, answer: get(from)? },
         CHECK_RECIPIENT => Ephemeral::CheckRecipient { reply_to: get(from)?, user: get(from)? },
         ASK_PERMITS => Ephemeral::AskPermits { user: get(from)?, reply_to: get(from)? },
         PERMITS => Ephemeral::Permits { user: get(from)?, granted: get(from)?, retry_after_ms: get(from)? },
@@ -126,6 +137,12 @@ pub(super) fn read_list<T>(
     mut read: impl FnMut(&mut Reader) -> Result<T, Malformed>,
 ) -> Result<Vec<T>, Malformed> {
     (0..reader.count()?).map(|_| read(reader)).collect()
+}
+
+fn encoded(write: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    write(&mut bytes);
+    bytes
 }
 
 fn get<T: Field>(reader: &mut Reader) -> Result<T, Malformed> {
@@ -153,13 +170,33 @@ value!(Box<AccountCall>, |value, into| put_sized(into, &value.encode()), |reader
 value!(Box<AccountAnswer>, |value, into| put_sized(into, &value.encode()), |reader| {
     AccountAnswer::decode(&reader.sized()?).map(Box::new)
 });
+value!(CellId, |value, into| into.put_u16(value.0), |reader| {
+    Some(Self(reader.u16()?)).filter(|cell| cell.0 < CELLS_MAX).ok_or(reader.malformed())
+});
+// Requests and answers have the layout that they have between edge and core.
+value!(
+    Box<Request>,
+    |value, into| put_sized(into, &encoded(|bytes| relay::put_request(bytes, value))),
+    |reader| {
+        let request = relay::read_request(&mut wire::Reader::new(&reader.sized()?));
+        request.ok().and_then(Result::ok).map(Box::new).ok_or(reader.malformed())
+    }
+);
+value!(
+    Box<Answer>,
+    |value, into| put_sized(into, &encoded(|bytes| relay::put_answer(bytes, value))),
+    |reader| {
+        let answer = relay::read_answer(&mut wire::Reader::new(&reader.sized()?));
+        answer.map(Box::new).map_err(|_| reader.malformed())
+    }
+);
 // The code of a later version becomes one that makes the caller try again.
 value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
     Ok(Self::from_number(reader.u16()?).unwrap_or(Self::Unavailable))
 });
 
 record!(GroupCursor: vnode, from);
-record!(ReplyTo: worker, number);
+record!(ReplyTo: cell, worker, number);
 record!(RemoteCaller: reply_to, user, device);
 record!(ReadReceipts: target, seq, after, limit);
 record!(ReceiptPage: delivered, read, members, recipients, more);

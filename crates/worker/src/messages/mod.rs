@@ -3,7 +3,7 @@
 mod ephemeral;
 pub mod packet;
 
-use iris_types::{Position, RunName, VnodeId};
+use iris_types::{CellId, Position, RunName, VnodeId};
 use iris_vnode::QueuedForward;
 use iris_vnode::page::MessageKey;
 use iris_vnode::rows::MessageRow;
@@ -23,6 +23,26 @@ pub enum WorkerMessage {
     /// Index and current record of the sending member of a cluster. It announces a change before the others next read
     /// its register.
     Member(WorkerIndex, Box<MemberRecord>),
+    Cell(Box<CellMessage>),
+}
+
+/// A frame, a confirm or an ephemeral message from one cell to another.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CellMessage {
+    pub from: CellId,
+    pub to: CellId,
+    pub addressee: Addressee,
+    /// `true` if a worker of the cell `to` has passed the message on to its addressee.
+    pub is_passed_on: bool,
+    pub message: WorkerMessage,
+}
+
+/// Receiver of a [`CellMessage`] within its cell.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Addressee {
+    /// The owner of this vnode.
+    Vnode(VnodeId),
+    Worker(WorkerIndex),
 }
 
 /// Forwards of one stream, at the positions `first`, `first + 1` and so on.

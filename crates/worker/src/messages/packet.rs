@@ -11,6 +11,7 @@
 //! | 3 query | asker 2, page, milliseconds, part 1, count; each: vnode 2, conversation 16, seq |
 //! | 4 answer | page, count; each: conversation 16, seq, 0 or 1 and the message; count; each: conversation 16, seq, run 16 |
 //! | 5 member | worker 2, [`MemberRecord`] |
+//! | 6 between cells | from 2, to 2, passed on 1, 0 and a vnode 2 or 1 and a worker 2, kind 1 and fields of another message |
 //! | from 16 | ephemeral messages: see `ephemeral.rs` |
 //!
 //! The body of a forward is 0 if there is none, 1 and the body, or 2 plus the index of an earlier body of the packet. So
@@ -18,7 +19,7 @@
 
 use bytes::{BufMut, Bytes};
 use iris_types::limits::WORKER_PACKET_BYTES;
-use iris_types::{Body, Position, RunName};
+use iris_types::{Body, CellId, Position, RunName};
 use iris_vnode::QueuedForward;
 use iris_vnode::codec::{Malformed, Reader, put_body, put_sized, put_varint};
 use iris_vnode::page::MessageKey;
@@ -27,13 +28,16 @@ use iris_vnode::rows::MessageRow;
 use crate::config::WorkerIndex;
 use crate::engine::members::MemberRecord;
 use crate::messages::ephemeral::{self, read_list};
-use crate::messages::{Confirm, MessageAnswer, MessagePart, MessageQuery, StreamFrame, WorkerMessage};
+use crate::messages::{
+    Addressee, CellMessage, Confirm, MessageAnswer, MessagePart, MessageQuery, StreamFrame, WorkerMessage,
+};
 
 const FRAME: u8 = 1;
 const CONFIRM: u8 = 2;
 const QUERY: u8 = 3;
 const ANSWER: u8 = 4;
 const MEMBER: u8 = 5;
+const CELL: u8 = 6;
 
 /// Number of most recent bodies in a packet that are searched for a duplicate of a new body. A duplicate is written as
 /// a reference instead of a copy.
@@ -165,6 +169,10 @@ fn put_message(into: &mut Vec<u8>, bodies: &mut Vec<Body>, message: &WorkerMessa
             record.put(into);
             MEMBER
         }
+        WorkerMessage::Cell(message) => {
+            put_cell_message(into, bodies, message);
+            CELL
+        }
         WorkerMessage::Ephemeral(message) => ephemeral::put(into, message),
     }
 }
@@ -195,8 +203,40 @@ fn read_message(
         }
         ANSWER => WorkerMessage::MessageAnswer(read_answer(reader)?),
         MEMBER => WorkerMessage::Member(WorkerIndex(reader.u16()?), Box::new(MemberRecord::read(reader)?)),
+        CELL => return read_cell_message(reader, bodies),
         kind => return Ok(ephemeral::read(kind, reader)?.map(WorkerMessage::Ephemeral)),
     }))
+}
+
+fn put_cell_message(into: &mut Vec<u8>, bodies: &mut Vec<Body>, message: &CellMessage) {
+    let (is_worker, number) = match message.addressee {
+        Addressee::Vnode(vnode) => (false, vnode.0),
+        Addressee::Worker(worker) => (true, worker.0),
+    };
+    into.put_u16(message.from.0);
+    into.put_u16(message.to.0);
+    into.put_slice(&[message.is_passed_on.into(), is_worker.into()]);
+    into.put_u16(number);
+    let kind_at = into.len();
+    into.put_u8(0);
+    let kind = put_message(into, bodies, &message.message);
+    into.get_mut(kind_at).into_iter().for_each(|byte| *byte = kind);
+}
+
+fn read_cell_message(
+    reader: &mut Reader,
+    bodies: &mut Vec<Body>,
+) -> Result<Option<WorkerMessage>, Malformed> {
+    let (from, to, is_passed_on) = (CellId(reader.u16()?), CellId(reader.u16()?), reader.flag()?);
+    let addressee = if reader.flag()? {
+        Addressee::Worker(WorkerIndex(reader.u16()?))
+    } else {
+        Addressee::Vnode(reader.vnode()?)
+    };
+    let kind = Some(reader.u8()?).filter(|kind| *kind != CELL).ok_or(reader.malformed())?;
+    let wrap =
+        |message| WorkerMessage::Cell(Box::new(CellMessage { from, to, addressee, is_passed_on, message }));
+    Ok(read_message(kind, reader, bodies)?.map(wrap))
 }
 
 fn put_forward(into: &mut Vec<u8>, bodies: &mut Vec<Body>, forward: &QueuedForward) {

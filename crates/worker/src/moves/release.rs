@@ -107,6 +107,7 @@ fn stop_serving(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Releas
     sources.into_iter().for_each(|source| drop_queued_forwards(vnodes, cx, source, vnode));
     cx.forget_parked(vnode);
     cx.relays.forget(vnode);
+    cx.cell_streams.forget_decisions(vnode);
     cx.presence_queries.forget(vnode, cx.config.vnodes);
     let (users, conversations) = vnodes.loaded_of(vnode);
     for slot in &conversations {

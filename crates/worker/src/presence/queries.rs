@@ -23,21 +23,33 @@ impl Context {
         {
             query.missing = query.missing.saturating_sub(1);
         }
-        if query.missing > 0 {
-            return;
+        if query.missing == 0 {
+            let query = entry.remove();
+            self.answer_query(query);
         }
-        let PresenceQuery { caller, answers, .. } = entry.remove();
-        let answers = answers.into_iter().filter_map(|(user, state)| Some(Presence { user, state: state? }));
+    }
+
+    /// Answers a query. A presence that has not arrived is unknown, and is given as `Hidden`.
+    fn answer_query(&mut self, PresenceQuery { caller, answers, .. }: PresenceQuery) {
+        let answers = answers
+            .into_iter()
+            .map(|(user, state)| Presence { user, state: state.unwrap_or(PresenceState::Hidden) });
         self.answer(&caller, Answer::Presence(answers.collect()), ChunkNumber::default());
     }
 
-    /// Refuses presence queries for which not all answers have arrived in time.
+    /// Refuses presence queries for which not all answers have arrived in time. If only those of other cells are
+    /// missing, the query is answered without them, because a cut between cells may last.
     pub(super) fn refuse_late_queries(&mut self) {
         while let Some(query) = self.presence_queries.lookups.first_entry()
             && query.get().until <= self.mono
         {
-            let PresenceQuery { caller, .. } = query.remove();
-            self.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default());
+            let (query, cells) = (query.remove(), self.config.cells);
+            if query.answers.iter().all(|(user, state)| state.is_some() || cells.remote_home(user).is_some())
+            {
+                self.answer_query(query);
+            } else {
+                self.refuse(&query.caller, ErrorCode::Unavailable, ChunkNumber::default());
+            }
         }
     }
 }

@@ -15,6 +15,8 @@ use crate::memory::refs::UserRef;
 pub(crate) struct ConnectionSubscriptions {
     pub(super) session: ConnectionId,
     pub(super) items: BTreeMap<WatchKey, Option<PresenceState>>,
+    /// Watches of users in other cells that wait for an answer, each with the time of its first unanswered request.
+    pub(super) unanswered: BTreeMap<WatchKey, Monotonic>,
 }
 
 /// Key of a presence watch: the user at the other end, and the common group through which the two are contacts. The

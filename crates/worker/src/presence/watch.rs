@@ -1,7 +1,11 @@
 //! Presence of users, reported to those who watch them and are allowed to see it. A watch is a lease that the watcher's
 //! vnode renews, so neither side has to clean up after a crash of the other.
 
-use iris_types::limits::{HIDDEN_WATCHERS_MAX, REGISTRATION_MS_MAX, WATCH_LEASE_MS, WATCHERS_MAX};
+use std::collections::BTreeMap;
+
+use iris_types::limits::{
+    HIDDEN_WATCHERS_MAX, PRESENCE_QUERY_MS_MAX, REGISTRATION_MS_MAX, WATCH_LEASE_MS, WATCHERS_MAX,
+};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, ConnectionId};
 use iris_types::{
@@ -95,7 +99,7 @@ pub(crate) fn watch(
     let session = caller.session;
     if !watched.is_empty() {
         let items = watched.iter().map(|one| ((one.user.clone(), one.group), None)).collect();
-        user.watching.push(ConnectionSubscriptions { session, items });
+        user.watching.push(ConnectionSubscriptions { session, items, unanswered: BTreeMap::new() });
         plan_renewal(vnodes, cx, slot);
     }
     cx.answer(&caller, Answer::Done, ChunkNumber::default());
@@ -114,9 +118,26 @@ pub(crate) fn ask_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef,
         Err(conversation) => wait_with(vnodes, cx, slot, conversation, UserCommand::AskPresence(request)),
         Ok(false) => presence_received(vnodes, cx, &user, (&other, group), PresenceState::Hidden, lookup),
         Ok(true) => {
-            let home = cx.config.vnodes.of_user(&other);
-            let watch = WatchPresence { watcher: user, user: other, group, lookup };
-            cx.send_ephemeral(home, Ephemeral::Watch(watch));
+            if lookup.is_none() && cx.config.cells.remote_home(&other).is_some() {
+                expect_answer(vnodes, cx, slot, &(other.clone(), group));
+            }
+            let watch = WatchPresence { watcher: user, user: other.clone(), group, lookup };
+            cx.send_to_user(&other, Ephemeral::Watch(watch));
+        }
+    }
+}
+
+/// Notes that the watch `key` of the user in `slot` waits for an answer from another cell. If an earlier request has got
+/// none, the presence is unknown, and the watching connections are told `Hidden`, which says nothing about it.
+fn expect_answer(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, key: &WatchKey) {
+    for watching in vnodes.users.get_mut(slot).into_iter().flat_map(|user| &mut user.watching) {
+        // Another connection of the user watches.
+        let Some(last) = watching.items.get_mut(key) else { continue };
+        let since = *watching.unanswered.entry(key.clone()).or_insert(cx.mono);
+        let state = PresenceState::Hidden;
+        if since.plus_millis(PRESENCE_QUERY_MS_MAX) <= cx.mono && last.replace(state) != Some(state) {
+            let presence = Presence { user: key.0.clone(), state };
+            cx.outputs.push(Output::Presence { session: watching.session, presence });
         }
     }
 }
@@ -138,8 +159,7 @@ pub(crate) fn show_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef
     if lookup.is_none() {
         user.lease((watcher.clone(), group), WatcherLease { until, shows }, mono);
     }
-    let home = cx.config.vnodes.of_user(&watcher);
-    cx.send_ephemeral(home, Ephemeral::Presence { to: watcher, of, group, state, lookup });
+    cx.send_to_user(&watcher.clone(), Ephemeral::Presence { to: watcher, of, group, state, lookup });
 }
 
 /// Returns `true` if `other` may see the presence of the user in `slot`. `group` is the common group that makes them
@@ -200,6 +220,7 @@ pub(crate) fn presence_received(
     let state = if is_mutual { state } else { PresenceState::Hidden };
     let (mut outputs, known) = (Vec::new(), (of.clone(), group));
     for watching in vnodes.users.get_mut(slot).into_iter().flat_map(|user| &mut user.watching) {
+        watching.unanswered.remove(&known);
         if let Some(last) = watching.items.get_mut(&known)
             && last.replace(state) != Some(state)
         {
@@ -219,8 +240,7 @@ pub(crate) fn notify_watchers(vnodes: &mut Vnodes, cx: &mut Context, slot: UserR
     let may_know = |(key, lease): (&WatchKey, &WatcherLease)| lease.shows.then(|| key.clone());
     let watchers: Vec<_> = user.watchers.iter().filter_map(may_know).collect();
     for (to, group) in watchers {
-        let home = cx.config.vnodes.of_user(&to);
-        cx.send_ephemeral(home, Ephemeral::Presence { to, of: of.clone(), group, state, lookup: None });
+        cx.send_to_user(&to.clone(), Ephemeral::Presence { to, of: of.clone(), group, state, lookup: None });
     }
 }
 
@@ -293,7 +313,7 @@ pub(crate) fn resume_watches(
 ) {
     if let Some(user) = vnodes.users.get_mut(slot).filter(|_| !watched.is_empty()) {
         let items = watched.into_iter().map(|one| ((one.user, one.group), None)).collect();
-        user.watching.push(ConnectionSubscriptions { session, items });
+        user.watching.push(ConnectionSubscriptions { session, items, unanswered: BTreeMap::new() });
         plan_renewal_in(vnodes, cx, slot, REGISTRATION_MS_MAX);
     }
 }

@@ -9,6 +9,7 @@ use iris_vnode::page::{Row, number_of, take_dense};
 use iris_vnode::receipts::{DeliveredUpTo, ReceiptAudience, ReceiptUpdate};
 use iris_vnode::{ChunkNumber, Forward, receipts, rows};
 
+use crate::cells::arrivals::pass_on_markers;
 use crate::context::Context;
 use crate::delivery::inbox::deliver;
 use crate::delivery::streams::{has_room_for_mark, is_direct, queue_forward};
@@ -256,6 +257,9 @@ pub(crate) fn apply_receipt(
     marks: ReceiptMarkers,
     chunk: ChunkNumber,
 ) {
+    if let Some(home) = vnodes.conversations.get(slot).and_then(|state| state.remote_home) {
+        return pass_on_markers(vnodes, cx, (slot, home), user, marks, chunk);
+    }
     let at = cx.now;
     let loaded = vnodes.conversations.get_mut(slot).and_then(|state| {
         let loaded = state.conversation.as_mut()?;
@@ -271,7 +275,7 @@ pub(crate) fn apply_receipt(
     commit(vnodes, cx, vnode, event, None);
     match audience {
         ReceiptAudience::Member(other, marks) => {
-            let home = cx.config.vnodes.of_user(&other);
+            let home = cx.destination_of(&other);
             let item = InboxItem::Receipt(Receipt { conversation, user: user.clone(), marks, at });
             if let Some(delivered) = deliver(vnodes, cx, vnode, (&other, home), item, chunk) {
                 cx.push_entry(delivered, None, chunk);

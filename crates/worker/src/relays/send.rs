@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use iris_types::limits::{RELAY_MS_MAX, RELAY_RESEND_MS, RELAYS_MAX};
 use iris_types::request::{Answer, ConversationPage};
 use iris_types::{
-    ConversationSummary, ConversationTitle, ErrorCode, MembershipStatus, ReceiptPage, Refusal, VnodeId,
+    CellId, ConversationSummary, ConversationTitle, ErrorCode, MembershipStatus, ReceiptPage, Refusal,
+    VnodeId,
 };
 use iris_vnode::ChunkNumber;
 
@@ -28,14 +29,25 @@ impl Context {
         vnode: VnodeId,
         message: impl FnOnce(ReplyTo) -> Ephemeral,
     ) {
+        self.relay_in(origin, None, vnode, message);
+    }
+
+    /// Does the same as [`Self::relay`] for a vnode of `cell`, or of this cell if that is `None`.
+    pub(crate) fn relay_in(
+        &mut self,
+        origin: Origin,
+        cell: Option<CellId>,
+        vnode: VnodeId,
+        message: impl FnOnce(ReplyTo) -> Ephemeral,
+    ) {
         if self.relays.waiting.len() >= RELAYS_MAX {
             return self.refuse_relay(origin, ErrorCode::Busy.into());
         }
         self.relays.last += 1;
         let (number, until) = (self.relays.last, self.mono.plus_millis(RELAY_MS_MAX));
-        let message = message(ReplyTo { worker: self.config.index, number });
-        self.send_ephemeral(vnode, message.clone());
-        self.relays.waiting.insert(number, Relay { origin, vnode, message, until });
+        let message = message(ReplyTo { cell: self.config.cells.own(), worker: self.config.index, number });
+        self.send_ephemeral_in(cell, vnode, message.clone());
+        self.relays.waiting.insert(number, Relay { origin, cell, vnode, message, until });
         self.relays.resends.insert((self.mono.plus_millis(RELAY_RESEND_MS), number));
     }
 
@@ -49,7 +61,9 @@ impl Context {
             if relay.until <= self.mono {
                 self.refuse_relay(relay.origin, ErrorCode::Unavailable.into());
             } else {
-                self.send_ephemeral(relay.vnode, relay.message.clone());
+                if relay.message.may_repeat() {
+                    self.send_ephemeral_in(relay.cell, relay.vnode, relay.message.clone());
+                }
                 self.relays.waiting.insert(number, relay);
                 self.relays.resends.insert((self.mono.plus_millis(RELAY_RESEND_MS), number));
             }
@@ -58,7 +72,8 @@ impl Context {
 
     /// Sends the unanswered requests and commands for the vnodes `moved` again, because these vnodes have new owners.
     pub(crate) fn relay_to_new_owners(&mut self, moved: &BTreeSet<VnodeId>) {
-        let waiting = self.relays.waiting.values().filter(|relay| moved.contains(&relay.vnode));
+        let waiting =
+            self.relays.waiting.values().filter(|relay| relay.cell.is_none() && moved.contains(&relay.vnode));
         for (vnode, message) in waiting.map(|relay| (relay.vnode, relay.message.clone())).collect::<Vec<_>>()
         {
             self.send_ephemeral(vnode, message);
@@ -76,8 +91,8 @@ impl Context {
     /// Sends the answer to an admin command to the operator, or to the worker that has passed the command on.
     pub(crate) fn answer_admin(&mut self, id: AdminId, answer: AdminAnswer) {
         match self.relays.running.remove(&id) {
-            Some(ReplyTo { worker, number }) => {
-                self.send_ephemeral_to(worker, Ephemeral::AdminAnswer { number, answer })
+            Some(reply_to) => {
+                self.reply(reply_to, Ephemeral::AdminAnswer { number: reply_to.number, answer })
             }
             None => self.push_output(Output::Admin { id, answer }),
         }
@@ -85,21 +100,20 @@ impl Context {
 
     /// Sends the answer to a request for receipts, a command about groups or the check of a recipient back to the worker that
     /// has asked.
-    pub(crate) fn answer_relayed(&mut self, ReplyTo { worker, number }: ReplyTo, answer: Answer) {
+    pub(crate) fn answer_relayed(&mut self, reply_to: ReplyTo, answer: Answer) {
+        let number = reply_to.number;
         let answer = match answer {
             Answer::Receipts(page) => Ok(page),
             Answer::Refused { refusal, .. } => Err(refusal),
             Answer::Sent(_) | Answer::Done => {
-                return self
-                    .send_ephemeral_to(worker, Ephemeral::AdminAnswer { number, answer: AdminAnswer::Done });
+                return self.reply(reply_to, Ephemeral::AdminAnswer { number, answer: AdminAnswer::Done });
             }
             Answer::Conversations(page) => {
-                return self
-                    .send_ephemeral_to(worker, Ephemeral::AdminAnswer { number, answer: groups_of(&page) });
+                return self.reply(reply_to, Ephemeral::AdminAnswer { number, answer: groups_of(&page) });
             }
             _ => return self.defect("an answer of the wrong kind to a relayed request"),
         };
-        self.send_ephemeral_to(worker, Ephemeral::ReceiptsAnswer { number, answer });
+        self.reply(reply_to, Ephemeral::ReceiptsAnswer { number, answer });
     }
 
     pub(crate) fn receipts_answered(&mut self, number: u64, answer: Result<ReceiptPage, Refusal>) {
@@ -110,6 +124,15 @@ impl Context {
             (Some(origin), Err(refusal)) => self.refuse_relay(origin, refusal),
             (Some(origin), Ok(_)) => self.refuse_relay(origin, ErrorCode::Unavailable.into()),
             (None, _) => {} // The request was sent twice, or refused because it took too long.
+        }
+    }
+
+    /// Passes the answer of another cell on to the client.
+    pub(crate) fn request_answered(&mut self, number: u64, answer: Answer) {
+        match self.relays.waiting.remove(&number).map(|relay| relay.origin) {
+            Some(Origin::Request { session, id, .. }) => self.send_answer(session, id, answer),
+            Some(origin) => self.refuse_relay(origin, ErrorCode::Unavailable.into()),
+            None => {} // The request was sent twice, or refused because it took too long.
         }
     }
 

@@ -2,16 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_types::limits::CELLS_MAX;
 use iris_types::request::{ConnectionId, RequestId};
-use iris_types::{Monotonic, VnodeId};
+use iris_types::{CellId, Monotonic, VnodeId};
 
 use crate::admin::AdminId;
+use crate::commands::Caller;
 use crate::config::WorkerIndex;
-use crate::ephemeral::{Ephemeral, ReplyTo};
+use crate::ephemeral::{Ephemeral, RemoteCaller, ReplyTo};
 use crate::memory::refs::ConversationKey;
 
 /// Edge number that no real edge has. A request that another worker has passed on has no connection here, so its
-/// [`ReplyTo`] is packed into a [`ConnectionId`] with this number.
+/// [`ReplyTo`] is packed into a [`ConnectionId`] with this number less that of its cell.
 const STAND_IN_EDGE: u32 = u32::MAX;
 
 /// Requests and admin commands that this worker has passed on to the owner of a vnode, and admin commands that it runs
@@ -33,6 +35,8 @@ pub(crate) struct Relays {
 #[derive(Debug)]
 pub(crate) struct Relay {
     pub(super) origin: Origin,
+    /// Cell of `vnode`. `None` for this one.
+    pub(super) cell: Option<CellId>,
     pub(super) vnode: VnodeId,
     pub(super) message: Ephemeral,
     /// Time after which the request or command is refused with `unavailable` if no answer has arrived.
@@ -70,23 +74,39 @@ impl Relays {
             .retain(|_, relay| !matches!(relay.origin, Origin::Request { home, .. } if home == vnode));
     }
 
+    pub(crate) fn count(&self) -> usize {
+        self.waiting.len()
+    }
+
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
         self.resends.first().map(|(at, _)| *at)
     }
 }
 
+impl RemoteCaller {
+    /// Returns the caller under which a relayed request is decided.
+    pub(crate) fn into_caller(self, id: RequestId, arrived: Monotonic) -> Caller {
+        Caller { session: self.reply_to.stand_in(), id, user: self.user, device: self.device, arrived }
+    }
+}
+
 impl ReplyTo {
+    /// Request id under which an [`Ephemeral::Request`] is decided. Its answer goes back unchanged. Other relays have 0.
+    pub(crate) const CLIENT_REQUEST: RequestId = RequestId(1);
+
     /// Encodes this address as a made-up connection id, so that a request that was passed on is decided and answered
     /// like any other.
     pub(crate) const fn stand_in(self) -> ConnectionId {
         let [a, b, c, d, e, f, g, h] = self.number.to_be_bytes();
         let (slot, generation) = (u32::from_be_bytes([a, b, c, d]), u32::from_be_bytes([e, f, g, h]));
-        ConnectionId { edge: STAND_IN_EDGE, event_loop: self.worker.0, slot, generation }
+        ConnectionId { edge: STAND_IN_EDGE - self.cell.0 as u32, event_loop: self.worker.0, slot, generation }
     }
 
     /// Decodes the address that `stand_in` has encoded as a connection id. `None` for the id of a real connection.
     pub(crate) fn behind(session: ConnectionId) -> Option<Self> {
-        (session.edge == STAND_IN_EDGE).then(|| Self {
+        let cell = STAND_IN_EDGE - session.edge;
+        (cell < u32::from(CELLS_MAX)).then(|| Self {
+            cell: CellId(cell as u16),
             worker: WorkerIndex(session.event_loop),
             number: u64::from(session.slot) << 32 | u64::from(session.generation),
         })

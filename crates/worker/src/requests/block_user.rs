@@ -51,7 +51,8 @@ pub(crate) fn decide_block(
     cx.answer(caller, Answer::Done, seen);
 }
 
-fn send_block(
+/// Tells the vnode of `user` that the direct conversation with `other` has stored a block or its end.
+pub(crate) fn send_block(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     source: iris_types::VnodeId,
@@ -60,7 +61,7 @@ fn send_block(
     on: bool,
     chunk: ChunkNumber,
 ) {
-    let destination = cx.config.vnodes.of_user(user);
+    let destination = cx.destination_of(user);
     let conversation = ConversationId::direct(user, other);
     let slot = vnodes.user_index.get(user).copied();
     let slot = slot.filter(|slot| {

@@ -2,12 +2,14 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, SendMessage, Sent};
-use iris_types::{ConversationTitle, Durability, InboxItem, UserId};
+use iris_types::{ConversationTitle, Durability, ErrorCode, InboxItem, QueuedOutcome, UserId};
 use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::send_message::{Decision, DedupLookup, decide};
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, StoredMessage};
 
 use crate::admission::send_quota::consume_quota;
+use crate::cells::queued::{end_decision, store_refusal};
+use crate::cells::state::{TwinStream, is_stand_in};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -45,7 +47,15 @@ pub(crate) fn decide_send(
         Durability::BestEffort if cx.is_critical(conversation) => Durability::Quorum,
         asked => asked,
     };
-    match decide(conversation, author, send, lookups, now, chunk) {
+    let decision = if is_stand_in(caller.session) {
+        match decide_remote(vnodes, cx, slot, (caller, author), send, lookups) {
+            Some(decision) => decision,
+            None => return, // The sender gets its result in another way.
+        }
+    } else {
+        decide(conversation, author, send, lookups, now, chunk)
+    };
+    match decision {
         Decision::New { event, sent } => {
             commit_send(vnodes, cx, slot, caller, event, Sent { durability, ..sent }, chunk);
         }
@@ -57,6 +67,56 @@ pub(crate) fn decide_send(
         }
         Decision::Refused { code, after } => cx.refuse_by_state(caller, code, after),
     }
+}
+
+/// Decides a message from another cell. Returns the decision if the message was relayed, for the caller to act on. That about
+/// a queued message is committed here, with the result for its sender.
+#[cold]
+fn decide_remote(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    (caller, author): (&Caller, &Author),
+    send: &SendMessage,
+    lookups: DedupLookup,
+) -> Option<Decision> {
+    let (stream, chunk) = (TwinStream::behind(caller.session), cx.log.open_chunk_number());
+    let state = vnodes.conversations.get_mut(slot)?;
+    let (vnode, conversation) = (state.vnode, state.conversation.as_mut()?);
+    let (id, is_new) = (
+        (conversation.id, send.id),
+        lookups.accepted.is_none() && conversation.uncommitted_send(send.id).is_none(),
+    );
+    if let Some(code) = cx.cell_streams.uncommitted_refusal(id) {
+        let after = cx.prove_ownership();
+        cx.refuse(caller, code, if stream.is_some() { ChunkNumber::default() } else { after });
+        return None;
+    }
+    let mut decision = decide(conversation, author, send, lookups, cx.now, chunk);
+    if let Decision::Refused { code, after } = &mut decision
+        && is_new
+        && store_refusal(vnodes, cx, vnode, id, *code, stream.is_some())
+    {
+        *after = chunk;
+    }
+    let Some(stream) = stream else { return Some(decision) };
+    let outcome =
+        |Sent { conversation, seq, sent_at, .. }| QueuedOutcome::Sent { conversation, seq, sent_at };
+    let outcome = match decision {
+        Decision::New { event, sent } => {
+            commit_send(vnodes, cx, slot, caller, event, sent, chunk);
+            outcome(sent)
+        }
+        Decision::Duplicate { sent, .. } => {
+            cx.statistics.duplicates += 1;
+            outcome(sent)
+        }
+        // The id was young enough when the message was queued. If an earlier copy was committed, its result comes first.
+        Decision::Refused { code: ErrorCode::IdTooOld, .. } => QueuedOutcome::Refused(ErrorCode::Expired),
+        Decision::Refused { code, .. } => QueuedOutcome::Refused(code),
+    };
+    end_decision(vnodes, cx, stream, (&caller.user, send.id), outcome);
+    None
 }
 
 /// Answers a message once it has the durability that `sent` names. `chunk` is the chunk that commits the message.

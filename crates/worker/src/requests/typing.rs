@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use iris_types::limits::TYPING_INTERVAL_MS;
-use iris_types::{ConversationId, Flags, Target, Typing, UserId};
+use iris_types::{CellId, ConversationId, Flags, Target, Typing, UserId};
 use iris_vnode::Members;
 
 use crate::commands::Caller;
@@ -50,8 +50,15 @@ pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, ta
         return;
     }
     let state = conversation_of(vnodes, cx, user, target).and_then(|slot| vnodes.conversations.get(slot));
-    let loaded = state.and_then(|state| Some((state.id, state.conversation.as_ref()?)));
-    let Some((id, conversation)) = loaded else { return }; // It is being loaded, or its rows are damaged.
+    if let Some((home @ Some(_), vnode)) = state.map(|state| (state.remote_home, state.vnode)) {
+        return cx.send_ephemeral_in(
+            home,
+            vnode,
+            Ephemeral::Typing { user: user.clone(), target: target.clone(), on },
+        );
+    }
+    let loaded = state.and_then(|state| Some((state.id, state.vnode, state.conversation.as_ref()?)));
+    let Some((id, vnode, conversation)) = loaded else { return }; // It is being loaded, or its rows are damaged.
     let others: Vec<UserId> = match &conversation.members {
         Members::Direct(direct) if direct.is_blocked() || direct.side_of(user).is_none() => return,
         Members::Direct(direct) => {
@@ -64,6 +71,18 @@ pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, ta
         Members::NotCreated => return,
     };
     let typing = Arc::new(Typing { conversation: id, user: user.clone(), on });
+    let mut cells: BTreeMap<Option<CellId>, Vec<UserId>> = BTreeMap::new();
+    for other in others {
+        cells.entry(cx.config.cells.remote_home(&other)).or_default().push(other);
+    }
+    spread_typing(cx, cells.remove(&None).unwrap_or_default(), &typing);
+    for (cell, to) in cells {
+        cx.send_ephemeral_in(cell, vnode, Ephemeral::SpreadTyping { to, typing: Arc::clone(&typing) });
+    }
+}
+
+/// Passes a typing notice to the workers of `others`, who are users of this cell.
+pub(crate) fn spread_typing(cx: &mut Context, others: Vec<UserId>, typing: &Arc<Typing>) {
     let mut workers: BTreeMap<WorkerIndex, Vec<UserId>> = BTreeMap::new();
     for other in others {
         if let Some(worker) = cx.owners.of(cx.config.vnodes.of_user(&other)) {
@@ -71,7 +90,7 @@ pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, ta
         }
     }
     for (to, others) in workers {
-        let typing = Arc::clone(&typing);
+        let typing = Arc::clone(typing);
         cx.send_ephemeral_to(to, Ephemeral::ShowTyping { to: others, typing });
     }
 }

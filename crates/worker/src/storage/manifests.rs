@@ -409,6 +409,7 @@ mod tests {
 
     fn worker() -> Worker {
         let config = WorkerConfig {
+            cells: iris_types::placement::Cells::SINGLE,
             vnodes: VnodeCount::new(2).unwrap(),
             placement: Placement::spread(1),
             index: WorkerIndex(0),

@@ -128,6 +128,7 @@ fn frames_to_an_unreachable_worker_are_sent_again() {
 /// Creates a worker that never gets an answer from the engine.
 pub(crate) fn dead() -> iris_worker::Worker {
     let config = iris_worker::WorkerConfig {
+        cells: iris_types::placement::Cells::SINGLE,
         vnodes: iris_types::placement::VnodeCount::new(16).unwrap(),
         placement: iris_worker::Placement::spread(3),
         index: iris_worker::WorkerIndex(0),

@@ -38,6 +38,7 @@ impl World {
         assert_eq!(usize::from(member_index(&self.engine.engine(), &name).unwrap().0), index);
         self.members.processes += 1;
         let config = WorkerConfig {
+            cells: iris_types::placement::Cells::SINGLE,
             vnodes: self.count(),
             placement: Placement::SINGLE,
             index: WorkerIndex(index.try_into().unwrap()),

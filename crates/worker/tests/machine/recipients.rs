@@ -128,7 +128,7 @@ fn former_owner_confirms_no_recipient() {
     account(&mut world, &ben, AccountCall::Suspend);
     world.hold = vec!["heartbeat"];
     world.members.frozen.clear();
-    let reply_to = ReplyTo { worker: WorkerIndex(0), number: 1 };
+    let reply_to = ReplyTo { cell: iris_types::CellId(0), worker: WorkerIndex(0), number: 1 };
     let question = Ephemeral::CheckRecipient { reply_to, user: user(&ben) };
     world.tell(1, Input::FromWorker(WorkerMessage::Ephemeral(question)));
     world.run();

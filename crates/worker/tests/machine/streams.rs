@@ -394,6 +394,7 @@ fn lost_frame_is_sent_again_when_others_follow() {
 /// Creates a worker that never gets an answer from the engine.
 fn dead() -> iris_worker::Worker {
     let config = iris_worker::WorkerConfig {
+        cells: iris_types::placement::Cells::SINGLE,
         vnodes: iris_types::placement::VnodeCount::new(16).unwrap(),
         placement: iris_worker::Placement::spread(2),
         index: iris_worker::WorkerIndex(0),

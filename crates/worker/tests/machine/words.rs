@@ -4,7 +4,8 @@ use bytes::Bytes;
 use iris_types::request::{Answer, ConnectionId, SendMessage, Sent};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, CreateGroup, DeviceId, Durability, ErrorCode, GroupChange,
-    GroupDescription, GroupTitle, InboxEntry, InboxItem, MessageId, Policy, Role, Target, UserId,
+    GroupDescription, GroupTitle, InboxEntry, InboxItem, MessageId, Policy, QueuedOutcome, Role, Target,
+    UserId,
 };
 use iris_worker::WorkerLimits;
 
@@ -91,6 +92,10 @@ pub(crate) fn text_of(entry: &InboxEntry) -> String {
         InboxItem::GroupReceipt(_) => "<group receipt>".to_owned(),
         InboxItem::State(_) => "<state>".to_owned(),
         InboxItem::Keys(_) => "<keys>".to_owned(),
+        InboxItem::Queued(result) => match result.outcome {
+            QueuedOutcome::Sent { seq, .. } => format!("<sent {seq}>"),
+            QueuedOutcome::Refused(code) => format!("<{code}>"),
+        },
         InboxItem::Settings(..) => "<settings>".to_owned(),
     }
 }

@@ -298,7 +298,6 @@ impl ClientCore {
     fn take_arrival(&mut self, arrival: Arrival, now: Now) -> Result<(), MissingEntries> {
         let own = match &arrival {
             Arrival::Entry(Entry::OwnSent(it)) => Some((it.offset, it.conversation, it.seq, it.id)),
-            Arrival::Entry(Entry::QueuedSent(it)) => Some((it.offset, it.conversation, it.seq, it.id)),
             Arrival::Sent(offset, it) => Some((*offset, it.conversation, it.seq, it.id)),
             _ => None,
         };

@@ -1,0 +1,118 @@
+//! The sections `[[regions]]`: the cells of a deployment, and where their cores are.
+
+use iris_peer::NodeNames;
+use iris_types::CellId;
+use iris_types::limits::{CELLS_MAX, CORES_MAX};
+use iris_types::placement::{Cells, VnodeCount, name_hash};
+use iris_worker::ClusterId;
+use serde::Deserialize;
+
+use super::Config;
+use super::cluster::is_address;
+
+/// One region, which is one cell.
+#[derive(Clone, Debug, Deserialize, PartialEq)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Region {
+    pub(crate) name: String,
+    /// Addresses (`HOST:PORT`) at which the other regions reach its cores.
+    pub(crate) cores: Vec<String>,
+}
+
+impl Config {
+    /// Returns the cells as this process sees them.
+    pub(crate) fn cells(&self) -> Cells {
+        let own = self.cluster.as_ref().and_then(|cluster| cluster.region.as_ref());
+        let found = self.all_cells().find(|(_, region)| Some(&region.name) == own);
+        found.map_or(Cells::SINGLE, |(cells, _)| cells)
+    }
+
+    /// Returns each region, with the cells as that region sees them.
+    pub(crate) fn all_cells(&self) -> impl Iterator<Item = (Cells, &Region)> {
+        let (count, vnodes) = (u16::try_from(self.regions.len()).ok(), VnodeCount::new(self.worker.vnodes));
+        (0..CELLS_MAX)
+            .zip(&self.regions)
+            .filter_map(move |(number, region)| Some((Cells::new(CellId(number), count?, vnodes?)?, region)))
+    }
+
+    /// Returns the id that the nodes of `cell` have in their greetings. It depends on everything by which users are placed,
+    /// so nodes that disagree about that refuse each other, and data refuse a configuration that has changed.
+    pub(crate) fn id_of_cell(&self, cell: CellId) -> ClusterId {
+        let names: Vec<&str> = self.regions.iter().map(|region| region.name.as_str()).collect();
+        ClusterId(
+            name_hash(format!("{} {} {cell}", names.join(","), self.worker.vnodes).as_bytes()).to_be_bytes(),
+        )
+    }
+
+    /// Checks `[[regions]]` and `region` in `[cluster]`. An error is the name of the offending key and an explanation.
+    pub(super) fn check_regions(&self) -> Result<(), (&'static str, String)> {
+        let own = self.cluster.as_ref().and_then(|cluster| cluster.region.as_ref());
+        if self.regions.is_empty() && own.is_none() {
+            return Ok(());
+        }
+        let problem = |text: String| Err(("[[regions]]", text));
+        if !(2..=usize::from(CELLS_MAX)).contains(&self.regions.len()) {
+            return problem(format!("give 2 to {CELLS_MAX} of these sections"));
+        }
+        for (place, Region { name, cores }) in self.regions.iter().enumerate() {
+            if !NodeNames::is_valid(name)
+                || self.regions.iter().take(place).any(|earlier| earlier.name == *name)
+            {
+                return problem(format!(
+                    "`{name}` has to be a name of its own, of small letters, digits and hyphens"
+                ));
+            }
+            if !(1..CORES_MAX).contains(&cores.len()) || !cores.iter().all(|address| is_address(address)) {
+                return problem(format!("`cores` of {name} needs the HOST:PORT of its cores"));
+            }
+        }
+        if self.all_cells().next().is_none() {
+            return Err(("vnodes", format!("1 to {} with regions", 65_536 - u32::from(CELLS_MAX))));
+        }
+        if self.cells().count() == 1 {
+            return problem(
+                "`region` in [cluster] has to name the one to which this node belongs".to_owned(),
+            );
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use std::path::Path;
+
+    use super::*;
+    use crate::config::DEFAULT;
+
+    fn parse(change: (&str, &str)) -> Result<Config, String> {
+        let documented = include_str!("../../../../docs/regions.md").split("```toml").nth(1).unwrap();
+        let text =
+            format!("{DEFAULT}{}", documented.split("```").next().unwrap().replace(change.0, change.1));
+        Config::parse(&text, Path::new("iris.toml")).map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn id_of_a_cell_depends_on_names_but_not_on_addresses() {
+        let id = |change| parse(change).unwrap().id_of_cell(CellId(0));
+        let config = parse(("region = \"eu", "region = \"us")).unwrap();
+        assert_eq!((config.cells().own(), config.cells().count()), (CellId(1), 2));
+        assert_ne!(config.id_of_cell(CellId(0)), config.id_of_cell(CellId(1)));
+        assert_eq!(id((":7450", ":7451")), config.id_of_cell(CellId(0)));
+        assert_ne!(id(("\"us\"", "\"asia\"")), config.id_of_cell(CellId(0)));
+    }
+
+    #[test]
+    fn wrong_regions_are_named() {
+        for (change, told) in [
+            (("region = \"eu", "region = \"mars"), "has to name the one"),
+            (("region = ", "# region = "), "has to name the one"),
+            (("name = \"us", "name = \"eu"), "a name of its own"),
+            ((":7450\"]", "\"]"), "needs the HOST:PORT"),
+        ] {
+            assert!(parse(change).unwrap_err().contains(told), "{change:?}");
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! Applies the forwards that a twin has sent. The stream from the conversation's cell brings a message once for all
+//! recipients here, and it reaches their inboxes like a message of a conversation in this cell.
+
+use iris_types::planted::{Bug, is_planted};
+use iris_types::{CellId, ConversationId, ConversationTitle, InboxItem, Target, UserId, VnodeId};
+use iris_vnode::events::CellEvent;
+use iris_vnode::rows::MessageRow;
+use iris_vnode::{Author, ChunkNumber, EntryBody, Forward, Side, StoredMessage};
+
+use crate::cells::state::TwinStream;
+use crate::context::Context;
+use crate::delivery::forwards::{MissingState, missing_conversation};
+use crate::delivery::inbox::{deliver, deliver_to_vnode};
+use crate::delivery::streams::{is_stream_full, queue_forward};
+use crate::log::commit::commit;
+use crate::memory::conversations::Participants;
+use crate::memory::refs::{ConversationKey, ConversationRef};
+use crate::memory::vnodes::Vnodes;
+use crate::requests::block_user::send_block;
+
+/// Returns the thing for which a forward from the twin of `vnode` has to wait, and starts to load it.
+pub(crate) fn missing_for_twin(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    forward: &Forward,
+    vnode: VnodeId,
+) -> MissingState {
+    let is_full = |user: &UserId| is_stream_full(vnodes, cx, vnode, cx.config.vnodes.of_user(user));
+    let is_overloaded = matches!(forward, Forward::Send { .. }) && cx.overload_refusal().is_some();
+    if is_overloaded || forward.users_to_load().any(is_full) {
+        return MissingState::Room;
+    }
+    match forward {
+        Forward::ReceiptMarkers { user, target, .. } => missing_conversation(vnodes, cx, user, target),
+        Forward::Group { message, recipients } if recipients.iter().any(|one| one.is_joining) => {
+            missing_conversation(vnodes, cx, &message.from, &Target::Group(message.conversation))
+        }
+        _ => MissingState::Nothing,
+    }
+}
+
+/// Delivers a forward from a twin to the users of this cell for whom it is.
+pub(crate) fn spread(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    forward: Forward,
+    stream: TwinStream,
+    chunk: ChunkNumber,
+) {
+    let vnode = stream.vnode;
+    let mut delivered = Vec::new();
+    match forward {
+        Forward::Entry { to, mut item } => {
+            match &mut item {
+                InboxItem::Message(message) => mirror(vnodes, cx, vnode, message, &to, 2),
+                InboxItem::Queued(result) => result.at = cx.now,
+                _ => {}
+            }
+            delivered.extend(deliver(vnodes, cx, vnode, (&to, cx.config.vnodes.of_user(&to)), item, chunk));
+        }
+        Forward::Group { mut message, recipients } => {
+            if recipients.iter().any(|one| one.is_joining) {
+                record_home(vnodes, cx, message.conversation, stream, chunk);
+            }
+            let author = message.from.clone();
+            mirror(vnodes, cx, vnode, &mut message, &author, recipients.len());
+            for (home, recipients) in cx.by_home(recipients) {
+                delivered.extend(deliver_to_vnode(vnodes, cx, vnode, home, &message, recipients, chunk));
+            }
+        }
+        Forward::Block { user, other, on } => send_block(vnodes, cx, vnode, &user, &other, on, chunk),
+        Forward::ReceiptMarkers { .. } | Forward::Send { .. } => {
+            cx.defect("a forward for a conversation among those for users")
+        }
+    }
+    delivered.into_iter().for_each(|entry| cx.push_entry(entry, None, chunk));
+}
+
+/// Stores a message whose body is too large for copies in `entries` inboxes, and replaces the body by a reference. So
+/// inboxes can be read while the conversation's cell is out of reach. `owner` is the user who gets a direct message.
+fn mirror(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    vnode: VnodeId,
+    message: &mut StoredMessage,
+    owner: &UserId,
+    entries: usize,
+) {
+    let EntryBody::Copy(body) = message.body.clone() else {
+        return cx.defect("a reference from another cell");
+    };
+    message.body = EntryBody::for_entries(&body, entries, cx.config.limits.body_copies_bytes_max);
+    if matches!(message.body, EntryBody::Copy(_)) || is_planted(Bug::BodyNotMirrored) {
+        return;
+    }
+    let author = match &message.with {
+        ConversationTitle::User(other) if message.from == *owner.min(other) => Author::Side(Side::Lower),
+        ConversationTitle::User(_) => Author::Side(Side::Higher),
+        ConversationTitle::Group(_) => Author::Member(message.from.clone()),
+    };
+    let row = MessageRow { author, id: message.id, sent_at: message.sent_at, body };
+    let event = CellEvent::Mirrored { conversation: message.conversation, seq: message.seq, message: row };
+    commit(vnodes, cx, vnode, event.into(), None);
+}
+
+/// Records that a group is at home at the source of `stream`. This precedes the first inbox entry of the group in this
+/// cell, so the home is known to everybody who knows of the group.
+fn record_home(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    group: ConversationId,
+    stream: TwinStream,
+    chunk: ChunkNumber,
+) {
+    // The group is loaded unless its rows cannot be read.
+    let slot = vnodes.conversation_index.get(&ConversationKey::Group(group)).copied();
+    if let Some(state) = slot.and_then(|slot| vnodes.conversations.get_mut(slot)) {
+        if state.remote_home.replace(stream.from).is_some() {
+            return;
+        }
+        state.conversation.iter_mut().for_each(|conversation| conversation.last_change = chunk);
+    }
+    if !is_planted(Bug::GroupHomeNotStored) {
+        commit(vnodes, cx, stream.vnode, CellEvent::GroupHome { group, cell: stream.from }.into(), None);
+    }
+}
+
+/// Passes the receipt markers of `user` on to the conversation's `home`. They are never held back: there are at most two
+/// for each message that has come from there, and a stream within this cell must not wait for another cell.
+pub(crate) fn pass_on_markers(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    (slot, home): (ConversationRef, CellId),
+    user: &UserId,
+    marks: iris_types::ReceiptMarkers,
+    chunk: ChunkNumber,
+) {
+    let Some(state) = vnodes.conversations.get(slot) else {
+        return cx.defect("markers without a conversation");
+    };
+    let (vnode, target) = (state.vnode, target_of(&state.participants, state.id, user));
+    queue_forward(
+        vnodes,
+        cx,
+        vnode,
+        home.twin(),
+        Forward::ReceiptMarkers { user: user.clone(), target, marks },
+        chunk,
+    );
+}
+
+/// Returns the target by which `user` names a conversation.
+pub(super) fn target_of(participants: &Participants, id: ConversationId, user: &UserId) -> Target {
+    match participants {
+        Participants::Direct { names: [lower, higher], .. } => {
+            (if lower == user { higher } else { lower }).into()
+        }
+        Participants::Group { .. } => Target::Group(id),
+    }
+}

@@ -1,0 +1,294 @@
+//! Conversations with members in several cells: queued messages, cut links, and requests that are relayed.
+
+mod regions;
+
+use iris_types::limits::{ID_AHEAD_MS_MAX, WATCH_LEASE_MS};
+use iris_types::request::{
+    Answer, BlockUser, HistoryFrom, MarkRead, ReadHistory, ReadReceipts, Request, SendMessage,
+};
+use iris_types::{
+    ChangeGroup, ConversationId, Durability, ErrorCode, InboxItem, Policy, PresenceState, PresenceTarget,
+    Seq, Target,
+};
+use iris_worker::{AdminAnswer, AdminCommand, AdminId, GroupCommand, Input, WorkerLimits};
+
+use self::regions::{DELAY_MS, Regions};
+use crate::world::{DAY, change_of, creation, message, refused, sent, session, small, to_group, user};
+
+/// Returns two cells and a user of each. Their conversation is at home with the first.
+fn pair(limits: WorkerLimits) -> (Regions, String, String) {
+    let regions = Regions::new(2, limits);
+    let (anna, bert) = (regions.user_in(0, "anna"), regions.user_in(1, "bert"));
+    (regions, anna, bert)
+}
+
+fn group(regions: &mut Regions, creator: &str, members: &[&str]) -> ConversationId {
+    let create = creation(regions.id(), Policy::ADMINS_ADD, members);
+    let group = sent(regions.ask(creator, Request::CreateGroup(create))).unwrap().conversation;
+    regions.pass(1_000);
+    group
+}
+
+fn change(regions: &mut Regions, who: &str, group: ConversationId, text: &str) -> Answer {
+    let change = ChangeGroup { id: regions.id(), group, change: change_of(text) };
+    regions.ask(who, Request::ChangeGroup(change))
+}
+
+fn history(with: Target) -> Request {
+    Request::ReadHistory(ReadHistory { with, from: HistoryFrom::Latest, limit: 10 })
+}
+
+#[test]
+fn message_to_another_cell_arrives_after_one_delay_and_its_result_after_two() {
+    let (mut regions, anna, bert) = pair(small());
+    assert!(matches!(regions.send(&bert, &anna, "one"), Answer::Queued(_)));
+    regions.pass(DELAY_MS);
+    assert_eq!((regions.texts(&anna), regions.texts(&bert)), (vec!["one".to_owned()], Vec::new()));
+    assert_eq!(sent(regions.send(&anna, &bert, "two")).unwrap().seq, Seq(2));
+    regions.pass(DELAY_MS);
+    assert_eq!(regions.texts(&bert), ["one", "<sent 1>", "two"]);
+    let Answer::HistoryPage(page) = regions.ask(&bert, history(user(&anna).into())) else {
+        panic!("no page")
+    };
+    assert_eq!(page.entries.len(), 2);
+}
+
+#[test]
+fn messages_outlast_a_cut_of_a_day_and_restarts_of_both_cells_in_one_order() {
+    for cut in [vec![(0, 1)], vec![(1, 0)], vec![(0, 1), (1, 0)]] {
+        let (mut regions, anna, bert) = pair(small());
+        regions.cut = cut;
+        let mut previous = None;
+        for round in 0..3 {
+            let send = SendMessage { previous, ..message(regions.id(), &anna, &format!("b{round}")) };
+            previous = Some(send.id);
+            // The second copy stands for a repetition after a lost answer.
+            (0..2).for_each(|_| regions.queue(&bert, send.clone()));
+            sent(regions.send(&anna, &bert, &format!("a{round}"))).unwrap();
+            regions.pass(2_000);
+            regions.step(DAY / 3);
+            regions.cells.iter_mut().for_each(|world| world.restart());
+        }
+        regions.heal();
+        let mut seen = regions.texts(&bert);
+        assert_eq!(seen.extract_if(.., |text| text.starts_with("<sent")).count(), 6);
+        assert_eq!(seen, regions.texts(&anna));
+        seen.sort_by_key(|text| text.starts_with('b'));
+        assert_eq!(seen, ["a0", "a1", "a2", "b0", "b1", "b2"]);
+        regions.cells.iter().for_each(|world| assert_eq!(world.statistics(|all| all.cell_queue_bytes), 0));
+    }
+}
+
+#[test]
+fn message_that_has_waited_seven_days_expires_and_a_younger_one_is_sent() {
+    let (mut regions, anna, bert) = pair(small());
+    regions.cut_both_ways(0, 1);
+    for (text, days) in [("old", 2), ("young", 6)] {
+        regions.send(&bert, &anna, text);
+        regions.step(days * DAY);
+    }
+    regions.heal();
+    assert_eq!(regions.texts(&bert), ["<expired>", "young", "<sent 1>"]);
+}
+
+#[test]
+fn full_queues_refuse_only_what_needs_them_and_drain_in_both_directions() {
+    let (mut regions, anna, bert) = pair(WorkerLimits { cell_queue_bytes_max: 1_000, ..small() });
+    regions.cut_both_ways(0, 1);
+    let mut fill = |from: &str, to: &str| {
+        (0..100).find(|_| refused(regions.send(from, to, "x")) == Some(ErrorCode::Busy)).unwrap()
+    };
+    let taken = fill(&anna, &bert) + fill(&bert, &anna);
+    sent(regions.send(&bert, &bert, "local")).unwrap();
+    regions.heal();
+    let results = regions.texts(&bert);
+    let count = |wanted: &str| results.iter().filter(|text| *text == wanted).count();
+    assert!(count("x") > 20, "{results:?}");
+    assert_eq!(
+        count("x") + count("<busy>"),
+        taken,
+        "each message is sent, or its sender is told to repeat it"
+    );
+    assert_eq!(regions.texts(&anna).len(), count("x"));
+}
+
+#[test]
+fn refused_message_is_not_accepted_as_a_later_copy() {
+    let (mut regions, anna, bert) = pair(small());
+    let block = |on| Request::BlockUser(BlockUser { user: user(&bert), on });
+    assert_eq!(regions.ask(&anna, block(true)), Answer::Done);
+    let send = message(regions.id(), &anna, "refused");
+    regions.queue(&bert, send.clone());
+    regions.pass(1_000);
+    assert_eq!(regions.ask(&anna, block(false)), Answer::Done);
+    regions.queue(&bert, send.clone());
+    regions.pass(1_000);
+    regions.cells[0].settle();
+    regions.cells[1].settle();
+    regions.cells[0].restart_without_cache();
+    regions.queue(&bert, send);
+    regions.send(&bert, &anna, "new");
+    regions.pass(3_000);
+    assert_eq!(
+        regions.texts(&bert),
+        ["<not_accepted>", "<not_accepted>", "<not_accepted>", "new", "<sent 1>"]
+    );
+}
+
+#[test]
+fn id_in_the_future_is_refused_by_the_home_and_not_accepted_later() {
+    let (mut regions, anna, bert) = pair(small());
+    let at = regions.cells[0].now + ID_AHEAD_MS_MAX + 5_000;
+    let send = message(regions.cells[0].id_at(at), &anna, "early");
+    assert_eq!(refused(regions.ask(&bert, Request::SendMessage(send.clone()))), Some(ErrorCode::IdInFuture));
+    regions.step(10_000);
+    regions.queue(&bert, send);
+    regions.pass(1_000);
+    assert_eq!(regions.texts(&bert), ["<id_too_old>"]);
+}
+
+#[test]
+fn group_is_at_home_with_its_creator_and_a_large_body_crosses_once_to_each_cell() {
+    let mut regions = Regions::new(3, small());
+    let creator = regions.user_in(1, "owner");
+    let members: Vec<String> =
+        (0..20).map(|number| regions.user_in(2 * (number % 2), &format!("m{number}-"))).collect();
+    let group = group(&mut regions, &creator, &members.iter().map(String::as_str).collect::<Vec<_>>());
+    regions.cells.iter_mut().for_each(|world| world.restart());
+    regions.cut.push((1, 2));
+    let text = "x".repeat(20_000);
+    let send = to_group(regions.id(), group, &text);
+    regions.queue(&members[0], send);
+    regions.pass(1_000);
+    let waiting = regions.cells[1].statistics(|all| all.cell_queue_bytes);
+    assert!((20_000..21_000).contains(&waiting), "{waiting}");
+    regions.heal();
+    // Inboxes are read without the group's cell.
+    regions.cut = vec![(0, 1), (1, 0), (2, 1), (1, 2)];
+    regions.cells.iter_mut().for_each(|world| (world.settle(), world.restart_without_cache()).1);
+    members.iter().for_each(|member| assert!(regions.texts(member).contains(&text), "{member}"));
+    assert_eq!(refused(regions.ask(&members[1], history(group.into()))), Some(ErrorCode::Unavailable));
+    regions.heal();
+    assert!(sent(change(&mut regions, &members[1], group, "leave")).is_ok());
+    assert_eq!(
+        refused(change(&mut regions, &members[3], group, "rename other")),
+        Some(ErrorCode::NotAllowed)
+    );
+}
+
+#[test]
+fn guaranteed_message_is_answered_by_its_home_and_not_queued() {
+    let (mut regions, anna, bert) = pair(small());
+    let send = SendMessage { durability: Durability::Guaranteed, ..message(regions.id(), &anna, "safe") };
+    regions.cut.push((0, 1));
+    assert_eq!(refused(regions.ask(&bert, Request::SendMessage(send.clone()))), Some(ErrorCode::Unavailable));
+    regions.heal();
+    let answer = sent(regions.ask(&bert, Request::SendMessage(send))).unwrap();
+    assert_eq!((answer.seq, answer.durability), (Seq(1), Durability::Guaranteed));
+}
+
+#[test]
+fn receipts_typing_and_presence_cross_cells() {
+    let (mut regions, anna, bert) = pair(WorkerLimits::default());
+    [&anna, &bert].into_iter().for_each(|name| drop(regions.home(name).attach(name)));
+    regions.send(&anna, &bert, "one");
+    regions.send(&bert, &anna, "two");
+    regions.pass(1_000);
+    regions.ask(&bert, Request::MarkRead(MarkRead { target: user(&anna).into(), up_to: Seq(1) }));
+    regions.home(&bert).begin_any(&bert, Request::Typing { target: user(&anna).into(), on: true });
+    regions.home(&anna).begin_any(&anna, Request::Typing { target: user(&bert).into(), on: true });
+    regions.ask(&anna, Request::Watch(vec![PresenceTarget { user: user(&bert), group: None }]));
+    regions.pass(2_000);
+    let is_read =
+        |item: &InboxItem| matches!(item, InboxItem::Receipt(receipt) if receipt.marks.read == Seq(1));
+    assert!(regions.cells[0].pushes.iter().any(|(_, entry)| is_read(&entry.item)));
+    assert_eq!((regions.cells[0].typings.len(), regions.cells[1].typings.len()), (1, 1));
+    assert_eq!(regions.cells[0].presences.last().unwrap().1.state, PresenceState::Online);
+    let read = ReadReceipts { target: user(&anna).into(), seq: Seq(2), after: None, limit: 10 };
+    assert!(matches!(regions.ask(&bert, Request::ReadReceipts(read)), Answer::Receipts(_)));
+}
+
+#[test]
+fn presence_behind_a_cut_is_unknown_until_the_cut_ends() {
+    let (mut regions, anna, bert) = pair(WorkerLimits::default());
+    [&anna, &bert].into_iter().for_each(|name| drop(regions.home(name).attach(name)));
+    regions.send(&anna, &bert, "one");
+    regions.send(&bert, &anna, "two");
+    regions.pass(1_000);
+    let watched = vec![PresenceTarget { user: user(&bert), group: None }];
+    regions.ask(&anna, Request::Watch(watched.clone()));
+    let told_within = |regions: &mut Regions, ms| {
+        regions.pass(ms);
+        regions.cells[0].presences.drain(..).map(|(_, presence)| presence.state).collect::<Vec<_>>()
+    };
+    assert_eq!(told_within(&mut regions, 2 * WATCH_LEASE_MS), [PresenceState::Online]);
+    regions.cut_both_ways(0, 1);
+    assert_eq!(told_within(&mut regions, WATCH_LEASE_MS + 1_000), [PresenceState::Hidden]);
+    let answer = regions.ask(&anna, Request::ReadPresence(watched));
+    assert!(matches!(&answer, Answer::Presence(all) if all[0].state == PresenceState::Hidden), "{answer:?}");
+    regions.heal();
+    assert_eq!(told_within(&mut regions, WATCH_LEASE_MS), [PresenceState::Online]);
+}
+
+#[test]
+fn commands_of_operators_reach_users_and_groups_in_other_cells() {
+    let (mut regions, anna, bert) = pair(small());
+    let group = group(&mut regions, &anna, &[&bert]);
+    regions.home(&bert).attach(&bert);
+    let leave = GroupCommand::Leave { group, id: regions.id() };
+    for command in [
+        AdminCommand::RevokeUser { user: user(&bert) },
+        AdminCommand::Groups { user: user(&bert), command: leave },
+    ] {
+        regions.cells[0].tell(1, Input::Admin { id: AdminId(1), command });
+        regions.pass(1_000);
+        assert_eq!(regions.cells[0].admin.pop(), Some(AdminAnswer::Done));
+    }
+    assert_eq!(regions.cells[1].closed, [(session(&bert), ErrorCode::TokenRevoked)]);
+    assert_eq!(regions.texts(&anna), ["<created>", "<left>"]);
+}
+
+#[test]
+fn cell_does_not_serve_the_users_of_another() {
+    let (mut regions, anna, bert) = pair(small());
+    assert_eq!(refused(regions.cells[0].attach(&bert)), Some(ErrorCode::Unavailable));
+    let send = message(regions.id(), &anna, "misrouted");
+    assert_eq!(regions.cells[0].send_as(&bert, send), Err(ErrorCode::Unavailable));
+}
+
+#[test]
+fn cell_that_has_lost_its_data_stops_sending_instead_of_losing_messages() {
+    let (mut regions, anna, bert) = pair(small());
+    (0..3).for_each(|_| drop(regions.send(&bert, &anna, "before")));
+    regions.pass(1_000);
+    regions.cells[1].engine = iris_store::memory::MemoryEngine::new();
+    regions.cells[1].restart_without_cache();
+    regions.send(&bert, &anna, "after");
+    regions.pass(1_000);
+    assert_eq!(refused(regions.send(&bert, &anna, "later")), Some(ErrorCode::Busy));
+    assert!(regions.cells[1].members.warnings[0].contains("were replaced by older ones"));
+}
+
+/// One conversation is the hardest case, because all its messages are in one stream.
+#[test]
+fn backlog_drains_more_than_twice_as_fast_as_messages_arrive() {
+    let (mut regions, anna, bert) = pair(WorkerLimits::default());
+    let mut sent = 0;
+    // Sends 500 messages a second.
+    let mut load = |regions: &mut Regions| {
+        for _ in 0..5 {
+            let send = message(regions.id(), &anna, &"x".repeat(200));
+            regions.home(&bert).begin(&bert, send);
+        }
+        regions.step(10);
+        sent += 5;
+        sent - regions.cells[0].statistics(|all| all.sends)
+    };
+    regions.cut_both_ways(0, 1);
+    let backlog = (0..3_000).map(|_| load(&mut regions)).last();
+    assert_eq!(backlog, Some(15_000));
+    regions.cut.clear();
+    // At twice the rate it would take as long as the cut, 30 s. In the end only what is on the link is missing.
+    let steps = (0..600).find(|_| load(&mut regions) <= DELAY_MS / 2 + 5);
+    assert!(steps.is_some(), "the backlog is there after 6 s");
+}
