@@ -20,7 +20,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use crate::{DiskError, DiskFile};
+use crate::{DiskError, DiskFile, durable};
 
 /// Length in bytes of a page, the unit of run files.
 pub(crate) const PAGE_BYTES: usize = 4_096; // layout
@@ -36,6 +36,8 @@ const CHECKSUM_BYTES: usize = PAGE_BYTES - 4;
 const CHECKSUMS: u64 = CHECKSUM_BYTES as u64 / 4;
 /// Number of bytes of a new run file that are collected in memory and then written with one call.
 const WRITE_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
+/// Number of pages after which a new run file is synced while it is written.
+const UNSYNCED_PAGES_MAX: u64 = iris_types::limits::UNSYNCED_BYTES_MAX / PAGE;
 
 /// Division of a run file into its three parts, as numbers of pages: contents (header, index and runs), checksums of
 /// these pages, and parity.
@@ -116,6 +118,9 @@ impl<'a> Writer<'a> {
             bytes = later;
             if self.buffer.len() == WRITE_BYTES {
                 self.write_pages()?;
+                if self.written.is_multiple_of(UNSYNCED_PAGES_MAX) {
+                    durable::sync_data(self.file)?;
+                }
             }
         }
         Ok(())
@@ -339,6 +344,13 @@ mod tests {
         contents.chunks(contents.len() / 3 + 1).for_each(|piece| writer.write(piece).unwrap());
         writer.finish().unwrap();
         file
+    }
+
+    #[test]
+    fn large_file_is_synced_while_it_is_written() {
+        let disk = SimDisk::new(1);
+        file(&disk, &vec![7; 3 * UNSYNCED_PAGES_MAX as usize * PAGE_BYTES + 1], 1);
+        assert_eq!(disk.counters().data_syncs, 3);
     }
 
     fn contents(length: usize) -> Vec<u8> {

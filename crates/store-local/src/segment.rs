@@ -151,8 +151,10 @@ pub(crate) fn prewrite(disk: &dyn Disk, name: &str, blocks: u32) -> Result<Arc<d
         block::write_blank(bytes, number);
         file.write_at(offset(number), bytes)?;
         number += count;
+        if number == blocks || offset(number).is_multiple_of(iris_types::limits::UNSYNCED_BYTES_MAX) {
+            file.sync_data()?;
+        }
     }
-    file.sync_data()?;
     Ok(file)
 }
 

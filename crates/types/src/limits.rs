@@ -404,6 +404,9 @@ pub const SEGMENT_STRIDE_BYTES: usize = 256 * 1_024;
 pub const CLOSED_MERGE_RATIO_MAX: u64 = 4;
 /// Bytes of a run file that are written with one call.
 pub const RUN_FILE_WRITE_BYTES: usize = 1_024 * 1_024;
+/// Bytes after which a new run file or a blank segment is synced while it is written. The disk gets all unsynced bytes at
+/// once, and reads and commits wait behind them.
+pub const UNSYNCED_BYTES_MAX: u64 = 2 * 1_024 * 1_024;
 /// Maximum number of cached ciphers with which logs and runs are encrypted on disk. Each takes about 600 bytes.
 pub const CIPHERS_MAX: usize = 1_024;
 /// Milliseconds until a worker checks again if an append in doubt was written.
