@@ -6,6 +6,7 @@
 
 use std::fs::{self, File};
 use std::path::Path;
+use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use iris_bench::clock::Stopwatch;
@@ -40,6 +41,9 @@ const SENDERS_AFTER: usize = 1_000;
 const PARTS: u64 = 10;
 /// Time in microseconds for which the full load goes on after the last part, until the server is killed.
 const KILL_AFTER_US: u64 = 5_000_000;
+/// Time for which the server stays stopped after its files were removed from the page cache. A virtual machine may give the
+/// freed gigabytes back to its host, and its disk stalls again and again until that is done.
+const REST: Duration = Duration::from_secs(30);
 const LOGINS_AT_ONCE: usize = 128;
 /// Time in microseconds without progress after which the scenario fails.
 const WAIT_US_MAX: u64 = 60_000_000;
@@ -195,7 +199,8 @@ impl Run {
         Ok(target)
     }
 
-    /// Measures how long the server takes to start after a kill at full load, and after a clean stop.
+    /// Measures how long the server takes to start after a kill at full load, and after a clean stop. The second
+    /// start finds no run in the page cache, as after a start of the machine.
     fn restart(&mut self, report: &mut Report) -> Result<()> {
         self.filler.quota = u64::MAX;
         (0..self.names.len()).for_each(|index| self.generator.touch(index));
@@ -205,6 +210,7 @@ impl Run {
         }
         self.filler.quota = 0;
         let tail = self.target.statistics()?.pointer("/worker/log_tail_bytes").cloned();
+        let runs = self.target.ready.data_dir.join("runs");
         let own = self.target.own().context("not our own server")?;
         own.kill()?;
         let clock = Stopwatch::start();
@@ -212,6 +218,8 @@ impl Run {
         report.put("ready_seconds_after_kill", clock.seconds()).put("log_tail_bytes_at_kill", tail);
         report.put("server_resident_bytes_max_after_kill", resident_bytes_max(pid)?);
         own.stop()?;
+        remove_from_page_cache(&runs)?;
+        std::thread::park_timeout(REST);
         let clock = Stopwatch::start();
         let ready = own.start()?;
         report.put("ready_seconds_after_stop", clock.seconds());
@@ -226,7 +234,6 @@ impl Run {
         self.filler.forget_devices();
         let senders = self.names.len().min(SENDERS_AFTER);
         self.log_in(senders)?;
-        remove_from_page_cache(&self.target.ready.data_dir.join("runs"))?;
         let (rate, mut cold) = (load.rate.unwrap_or(RATE), self.remembered_of(senders));
         let mut cold_later = cold.split_off(cold.len() / 2);
         self.mixed_load(load.seconds, rate / LIGHT_LOAD_DIVISOR, senders, &mut cold)?;
@@ -391,9 +398,7 @@ fn resident_bytes_max(pid: u32) -> Result<u64> {
 /// Makes the system forget the contents of the files in a directory, so that the next read of them goes to the disk.
 fn remove_from_page_cache(directory: &Path) -> Result<()> {
     for entry in fs::read_dir(directory)? {
-        // The server may have removed the file since the directory was listed.
-        let Ok(file) = File::open(entry?.path()) else { continue };
-        rustix::fs::fadvise(&file, 0, None, rustix::fs::Advice::DontNeed)?;
+        rustix::fs::fadvise(File::open(entry?.path())?, 0, None, rustix::fs::Advice::DontNeed)?;
     }
     Ok(())
 }
