@@ -8,6 +8,7 @@
 //! - [`Routes`]: the owner of each vnode as an edge knows it, and the requests that have no answer yet.
 //! - [`EdgeEnd`], [`CoreEnd`]: the two ends of a link between processes.
 //! - [`BetweenCores`]: a connection between two cores.
+//! - [`HeldPackets`], [`Generations`]: the rules for packets between cells, with which a cell can go on with a copy.
 //! - [`frame`]: messages as bytes.
 //! - [`EdgeQueue`]: a bounded queue of messages that wait for an edge.
 
@@ -16,6 +17,8 @@ mod core_end;
 mod edge_end;
 mod edge_queue;
 pub mod frame;
+mod generations;
+mod held_packets;
 pub mod link;
 mod peer_connection;
 mod routes;
@@ -24,6 +27,8 @@ pub use between_cores::BetweenCores;
 pub use core_end::CoreEnd;
 pub use edge_end::EdgeEnd;
 pub use edge_queue::EdgeQueue;
+pub use generations::Generations;
+pub use held_packets::{CopyProgress, HeldPackets, Question};
 pub use link::{
     ACCOUNT_REQUEST, AccountBytes, CoreLink, EdgeLink, LinkedCore, RestartedVnodes, Routed, ToCore, ToEdge,
 };

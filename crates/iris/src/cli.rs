@@ -439,7 +439,7 @@ pub(crate) struct Backup {
 #[derive(Debug, Args)]
 pub(crate) struct Restore {
     /// Directory of all backups
-    #[arg(required_unless_present = "database")]
+    #[arg(required_unless_present_any = ["database", "recovery_copy"])]
     pub(crate) from: Option<PathBuf>,
     /// Name of the backup [default: the newest]
     #[arg(long)]
@@ -447,6 +447,9 @@ pub(crate) struct Restore {
     /// Finish the restore of a PostgreSQL database, which its own tools have made, before any server starts with it
     #[arg(long, conflicts_with_all = ["from", "at"])]
     pub(crate) database: bool,
+    /// Let a lost region go on with its recovery copy, which has been promoted, before any server starts with it
+    #[arg(long, conflicts_with_all = ["from", "at", "database"])]
+    pub(crate) recovery_copy: bool,
     /// Greatest generation that a server has had, if neither the backup nor the files beside it know that. Each start logs
     /// its generation
     #[arg(long, value_name = "NUMBER", default_value_t = 0, hide_default_value = true)]

@@ -34,6 +34,7 @@ mod organisation;
 mod overview;
 mod owner;
 mod ownerless;
+mod recovery;
 mod recovery_file;
 mod renewal;
 mod scrub;

@@ -4,6 +4,7 @@ mod cluster;
 mod edge;
 mod operators;
 mod parts;
+mod regions;
 mod settings;
 mod signals;
 mod systemd;
@@ -360,7 +361,7 @@ fn start_core(
     let worker = &config.worker;
     let cell = storage.cell(config)?;
     tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
-    let to_cells = node.map(|node| node.enter_cell(config, &cell)).transpose()?.flatten();
+    let regions = node.map(|node| node.enter_cell(config, &cell, storage)).transpose()?.flatten();
     let members = node.map(|node| node.members(config, storage)).transpose()?.unwrap_or_default();
     let log_tail_bytes_max = if members.is_empty() { u64::MAX } else { MEMBER_LOG_TAIL_BYTES_MAX };
     let count = members.len().max(1);
@@ -374,7 +375,7 @@ fn start_core(
             vnodes: cell.vnodes,
             workers: worker.workers,
             cells: config.cells(),
-            to_cells: to_cells.clone(),
+            to_cells: regions.as_ref().map(|regions| Arc::clone(&regions.to_cells)),
             limits: worker_limits(config, storage, log_tail_bytes_max),
             engine: storage.engine(),
             block_cache_bytes: worker.block_cache_bytes / count,
@@ -395,6 +396,7 @@ fn start_core(
     for member in members {
         parts.all.push(start(Some(member))?);
     }
+    parts.regions = regions;
     Ok(parts)
 }
 

@@ -119,6 +119,14 @@ impl Storage {
         }
     }
 
+    /// Returns the copy with which the region goes on after its loss. Data on files have none.
+    pub(crate) fn recovery_copy(&self) -> Option<iris_store_postgres::RecoveryCopy> {
+        match self {
+            Self::Files(_) => None,
+            Self::Database(database) => database.engine.recovery_copy(),
+        }
+    }
+
     /// Returns the sizes of writes, and the pauses between them, that suit the store's engine.
     pub(crate) const fn pacing(&self) -> iris_worker::Pacing {
         match self {
@@ -210,7 +218,8 @@ pub(crate) struct Maintenance {
 }
 
 impl Maintenance {
-    fn start(&mut self, name: &str, run: impl FnOnce(&AtomicBool) + Send + 'static) -> Result<()> {
+    /// Runs `run` on a new thread. It has to return when its argument becomes `true`.
+    pub(crate) fn start(&mut self, name: &str, run: impl FnOnce(&AtomicBool) + Send + 'static) -> Result<()> {
         let (stop, name) = (Arc::clone(&self.stop), name.to_owned());
         #[allow(clippy::disallowed_methods)] // the binary starts its threads here
         let thread = std::thread::Builder::new().name(name.clone()).spawn(move || {

@@ -5,16 +5,8 @@ mod support;
 
 use std::ops::Range;
 
-use iris_types::placement::{Cells, VnodeCount};
-use iris_types::{CellId, UserId};
+use support::regions::user_in;
 use support::{Chat, DevServer, iris, run};
-
-/// Returns a name that begins with `prefix`, of a user who is at home in the region with this number, of two.
-fn user_in(region: u16, prefix: &str) -> String {
-    let cells = Cells::new(CellId(region), 2, VnodeCount::new(1).unwrap()).unwrap();
-    let mut names = (0..).map(|number| format!("{prefix}{number}"));
-    names.find(|name| cells.remote_home(&UserId::new(name).unwrap()).is_none()).unwrap()
-}
 
 fn start(folder: &tempfile::TempDir) -> DevServer {
     DevServer::new(&folder.path().join("dev")).with(&["--regions", "2", "--delay", "eu-us=50ms"]).started()

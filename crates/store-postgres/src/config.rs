@@ -31,6 +31,8 @@ pub struct Config {
     /// `true` permits a database without synchronous standbys. Acknowledged data may then be on the disk of only one
     /// machine.
     pub is_single: bool,
+    /// Name of the standby in another region with which this one would go on after its loss.
+    pub recovery_standby: Option<String>,
     /// Function that returns this machine's wall-clock time. The engine refuses a database whose clock differs too much
     /// from it.
     pub clock: Arc<dyn Fn() -> Timestamp + Send + Sync>,

@@ -1,8 +1,9 @@
-//! Waits until every standby that `synchronous_standby_names` names has flushed a commit.
+//! Waits until every standby that `synchronous_standby_names` names has flushed a commit, and watches the recovery copy.
 //!
 //! A commit waits only for some of the standbys. PostgreSQL has one write-ahead log for all data, and tells how far each
 //! standby has flushed it. So a standby that has reached the primary's present position has every earlier commit.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use iris_store::{Copies, StoreError};
@@ -13,7 +14,8 @@ use tokio_postgres::types::Type;
 use crate::engine::PostgresEngine;
 use crate::error::Failure;
 use crate::logs::counter;
-use crate::session::{Session, value};
+use crate::pool::Pool;
+use crate::session::{Session, get, value};
 use crate::wait::now;
 
 /// Query for the last position of a log, the position up to which the primary has flushed its write-ahead log, and the
@@ -22,10 +24,20 @@ const TARGET: &str = "
 SELECT position, (pg_current_wal_flush_lsn() - '0/0')::int8, current_setting('synchronous_standby_names')
 FROM iris.log WHERE log = $1";
 
-/// Query for the name and the flushed position of each connected standby, and for the role's right to see positions.
+/// Query for the name and the flushed position of each connected standby, and for the role's right to see positions. After a
+/// fail-over, a standby may report a position of the former primary. So only one that this primary has sent counts.
 const STANDBYS: &str = "
-SELECT application_name, (flush_lsn - '0/0')::int8, pg_has_role('pg_read_all_stats', 'USAGE')
+SELECT application_name, CASE WHEN state = 'streaming' AND flush_lsn <= sent_lsn THEN (flush_lsn - '0/0')::int8 END,
+  pg_has_role('pg_read_all_stats', 'USAGE')
 FROM pg_stat_replication WHERE state IS DISTINCT FROM 'backup'";
+
+/// Query for the position up to which the primary has flushed its write-ahead log, the least such position of the standbys
+/// with a name, and the role's right to see the latter. A standby that has reconnected may be listed twice for a while.
+const PROGRESS: &str = "
+SELECT (pg_current_wal_flush_lsn() - '0/0')::int8, (min(flush_lsn) - '0/0')::int8, pg_has_role('pg_read_all_stats', 'USAGE')
+FROM pg_stat_replication WHERE lower(application_name) = lower($1) AND state = 'streaming' AND flush_lsn <= sent_lsn";
+
+const NO_RIGHT: &str = "the role of Iris may not see the standbys: GRANT pg_read_all_stats TO that role";
 
 /// First pause between two queries for the standbys. Each further pause is twice as long, up to [`LONGEST_PAUSE`].
 const FIRST_PAUSE: Duration = Duration::from_millis(1);
@@ -46,20 +58,53 @@ enum Lack {
     Behind(String),
 }
 
+/// The standby that [`crate::Config::recovery_standby`] names, with a connection of its own to the primary.
+pub struct RecoveryCopy {
+    name: String,
+    connection: Pool,
+}
+
+impl RecoveryCopy {
+    /// Returns two positions of the write-ahead log: the end of all commits so far, and the end of those that the standby has
+    /// flushed.
+    ///
+    /// # Errors
+    /// The reason for which they are not known, as a sentence for the operator.
+    pub fn progress(&self) -> Result<(u64, u64), String> {
+        let found = self.connection.with(|session| {
+            let rows = session.query(PROGRESS, &[(&self.name, Type::TEXT)], 0)?;
+            Ok((get::<i64>(&rows, 0)?, get::<Option<i64>>(&rows, 1)?, get::<bool>(&rows, 2)?))
+        });
+        match found.map_err(|failure| format!("the database does not answer: {failure}"))? {
+            (_, _, false) => Err(NO_RIGHT.to_owned()),
+            (_, None, _) => Err(format!("the standby {} does not follow the primary", self.name)),
+            (written, Some(copied), _) => Ok((written.unsigned_abs(), copied.unsigned_abs())),
+        }
+    }
+}
+
 impl PostgresEngine {
+    /// Returns the recovery copy of the database, if the configuration names one.
+    #[must_use]
+    pub fn recovery_copy(&self) -> Option<RecoveryCopy> {
+        let name = self.0.servers.config().recovery_standby.clone()?;
+        Some(RecoveryCopy { name, connection: Pool::new(Arc::clone(&self.0.servers), 1) })
+    }
+
     /// Carries out [`iris_store::Logs::await_copies`]. All queries use one connection, so all positions are those of
     /// one primary.
     pub(crate) fn await_standbys(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {
-        let is_single = self.0.servers.config().is_single;
+        let config = self.0.servers.config();
         self.0.copy_watchers.with(|session| {
             let rows = session.query(TARGET, &[(&&log.0[..], Type::BYTEA)], 0)?;
             let Some(row) = rows.first() else { return Ok(Err(StoreError::NoSuchLog(log))) };
             if counter(row, 0)? < at.0 {
                 return Ok(Err(StoreError::NoSuchPosition { log, position: at }));
             }
-            let names = standby_names(&value::<String>(row, 2)?);
+            let mut names = standby_names(&value::<String>(row, 2)?);
+            names.extend(config.recovery_standby.clone());
             Ok(Ok(match names[..] {
-                [] if is_single => Copies::Complete,
+                [] if config.is_single => Copies::Complete,
                 [] => Copies::Incomplete("synchronous_standby_names names no standby".to_owned()),
                 // A standby that has failed is not listed anywhere, so only its name shows that it is missing.
                 _ if names.iter().any(|name| name == "*") => {
@@ -79,9 +124,7 @@ fn wait_for(session: &Session, names: &[String], target: i64) -> Result<Copies, 
         let mut standbys = Vec::new();
         for row in session.query(STANDBYS, &[], 0)? {
             if !value::<bool>(&row, 2)? {
-                let advice =
-                    "the role of Iris may not see the standbys: GRANT pg_read_all_stats TO that role";
-                return Ok(Copies::Incomplete(advice.to_owned()));
+                return Ok(Copies::Incomplete(NO_RIGHT.to_owned()));
             }
             standbys.push(Standby { name: value(&row, 0)?, flushed: value(&row, 1)? });
         }

@@ -10,6 +10,7 @@
 //! - [`PostgresEngine`]: connects to a database, or refuses to, and implements the three traits of `iris-store`.
 //! - [`Config`], [`ServerAddress`]: the servers of the database, and how to log in.
 //! - [`OpenError`], [`Problem`]: the reason for which a database is not used, with what to do about it.
+//! - [`RecoveryCopy`]: tells how far the standby in another region is.
 //! - [`SCHEMA`]: the tables, as SQL.
 //!
 //! To understand the code, read first `session.rs` (when an answer of the database can be trusted), then `schema.sql`
@@ -36,6 +37,7 @@ mod wait;
 
 pub use check::Problem;
 pub use config::{Config, Password, ServerAddress};
+pub use copies::RecoveryCopy;
 pub use engine::PostgresEngine;
 pub use error::OpenError;
 pub use lease::{Lease, Replication};

@@ -16,8 +16,8 @@ use super::{listed, revocations};
 use crate::cli::Restore;
 use crate::config;
 use crate::data_key;
-use crate::owner;
 use crate::storage::{REPAIR, Storage, master_key};
+use crate::{owner, recovery};
 
 /// Name of a file that exists in the data directory while a restore is under way.
 const UNFINISHED: &str = "restoring";
@@ -36,25 +36,34 @@ pub(crate) fn restore(arguments: &Restore) -> Result<()> {
     let config = arguments.server.configuration()?;
     match &arguments.from {
         Some(from) => restore_files(from, arguments, &config),
-        None => finish_database(config, Generation(arguments.after_generation)),
+        None => finish_database(config, arguments),
     }
 }
 
 /// Finishes a restore made with PostgreSQL's tools, by giving the data a new generation. The new generation is greater
-/// than the stored one and than `used`, the highest that the operator knows from earlier restores. Then repeats the recorded
+/// than the stored one and than the highest that the operator knows from earlier restores. Then repeats the recorded
 /// revocations.
-fn finish_database(mut config: config::Config, used: Generation) -> Result<()> {
+fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()> {
     let Some(postgres) = &mut config.storage.postgres else {
+        if arguments.recovery_copy {
+            bail!("this region has its data in files, and only one on PostgreSQL can have a recovery copy");
+        }
         bail!("this server has its data in files, not in PostgreSQL: run `iris restore BACKUPS`");
     };
     // No core of a cluster may run meanwhile either.
     postgres.lease = iris_store_postgres::Lease::Exclusive;
     let storage = Storage::open(&config.storage)?;
-    let generation = Cell::take_next_generation(&storage.engine(), used)?;
+    let (engine, used) = (storage.engine(), Generation(arguments.after_generation));
+    let (generation, source) = if arguments.recovery_copy {
+        (recovery::continue_with_copy(&engine, used)?, "last commit of the copy")
+    } else {
+        recovery::note_restore(&engine)?;
+        (Cell::take_next_generation(&engine, used)?, "backup")
+    };
     print_line!("the data are now generation {generation}");
     let revoked = repeat_in_database(&config, &storage)?;
     print_line!(
-        "Start the server. Clients notice by themselves that messages since the backup are gone.\n{revoked}"
+        "Start the server. Clients notice by themselves that messages since the {source} are gone.\n{revoked}"
     );
     Ok(())
 }

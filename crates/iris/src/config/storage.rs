@@ -49,6 +49,8 @@ pub(crate) struct Postgres {
     /// `true` if the server may use a database without synchronous standbys.
     #[serde(default)]
     pub(crate) single_database: bool,
+    /// Name of the standby in another region with which this region goes on after its loss.
+    pub(crate) recovery_standby: Option<String>,
     /// Directory in which the server records revocations, so that a restore of the database cannot undo them.
     pub(crate) revocations_directory: Option<PathBuf>,
     /// Lease that the server takes on the database: exclusive, or shared with the other cores of a cluster. It is not

@@ -3,19 +3,20 @@
 //! Each worker of a core on PostgreSQL is a member of the cluster, with a name, a listener and links of its own. So a
 //! vnode moves between two workers of one process exactly as between two machines.
 
-use std::collections::BTreeMap;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, OnceLock, Weak};
 
-use anyhow::{Context, Result, bail};
-use iris_core::{CellSender, Core, CoreClock, Member};
+use anyhow::{Context, Result};
+use iris_cluster::Generations;
+use iris_core::{Core, CoreClock, Member};
 use iris_edge::{CoreLink, EdgeLink, FailureHandler};
 use iris_peer::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node};
 use iris_server_files::random;
 use iris_types::CellId;
 use iris_types::limits::HEARTBEAT_MS;
-use iris_worker::{Cell, Generation, MemberConfig, member_index};
+use iris_worker::{Cell, MemberConfig, member_index};
 
+use super::regions::Regions;
 use crate::config::{Cluster, Config};
 use crate::credentials::Credentials;
 use crate::storage::Storage;
@@ -27,6 +28,8 @@ pub(super) struct ClusterNode {
     endpoints: Vec<Endpoint>,
     /// Addresses of the cores in the configuration.
     cores: Vec<String>,
+    /// Generations that mark and filter the packets between cores. Set only in a core of a deployment with regions.
+    generations: OnceLock<Arc<Generations>>,
 }
 
 /// A socket at which other nodes reach a worker of this process, or all workers of a core on files.
@@ -69,32 +72,21 @@ impl ClusterNode {
             Some(listen) => (0..count).map(|worker| Endpoint::open(&node, cluster, listen, worker)).collect(),
             None => Ok(Vec::new()),
         }?;
-        Ok(Some(Self { node, endpoints, cores: cluster.cores.clone() }))
+        Ok(Some(Self { node, endpoints, cores: cluster.cores.clone(), generations: OnceLock::new() }))
     }
 
     /// Records the cluster to which the data of this process's core belong. Nodes of other clusters are refused.
     /// Returns the way to the other regions, if there are any.
-    pub(super) fn enter_cell(&self, config: &Config, cell: &Cell) -> Result<Option<CellSender>> {
+    pub(super) fn enter_cell(
+        &self,
+        config: &Config,
+        cell: &Cell,
+        storage: &Storage,
+    ) -> Result<Option<Regions>> {
         self.node.cluster.get_or_init(|| cell.cluster.0);
-        if cell.cells == 1 {
-            return Ok(None);
-        }
-        if cell.generation != Generation(0) {
-            bail!(
-                "these data are restored, and a restored region cannot join the others yet, because they would drop its \
-                 messages as duplicates: see docs/regions.md"
-            );
-        }
-        let mut senders = BTreeMap::new();
-        for (cells, region) in config.all_cells().filter(|(cells, _)| *cells != config.cells()) {
-            let sender = CoreSender::start(node_in(&self.node, config, cells.own()), Arc::new(|_| {}))?;
-            senders.insert(cells.own(), (sender, region.cores.clone()));
-        }
-        Ok(Some(Arc::new(move |cell, packet| {
-            if let Some((sender, cores)) = senders.get(&cell) {
-                sender.send_to_any(cores, packet);
-            }
-        })))
+        let regions =
+            (cell.cells > 1).then(|| Regions::enter(config, &self.node, (cell, storage))).transpose()?;
+        Ok(regions.inspect(|regions| _ = self.generations.set(Arc::clone(&regions.generations))))
     }
 
     /// Returns the settings with which each worker of this process joins the cluster. Returns none if the process has no
@@ -103,7 +95,10 @@ impl ClusterNode {
         let Some(cluster) = config.cluster.as_ref().filter(|_| config.is_member()) else {
             return Ok(Vec::new());
         };
-        self.endpoints.iter().map(|endpoint| endpoint.member(cluster.weight, storage)).collect()
+        self.endpoints
+            .iter()
+            .map(|endpoint| endpoint.member(cluster.weight, storage, self.generations.get().cloned()))
+            .collect()
     }
 
     /// Lets other nodes reach `parts`, the parts of this process's core in the order of [`Self::members`], and links the
@@ -114,16 +109,23 @@ impl ClusterNode {
         parts: &[Arc<Core>],
         inboxes: Vec<Arc<dyn EdgeLink>>,
     ) -> Result<Links> {
-        let Self { node, endpoints, mut cores } = self;
+        let Self { node, endpoints, mut cores, generations } = self;
         let mut links = Links::default();
         for (endpoint, core) in endpoints.into_iter().zip(parts) {
             endpoint.core.get_or_init(|| Arc::downgrade(core));
-            let receiver = Arc::clone(core);
+            let (receiver, generations) = (Arc::clone(core), generations.get().cloned());
+            let on_message = move |message| {
+                let packet = match &generations {
+                    Some(generations) => generations.receive(message),
+                    None => Some(message),
+                };
+                packet.into_iter().for_each(|packet| receiver.receive_packet(packet));
+            };
             let listener = CoreListenerConfig {
                 node: endpoint.node,
                 vnodes: core.vnodes(),
                 core: Arc::clone(core) as _,
-                on_message: Arc::new(move |packet| receiver.receive_packet(packet)),
+                on_message: Arc::new(on_message),
             };
             cores.push(endpoint.advertised.clone());
             links.listeners.push((CoreListener::start(endpoint.socket, listener)?, endpoint.advertised));
@@ -153,7 +155,7 @@ impl ClusterNode {
 }
 
 /// Returns `node` as it greets the cores of `cell`: with their id, so that it reaches no others.
-fn node_in(node: &Node, config: &Config, cell: CellId) -> Node {
+pub(super) fn node_in(node: &Node, config: &Config, cell: CellId) -> Node {
     Node { cluster: Arc::new(config.id_of_cell(cell).0.into()), ..node.clone() }
 }
 
@@ -173,7 +175,7 @@ impl Endpoint {
         Ok(Self { node, name, socket, advertised, core: Arc::default() })
     }
 
-    fn member(&self, weight: u8, storage: &Storage) -> Result<Member> {
+    fn member(&self, weight: u8, storage: &Storage, generations: Option<Arc<Generations>>) -> Result<Member> {
         let index = member_index(&storage.engine(), &self.name).context("cannot join the cluster")?;
         let core = Arc::clone(&self.core);
         let on_refused = move |address: &str| {
@@ -182,7 +184,11 @@ impl Endpoint {
         let sender = CoreSender::start(self.node.clone(), Arc::new(on_refused))?;
         let (name, address) = (self.name.clone(), self.advertised.clone());
         let config = MemberConfig { name, address, weight, heartbeat_ms: HEARTBEAT_MS };
-        Ok(Member { index, config, send: Arc::new(move |address, packet| sender.send(address, packet)) })
+        let send = move |address: &str, packet| match &generations {
+            Some(generations) => sender.send(address, generations.mark(packet)),
+            None => sender.send(address, packet),
+        };
+        Ok(Member { index, config, send: Arc::new(send) })
     }
 }
 

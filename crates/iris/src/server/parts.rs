@@ -5,17 +5,21 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use iris_core::{Core, CoreEvent, EventHandler};
 
+use super::regions::Regions;
+
 /// The parts of a core. Their threads stop when this value is dropped, also after an error.
 pub(super) struct Parts {
     /// The part that carries out the commands of operators. It passes them on to the owners of their vnodes.
     pub(super) first: Arc<Core>,
     /// All parts, beginning with `first`.
     pub(super) all: Vec<Arc<Core>>,
+    /// Way to the other regions, whose threads have to run as long as the parts.
+    pub(super) regions: Option<Regions>,
 }
 
 impl Parts {
     pub(super) fn new(first: Arc<Core>) -> Self {
-        Self { all: vec![Arc::clone(&first)], first }
+        Self { all: vec![Arc::clone(&first)], first, regions: None }
     }
 }
 

@@ -33,7 +33,7 @@ const SILENCE_MS: u64 = 3_000; // layout
 
 /// An open store in PostgreSQL, with this server's lease on it and its encrypting engine.
 pub(crate) struct Database {
-    engine: PostgresEngine,
+    pub(super) engine: PostgresEngine,
     lease: Lease,
     pub(super) encrypted: Engine,
     /// Directory in which revocations are recorded, and the key that encrypts them.
@@ -150,6 +150,7 @@ fn login(postgres: &config::Postgres) -> Result<Config> {
         name: format!("iris on {}", host.trim()),
         tls: postgres.ca_file.as_deref().map(trusting).transpose()?,
         is_single: postgres.single_database,
+        recovery_standby: postgres.recovery_standby.clone(),
         clock: Arc::new(wall),
         seed: u64::from_be_bytes(*random::<8>()?),
     })

@@ -43,14 +43,13 @@ impl Cluster {
     pub fn new(directory: &Path) -> Self {
         let secrets = Configured::new(&directory.join("secrets"), &[]);
         let node = |name: &str, role, block: usize, files: &[&str]| {
-            let directory = directory.join(name);
-            std::fs::create_dir(&directory).unwrap();
-            for file in files {
-                std::fs::copy(secrets.file(file), directory.join(file)).unwrap();
-            }
             let configuration = blocks("toml")[block].replace("edge-1", name).replace(":7480", ":0");
             let configuration = configuration.replace("0.0.0.0:7443", "127.0.0.1:0");
-            Node { directory, role, configuration, child: None, addresses: Vec::new() }
+            let node = Node::new(directory.join(name), role, configuration);
+            for file in files {
+                std::fs::copy(secrets.file(file), node.file(file)).unwrap();
+            }
+            node
         };
         let core = node("core-1", "core", 0, &["tokens.secret", "master.key", "server.pem", "server.key"]);
         let edges = ["edge-1", "edge-2"]
@@ -122,6 +121,12 @@ impl Cluster {
 }
 
 impl Node {
+    /// Creates the node's directory, without starting the node.
+    pub fn new(directory: PathBuf, role: &'static str, configuration: String) -> Self {
+        std::fs::create_dir(&directory).unwrap();
+        Self { directory, role, configuration, child: None, addresses: Vec::new() }
+    }
+
     pub fn file(&self, name: &str) -> PathBuf {
         self.directory.join(name)
     }
@@ -184,6 +189,11 @@ impl Node {
     /// Stops the node with SIGTERM. Returns its exit code.
     pub fn stop(&mut self) -> Option<i32> {
         self.signal(Signal::TERM);
+        self.wait()
+    }
+
+    /// Waits until the node has ended. Returns its exit code.
+    pub fn wait(&mut self) -> Option<i32> {
         wait(self.child.take().unwrap().0)
     }
 

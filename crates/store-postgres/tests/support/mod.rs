@@ -20,6 +20,7 @@ pub fn config(servers: &[&PostgresServer]) -> Config {
         name: "iris test".to_owned(),
         tls: None,
         is_single: true,
+        recovery_standby: None,
         clock: Arc::new(wall),
         seed: 7,
     }

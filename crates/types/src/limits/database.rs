@@ -35,3 +35,11 @@ pub const DATABASE_CACHED_RUN_BYTES_MAX: u64 = 2 * 1_024 * 1_024;
 pub const DATABASE_PAUSE_FACTOR: u64 = 16;
 /// Longest pause after a flush or merge, in milliseconds. One that waited for a fail-over causes no long pause.
 pub const PAUSE_MS_MAX: u64 = 1_000;
+/// Milliseconds between two questions about the recovery copy, while packets for other cells wait for it.
+pub const COPY_POLL_MS: u64 = 5;
+/// Milliseconds after which a packet that waits for the recovery copy may be dropped. Its sender has repeated it by then.
+pub const HELD_PACKET_MS_MAX: u64 = 5_000;
+/// Bytes of the packets that wait for the recovery copy, from which on further ones are dropped.
+pub const HELD_PACKETS_BYTES_MAX: usize = 64 * 1_024 * 1_024;
+/// Milliseconds between two announcements of the cells' generations. A replaced core that is reached stops within two of them.
+pub const GENERATIONS_INTERVAL_MS: u64 = 1_000;

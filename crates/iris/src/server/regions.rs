@@ -1,0 +1,198 @@
+//! The connections of a core to the cores of other regions, and its end when its region has gone on elsewhere
+//! ([ADR 74](../../../../docs/adr/0074-other-regions-see-only-what-the-recovery-copy-has.md)).
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use anyhow::Result;
+use iris_cluster::{CopyProgress, Generations, HeldPackets};
+use iris_core::{CellSender, CoreClock};
+use iris_peer::{CoreSender, Node};
+use iris_store::Engine;
+use iris_store_postgres::RecoveryCopy;
+use iris_types::limits::{COPY_POLL_MS, GENERATIONS_INTERVAL_MS, HELD_PACKET_MS_MAX};
+use iris_types::{CellId, Monotonic};
+use iris_worker::{Cell, Generation};
+
+use super::cluster::node_in;
+use crate::config::Config;
+use crate::recovery::{self, Replaced};
+use crate::storage::{Maintenance, Storage};
+
+/// The way from a core to the other regions. Its threads stop when this value is dropped.
+pub(super) struct Regions {
+    pub(super) generations: Arc<Generations>,
+    pub(super) to_cells: CellSender,
+    _threads: Maintenance,
+}
+
+/// For each region, the own one included: a sender, and the configured addresses of the region's cores.
+struct Senders(BTreeMap<CellId, (CoreSender, Vec<String>)>);
+
+/// Packets that wait for the recovery copy, shared by the workers and the thread that releases them.
+#[derive(Default)]
+struct Waiting {
+    packets: Mutex<HeldPackets>,
+    added: Condvar,
+}
+
+/// State of the thread that asks the database about its recovery copy, and sends the packets that have waited for it.
+struct Releaser {
+    copy: RecoveryCopy,
+    waiting: Arc<Waiting>,
+    senders: Arc<Senders>,
+    clock: CoreClock,
+    /// Last time at which a packet has left or none has waited.
+    moved: Monotonic,
+    /// `true` from the error in the log that packets do not leave until they do.
+    is_stalled: bool,
+}
+
+impl Regions {
+    /// Connects the core with the data `cell` to the other regions. `node` is this process.
+    ///
+    /// # Errors
+    /// The data must not be served, because they are restored from a backup or were replaced.
+    pub(super) fn enter(config: &Config, node: &Node, (cell, storage): (&Cell, &Storage)) -> Result<Self> {
+        let (engine, copy) = (storage.engine(), storage.recovery_copy());
+        let has_copy = copy.is_some();
+        recovery::begin_serving(&engine, cell, has_copy)?;
+        let mut senders = BTreeMap::new();
+        for (cells, region) in config.all_cells() {
+            let sender = CoreSender::start(node_in(node, config, cells.own()), Arc::new(|_| {}))?;
+            senders.insert(cells.own(), (sender, region.cores.clone()));
+        }
+        let senders = Arc::new(Senders(senders));
+        let generations = Arc::new(Generations::new(CellId(cell.number), cell.generation.0));
+        let (mut threads, known, to) =
+            (Maintenance::default(), Arc::clone(&generations), Arc::clone(&senders));
+        threads.start("generations", move |stop| announce(&known, &to, (&engine, has_copy), stop))?;
+        let send: CellSender = match copy {
+            Some(copy) => Releaser::start(copy, senders, Arc::clone(&node.clock), &mut threads)?,
+            None => Arc::new(move |to, packet| senders.send(to, packet)),
+        };
+        let own = Arc::clone(&generations);
+        Ok(Self {
+            generations,
+            to_cells: Arc::new(move |to, packet| send(to, own.mark(packet))),
+            _threads: threads,
+        })
+    }
+}
+
+impl Senders {
+    fn send(&self, to: CellId, message: Vec<u8>) {
+        if let Some((sender, cores)) = self.0.get(&to) {
+            sender.send_to_any(cores, message);
+        }
+    }
+}
+
+/// Tells all configured cores the newest generations, again and again. Ends the process if its own was replaced.
+fn announce(
+    generations: &Generations,
+    senders: &Senders,
+    (engine, has_copy): (&Engine, bool),
+    stop: &AtomicBool,
+) {
+    while !stop.load(Ordering::SeqCst) {
+        if let Some(successor) = generations.successor() {
+            end_replaced(engine, Replaced(Generation(successor)));
+        }
+        if let Some(message) = generations.announcement() {
+            for (sender, cores) in senders.0.values() {
+                cores.iter().for_each(|address| sender.send(address, message.clone()));
+            }
+        }
+        // Announcements do not reach a core that no configuration lists. Errors of the engine are logged by its watch.
+        if let Ok(Some(replaced)) = recovery::look_again(engine, has_copy) {
+            end_replaced(engine, replaced);
+        }
+        std::thread::park_timeout(Duration::from_millis(GENERATIONS_INTERVAL_MS));
+    }
+}
+
+/// Ends the process without a drain, because everything that it would still acknowledge is lost.
+fn end_replaced(engine: &Engine, replaced: Replaced) -> ! {
+    if let Err(error) = replaced.store(engine) {
+        tracing::error!(
+            "cannot record in the data that they are replaced, so do not start this core again: {error}"
+        );
+    }
+    tracing::error!("stopping at once: {replaced}");
+    crate::log::last_error(&replaced.to_string());
+    std::process::exit(1);
+}
+
+impl Waiting {
+    fn lock(&self) -> MutexGuard<'_, HeldPackets> {
+        // Each change is complete before a panic is possible.
+        self.packets.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Releaser {
+    /// Starts the thread, and returns the function that hands it a packet.
+    fn start(
+        copy: RecoveryCopy,
+        senders: Arc<Senders>,
+        clock: CoreClock,
+        threads: &mut Maintenance,
+    ) -> Result<CellSender> {
+        let (waiting, (_, moved)) = (Arc::new(Waiting::default()), clock());
+        let releaser = Self {
+            copy,
+            waiting: Arc::clone(&waiting),
+            senders,
+            clock: Arc::clone(&clock),
+            moved,
+            is_stalled: false,
+        };
+        threads.start("recovery copy", move |stop| releaser.run(stop))?;
+        Ok(Arc::new(move |to, packet| {
+            waiting.lock().push(to, packet, clock().1);
+            waiting.added.notify_one();
+        }))
+    }
+
+    fn run(mut self, stop: &AtomicBool) {
+        // A longer pause after an error, and the time within which the thread notices `stop`.
+        let rest = Duration::from_millis(20 * COPY_POLL_MS);
+        while !stop.load(Ordering::SeqCst) {
+            let packets = self.waiting.lock();
+            let Some(question) = packets.ask() else {
+                drop(self.waiting.added.wait_timeout(packets, rest));
+                self.moved = (self.clock)().1;
+                continue;
+            };
+            drop(packets);
+            let released = self.copy.progress().map(|(written, copied)| {
+                self.waiting.lock().answered(question, CopyProgress { written, copied })
+            });
+            self.log_stall(released.as_ref().map(Vec::len));
+            let pause = if released.is_ok() { Duration::from_millis(COPY_POLL_MS) } else { rest };
+            released.into_iter().flatten().for_each(|(to, packet)| self.senders.send(to, packet));
+            std::thread::park_timeout(pause);
+        }
+    }
+
+    /// Logs when packets stop leaving, and when they leave again. `released` is the number of those that leave now.
+    fn log_stall(&mut self, released: Result<usize, &String>) {
+        let (_, now) = (self.clock)();
+        if released.is_ok_and(|count| count > 0) {
+            self.moved = now;
+            if std::mem::take(&mut self.is_stalled) {
+                tracing::warn!("the recovery copy has caught up, so messages for other regions leave again");
+            }
+        } else if !self.is_stalled && now.millis_since(self.moved) >= HELD_PACKET_MS_MAX {
+            self.is_stalled = true;
+            let reason = released.err().map_or("it is too far behind", String::as_str);
+            tracing::error!(
+                "messages for other regions wait for the recovery copy: {reason}; only if it is lost, and has not been \
+                 and will never be promoted, remove recovery_standby from [storage.postgres], and restart the cores"
+            );
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! The loss of a region, with the configurations of `deploy/regions/` and the commands of `docs/regions.md`: real processes,
+//! real databases, encrypted chats.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods)]
+
+mod support;
+
+use std::path::{Path, PathBuf};
+use std::time::Instant;
+
+use iris_testkit::postgres::PostgresServer;
+use rustix::process::Signal;
+use serde_json::json;
+use support::cluster::Node;
+use support::configured::Configured;
+use support::regions::user_in;
+use support::{Chat, iris, run};
+
+const DOCUMENT: &str = include_str!("../../../docs/regions.md");
+const MACHINES: [&str; 4] = ["10.0.0.1", "10.0.0.2", "10.1.0.1", "10.1.0.2"];
+
+/// The files that all machines have.
+struct Deployment {
+    directory: PathBuf,
+    secrets: Configured,
+}
+
+impl Deployment {
+    fn new(directory: &Path) -> Self {
+        assert_eq!(
+            run(iris().args(["admin", "certs", "init", "--dir"]).arg(directory.join("certs"))).0,
+            Some(0)
+        );
+        Self { directory: directory.to_owned(), secrets: Configured::new(&directory.join("secrets"), &[]) }
+    }
+
+    /// Prepares a machine of the example. Here all machines have one address, and differ by their ports.
+    fn machine(&self, name: &str, database: &PostgresServer) -> Node {
+        let example = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../deploy/regions/{name}.toml"));
+        let mut text = std::fs::read_to_string(example).unwrap();
+        for (number, machine) in (1..).zip(MACHINES) {
+            text = text.replace(&format!("{machine}:7"), &format!("{}:1{number}", self.secrets.proxy));
+        }
+        let text = text.replace("[tokens]", "[tokens]\naccept_unbound = true");
+        let text = text.replace("/run/postgresql", database.socket().to_str().unwrap());
+        let text =
+            text.replace("\"iris\"", "\"postgres\"").replace(":7480", ":0") + "[worker]\nvnodes = 16\n";
+        let (node, certs) = (Node::new(self.directory.join(name), "all", text), self.directory.join("certs"));
+        let issue = ["admin", "certs", "issue", "--role", "all", "--node", name, "--dir"];
+        assert_eq!(run(iris().args(issue).arg(&certs)).0, Some(0));
+        let secrets = ["tokens.secret", "master.key", "server.pem", "server.key"];
+        let files = [
+            (certs.join("ca.pem"), "cluster-ca.pem"),
+            (certs.join(format!("nodes/{name}.pem")), "node.pem"),
+            (certs.join(format!("nodes/{name}.key")), "node.key"),
+        ];
+        for (from, to) in files.into_iter().chain(secrets.map(|file| (self.secrets.file(file), file))) {
+            std::fs::copy(from, node.file(to)).unwrap();
+        }
+        node
+    }
+}
+
+/// Runs a command of the document on a machine.
+fn command(node: &Node, words: &str) -> (Option<i32>, String, String) {
+    assert!(DOCUMENT.contains(&format!("iris {words}")), "{words}");
+    std::fs::write(node.file("iris.toml"), &node.configuration).unwrap();
+    run(iris().args(words.split(' ')).arg("--config").arg(node.file("iris.toml")))
+}
+
+fn send(chat: &mut Chat, to: &str, text: &str, answer: &str) {
+    let found = chat.ask("send", json!({"to": to, "text": text}), answer);
+    assert!(found.get("code").is_none(), "{found}");
+}
+
+fn receive(chat: &mut Chat, text: &str) {
+    if !chat.texts().iter().any(|seen| seen == text) {
+        chat.wait_until("message", |message| message["text"] == text);
+    }
+}
+
+fn history(chat: &mut Chat, with: &str) -> Vec<String> {
+    let before = chat.seen.len();
+    chat.ask("history", json!({"with": with, "limit": 100}), "history_end");
+    let messages = chat.seen[before..].iter().map(|event| &event["message"]);
+    messages.filter(|message| message["history"] == true).map(|message| message["text"].to_string()).collect()
+}
+
+/// ARC-6: the other region has seen nothing that the copy lacks, and has kept everything that the copy has not confirmed.
+#[test]
+fn region_goes_on_with_its_recovery_copy_and_the_old_one_stops_when_it_returns() {
+    let folder = tempfile::tempdir().unwrap();
+    let deployment = Deployment::new(folder.path());
+    let (eu_data, us_data) = (PostgresServer::start(""), PostgresServer::start(""));
+    let (eu_copy, mut us_copy) = (eu_data.standby("eu-copy"), us_data.standby("us-copy"));
+    let (mut eu, mut us) = (deployment.machine("eu-1", &eu_data), deployment.machine("us-1", &us_data));
+    eu.launch();
+    us.start();
+    eu.wait_until_ready();
+    // Their conversation is at home in eu, and both are connected to us.
+    let (first, second) = (user_in(0, "anna"), user_in(1, "bert"));
+    let [mut anna, mut bert] =
+        [&first, &second].map(|user| deployment.secrets.chat_at(us.addresses[0], user, "d"));
+    send(&mut bert, &first, "b1", "sent");
+    receive(&mut anna, "b1");
+    let guaranteed = json!({"to": second, "text": "a1", "durability": "guaranteed"});
+    assert_eq!(anna.ask("send", guaranteed, "sent")["durability"], "guaranteed");
+    receive(&mut bert, "a1");
+
+    eu_data.freeze_replication();
+    send(&mut anna, &second, "lost", "sent");
+    send(&mut bert, &first, "b2", "queued");
+    receive(&mut anna, "b2");
+    eu.wait_for_log("wait for the recovery copy: it is too far behind", 1);
+    eu.signal(Signal::STOP);
+    eu_data.freeze();
+    us_copy.kill();
+
+    let began = Instant::now();
+    eu_copy.query("SELECT pg_promote()");
+    let mut spare = deployment.machine("eu-spare", &eu_copy);
+    let (code, told, errors) = command(&spare, "restore --recovery-copy");
+    assert!(code == Some(0) && told.contains("generation 1"), "{told}{errors}");
+    spare.launch();
+    assert_eq!(us.stop(), Some(0));
+    us.configuration = us.configuration.replace("recovery_standby", "# recovery_standby");
+    us.start();
+    spare.wait_until_ready();
+    assert_eq!(bert.wait_for("sent")["seq"], 3);
+    send(&mut anna, &second, "a2", "sent");
+    receive(&mut bert, "a2");
+    println!("the chat has gone on after {:?}", began.elapsed());
+
+    let missing = format!("no connection to the core at {}:12450", deployment.secrets.proxy);
+    assert_eq!(spare.log().matches(&missing).count(), 2, "edge and core each log the spare of us once");
+
+    eu_data.resume();
+    eu.signal(Signal::CONT);
+    assert_eq!(eu.wait(), Some(1));
+    let (code, _, errors) = run(&mut eu.command());
+    assert!(code == Some(1) && errors.contains("are never served again"), "{errors}");
+    send(&mut bert, &first, "b3", "sent");
+    receive(&mut anna, "b3");
+    assert_eq!([anna.texts(), bert.texts()], [&["b1", "b2", "b3"][..], &["a1", "a2"]]);
+    let expected = ["b1", "a1", "b2", "a2", "b3"].map(|text| json!(text).to_string());
+    assert_eq!([history(&mut anna, &second), history(&mut bert, &first)], [expected.clone(), expected]);
+}
