@@ -48,7 +48,7 @@ pub(crate) fn cluster(options: &Cluster, iris: &Path) -> Result<Report> {
     let load = Load { program: Some(iris.to_owned()), rate, ..options.load.clone() };
     load::check_body(&load)?;
     let mut server = OwnServer::new(&load, &format!("[worker]\n{}\n", options.worker.join("\n")))?;
-    server.cores = Some(options.cores);
+    server.processes = Some(format!("--cluster={}", options.cores));
     let directory = server.directory();
     let disk = machine::describe(&directory)["disk"].to_string();
     ensure!(

@@ -1,4 +1,4 @@
-//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | document`.
+//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | regions | document`.
 //!
 //! They are not part of the product. `iris-bench` generates the load, and the checkers of `iris-history` verify what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
@@ -15,7 +15,9 @@ mod filler;
 #[path = "../../crates/iris/src/memory.rs"]
 mod memory;
 mod options;
+mod recorded_clients;
 mod recorder;
+mod regions;
 
 use std::process::ExitCode;
 
@@ -59,6 +61,12 @@ fn run(scenario: Scenario) -> Result<()> {
         Scenario::Fill(mut options) => {
             options.load.program = Some(iris);
             fill::fill(&options)?.publish(options.load.json.as_deref())
+        }
+        Scenario::Regions(mut options) => {
+            options.load.program = Some(iris);
+            let report = regions::regions(&options)?;
+            report.publish(options.load.json.as_deref())?;
+            regions::check(&report)
         }
         Scenario::Chaos(options) => chaos::run(&options, &iris),
         Scenario::Document(options) => document::write(&options),

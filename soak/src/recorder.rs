@@ -12,8 +12,8 @@ use iris_client_core::{
 };
 use iris_console::print_error;
 use iris_history::{
-    Device, Fact, HistoryFact, LoginFact, Message, Observation, Recording, RepeatFact, Seen, SendFact,
-    ServerFact,
+    Device, Fact, HistoryFact, LoginFact, Message, Notification, Observation, Recording, RepeatFact, Seen,
+    SendFact, ServerFact,
 };
 use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
@@ -159,6 +159,11 @@ impl Recorder {
         self.devices.len()
     }
 
+    /// Returns the name that the device with this index has in the recording.
+    pub(crate) fn device(&self, index: usize) -> Option<Device> {
+        self.devices.get(index).map(|device| device.device)
+    }
+
     pub(crate) fn user(&self, index: usize) -> Option<&UserId> {
         self.devices.get(index).map(|device| &device.user)
     }
@@ -227,6 +232,12 @@ impl Recorder {
             BatchItem::Entry(Entry::OwnSent(own_sent)) => {
                 let place = (own_sent.conversation, own_sent.seq);
                 self.seen(own_sent.offset.0, place, own_sent.id, &own, None)
+            }
+            BatchItem::Entry(entry @ (Entry::QueuedSent(_) | Entry::QueuedRefused(_))) => {
+                return self.fact(
+                    index,
+                    Fact::Noticed { offset: entry.offset().0, notice: Notification::QueuedResult },
+                );
             }
             // Only later versions of the protocol have other entries.
             BatchItem::Entry(_) => return,

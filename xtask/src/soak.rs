@@ -10,7 +10,7 @@ use crate::outcome::Outcome;
 use crate::{build, process};
 
 /// Names of the scenarios that `cargo xtask bench` has in addition to those of `iris bench`.
-pub(crate) const SCENARIOS: [&str; 5] = ["backup", "cluster", "crash", "fill", "document"];
+pub(crate) const SCENARIOS: [&str; 6] = ["backup", "cluster", "crash", "fill", "regions", "document"];
 
 const KILLS_LIMIT: Duration = Duration::from_secs(300);
 

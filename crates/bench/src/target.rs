@@ -100,8 +100,8 @@ pub struct OwnServer {
     folder: PathBuf,
     child: Option<Child>,
     kept: bool,
-    /// Number of cores for `iris dev --cluster`. `None` for a single server.
-    pub cores: Option<u8>,
+    /// Argument with which `iris dev` starts further processes, like `--cluster=3`. `None` for a single server.
+    pub processes: Option<String>,
 }
 
 impl OwnServer {
@@ -118,7 +118,7 @@ impl OwnServer {
         let name = format!("iris-bench-{}", &hexadecimal(&random::<6>()?[..])[..]);
         let folder = std::env::temp_dir().join(name);
         fs::create_dir(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-        let own = Self { program, folder, child: None, kept: false, cores: None };
+        let own = Self { program, folder, child: None, kept: false, processes: None };
         fs::write(own.overrides(), overrides)?;
         Ok(own)
     }
@@ -162,8 +162,8 @@ impl OwnServer {
             .arg(&directory)
             .args(["--listen", "127.0.0.1:0", "--no-accounts", "--overrides"])
             .arg(self.overrides())
-            .args(self.cores.map(|cores| format!("--cluster={cores}")))
-            .stdin(Stdio::null())
+            .args(&self.processes)
+            .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(log)
             .spawn()
@@ -187,6 +187,12 @@ impl OwnServer {
             Some(child) => child.try_wait()?,
             None => None,
         })
+    }
+
+    /// Gives the running process a command, as an operator of `iris dev --regions` would type it.
+    pub fn command(&mut self, line: &str) -> Result<()> {
+        let input = self.child.as_mut().and_then(|child| child.stdin.as_mut());
+        Ok(writeln!(input.context("the server is not running")?, "{line}")?)
     }
 
     /// Kills the process with SIGKILL and waits until it has ended.
@@ -242,7 +248,7 @@ impl Drop for OwnServer {
     fn drop(&mut self) {
         // An error is ignored, because `drop` cannot return it.
         // The databases of a killed cluster would still write to the directory while it is removed.
-        let _ = if self.cores.is_some() { self.stop() } else { self.kill() };
+        let _ = if self.processes.is_some() { self.stop() } else { self.kill() };
         if !self.kept {
             let _ = fs::remove_dir_all(&self.folder);
         }

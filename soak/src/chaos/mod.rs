@@ -26,7 +26,7 @@ use anyhow::{Context, Result, bail};
 use iris_bench::clock::Stopwatch;
 use iris_console::{print_error, print_line};
 
-use clients::{Clients, Shared};
+use clients::Shared;
 use cluster::Cluster;
 use faults::Injector;
 use plan::Kind;
@@ -79,7 +79,7 @@ pub(crate) fn run(options: &Options, iris: &Path) -> Result<()> {
     let (access, shared) = (setup::access()?, Shared::default());
     let mut injector = Injector::new(cluster, &shared, clock);
     let (stopped, recording) = std::thread::scope(|scope| {
-        let clients = scope.spawn(|| Clients::new(access, clock, seed, options.rate)?.run(&shared));
+        let clients = scope.spawn(|| clients::chat(access, clock, seed, options.rate, &shared));
         let stopped = cause_faults(&mut injector, options, seed, clock);
         shared.finish();
         (stopped, clients.join())
