@@ -27,6 +27,8 @@ struct Shared {
     /// Queue of messages for each core, by its address. A queue exists as long as a task connects or sends to that
     /// address.
     queues: Mutex<BTreeMap<String, Queue>>,
+    /// Retry state of the addresses whose task has ended, so that a core that stays away is not logged for each message.
+    failed: Mutex<BTreeMap<String, Retries>>,
 }
 
 /// Messages that wait to be sent to one other core.
@@ -47,7 +49,8 @@ impl CoreSender {
     /// The system's error if the thread cannot be started.
     pub fn start(node: Node, on_refused: Arc<dyn Fn(&str) + Send + Sync>) -> io::Result<Self> {
         let thread = Thread::start("core-sender", &node)?;
-        let shared = Arc::new(Shared { node, tasks: thread.tasks(), on_refused, queues: Mutex::default() });
+        let (tasks, queues, failed) = (thread.tasks(), Mutex::default(), Mutex::default());
+        let shared = Arc::new(Shared { node, tasks, on_refused, queues, failed });
         Ok(Self { shared, _thread: thread })
     }
 
@@ -97,7 +100,7 @@ impl Shared {
     /// Connects to the core at `address` and sends its queue. After a failure, drops the queued messages and pauses.
     /// Then connects again if there are new messages, and otherwise returns.
     async fn dial(self: Arc<Self>, address: String, wake: Arc<Notify>) {
-        let mut retries = Retries::new(&self.node);
+        let mut retries = lock(&self.failed).remove(&address).unwrap_or_else(|| Retries::new(&self.node));
         loop {
             let error = match connection::connect(&self.node, NodeRole::Core, &address).await {
                 Ok(stream) => self.run(stream, &address, &wake, &mut retries).await,
@@ -112,6 +115,11 @@ impl Shared {
             let mut queues = lock(&self.queues);
             if queues.get(&address).is_none_or(|queue| queue.messages.is_empty()) {
                 queues.remove(&address);
+                let mut failed = lock(&self.failed);
+                if failed.len() >= CORES_MAX {
+                    failed.pop_first();
+                }
+                failed.insert(address, retries);
                 return;
             }
         }
