@@ -52,6 +52,18 @@ counter! {
     /// Number that grows each time a vnode gets a new owner. Its upper 16 bits are the generation.
     Epoch(u64)
 }
+
+impl Epoch {
+    /// Number of low bits, which count the changes of the vnode's owner.
+    pub const COUNT_BITS: u32 = 48;
+
+    /// Returns the generation of the data in which a vnode has got this epoch. It grows with each restore.
+    #[must_use]
+    pub const fn generation(self) -> u16 {
+        (self.0 >> Self::COUNT_BITS) as u16
+    }
+}
+
 counter! {
     /// Place of a key event in the key log of its conversation. The first is 1. 0 stands for no key event.
     KeyEventNumber(u64)

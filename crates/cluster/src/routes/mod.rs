@@ -4,7 +4,7 @@
 //! Each core lists the vnodes that it serves ([`ToEdge::Serving`]), and the edge picks the core with the highest epoch.
 //! While a vnode has no owner, the clients stay connected and its requests are held for a while. When it gets an owner,
 //! the event loops register the sessions of its users there. Then its unanswered requests are sent again, before newer
-//! ones.
+//! ones. If the owner has restored data, the connections are closed instead.
 
 mod outgoing;
 mod owners;
@@ -31,6 +31,7 @@ pub struct Routes {
     event_loops: u16,
     owners: Owners,
     sessions: BTreeMap<ConnectionId, Session>,
+    has_closed_outdated: bool,
     /// Vnodes with a new owner, for which the event loops were not yet asked to register their sessions.
     unregistered: BTreeSet<VnodeId>,
     /// The request to register sessions that some event loops have not answered yet, if any. Only one runs at a time,
@@ -49,6 +50,10 @@ struct Session {
     /// Vnode of the session's user.
     home: VnodeId,
     is_accepted: bool,
+    /// Generation of the data that have accepted the login.
+    generation: u16,
+    /// `true` once the connection was told to close, because those data were replaced.
+    is_outdated: bool,
 }
 
 /// A [`ToEdge::RegisterSessions`] that the event loops are processing.
@@ -72,6 +77,7 @@ impl Routes {
             event_loops,
             owners: Owners::default(),
             sessions: BTreeMap::new(),
+            has_closed_outdated: false,
             unregistered: BTreeSet::new(),
             round: None,
             registrations: BTreeMap::new(),
@@ -119,12 +125,14 @@ impl Routes {
                     self.sessions.remove(session);
                     self.outgoing.end_session(*session);
                 }
+                ToCore::Request { session, .. } if self.is_outdated(*session) => continue,
                 _ if !is_needless && !self.outgoing.has_room(place) => {
                     refused.push(message);
                     continue;
                 }
                 ToCore::Attach { session, .. } => {
-                    self.sessions.insert(*session, Session { home: vnode, is_accepted: false });
+                    let new = Session { home: vnode, is_accepted: false, generation: 0, is_outdated: false };
+                    self.sessions.insert(*session, new);
                 }
                 ToCore::Register { .. } | ToCore::Request { .. } | ToCore::Account { .. } => {}
             }
@@ -143,7 +151,9 @@ impl Routes {
     pub fn register(&mut self, event_loop: u16, sessions: Vec<ToCore>) {
         let Some(round) = &mut self.round else { return }; // Nobody has asked.
         self.outgoing.forget_syncs(event_loop, &round.asked.vnodes);
-        for message in sessions {
+        let is_current =
+            |message: &ToCore| self.sessions.get(&message.session()).is_none_or(|one| !one.is_outdated);
+        for message in sessions.into_iter().filter(is_current) {
             let vnode = message.home(self.vnodes);
             if let Some(owner) = self.owners.of(vnode).filter(|_| round.current.contains(&vnode)) {
                 self.registrations.entry(owner.link).or_default().push_back((vnode, message));
@@ -289,6 +299,7 @@ impl Routes {
             && let Some(known) = self.sessions.get_mut(&session).filter(|known| !known.is_accepted)
         {
             known.is_accepted = matches!(answer, Answer::Attached(_));
+            known.generation = self.owners.of(known.home).map_or(0, |owner| owner.epoch.generation());
             if !known.is_accepted {
                 self.sessions.remove(&session);
             }
@@ -299,6 +310,10 @@ impl Routes {
         let changed = self.owners.choose(now);
         if changed.is_empty() {
             return;
+        }
+        let generations = changed.keys().filter_map(|vnode| Some(self.owners.of(*vnode)?.epoch.generation()));
+        if let Some(generation @ 1..) = generations.max() {
+            self.close_outdated(generation);
         }
         self.outgoing.take_back(&changed, now);
         // The next owner may come before the caller looks at the deadline.
@@ -314,6 +329,23 @@ impl Routes {
         self.unregistered
             .extend(changed.iter().filter(|(_, change)| change.has_owner).map(|(vnode, _)| *vnode));
         self.begin_round();
+    }
+
+    /// Closes the connections that have logged in before the data got `generation`. Their acknowledgements are of entries
+    /// that may be lost, and would make the restored inbox skip others. A new login also makes a device repeat queued messages.
+    fn close_outdated(&mut self, generation: u16) {
+        for (session, state) in &mut self.sessions {
+            if state.is_accepted && state.generation < generation && !state.is_outdated {
+                (state.is_outdated, self.has_closed_outdated) = (true, true);
+                self.outgoing.end_session(*session);
+                self.to_edge.push(ToEdge::Close { session: *session, code: ErrorCode::Unavailable });
+            }
+        }
+    }
+
+    /// Returns `true` for a connection that `close_outdated` has closed. Without a restore, nothing is looked up.
+    fn is_outdated(&self, session: ConnectionId) -> bool {
+        self.has_closed_outdated && self.sessions.get(&session).is_some_and(|state| state.is_outdated)
     }
 
     /// Asks the event loops for the sessions of the vnodes with a new owner, unless they are still answering the

@@ -169,6 +169,28 @@ fn new_owner_gets_sessions_then_unanswered_requests_and_other_vnodes_go_on() {
 }
 
 #[test]
+fn restored_data_hear_nothing_of_the_connections_from_before() {
+    let (mut edge, restored) = (Edge::new(), 1 << Epoch::COUNT_BITS);
+    let acknowledge = || request(session(0), 0, Request::Acknowledge { up_to: Offset(9) });
+    edge.ask(0, 1);
+    edge.sent(A);
+    edge.submit(acknowledge());
+    edge.serving(B, &[(0, restored)], START);
+    assert_eq!(edge.heard(), ["close 0", "close 1", "register [0]"]);
+    edge.submit(acknowledge());
+    edge.0.register(0, vec![registration(session(0))]);
+    assert_eq!(edge.sent(B), NOTHING);
+    // One user logs in at the restored data, and another at a vnode that the old core still serves.
+    for (link, slot) in [(B, 4), (A, 5)] {
+        edge.submit(login(session(slot)));
+        edge.sent(link);
+        edge.answer(link, slot, 0, ATTACHED);
+    }
+    edge.serving(B, &[(0, restored), (1, restored)], START);
+    assert_eq!(edge.heard(), ["answer 0", "answer 0", "close 5", "register [1]"]);
+}
+
+#[test]
 fn account_call_follows_its_vnode_and_is_answered_once() {
     let (mut edge, session, bytes) = (Edge::new(), session(4), AccountBytes(vec![7].into()));
     edge.submit(ToCore::Account { session, user: user(session), call: bytes.clone() });

@@ -17,9 +17,6 @@ use crate::engine::directory::{self, Entry};
 
 const KEY: &str = "cell";
 const CELLS_TAG: u64 = 1;
-/// Number of low bits of an epoch, which count the changes of the vnode's owner. The remaining high bits hold the
-/// generation.
-const COUNT_BITS: u32 = 48;
 
 /// Contents of the register `cell`, which identify the data in a store: their cluster, generation and number of vnodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -200,20 +197,20 @@ impl Cell {
 impl Generation {
     /// Returns the generation in which a vnode has got `epoch`.
     pub(crate) const fn of(epoch: Epoch) -> Self {
-        Self((epoch.0 >> COUNT_BITS) as u16)
+        Self(epoch.generation())
     }
 
     /// Returns `epoch` with its upper 16 bits replaced by this generation. The lower bits, which count the vnode's
     /// owners, stay.
     const fn with_count_of(self, epoch: Epoch) -> Epoch {
-        Epoch((self.0 as u64) << COUNT_BITS | without_generation(epoch).0)
+        Epoch((self.0 as u64) << Epoch::COUNT_BITS | without_generation(epoch).0)
     }
 }
 
 /// Returns `epoch` without its generation bits, which is how chunks store it. This keeps chunks small, and lets a start
 /// replay a log that was written before a restore. The remaining bits are still unique within one log.
 pub(crate) const fn without_generation(epoch: Epoch) -> Epoch {
-    Epoch(epoch.0 & ((1 << COUNT_BITS) - 1))
+    Epoch(epoch.0 & ((1 << Epoch::COUNT_BITS) - 1))
 }
 
 impl fmt::Display for ClusterId {
