@@ -94,7 +94,7 @@ impl ClientCore {
             ConnectionEvent::SyncNeeded if self.encryption.is_some() => {
                 self.hold_arrival(Arrival::SyncNeeded, now)?
             }
-            ConnectionEvent::PageEnd { live, .. } => self.inbox.page_end(live, &mut self.outputs),
+            ConnectionEvent::PageEnd { live, .. } => self.page_ended(live),
             ConnectionEvent::SyncNeeded => self.inbox.need_sync(),
             ConnectionEvent::Answered { request, mut answer } => {
                 if let Answer::Conversations(page) = &mut answer {
@@ -185,6 +185,14 @@ impl ClientCore {
         gap.into_iter()
             .chain(entries.into_iter().map(Arrival::Entry))
             .try_for_each(|it| self.hold_arrival(it, now))
+    }
+
+    /// Processes the end of an inbox page. After the first sync of a connection, queued messages without a result are sent
+    /// again, because their region may have been lost, and may have gone on with a copy that lacks them.
+    pub(crate) fn page_ended(&mut self, live: bool) {
+        if self.inbox.page_end(live, &mut self.outputs) {
+            self.outbox.repeat_queued(&mut self.outputs);
+        }
     }
 
     /// Stores inbox entries, whose messages have the bodies that the application is to get.

@@ -186,15 +186,19 @@ impl Inbox {
     }
 
     /// Processes the end of an inbox page. `live` is set after the last page: now the server pushes new entries.
-    pub(crate) fn page_end(&mut self, live: bool, outputs: &mut TurnOutputs) {
+    /// Returns `true` if that happens for the first time on this connection.
+    pub(crate) fn page_end(&mut self, live: bool, outputs: &mut TurnOutputs) -> bool {
+        let is_first = live && !self.synced;
         self.is_accepted = true;
         if live {
             self.sync = Sync::Live;
             self.refusals = 0;
-            if !std::mem::replace(&mut self.synced, true) {
-                outputs.then(AfterStored::Event(ClientEvent::Synced));
-            }
         }
+        if is_first {
+            self.synced = true;
+            outputs.then(AfterStored::Event(ClientEvent::Synced));
+        }
+        is_first
     }
 
     /// Stores inbox entries from the server and queues their events, skipping duplicates. `gap` has the first and last

@@ -326,6 +326,17 @@ fn queued_message_is_repeated_if_its_entry_may_be_lost() {
 }
 
 #[test]
+fn queued_message_without_a_result_is_repeated_after_the_first_sync_of_a_connection() {
+    let mut device = Device::live();
+    let (first, second) = (device.queue(), device.queue());
+    let mut device = Device::start(device.database);
+    device.hear(&ServerFrame::Entry(queued_sent(1, first.id)));
+    let (request, last) = (device.sync, Offset(1));
+    device.hear(&ServerFrame::PageEnd(PageEnd { request, last, log_end: last, live: true }));
+    assert_eq!(device.retried_ids(), [second.id]);
+}
+
+#[test]
 fn connected_device_repeats_a_refused_message_within_seconds() {
     let mut device = Device::live();
     let (mut request, _) = device.send(Durability::Quorum);

@@ -4,6 +4,7 @@
 
 mod support;
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
@@ -96,12 +97,13 @@ fn region_goes_on_with_its_recovery_copy_and_the_old_one_stops_when_it_returns()
     eu.launch();
     us.start();
     eu.wait_until_ready();
-    // Their conversation is at home in eu, and both are connected to us.
-    let (first, second) = (user_in(0, "anna"), user_in(1, "bert"));
-    let [mut anna, mut bert] =
-        [&first, &second].map(|user| deployment.secrets.chat_at(us.addresses[0], user, "d"));
+    // Bert's conversation with Anna is at home in eu, and that with Carl in us. All are connected to us.
+    let (first, second, third) = (user_in(0, "anna"), user_in(1, "bert"), user_in(0, "carl"));
+    let [mut anna, mut bert, mut carl] =
+        [&first, &second, &third].map(|user| deployment.secrets.chat_at(us.addresses[0], user, "d"));
     send(&mut bert, &first, "b1", "sent");
     receive(&mut anna, "b1");
+    send(&mut carl, &second, "c1", "sent");
     let guaranteed = json!({"to": second, "text": "a1", "durability": "guaranteed"});
     assert_eq!(anna.ask("send", guaranteed, "sent")["durability"], "guaranteed");
     receive(&mut bert, "a1");
@@ -109,6 +111,7 @@ fn region_goes_on_with_its_recovery_copy_and_the_old_one_stops_when_it_returns()
     eu_data.freeze_replication();
     send(&mut anna, &second, "lost", "sent");
     send(&mut bert, &first, "b2", "queued");
+    send(&mut carl, &second, "c2", "queued");
     receive(&mut anna, "b2");
     eu.wait_for_log("wait for the recovery copy: it is too far behind", 1);
     eu.signal(Signal::STOP);
@@ -120,14 +123,16 @@ fn region_goes_on_with_its_recovery_copy_and_the_old_one_stops_when_it_returns()
     let mut spare = deployment.machine("eu-spare", &eu_copy);
     let (code, told, errors) = command(&spare, "restore --recovery-copy");
     assert!(code == Some(0) && told.contains("generation 1"), "{told}{errors}");
-    spare.launch();
+    spare.start();
+    carl.wait_for("disconnected");
+    carl.wait_for("synced");
     assert_eq!(us.stop(), Some(0));
     us.configuration = us.configuration.replace("recovery_standby", "# recovery_standby");
     us.start();
-    spare.wait_until_ready();
     assert_eq!(bert.wait_for("sent")["seq"], 3);
     send(&mut anna, &second, "a2", "sent");
     receive(&mut bert, "a2");
+    receive(&mut bert, "c2");
     println!("the chat has gone on after {:?}", began.elapsed());
 
     let missing = format!("no connection to the core at {}:12450", deployment.secrets.proxy);
@@ -140,7 +145,8 @@ fn region_goes_on_with_its_recovery_copy_and_the_old_one_stops_when_it_returns()
     assert!(code == Some(1) && errors.contains("are never served again"), "{errors}");
     send(&mut bert, &first, "b3", "sent");
     receive(&mut anna, "b3");
-    assert_eq!([anna.texts(), bert.texts()], [&["b1", "b2", "b3"][..], &["a1", "a2"]]);
+    assert_eq!(anna.texts(), ["b1", "b2", "b3"]);
+    assert_eq!(BTreeSet::from_iter(bert.texts()), ["a1", "a2", "c1", "c2"].map(str::to_owned).into());
     let expected = ["b1", "a1", "b2", "a2", "b3"].map(|text| json!(text).to_string());
     assert_eq!([history(&mut anna, &second), history(&mut bert, &first)], [expected.clone(), expected]);
 }

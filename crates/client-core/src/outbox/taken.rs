@@ -132,7 +132,7 @@ impl Outbox {
         Some(send)
     }
 
-    /// Sends all queued messages again with their ids, because the entries with their results may be lost.
+    /// Sends all queued messages again with their ids, because they or the entries with their results may be lost.
     pub(crate) fn repeat_queued(&mut self, outputs: &mut TurnOutputs) {
         for (_, number) in std::mem::take(&mut self.queued) {
             self.store_state(number, State::Waiting, outputs);

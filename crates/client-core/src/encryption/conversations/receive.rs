@@ -309,7 +309,7 @@ impl ClientCore {
             }
             Arrival::Entry(entry) => self.store_entries(None, vec![entry], now)?,
             Arrival::Sent(offset, sent) => self.inbox.take_own_entry(offset, sent.id, &mut self.outputs)?,
-            Arrival::PageEnd { live } => self.inbox.page_end(live, &mut self.outputs),
+            Arrival::PageEnd { live } => self.page_ended(live),
             Arrival::SyncNeeded => self.inbox.need_sync(),
         }
         own.into_iter()
