@@ -12,11 +12,19 @@ use crate::{build, process};
 /// Names of the scenarios that `cargo xtask bench` has in addition to those of `iris bench`.
 pub(crate) const SCENARIOS: [&str; 6] = ["backup", "cluster", "crash", "fill", "regions", "document"];
 
-const KILLS_LIMIT: Duration = Duration::from_secs(300);
+const LIMIT: Duration = Duration::from_secs(300);
 
 /// Kills a server 20 times, under load and while it starts, and checks that no message is lost.
 pub(crate) fn kills(root: &Path) -> Result<Outcome> {
     let mut command = Command::new(build::program(root, "iris-soak")?);
     command.current_dir(root).args(["crash", "--kills", "20"]);
-    process::run(command, KILLS_LIMIT)
+    process::run(command, LIMIT)
+}
+
+/// Cuts the links between three regions under load, and checks that no message is lost.
+pub(crate) fn cuts(root: &Path) -> Result<Outcome> {
+    let mut command = Command::new(build::program(root, "iris-soak")?);
+    let arguments = "regions --connections 30 --rate 100 --seconds 1 --cut-seconds 6 --short-cuts 3";
+    command.current_dir(root).args(arguments.split(' '));
+    process::run(command, LIMIT)
 }
