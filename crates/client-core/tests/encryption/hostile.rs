@@ -9,7 +9,7 @@ use iris_types::limits::TRANSCRIPT_MARKS_MAX;
 use iris_types::request::HistoryFrom;
 use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
 
-use crate::account::{device_key, list};
+use crate::account::{device, device_key, list};
 use crate::chat::*;
 use crate::world::{World, user};
 
@@ -131,6 +131,24 @@ fn plain_changed_and_repeated_messages_are_rejected() {
     let forged = |seq| Alarm::ForgedMessage { conversation, seq: Seq(seq), from: from.clone() };
     let plain = Alarm::PlainText { conversation, seq: Seq(2), from: from.clone() };
     assert_eq!(world.devices[1].alarms(), [plain, forged(3), forged(4)]);
+}
+
+#[test]
+fn message_is_rejected_if_it_is_repeated_in_a_key_epoch_that_the_device_is_outside_of() {
+    let mut world = world_of(&["alice", "bob"]);
+    let laptop = approved(&mut world, 1, "laptop");
+    world.turn_off(laptop);
+    world.change_keys("bob", |keys| drop(keys.prekeys.remove(&device("laptop"))));
+    say(&mut world, 0, &to("bob"), "pay");
+    world.calm();
+    (0..2).for_each(|at| world.turn_off(at));
+    world.restart(laptop);
+    world.calm();
+    world.restart(laptop);
+    let first = world.server.history_of(&user("alice"), &user("bob")).remove(0);
+    inject(&mut world, "alice", &to("bob"), Some(first.id), first.body.kind(), first.body.bytes());
+    world.calm();
+    assert_eq!(read(&world, laptop, direct()), ["pay", "(rejected)"]);
 }
 
 #[test]

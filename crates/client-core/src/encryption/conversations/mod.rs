@@ -395,7 +395,7 @@ impl Conversation {
                 let record = self.change();
                 (record.seen, record.unplaced, record.named, record.entered, record.ahead) =
                     Default::default();
-                record.witnessed = KeyEventNumber::ZERO;
+                (record.witnessed, record.outside) = Default::default();
                 // All key backups may have lost the root key of the current key epoch.
                 record.must_re_key = true;
                 // The next read shows if the key log has lost anything.

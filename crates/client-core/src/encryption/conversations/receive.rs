@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use iris_e2ee::Transcript;
 use iris_protocol::client::Entry;
-use iris_types::limits::{HELD_BYTES_MAX, HELD_ENTRIES_MAX, KEY_WAIT_MS_MAX};
+use iris_types::limits::{HELD_BYTES_MAX, HELD_ENTRIES_MAX, KEY_WAIT_MS_MAX, TRANSCRIPT_MARKS_MAX};
 use iris_types::request::Sent;
 use iris_types::{
     BodyKind, Change, ConversationId, ConversationTitle, InboxEntry, InboxItem, InboxMessage, KeyEventNumber,
@@ -14,7 +14,7 @@ use iris_types::{
 
 use super::GAP;
 use super::decrypt::{Decryption, Encrypted, Source};
-use super::state::{Conversation, Halt, Step, Work};
+use super::state::{Conversation, Halt, Record, Step, Work};
 use super::stored::{encode, put};
 use crate::encryption::users::Moment;
 use crate::inbox::MissingEntries;
@@ -152,6 +152,9 @@ impl Conversation {
         let (named, conversation, seq) = (encrypted.named(), self.id, message.seq);
         // A later try does not know the order of the inbox. A server must not get around it by holding back an answer.
         let result = result.or_else(|| (named < self.record.named).then(|| self.reject(w, &encrypted)));
+        let hash = Transcript::body_hash(message.body.bytes());
+        let result =
+            if self.repeats_outside(named, &hash) { Some(self.reject(w, &encrypted)) } else { result };
         if let Some(Decryption::Final(_, Some(mark))) = result {
             self.change().named = self.record.named.max(named);
             if let Some(epoch) = self.epoch_of(named).filter(|epoch| epoch.contradicts(mark, gap_at)) {
@@ -159,11 +162,7 @@ impl Conversation {
                 w.alarm(Alarm::TranscriptMismatch { conversation, seq, from: message.from.clone() });
             }
         }
-        self.passed(
-            w,
-            (seq, message.id, &message.from),
-            Some((named, Transcript::body_hash(message.body.bytes()))),
-        );
+        self.passed(w, (seq, message.id, &message.from), Some((named, hash)));
         if named > self.last() && self.record.ahead.as_ref().is_none_or(|((ahead, _), _)| *ahead < named) {
             (self.change().ahead, self.planning.ready) = (Some(((named, seq), message.from.clone())), None);
         }
@@ -175,6 +174,24 @@ impl Conversation {
             result => self.wait_for_keys(w, message.clone(), result.as_ref()),
         };
         Ok(())
+    }
+
+    /// Returns `true` if a body has passed the inbox before while the device had no sender keys for it. Otherwise records it
+    /// if that is so now, because a root key decrypts it any number of times.
+    fn repeats_outside(&mut self, named: KeyEventNumber, hash: &[u8; 32]) -> bool {
+        let (mark, is_outside) =
+            ((named, std::array::from_fn(|at| hash[at])), self.epoch_number(named).is_none());
+        let Record { outside, named: newest, .. } = self.change();
+        // A message that names an earlier key event is rejected anyway.
+        outside.retain(|(named, _)| named >= newest);
+        let is_repeated = outside.contains(&mark);
+        if is_outside && !is_repeated {
+            if outside.len() >= TRANSCRIPT_MARKS_MAX {
+                outside.pop_front();
+            }
+            outside.push_back(mark);
+        }
+        is_repeated
     }
 
     /// Adds a message to its transcript. `body` is the key event that it names and its hash, if they are known.

@@ -99,6 +99,8 @@ pub(super) struct Record {
     pub(super) unplaced: Seq,
     /// The greatest key event that a decrypted message of the inbox has named.
     pub(super) named: KeyEventNumber,
+    /// The newest messages that have passed the inbox without sender keys: the named key event, and the beginning of the hash.
+    pub(super) outside: VecDeque<(KeyEventNumber, [u8; 8])>,
     /// The greatest known key event that any message of the inbox has named: see `log_check.rs`.
     pub(super) witnessed: KeyEventNumber,
     /// The greatest key event that a message of the inbox has named and that the device lacks, with its `seq` and author.

@@ -223,7 +223,7 @@ structs! {
     Record {
         followed, is_behind, is_anchored, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
         re_keyed_at, sent_since_re_key, must_re_key, departed, admitting, opens_history, doubted, announced, requests,
-        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed
+        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed, outside
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
@@ -271,6 +271,7 @@ fn collect<T: Field, C: Default + Extend<T>>(reader: &mut Reader<'_>) -> Result<
 
 fields! {
     VecDeque<(Seq, ([u8; 8], MessageId))>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<(_, _), _>(r);
+    VecDeque<(KeyEventNumber, [u8; 8])>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<(_, _), _>(r);
     BTreeSet<UserId>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<UserId, _>(r);
     BTreeSet<KeyEventNumber>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<KeyEventNumber, _>(r);
 }
