@@ -152,6 +152,19 @@ fn message_is_rejected_if_it_is_repeated_in_a_key_epoch_that_the_device_is_outsi
 }
 
 #[test]
+fn message_of_another_key_epoch_is_rejected_even_if_it_fits_a_deleted_sender_key() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "one");
+    world.calm();
+    // The header stays, and names the used sender key. The rest is as foreign as that of a hidden key epoch.
+    let mut bytes = world.server.sends[0].body.bytes().to_vec();
+    bytes.last_mut().into_iter().for_each(|byte| *byte ^= 1);
+    world.pass_ms(1);
+    inject(&mut world, "alice", &to("bob"), None, BodyKind::ENCRYPTED, &bytes);
+    assert_eq!(read(&world, 1, direct()), ["one", "(rejected)"]);
+}
+
+#[test]
 fn message_is_rejected_if_it_is_repeated_after_many_others() {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, 0, &to("bob"), "yes");

@@ -111,6 +111,11 @@ impl Conversation {
             let Some(root) = root.filter(|root: &RootKey| tried < Some(root.key_event())) else { continue }; // No newer root key is there.
             tried = Some(root.key_event());
             match with_lists(w, message, (since, header.generation), |incoming| root.decrypt(incoming))? {
+                // The device was in the key epoch that the message names, so no other root key can be the right one.
+                Err(DecryptError::WrongKey) if number == tried && self.known_roots.is_from_mls(&root) => {
+                    let is_unread = source == (Source::Inbox { has_read_log: false });
+                    return Ok(if is_unread { Decryption::Withheld } else { self.reject(w, message) });
+                }
                 Err(DecryptError::WrongKey) => {}
                 attempt => {
                     // After the server has lost key events, the device knows only a part of the root keys.
