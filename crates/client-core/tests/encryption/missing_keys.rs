@@ -1,10 +1,11 @@
 //! Devices that lack keys although everybody is honest. The simulator has found most of these cases.
 
 use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, Query};
-use iris_types::{BodyKind, GroupChange, KeyEventNumber, Policy, Target};
+use iris_types::{BodyKind, GroupChange, KeyEventNumber, Policy, Role, Target};
 
 use crate::account::{add, add_without_secrets, secrets, stored};
 use crate::chat::*;
+use crate::groups::admitted;
 use crate::world::{World, user};
 
 /// Returns the kind with which the history has the last message, and the number of waiting messages afterwards.
@@ -38,6 +39,28 @@ fn own_commit_from_before_a_restore_of_the_database_raises_no_alarm() {
     world.calm();
     assert_eq!(read(&world, 0, group), ["hello"]);
     assert_quiet(&world);
+}
+
+#[test]
+fn abandoned_invitation_does_not_withdraw_the_admission_that_another_member_has_signed() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
+    change(&mut world, 0, group, GroupChange::SetRole(user("bob"), Role::Admin));
+    world.calm();
+    let invitation = Query::ChangeGroup { group, change: GroupChange::Invite(user("carol")) };
+    // Alice's device stores its intention, and stops before it has signed anything.
+    world.server.key_log(group).is_stalled = true;
+    world.devices[0].core.ask(invitation.clone()).unwrap();
+    world.drain();
+    world.turn_off(0);
+    world.server.key_log(group).is_stalled = false;
+    // Bob's admission is signed, and his invitation is slow.
+    world.devices[1].core.ask(invitation).unwrap();
+    world.run_until(|world| world.server.key_logs[&group].kinds().contains(&REKEYED));
+    world.turn_off(1);
+    world.restart(0);
+    say(&mut world, 0, &target, "hello");
+    assert_eq!(admitted(&mut world, group), ["alice", "bob", "carol"]);
 }
 
 #[test]

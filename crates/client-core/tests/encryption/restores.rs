@@ -214,6 +214,8 @@ fn device_without_an_inbox_entry_since_the_backup_uploads_no_root_key_of_a_lost_
     world.turn_off(ALICE);
     world.restore_server(backup);
     world.turn_off(BOB);
+    // The upload would come before the refusal of the message that shows the loss.
+    world.server.refuse_sends.push_back(Some(Refusal::after(ErrorCode::Unavailable, 1_000)));
     world.restart(ALICE);
     world.calm();
     assert_eq!(history(&mut world, ALICE, &to("bob")), ["one"]);
@@ -299,6 +301,8 @@ fn message_that_a_copy_of_the_device_has_encrypted_again_raises_no_alarm() {
     world.calm();
     world.restart(ALICE);
     world.run_until(|world| world.server.history_of(&user("alice"), &user("bob")).len() == 2);
+    // The copy's acknowledgements are lost, so that the original does not notice it.
+    world.server.forget_cursors();
     world.devices[ALICE].database = original;
     world.restart(ALICE);
     world.drain();

@@ -279,6 +279,7 @@ impl Conversation {
         }
         self.admissions_signed(w, header.signer(), &admissions);
         self.carry_departures(w, header.signer(), &admissions);
+        self.carry_signed(w, header.signer(), &admissions);
         let before = self.admissions.take();
         // The device did not begin at this key event, so the server has withheld the admissions before it.
         if before.is_none()

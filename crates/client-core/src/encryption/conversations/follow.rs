@@ -299,6 +299,7 @@ impl Conversation {
             // An old Welcome can bring the device back into a key epoch that a thief of its state knows.
             must_re_key: true,
             admitting: old.admitting,
+            signed: old.signed,
             opens_history: old.opens_history,
             doubted: old.doubted,
             ..Record::default()

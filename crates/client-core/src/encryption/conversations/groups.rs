@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{Admissions, CollectTree};
+use iris_e2ee::{Admissions, CollectTree, Member};
 use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{ReadRoster, Request, Sent};
 use iris_types::{ErrorCode, GroupChange, GroupSummary, Policy, RosterPage, Seq, Target, UserId};
 
-use super::state::{Conversation, Halt, Step, Trusted, Work};
+use super::state::{Conversation, Halt, Record, Step, Trusted, Work};
 use super::{Asked, Tag};
 use crate::encryption::users::Moment;
 use crate::{
@@ -156,11 +156,27 @@ impl Conversation {
         roster.users.contains_key(user) || self.has_query_about(user)
     }
 
+    /// Updates the admissions that this device has signed, for a key event of `signer` that replaces the admissions by `next`.
+    pub(super) fn carry_signed(&mut self, w: &Work<'_>, signer: &Member, next: &Admissions) {
+        let is_own = w
+            .users
+            .own()
+            .map(|own| own.key.member())
+            .is_some_and(|own| own.user == signer.user && own.device == signer.device);
+        let before = self.admissions.as_ref().filter(|_| is_own);
+        let Record { admitting, signed, .. } = &mut self.record;
+        signed.extend(
+            admitting.keys().filter(|user| before.is_some_and(|it| !it.users.contains_key(*user))).cloned(),
+        );
+        signed.retain(|user| admitting.contains_key(user) && next.users.contains_key(user));
+    }
+
     /// Forgets the intentions whose queries have ended, because the admissions agree with them.
     pub(super) fn own_changes_applied(&mut self) {
         if self.has_own_change() {
             let mut admitting = std::mem::take(&mut self.change().admitting);
             admitting.retain(|user, _| self.has_query_about(user));
+            self.record.signed.retain(|user| admitting.contains_key(user));
             self.record.admitting = admitting;
             let is_changing = self.queries.values().any(|query| matches!(query, GroupQuery::Policy { .. }));
             self.record.opens_history = self.record.opens_history.filter(|_| is_changing);

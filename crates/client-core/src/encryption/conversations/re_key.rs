@@ -137,7 +137,8 @@ impl Conversation {
             Admissions { history_from: None, users: users.collect_tree() }
         });
         next.users.retain(|user, admission| {
-            let is_withdrawn = self.record.admitting.contains_key(user) && !self.is_admitting(user, roster);
+            let is_own = self.record.admitting.contains_key(user) && self.record.signed.contains(user);
+            let is_withdrawn = is_own && !self.is_admitting(user, roster);
             let stays = if admission.since.is_some() { roster.is_member(user) } else { !is_withdrawn };
             stays && !self.record.departed.contains(user)
         });

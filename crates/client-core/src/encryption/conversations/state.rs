@@ -114,6 +114,8 @@ pub(super) struct Record {
     pub(super) departed: BTreeSet<UserId>,
     /// Users whom this user invites or adds, with the `seq` of the change once it is known.
     pub(super) admitting: BTreeMap<UserId, Option<Seq>>,
+    /// Those of them whose admission this device has signed. It withdraws no other, because its invitation may be on its way.
+    pub(super) signed: BTreeSet<UserId>,
     /// This user's choice about open history, until it is signed.
     pub(super) opens_history: Option<bool>,
     /// Users who have signed admissions with an identity that this user has yet to accept.

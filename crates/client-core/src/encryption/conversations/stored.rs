@@ -223,7 +223,7 @@ structs! {
     Record {
         followed, is_behind, is_anchored, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
         re_keyed_at, sent_since_re_key, must_re_key, departed, admitting, opens_history, doubted, announced, requests,
-        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed, outside
+        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed, outside, signed
     }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
