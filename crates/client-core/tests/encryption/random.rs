@@ -143,7 +143,10 @@ fn every_device_decrypts_all_that_it_may() {
             }
         }
         assert_working(&mut world, group);
-        assert!(world.devices.iter().all(|device| device.alarms().is_empty()));
+        world
+            .devices
+            .iter()
+            .for_each(|device| assert_eq!(device.alarms(), [], "{}/{}", device.user, device.name));
     }
 }
 

@@ -178,10 +178,11 @@ impl Server {
         let owners = match &to {
             Target::User(to) => {
                 self.members.insert(conversation, [from.clone(), to.clone()]);
-                vec![
-                    (from.clone(), ConversationTitle::User(to.clone()), device.cloned()),
-                    (to.clone(), ConversationTitle::User(from.clone()), None),
-                ]
+                let mut owners = vec![(from.clone(), ConversationTitle::User(to.clone()), device.cloned())];
+                // A message to oneself has one entry, as on the real server.
+                owners
+                    .extend((to != from).then(|| (to.clone(), ConversationTitle::User(from.clone()), None)));
+                owners
             }
             Target::Group(group) => self.group_owners(*group, from, device),
         };
