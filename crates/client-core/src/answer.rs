@@ -307,6 +307,10 @@ impl ClientCore {
             }
             Entry::QueuedRefused(QueuedRefused { id, code, .. }) => {
                 match self.outbox.find_queued(id, |_| true) {
+                    Some((number, _)) if self.encryption.is_some() && is_about_encryption(code) => {
+                        self.outbox.unqueue(number, &mut self.outputs);
+                        self.refused_send(number, code.into(), Timestamp(0), now);
+                    }
                     Some((number, _)) if code.is_retryable() => {
                         let retry = self.retry(code.into(), now);
                         self.outbox.queued_refused(number, retry, &mut self.outputs);
@@ -446,4 +450,9 @@ fn reject_if_forged(body: &mut Body) {
     if is_forged(body.kind()) {
         *body = placeholder(BodyKind::REJECTED);
     }
+}
+
+/// Returns `true` for the refusals of a message that the client's encryption handles. None needs the server's time.
+const fn is_about_encryption(code: ErrorCode) -> bool {
+    matches!(code, ErrorCode::KeysChanged | ErrorCode::EncryptionRequired | ErrorCode::IdConflict)
 }

@@ -104,6 +104,14 @@ impl Outbox {
         messages.find(|unsent| is_wanted(&unsent.to)).map(|unsent| (unsent.number, unsent.durability))
     }
 
+    /// Makes a queued message one in flight again, so that its refusal can be processed as an answer.
+    pub(crate) fn unqueue(&mut self, number: MessageNumber, outputs: &mut TurnOutputs) {
+        if let Some(id) = self.sends.get(&number).and_then(|pending| pending.unsent.id) {
+            self.queued.remove(&(id, number));
+            self.store_state(number, State::InFlight, outputs);
+        }
+    }
+
     /// Processes a temporary refusal of a queued message. Closes its lane until the message is sent again.
     pub(crate) fn queued_refused(
         &mut self,
