@@ -57,7 +57,7 @@ struct Delivery {
 /// Runs the scenario, and returns the report.
 pub(crate) fn regions(options: &Regions) -> Result<Report> {
     let (seed, rate) = (seed()?, options.load.rate.unwrap_or(RATE));
-    let names: Vec<&str> = NAMES.into_iter().take(options.regions.into()).collect();
+    let mut names: Vec<&str> = NAMES.into_iter().take(options.regions.into()).collect();
     let mut run = Run::start(options, &names, seed, rate)?;
     run.chat_for(WARM_UP_MS, "warming up")?;
     let healthy = run.chat_for(options.load.seconds * 1_000, "healthy")?;
@@ -71,9 +71,8 @@ pub(crate) fn regions(options: &Regions) -> Result<Report> {
     let mut random = fastrand::Rng::with_seed(seed);
     for _ in 0..options.short_cuts {
         run.chat_for(random.u64(SHORT_PAUSE_MS), "short cuts")?;
-        let count = random.usize(1..=2);
-        let chosen = random.choose_multiple(names.iter().copied(), count);
-        run.cut(&chosen.join(" "), random.u64(SHORT_CUT_MS))?;
+        random.shuffle(&mut names);
+        run.cut(&names[..random.usize(1..=2)].join(" "), random.u64(SHORT_CUT_MS))?;
     }
     let (homes, tally) = (run.homes(options.regions)?, run.clients.recorder.tally);
     let Run { server, clients, .. } = run;
