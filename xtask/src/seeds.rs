@@ -50,8 +50,12 @@ pub(crate) fn determinism(root: &Path) -> Result<Outcome> {
 
 /// Runs worlds whose devices encrypt: with an honest and with a hostile server, with planted bugs, and twice.
 pub(crate) fn encryption(root: &Path) -> Result<Outcome> {
-    let runs: [&[&str]; 3] =
-        [&["--seeds", "120"], &["--hostile", "--seeds", "40"], &["--determinism", "--seeds", "5"]];
+    let runs: [&[&str]; 4] = [
+        &["--seeds", "120"],
+        &["--regions", "--seeds", "16"],
+        &["--hostile", "--seeds", "40"],
+        &["--determinism", "--seeds", "5"],
+    ];
     for arguments in runs {
         let outcome = simulate(root, &[&["--encryption"], arguments].concat())?;
         if outcome.is_failed() {

@@ -309,6 +309,7 @@ impl ClientCore {
                 match self.outbox.find_queued(id, |_| true) {
                     Some((number, _)) if self.encryption.is_some() && is_about_encryption(code) => {
                         self.outbox.unqueue(number, &mut self.outputs);
+                        self.note_queued_refusal(number);
                         self.refused_send(number, code.into(), Timestamp(0), now);
                     }
                     Some((number, _)) if code.is_retryable() => {

@@ -119,6 +119,8 @@ pub(crate) struct ConversationKeys {
     ciphertexts: BTreeMap<MessageNumber, (MessageId, Body)>,
     /// The reason that the application has got for each waiting message.
     reported: BTreeMap<MessageNumber, WaitReason>,
+    /// Messages that were refused after they had been queued: each once, or twice after several refusals.
+    refused_in_queue: Vec<MessageNumber>,
     inbox: HeldInbox,
     pages: Vec<HeldPage>,
     /// The first members and the policy of each group that is being created.
@@ -194,6 +196,10 @@ impl ConversationKeys {
 
     fn ciphertext(&self, unsent: &UnsentMessage) -> Option<&Body> {
         self.ciphertexts.get(&unsent.number).filter(|(id, _)| Some(*id) == unsent.id).map(|(_, body)| body)
+    }
+
+    fn has_several_refusals(&self, number: MessageNumber) -> bool {
+        self.refused_in_queue.iter().filter(|refused| **refused == number).count() > 1
     }
 }
 

@@ -217,9 +217,21 @@ impl ClientCore {
         true
     }
 
+    /// Records that a queued message was refused. A second refusal may be that of a copy of the first ciphertext, while the second
+    /// ciphertext is committed. The device then does not know which bytes belong in its transcript.
+    pub(crate) fn note_queued_refusal(&mut self, number: MessageNumber) {
+        if let Some(keys) = self.conversation_keys().filter(|keys| !keys.has_several_refusals(number)) {
+            keys.refused_in_queue.push(number);
+        }
+    }
+
     /// Deletes the ciphertext of a message that has left the outbox. Returns the body for the local database.
     pub(crate) fn encrypted_settled(&mut self, unsent: &UnsentMessage, outcome: Outcome) -> Option<Body> {
-        let ciphertext = self.set_ciphertext(unsent.number, None);
+        let mut ciphertext = self.set_ciphertext(unsent.number, None);
+        if let Some(keys) = self.conversation_keys() {
+            ciphertext.take_if(|_| keys.has_several_refusals(unsent.number));
+            keys.refused_in_queue.retain(|number| *number != unsent.number);
+        }
         self.outbox.keys_ready(&unsent.to);
         let conversation = unsent.to.conversation(&self.config.user);
         let decrypted = Body::new(BodyKind::DECRYPTED_TEXT, unsent.body.bytes().clone())
@@ -228,7 +240,7 @@ impl ClientCore {
         let is_last = self.outbox.is_empty_for(&unsent.to);
         let keys = self.conversation_keys().filter(|_| !matches!(outcome, Outcome::Failed(_)))?;
         let Some((id, body)) = ciphertext else {
-            // The device has dropped the ciphertext after a restore, or a copy of the device has sent the message.
+            // The device has dropped the ciphertext after a restore or a refusal, or a copy of the device has sent the message.
             let record = &keys.all.get(&conversation)?.record;
             let Outcome::Sent { seq, .. } = outcome else { return None };
             let is_encrypted = record.encrypted_after.is_some_and(|after| after < seq);
