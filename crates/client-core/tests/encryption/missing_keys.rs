@@ -64,6 +64,37 @@ fn abandoned_invitation_does_not_withdraw_the_admission_that_another_member_has_
 }
 
 #[test]
+fn own_removal_before_the_first_key_epoch_does_not_cancel_a_later_admission() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let plain = world.add("alice", "plain");
+    let (group, target) = create_group(&mut world, plain, Policy::ADMINS_ADD, &["bob", "carol"]);
+    change(&mut world, plain, group, GroupChange::SetRole(user("bob"), Role::Admin));
+    world.calm();
+    (1..=plain).for_each(|at| world.turn_off(at));
+    world.server.key_log(group).is_stalled = true;
+    change(&mut world, 0, group, GroupChange::Remove(user("carol")));
+    // Alice's first page has only the removal. Her second has Bob's new admission of Carol.
+    world.server.key_log(group).is_stalled = false;
+    world.run_until(|world| world.server.key_logs[&group].read > 0);
+    world.server.key_log(group).is_stalled = true;
+    world.drain();
+    world.is_down = true;
+    world.disconnect(0);
+    world.drain();
+    (world.is_down, world.server.key_log(group).is_stalled) = (false, false);
+    world.restart(1);
+    world.carry_out(1, EncryptionQuery::Admit { group, user: user("alice") });
+    change(&mut world, 1, group, GroupChange::Add(user("carol")));
+    world.restart(2);
+    world.calm();
+    world.carry_out(0, EncryptionQuery::Admit { group, user: user("bob") });
+    say(&mut world, 0, &target, "hello");
+    world.calm();
+    assert_eq!(read(&world, 2, group), ["hello"]);
+    assert_quiet(&world);
+}
+
+#[test]
 fn root_key_gets_a_spare_place_if_the_secret_of_its_record_is_lost() {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, 1, &to("alice"), "hello");

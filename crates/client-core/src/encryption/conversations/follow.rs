@@ -201,7 +201,13 @@ impl Conversation {
         let before = |event: &KeyEvent| KeyEventNumber(event.number.0.saturating_sub(1));
         let earlier = page.events.first().map(before).unwrap_or_default();
         let followed = match (page.events.iter().rev().find(is_beginning), page.events.last()) {
-            (_, Some(last)) if page.created == KeyEventNumber::ZERO => (last.number, last.hash),
+            (_, Some(last)) if page.created == KeyEventNumber::ZERO => {
+                // Otherwise a removal by this user would count as hidden, and would cancel a later admission.
+                let changes =
+                    page.events.iter().filter(|event| event.kind == KeyEventKind::MEMBERSHIP_CHANGED);
+                changes.for_each(|event| self.membership_changed(event));
+                (last.number, last.hash)
+            }
             (Some(beginning), _) => (before(beginning), [0; 32]),
             _ if earlier != KeyEventNumber::ZERO && earlier < self.reading.search.unwrap_or(END) => {
                 (self.reading.search, self.reading.is_wanted) = (Some(earlier), true);
