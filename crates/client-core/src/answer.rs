@@ -203,11 +203,12 @@ impl ClientCore {
         now: Now,
     ) -> Result<(), MissingEntries> {
         let own = self.inbox.take(gap, entries, &mut self.conversations, &mut self.outputs)?;
-        own.iter().for_each(|own| self.own_entry(own, now));
         if gap.is_some() {
-            // The results of queued messages may have been among the expired entries.
+            // The results of queued messages may have been among the expired entries. So `expired` behind the gap may be the
+            // result of a second copy of a committed message, and must not settle it.
             self.outbox.repeat_queued(&mut self.outputs);
         }
+        own.iter().for_each(|own| self.own_entry(own, now));
         Ok(())
     }
 
