@@ -73,7 +73,15 @@ test('queued messages stay in the outbox over a restart, until their entries set
   }
   assert.equal(await first.iris.close(0), 2);
 
-  const { iris, say } = await connect(context, profile);
+  const { iris, expect, say } = await connect(context, profile);
+  // A new connection repeats them, because their region may have lost them.
+  for (const id of ids) {
+    const queued = next(iris, 'queued');
+    const payload = await expect(SEND_MESSAGE);
+    assert.deepEqual(payload.subarray(4, 20), id);
+    say(0x9f, payload.subarray(0, 20));
+    await queued;
+  }
   const states = async () => (await iris.outbox()).map(({ text, queued, failed }) => [text, queued, failed?.name]);
   assert.deepEqual(await states(), [['one', true, undefined], ['two', true, undefined]]);
   const [sent, failed] = [next(iris, 'sent'), next(iris, 'error')];
