@@ -217,7 +217,10 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
 /// Checks what the cell `home` cannot check of the first queued command: the device and the quota of its author.
 #[cold]
 fn prepare_remote(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, home: CellId) -> Readiness {
-    let Some((_, front)) = vnodes.queued(slot, 0) else { return Readiness::Waiting };
+    let Some((_, front)) = vnodes.queued(slot, 0) else {
+        cx.defect("a command for another cell that is not in its queue");
+        return Readiness::Waiting;
+    };
     let is_counted = front.command.id().is_some();
     if vnodes.is_revoked(front.caller.session) {
         // `device_revoked` would say that a message was not accepted, which only its home knows.
