@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Cursor, Offset};
 
 use crate::{ClientEvent, MessageNumber, Output, StoreOperation, StoreToken};
@@ -102,11 +103,19 @@ impl TurnOutputs {
             last.extend(after);
             return Vec::new();
         }
+        let mut operations = std::mem::take(&mut self.operations);
+        if is_planted(Bug::TransactionSplit) {
+            let keys = operations.extract_if(.., |it| matches!(it, StoreOperation::PutKeys { .. })).collect();
+            self.emit(keys, Vec::new());
+        }
+        self.emit(operations, after);
+        Vec::new()
+    }
+
+    fn emit(&mut self, operations: Vec<StoreOperation>, after: Vec<AfterStored>) {
         let token = StoreToken(self.last_token.0 + 1);
         self.last_token = token;
         self.stores.push_back((token, after));
-        let operations = std::mem::take(&mut self.operations);
         self.push(Output::Store { token, operations });
-        Vec::new()
     }
 }

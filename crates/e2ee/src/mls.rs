@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use iris_types::limits::{MLS_GROUP_DEVICES_MAX, MLS_LEAF_BYTES_MAX};
+use iris_types::planted::{Bug, is_planted};
 use mls_rs::client_builder::{BaseConfig, WithCryptoProvider, WithIdentityProvider};
 use mls_rs::crypto::{SignaturePublicKey, SignatureSecretKey};
 use mls_rs::error::MlsError;
@@ -164,7 +165,9 @@ impl Loaded {
     pub(crate) fn finish(mut self) -> Result<(Snapshot, Secret), MlsFailure> {
         let members = self.members()?;
         let root = Secret::from_slice(&self.group.export_secret(ROOT_KEY_LABEL, &[], 32)?);
-        self.group.delete_exporter();
+        if !is_planted(Bug::ExporterKept) {
+            self.group.delete_exporter();
+        }
         self.group.write_to_storage()?;
         let (id, own_leaf) = (self.group.group_id().to_vec(), self.group.current_member_index());
         let Ok(bytes) = self.store.state(&id);

@@ -116,6 +116,10 @@ pub enum Bug {
     DeviceListReplaced,
     /// Planted bug: the client stores root keys although the key backup is turned off.
     RootKeyKept,
+    /// Planted bug: the stored state of an MLS group still has the exporter secret, which gives the root key again.
+    ExporterKept,
+    /// Planted bug: the client stores the keys of a turn in one transaction, and its messages and cursor in the next.
+    TransactionSplit,
     /// Planted bug: the client does not answer requests for old root keys.
     RootKeysNotShared,
     /// Planted bug: the client encrypts a message again after a restart.

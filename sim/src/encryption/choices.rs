@@ -1,5 +1,7 @@
 //! The choices that depend on the seed of a world with encryption.
 
+use iris_types::planted::{Bug, is_planted};
+
 use super::hostile::Attack;
 use crate::Options;
 
@@ -39,7 +41,9 @@ impl Choices {
     pub(super) fn draw(seed: u64, server: Server) -> (Self, Options) {
         let mut random = fastrand::Rng::with_seed(seed ^ 0x656e_6372_7970_7421);
         let (usual, is_hostile) = (Options::draw(seed), server == Server::Hostile);
-        let key_backup = random.u8(..8) > 0;
+        // These planted bugs show only without a key backup, which has the root keys anyway.
+        let key_backup =
+            random.u8(..8) > 0 && !is_planted(Bug::ExporterKept) && !is_planted(Bug::TransactionSplit);
         let has_changes = key_backup && !is_hostile;
         let mut choices = Self {
             server,

@@ -214,7 +214,7 @@ impl Scenario {
         let name = format!("the thief of d{device}");
         self.attempt(&name, Thief::new(holdings.clone()), &later, lists);
         let mut thief = Thief::new(holdings);
-        thief.uses_signed_prekeys = false;
+        (thief.uses_signed_prekeys, thief.searches_exporters) = (false, true);
         self.attempt(&name, thief, &earlier, lists);
     }
 

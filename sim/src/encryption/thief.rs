@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use hkdf::Hkdf;
 use iris_e2ee::{
     DecryptError, DeviceKey, DeviceList, Incoming, KeyBackup, KeyEpoch, KeyEventHash, KeyEventIndex,
     KeysShared, KnownDevices, Member, MlsGroup, NewEpoch, Pending, Place, PrekeySecrets, Reader, RootKey,
@@ -12,6 +13,7 @@ use iris_e2ee::{
 };
 use iris_types::keys::KeyEventKind;
 use iris_types::{Body, ConversationId, KeyEventNumber, MessageId, UserId};
+use sha2::{Digest, Sha256};
 
 use super::device_lists::States;
 use super::holdings::{Holdings, Kind};
@@ -35,13 +37,15 @@ pub(super) struct Thief {
     prekeys: Vec<PrekeySecrets>,
     /// `false` if the thief leaves out all that the signed prekey opens, because no secrecy is claimed for it.
     pub(super) uses_signed_prekeys: bool,
+    /// `true` if the thief tries each secret in a stored MLS group as its exporter secret.
+    pub(super) searches_exporters: bool,
 }
 
 impl Thief {
     pub(super) fn new(holdings: Holdings) -> Self {
         let device_keys = holdings.parsed(Kind::DeviceKey, DeviceKey::from_stored);
         let prekeys = holdings.parsed(Kind::Prekeys, PrekeySecrets::from_stored);
-        Self { holdings, device_keys, prekeys, uses_signed_prekeys: true }
+        Self { holdings, device_keys, prekeys, uses_signed_prekeys: true, searches_exporters: false }
     }
 
     pub(super) fn members(&self) -> Vec<Member> {
@@ -137,19 +141,37 @@ impl Thief {
     /// Returns all keys of a conversation.
     pub(super) fn keys(&self, conversation: ConversationId) -> Keys {
         // The number 0 takes away the check that a message is not older than the key.
-        let relabelled = |(_, bytes): (_, &iris_e2ee::SecretBytes)| {
-            let secret = bytes.get(26..58)?;
+        let root = |secret: &[u8]| {
             let stored = Writer::stored(Kind::RootKey.stored(), |writer| {
                 writer.bytes(&conversation.0).u64(0).bytes(secret);
             });
             RootKey::from_stored(&stored).ok()
         };
-        let roots = self.holdings.within(Kind::RootKey, conversation).filter_map(relabelled).collect();
+        let stored = self.holdings.within(Kind::RootKey, conversation);
+        let mut roots: Vec<RootKey> = stored.filter_map(|(_, bytes)| root(bytes.get(26..58)?)).collect();
+        for (_, state) in
+            self.holdings.within(Kind::MlsGroup, conversation).filter(|_| self.searches_exporters)
+        {
+            // MLS writes a secret behind its length.
+            let secrets = state.windows(33).filter(|window| window[0] == 32);
+            roots.extend(secrets.filter_map(|window| root(&export(&window[1..])?)));
+        }
         // The first state of a key epoch yields all later ones.
         let first: BTreeMap<_, _> = self.holdings.within(Kind::SenderKeys, conversation).rev().collect();
         let epochs = first.into_values().filter_map(|bytes| KeyEpoch::from_stored([&bytes[..]]).ok());
         Keys { roots, epochs: epochs.collect() }
     }
+}
+
+/// Returns the root key that an exporter secret gives, by section 8.5 of RFC 9420.
+fn export(exporter: &[u8]) -> Option<[u8; 32]> {
+    let expand = |secret: &[u8], label: &[u8], context: &[u8]| {
+        let info =
+            [&[0, 32, 8 + label.len() as u8], &b"MLS 1.0 "[..], label, &[context.len() as u8], context];
+        let mut key = [0; 32];
+        Hkdf::<Sha256>::from_prk(secret).ok()?.expand(&info.concat(), &mut key).ok().map(|()| key)
+    };
+    expand(&expand(exporter, b"iris messages 1", &[])?, b"exported", &Sha256::digest([]))
 }
 
 /// The keys that a thief has of one conversation.
