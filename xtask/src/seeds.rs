@@ -52,7 +52,7 @@ pub(crate) fn determinism(root: &Path) -> Result<Outcome> {
 pub(crate) fn encryption(root: &Path) -> Result<Outcome> {
     let runs: [&[&str]; 4] = [
         &["--seeds", "120"],
-        &["--regions", "--seeds", "15"],
+        &["--regions", "--seeds", "60"],
         &["--hostile", "--seeds", "40"],
         &["--determinism", "--seeds", "5"],
     ];

@@ -18,6 +18,7 @@ mod hidden_removals;
 mod hostile;
 mod missing_keys;
 mod prekeys;
+mod races;
 mod random;
 mod recovery;
 mod removal;

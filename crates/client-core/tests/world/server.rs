@@ -52,6 +52,10 @@ pub(crate) struct Server {
     pub(crate) refuse_reads: VecDeque<Refusal>,
     /// `true` if the next sync is refused as after a restore.
     pub(crate) refuses_next_cursor: bool,
+    /// `true` while all syncs are refused with `busy`.
+    pub(crate) refuses_syncs: bool,
+    /// `true` while all changes of groups are refused with `busy`.
+    pub(crate) refuses_changes: bool,
     /// The devices of every user.
     pub(crate) devices: Vec<DeviceSummary>,
     pub(crate) revoked: Vec<DeviceId>,
@@ -117,6 +121,8 @@ impl Server {
                 .refuse_reads
                 .pop_front()
                 .map_or_else(|| self.refused(ErrorCode::Busy), |r| self.refused(r)),
+            Request::ReadInbox { .. } if self.refuses_syncs => self.refused(ErrorCode::Busy),
+            Request::ChangeGroup(_) if self.refuses_changes => self.refused(ErrorCode::Busy),
             Request::ReadInbox { .. } if std::mem::take(&mut self.refuses_next_cursor) => {
                 self.refused(ErrorCode::CursorInvalid)
             }

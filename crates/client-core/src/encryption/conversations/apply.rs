@@ -279,7 +279,7 @@ impl Conversation {
         }
         self.admissions_signed(w, header.signer(), &admissions);
         self.carry_departures(w, header.signer(), &admissions);
-        self.carry_signed(w, header.signer(), &admissions);
+        self.carry_signed(event, &admissions);
         let before = self.admissions.take();
         // The device did not begin at this key event, so the server has withheld the admissions before it.
         if before.is_none()
@@ -293,12 +293,9 @@ impl Conversation {
         if before.is_none() && self.trusted.is_none() {
             self.known_roots.trusted_up_to = self.known_roots.trusted_up_to.max(event.number);
         }
-        if let Some(founders) =
-            self.trusted.as_mut().filter(|it| it.last == KeyEventNumber::ZERO && before.is_none())
-        {
-            founders.is_applied |= admissions.users.keys().all(|user| {
-                founders.admissions.users.contains_key(user) || self.reading.removed_founders.contains(user)
-            });
+        if before.is_none() && matches!(self.target, Target::Group(_)) {
+            self.reading.first_users = Some(admissions.users.keys().cloned().collect());
+            self.compare_founders();
         }
         let record = self.change();
         record.doubted.insert(event.author.clone());

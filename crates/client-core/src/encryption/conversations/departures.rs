@@ -26,7 +26,7 @@ impl Conversation {
             self.change().admitting.remove(&user);
         }
         self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
-        self.reading.removed.remove(&user);
+        self.change().removed.remove(&user);
         self.removal(&user).logged = event.seq;
         self.depart(user);
     }
@@ -68,7 +68,7 @@ impl Conversation {
                 None => lists.iter().take_while(|list| !mark.names(list)).any(|list| list.has_had(signer)),
             }
         });
-        is_withdrawn || self.record.departed.contains(user) && !self.reading.removed.contains(user)
+        is_withdrawn || self.record.departed.contains(user) && !self.record.removed.contains(user)
     }
 
     /// Records the device list that a request in the key log states.
@@ -85,8 +85,8 @@ impl Conversation {
 
     /// Records what is known at the end of the key log. All further key events come after it.
     pub(super) fn settle_departures(&mut self, w: &Work<'_>) {
-        self.reading.removed_founders.clear();
-        std::mem::take(&mut self.reading.removed).into_iter().for_each(|user| self.depart(user));
+        self.change().removed_founders.clear();
+        std::mem::take(&mut self.record.removed).into_iter().for_each(|user| self.depart(user));
         let Some(admissions) = &self.admissions else { return }; // Nobody is admitted.
         let newer = admissions.users.iter().filter_map(|(user, admission)| {
             let list = w.users.lists().get(user)?;

@@ -1,6 +1,6 @@
 //! Reads the key log: finds the place where this device begins, then gets pages and ranges of large key events.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 use bytes::Bytes;
@@ -33,8 +33,8 @@ pub(super) struct Reading {
     events: VecDeque<KeyEvent>,
     /// Ranges of the key event that is being applied or checked, by its number, start and length.
     pub(super) ranges: BTreeMap<(KeyEventNumber, u32, u16), Bytes>,
-    /// Founders whom this user has removed before the key log was read. Its first admissions may still have them.
-    pub(super) removed_founders: BTreeSet<UserId>,
+    /// The users of the admissions at which the device has begun. The answer to a group's creation can come after them.
+    pub(super) first_users: Option<Vec<UserId>>,
     pub(super) grants: Option<GrantCheck>,
     /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.
     pub(super) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,
@@ -49,8 +49,6 @@ pub(super) struct Reading {
     awaited: KeyEventNumber,
     /// `true` once an alarm has said that a message belongs to another key log.
     is_fork_reported: bool,
-    /// Users whom this user has just removed. Their unread key events may be from before that.
-    pub(super) removed: BTreeSet<UserId>,
 }
 
 pub(super) const fn slot(conversation: ConversationId, event: &KeyEvent) -> Slot<'_> {
@@ -92,7 +90,8 @@ impl Conversation {
             }
             while let Some(event) = self.reading.events.front().cloned() {
                 self.apply(w, &event)?;
-                self.change().followed = Some((event.number, event.hash));
+                let record = self.change();
+                (record.followed, record.followed_after) = (Some((event.number, event.hash)), event.seq);
                 self.reading.events.pop_front();
                 self.reading.ranges.clear();
                 self.reading.heads.clear();
@@ -190,10 +189,13 @@ impl Conversation {
             Some(anchor) => event.number <= anchor.key_event(),
             None => is_confirmed || self.trusts_signer(w, &event.author),
         };
+        // A group's creator begins at the first admissions, because later ones have more users than the founders.
+        let is_creator = self.trusted.as_ref().is_some_and(Trusted::awaits_first_admissions);
         let is_beginning = |event: &&KeyEvent| {
             let is_early = event.at.plus_millis(KEY_CLOCK_SLACK_MS) < listed_at
                 || self.record.entered.is_some_and(|entered| event.seq < entered);
             is_early
+                && !is_creator
                 && can_confirm(event)
                 && begins_epoch(event)
                 && EpochHeader::decode(slot(self.id, event), &event.head).is_ok()

@@ -5,7 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{Admissions, CollectTree, Member};
+use iris_e2ee::{Admissions, CollectTree};
+use iris_types::keys::KeyEvent;
 use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{ReadRoster, Request, Sent};
 use iris_types::{ErrorCode, GroupChange, GroupSummary, Policy, RosterPage, Seq, Target, UserId};
@@ -156,19 +157,37 @@ impl Conversation {
         roster.users.contains_key(user) || self.has_query_about(user)
     }
 
-    /// Updates the admissions that this device has signed, for a key event of `signer` that replaces the admissions by `next`.
-    pub(super) fn carry_signed(&mut self, w: &Work<'_>, signer: &Member, next: &Admissions) {
-        let is_own = w
-            .users
-            .own()
-            .map(|own| own.key.member())
-            .is_some_and(|own| own.user == signer.user && own.device == signer.device);
+    /// Returns `true` if a held invitation or addition would rely on an admission that another device may still withdraw.
+    /// A key event of this device prevents that: it comes before the withdrawal and ends the right to it, or it is refused.
+    pub(super) fn needs_own_signature(&self, next: &Admissions, roster: &Roster) -> bool {
+        self.queries.values().any(|query| {
+            matches!(query, GroupQuery::Held(user) if next.users.contains_key(user)
+                && !roster.users.contains_key(user)
+                && !self.planning.secured.contains(user))
+        })
+    }
+
+    /// Accepts the key log for a group's creator if the admissions at which the device has begun have only founders.
+    pub(super) fn compare_founders(&mut self) {
+        let founders = self.trusted.as_mut().filter(|trusted| trusted.awaits_first_admissions());
+        if let Some((founders, first)) = founders.zip(self.reading.first_users.as_ref()) {
+            founders.is_applied = first.iter().all(|user| {
+                founders.admissions.users.contains_key(user) || self.record.removed_founders.contains(user)
+            });
+        }
+    }
+
+    /// Updates the admissions that this device has signed, for a key event that replaces the admissions by `next`.
+    pub(super) fn carry_signed(&mut self, event: &KeyEvent, next: &Admissions) {
+        let is_own = self.own_event.as_ref().is_some_and(|own| own.is(event));
         let before = self.admissions.as_ref().filter(|_| is_own);
         let Record { admitting, signed, .. } = &mut self.record;
         signed.extend(
             admitting.keys().filter(|user| before.is_some_and(|it| !it.users.contains_key(*user))).cloned(),
         );
-        signed.retain(|user| admitting.contains_key(user) && next.users.contains_key(user));
+        signed.retain(|user| is_own && admitting.contains_key(user) && next.users.contains_key(user));
+        self.planning.secured.extend(admitting.keys().filter(|_| is_own).cloned());
+        self.planning.secured.retain(|user| next.users.contains_key(user));
     }
 
     /// Forgets the intentions whose queries have ended, because the admissions agree with them.
@@ -261,12 +280,12 @@ impl Conversation {
                     && trusted.admissions.users.remove(&user).is_some()
                 {
                     self.unsaved.admissions = true;
-                    self.reading.removed_founders.insert(user.clone());
+                    self.record.removed_founders.insert(user.clone());
                 }
                 if !self.has_query_about(&user) {
                     self.change().admitting.remove(&user);
                 }
-                self.reading.removed.insert(user.clone());
+                self.change().removed.insert(user.clone());
                 self.removal_shown(&user, seq.unwrap_or_default());
                 self.depart(user);
             }
@@ -335,6 +354,7 @@ impl ClientCore {
         let admissions = Admissions { history_from: None, users };
         (conversation.trusted, conversation.unsaved.admissions) =
             (Some(Trusted { admissions, ..Trusted::default() }), true);
+        conversation.compare_founders();
         conversation.confirm();
         // The creator admits itself. That creates the MLS group at once, so that nobody takes the roster on trust.
         conversation.change().admitting.insert(me.clone(), None);

@@ -139,7 +139,7 @@ impl ClientCore {
                 keys.zip(sought.as_ref()).and_then(|(keys, it)| keys.ciphertexts.get(&it.number).cloned());
             let result = self.with_conversation(&with, now, |conversation, w| match &sought {
                 Some(sought) => {
-                    conversation.recognise(w, &mut held, sought, ciphertext.map(|(_, body)| body).as_ref())
+                    conversation.recognise(w, &mut held, sought, ciphertext.map(|it| it.body).as_ref())
                 }
                 None => conversation.decrypt_page(w, &mut held),
             });

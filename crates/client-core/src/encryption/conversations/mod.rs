@@ -39,8 +39,7 @@ use iris_types::keys::KeyAnswer;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_types::{
-    Body, ConversationId, ErrorCode, KeyEventNumber, MessageId, Monotonic, Policy, Refusal, Target,
-    Timestamp, UserId,
+    Body, ConversationId, ErrorCode, KeyEventNumber, Monotonic, Policy, Refusal, Target, Timestamp, UserId,
 };
 
 use self::announce::Announcement;
@@ -50,6 +49,7 @@ use self::history::HeldPage;
 pub(crate) use self::kept::KeptMessages;
 pub(crate) use self::receive::Arrival;
 use self::receive::HeldInbox;
+use self::send::Ciphertext;
 pub(crate) use self::send::Outbound;
 use self::state::{Conversation, Halt, Progress, Work};
 use self::stored::decode;
@@ -115,8 +115,8 @@ pub(crate) struct ConversationKeys {
     derived: u32,
     /// The last time at which the inbox has had a gap.
     gap_at: Timestamp,
-    /// The ciphertexts of messages in the outbox, with the ids to which they are bound.
-    ciphertexts: BTreeMap<MessageNumber, (MessageId, Body)>,
+    /// The ciphertexts of messages in the outbox.
+    ciphertexts: BTreeMap<MessageNumber, Ciphertext>,
     /// The reason that the application has got for each waiting message.
     reported: BTreeMap<MessageNumber, WaitReason>,
     /// Messages that were refused after they had been queued: each once, or twice after several refusals.
@@ -195,7 +195,7 @@ impl ConversationKeys {
     }
 
     fn ciphertext(&self, unsent: &UnsentMessage) -> Option<&Body> {
-        self.ciphertexts.get(&unsent.number).filter(|(id, _)| Some(*id) == unsent.id).map(|(_, body)| body)
+        self.ciphertexts.get(&unsent.number).filter(|it| Some(it.id) == unsent.id).map(|it| &it.body)
     }
 
     fn has_several_refusals(&self, number: MessageNumber) -> bool {

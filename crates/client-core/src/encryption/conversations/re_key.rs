@@ -32,6 +32,8 @@ pub(super) struct Planning {
     pub(super) is_regular: bool,
     /// Claimed prekeys by device and by the wish for a one-time prekey. `None` for a device that is left out.
     pub(super) prekeys: BTreeMap<(Member, bool), Option<Prekey>>,
+    /// Users who have been admitted ever since a key event of this device, so that no other device withdraws them.
+    pub(super) secured: BTreeSet<UserId>,
     /// Time at which a device that has asked for a Welcome creates an MLS group.
     create_at: Option<Monotonic>,
     /// The key event that a refused message has named.
@@ -116,7 +118,8 @@ impl Conversation {
             true => !is_planted(Bug::FormerDeviceKept),
             false => !is_planted(Bug::FormerMemberKept),
         });
-        let is_due = self.planning.is_regular || self.record.must_re_key;
+        let is_due =
+            self.planning.is_regular || self.record.must_re_key || self.needs_own_signature(&next, &roster);
         if self.group.is_some() && !has_changed && add.is_empty() && surplus.is_empty() && !is_due {
             return Ok(());
         }

@@ -7,7 +7,7 @@
 use iris_e2ee::{Content, ContentKind, EncryptError, Outgoing, Transcript};
 use iris_types::limits::OWN_HASHES_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Target, Timestamp};
+use iris_types::{Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Seq, Target, Timestamp};
 
 use super::state::{Conversation, Halt, Step, Work};
 use super::stored::{encode, put};
@@ -16,6 +16,17 @@ use crate::outbox::Turn;
 use crate::{ClientCore, EncryptionEvent, MessageNumber, Now, Outcome, StoreOperation, UnsentMessage};
 
 pub(super) const CIPHERTEXTS: &str = "c/outbox/";
+
+/// The encrypted form of a message of the outbox.
+#[derive(Clone, Debug)]
+pub(super) struct Ciphertext {
+    /// The id to which the body is bound.
+    pub(super) id: MessageId,
+    pub(super) body: Body,
+    /// The greatest `seq` that these bytes cannot have. A message with their id there is from a copy of this device, or
+    /// from before a restore of its database, and has other bytes.
+    pub(super) after: Seq,
+}
 
 /// The form in which a message of the outbox goes to the server.
 pub(crate) enum Outbound {
@@ -77,7 +88,7 @@ impl ClientCore {
         }
         // The key events that two ciphertexts name: that of the message before this one, and that for this one's former id.
         let named_before = before.map(|before| keys.ciphertext(before).and_then(Body::key_event));
-        let named_by_former = keys.ciphertexts.get(&number).and_then(|(_, body)| body.key_event());
+        let named_by_former = keys.ciphertexts.get(&number).and_then(|it| it.body.key_event());
         let conversation = keys.conversation(id, &to);
         if conversation.writes_plain_text()
             || is_planted(Bug::PlainTextSent) && conversation.admissions.is_none()
@@ -92,10 +103,10 @@ impl ClientCore {
         // Readers delete the keys of skipped generations. So a message waits while the one before it may be encrypted again.
         if is_ready && named_before.is_none_or(|named| named == Some(conversation.last())) {
             let message_id = unsent.id.unwrap_or_else(|| new_message_id(&self.clock, &mut self.random, now));
-            let body = unsent.body.clone();
+            let (body, after) = (unsent.body.clone(), conversation.record.followed_after);
             match self.with_conversation(&to, now, |it, w| it.encrypt(w, message_id, &body, gap_at)) {
                 Some(Ok(body)) => {
-                    self.set_ciphertext(number, Some((message_id, body)));
+                    self.set_ciphertext(number, Some(Ciphertext { id: message_id, body, after }));
                     self.outbox.encrypted(number, message_id, &mut self.outputs);
                     return Outbound::Held;
                 }
@@ -146,11 +157,7 @@ impl ClientCore {
     }
 
     /// Stores or deletes the ciphertext of a message, and returns the former one.
-    fn set_ciphertext(
-        &mut self,
-        number: MessageNumber,
-        value: Option<(MessageId, Body)>,
-    ) -> Option<(MessageId, Body)> {
+    fn set_ciphertext(&mut self, number: MessageNumber, value: Option<Ciphertext>) -> Option<Ciphertext> {
         let keys = &mut self.encryption.as_mut()?.conversations;
         keys.reported.remove(&number);
         let bytes = value.as_ref().map(|value| encode(|writer| _ = put(writer, value)));
@@ -206,8 +213,11 @@ impl ClientCore {
                     conversation.change().allows_plain_text = false
                 });
             }
-            // The application has used the id before. The server cannot see if the content is the same.
+            // The application or a copy of this device has used the id before, with other bytes. The server cannot see if the
+            // content is the same.
             (ErrorCode::IdConflict, Some(_)) => {
+                let refused = keys.ciphertexts.get(&number).cloned();
+                self.set_ciphertext(number, refused.map(|it| Ciphertext { after: Seq(u64::MAX), ..it }));
                 self.outbox.refused_age(number).into_iter().for_each(|send| self.queries.look_up(send));
                 return true;
             }
@@ -228,6 +238,7 @@ impl ClientCore {
     /// Deletes the ciphertext of a message that has left the outbox. Returns the body for the local database.
     pub(crate) fn encrypted_settled(&mut self, unsent: &UnsentMessage, outcome: Outcome) -> Option<Body> {
         let mut ciphertext = self.set_ciphertext(unsent.number, None);
+        ciphertext.take_if(|it| matches!(outcome, Outcome::Sent { seq, .. } if seq <= it.after));
         if let Some(keys) = self.conversation_keys() {
             ciphertext.take_if(|_| keys.has_several_refusals(unsent.number));
             keys.refused_in_queue.retain(|number| *number != unsent.number);
@@ -239,7 +250,7 @@ impl ClientCore {
             .filter(|_| unsent.body.kind().is_text());
         let is_last = self.outbox.is_empty_for(&unsent.to);
         let keys = self.conversation_keys().filter(|_| !matches!(outcome, Outcome::Failed(_)))?;
-        let Some((id, body)) = ciphertext else {
+        let Some(Ciphertext { id, body, .. }) = ciphertext else {
             // The device has dropped the ciphertext after a restore or a refusal, or a copy of the device has sent the message.
             let record = &keys.all.get(&conversation)?.record;
             let Outcome::Sent { seq, .. } = outcome else { return None };

@@ -82,6 +82,8 @@ pub(super) struct Record {
     /// The last key event that the device has followed, and its hash, or zeros if it begins behind that one.
     /// `None` until it knows where to begin.
     pub(super) followed: Option<(KeyEventNumber, [u8; 32])>,
+    /// `seq` of the last message before that key event.
+    pub(super) followed_after: Seq,
     /// `true` if the key log may have more.
     pub(super) is_behind: bool,
     /// `true` once the device has compared the key log with its key backup.
@@ -114,8 +116,13 @@ pub(super) struct Record {
     pub(super) departed: BTreeSet<UserId>,
     /// Users whom this user invites or adds, with the `seq` of the change once it is known.
     pub(super) admitting: BTreeMap<UserId, Option<Seq>>,
-    /// Those of them whose admission this device has signed. It withdraws no other, because its invitation may be on its way.
+    /// Those of them whom this device has admitted, with no key event of another device since. It withdraws no other
+    /// admission, because an invitation that relies on it may be on its way.
     pub(super) signed: BTreeSet<UserId>,
+    /// Users whom this user has just removed. Their unread key events may be from before that.
+    pub(super) removed: BTreeSet<UserId>,
+    /// Founders whom this user has removed before the key log was read. Its first admissions may still have them.
+    pub(super) removed_founders: BTreeSet<UserId>,
     /// This user's choice about open history, until it is signed.
     pub(super) opens_history: Option<bool>,
     /// Users who have signed admissions with an identity that this user has yet to accept.
@@ -157,6 +164,11 @@ pub(super) struct Trusted {
 }
 
 impl Trusted {
+    /// Returns `true` if these are the founders of a group, and the key log has not been compared with them.
+    pub(super) fn awaits_first_admissions(&self) -> bool {
+        self.last == KeyEventNumber::ZERO && !self.is_applied
+    }
+
     /// Returns the first key epoch whose root key a user may get with the identity `list`, whatever a key log says.
     pub(super) fn first_epoch(&self, user: &UserId, list: Option<ListMark>) -> KeyEventNumber {
         let admission = self.admissions.users.get(user).copied().unwrap_or_default();
@@ -367,6 +379,7 @@ impl Conversation {
         let record = self.change();
         (record.is_behind, record.opens_history) = (false, None);
         record.admitting.clear();
+        record.removed.clear();
         record.requests.clear();
     }
 }

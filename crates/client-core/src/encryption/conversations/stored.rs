@@ -26,6 +26,7 @@ use super::epoch::Epoch;
 use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
 use super::readers::{Readers, Removal};
+use super::send::Ciphertext;
 use super::state::{Conversation, OpenRequest, Record, Trusted};
 use crate::EncryptionEvent;
 use crate::encryption::Context;
@@ -223,8 +224,10 @@ structs! {
     Record {
         followed, is_behind, is_anchored, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
         re_keyed_at, sent_since_re_key, must_re_key, departed, admitting, opens_history, doubted, announced, requests,
-        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed, outside, signed
+        asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed, outside, signed,
+        followed_after, removed, removed_founders
     }
+    Ciphertext { id, body, after }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }

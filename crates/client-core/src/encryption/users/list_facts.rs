@@ -1,6 +1,6 @@
 //! Facts about the user's own device list that follow from the order of its entries.
 
-use iris_e2ee::{DeviceKey, DeviceList, ListChange, RecoveryKey};
+use iris_e2ee::{DeviceKey, DeviceList, ListChange, PublicKey, RecoveryKey};
 
 /// Chance that somebody outside the device list knows the secrets of the key backup that it names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,6 +53,15 @@ impl ListFacts {
     /// Returns `true` if the list is that of the user who has this recovery key.
     pub(super) fn belongs_to(&self, key: &RecoveryKey) -> bool {
         self.is_signed_by_recovery_key && self.names(key)
+    }
+}
+
+/// Returns the key that has signed the first entry of the list.
+pub(super) fn first_key(list: &DeviceList) -> Option<PublicKey> {
+    if let Some((ListChange::Create(first), _)) = list.changes().next() {
+        Some(first.member().key)
+    } else {
+        None
     }
 }
 

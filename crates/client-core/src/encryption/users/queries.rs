@@ -10,6 +10,7 @@ use iris_types::keys::KeyRequest;
 use iris_types::{DeviceId, Refusal};
 
 use super::check::View;
+use super::list_facts::first_key;
 use super::{Moment, Users};
 use crate::QueryNumber;
 use crate::encryption::Context;
@@ -181,6 +182,12 @@ impl Users {
             EncryptionQuery::ResetIdentity => {
                 if waiting.new_key.is_some() && waiting.new_key == self.keys.key().map(|key| key.member().key)
                 {
+                    return Ok(Progress::Done);
+                }
+                // Another device has reset the identity after this one. If both tried again, they would never stop.
+                let has_begun = |list: &DeviceList| first_key(list) == waiting.new_key;
+                if waiting.new_key.is_some() && self.former_lists(&self.user).iter().any(has_begun) {
+                    self.keys.next_key.take(cx);
                     return Ok(Progress::Done);
                 }
                 let key = self.next_key(cx);

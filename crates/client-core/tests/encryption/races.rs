@@ -1,0 +1,164 @@
+//! Honest devices whose steps overlap, or are cut by a crash. None of them may cause an alarm.
+
+use iris_client_core::{ClientEvent, EncryptionQuery, NewGroup, NewMessage, Query};
+use iris_types::{ConversationId, ErrorCode, GroupChange, GroupDescription, GroupTitle, Policy, Target};
+
+use crate::account::add;
+use crate::chat::*;
+use crate::groups::admitted;
+use crate::world::{World, text, user};
+
+const ALICE: usize = 0;
+const BOB: usize = 1;
+const CAROL: usize = 2;
+
+fn epochs(world: &World, group: ConversationId) -> usize {
+    world.server.key_logs[&group].kinds().iter().filter(|kind| [CREATED, REKEYED].contains(kind)).count()
+}
+
+/// Lets a device write, and checks that Carol has stayed admitted.
+#[track_caller]
+fn assert_carol_reads(world: &mut World, writer: usize, group: ConversationId) {
+    say(world, writer, &Target::Group(group), "hello");
+    world.calm();
+    assert_eq!(read(world, CAROL, group).last().unwrap(), "hello");
+    assert_quiet(world);
+}
+
+#[test]
+fn admission_is_not_withdrawn_while_the_invitation_of_another_device_relies_on_it() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (group, _) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
+    world.calm();
+    let invitation = Query::ChangeGroup { group, change: GroupChange::Invite(user("carol")) };
+    // Alice's device signs the admission, and stops before it invites.
+    world.devices[ALICE].core.ask(invitation.clone()).unwrap();
+    world.run_until(|world| epochs(world, group) == 2);
+    world.turn_off(ALICE);
+    // The server takes Bob's invitation only after Alice's device has read the roster without it.
+    world.server.refuses_changes = true;
+    world.devices[BOB].core.ask(invitation).unwrap();
+    world.drain();
+    world.restart(ALICE);
+    world.drain();
+    assert_eq!(admitted(&mut world, group), ["alice", "bob", "carol"]);
+    world.server.refuses_changes = false;
+    world.calm();
+    change(&mut world, CAROL, group, GroupChange::Accept);
+    assert_carol_reads(&mut world, ALICE, group);
+}
+
+/// Returns a group that Alice's laptop has created before its approval, and the laptop. Her phone has admitted Bob.
+fn group_of_a_new_laptop(world: &mut World, founders: &[&str]) -> (ConversationId, usize) {
+    let laptop = add(world, "alice", "laptop");
+    world.code(laptop);
+    let (group, _) = create_group(world, laptop, Policy::ADMINS_ADD, founders);
+    for name in founders {
+        world.devices[ALICE].core.ask(EncryptionQuery::Admit { group, user: user(name) }).unwrap();
+    }
+    world.calm();
+    assert_eq!(admitted(world, group)[1..], *founders);
+    (group, laptop)
+}
+
+#[test]
+fn creator_who_removes_a_founder_and_restarts_before_reading_the_key_log_keeps_later_members() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (group, laptop) = group_of_a_new_laptop(&mut world, &["bob"]);
+    change(&mut world, laptop, group, GroupChange::Remove(user("bob")));
+    change(&mut world, ALICE, group, GroupChange::Add(user("carol")));
+    world.restart(laptop);
+    world.approve(ALICE, laptop);
+    assert_carol_reads(&mut world, laptop, group);
+}
+
+#[test]
+fn creator_that_is_approved_hours_later_keeps_later_members() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (group, laptop) = group_of_a_new_laptop(&mut world, &["bob"]);
+    change(&mut world, ALICE, group, GroupChange::Add(user("carol")));
+    world.pass_ms(2 * 3_600_000);
+    world.calm();
+    world.approve(ALICE, laptop);
+    assert_carol_reads(&mut world, laptop, group);
+}
+
+#[test]
+fn creator_whose_answer_comes_after_the_key_log_keeps_later_members() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (title, description) = (GroupTitle::new("Tea").unwrap(), GroupDescription::new("").unwrap());
+    let new = NewGroup { title, description, policy: Policy::ADMINS_ADD, members: vec![user("bob")] };
+    world.server.false_creation = Some(Err(ErrorCode::Unavailable));
+    world.devices[ALICE].core.ask(Query::CreateGroup(new)).unwrap();
+    world.drain();
+    let group = *world.server.groups.keys().next().unwrap();
+    world.carry_out(BOB, EncryptionQuery::Admit { group, user: user("alice") });
+    change(&mut world, BOB, group, GroupChange::Add(user("carol")));
+    say(&mut world, BOB, &Target::Group(group), "first");
+    assert_eq!(read(&world, ALICE, group), ["first"]);
+    world.server.false_creation = None;
+    world.run_until(|world| {
+        world.devices[ALICE].count(|it| matches!(it, ClientEvent::GroupCreated { .. })) == 1
+    });
+    assert_carol_reads(&mut world, ALICE, group);
+}
+
+#[test]
+fn remover_that_restarts_keeps_the_members_whom_the_removed_one_had_added() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (group, _) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
+    world.calm();
+    change(&mut world, BOB, group, GroupChange::Add(user("carol")));
+    world.server.key_log(group).is_stalled = true;
+    change(&mut world, ALICE, group, GroupChange::Remove(user("bob")));
+    world.restart(ALICE);
+    world.server.key_log(group).is_stalled = false;
+    assert_carol_reads(&mut world, ALICE, group);
+}
+
+#[test]
+fn two_devices_that_reset_the_identity_at_once_do_so_once_each() {
+    for steps in 0..12 {
+        let mut world = world_of(&["alice"]);
+        let laptop = approved(&mut world, ALICE, "laptop");
+        world.calm();
+        let first = world.devices[ALICE].core.ask(EncryptionQuery::ResetIdentity).unwrap();
+        (0..steps).for_each(|_| _ = world.step());
+        let second = world.devices[laptop].core.ask(EncryptionQuery::ResetIdentity).unwrap();
+        world.calm();
+        for (at, query) in [(ALICE, first), (laptop, second)] {
+            assert!(world.devices[at].events.contains(&ClientEvent::Done { query }), "after {steps} steps");
+        }
+        assert_ne!(world.devices[ALICE].has_keys(), world.devices[laptop].has_keys(), "after {steps} steps");
+    }
+}
+
+#[test]
+fn message_that_a_restored_database_encrypts_again_in_a_new_key_epoch_raises_no_alarm() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, ALICE, &to("bob"), "one");
+    world.calm();
+    // The database is copied while the message has an id and no ciphertext.
+    world.is_down = true;
+    world.disconnect(ALICE);
+    let id = Some(iris_types::MessageId::from_parts(world.server.now, [7; 10]));
+    world.send(ALICE, NewMessage { id, ..NewMessage::new(to("bob"), text("two")) });
+    world.drain();
+    let copy = world.devices[ALICE].database.clone();
+    world.is_down = false;
+    world.calm();
+    // Alice's device notices the restore, renews its key and creates an MLS group. Its inbox is slow.
+    world.devices[ALICE].database = copy;
+    world.server.refuses_syncs = true;
+    world.restart(ALICE);
+    world.calm();
+    world.server.refuses_syncs = false;
+    world.calm();
+    let sends = world.server.sends.iter().filter(|send| Some(send.id) == id);
+    assert!(sends.map(|send| send.body.key_event()).is_sorted_by(|first, second| first < second));
+    assert_eq!(world.server.sends.len(), 3);
+    say(&mut world, ALICE, &to("bob"), "three");
+    say(&mut world, BOB, &to("alice"), "four");
+    assert_eq!(read(&world, BOB, direct()), ["one", "two", "three", "four"]);
+    assert_quiet(&world);
+}
