@@ -10,11 +10,14 @@ use iris_types::{
 };
 
 use super::messages::{Phase, Written};
+use super::wire::SentKeyEvent;
 use crate::device::{CANARY, user_name};
 use crate::world::World;
 
 /// Maximum number of groups in a world. One more is created while the server attacks.
 const GROUPS_MAX: usize = 2;
+/// Time in milliseconds for which a user lets messages wait for an admission before acting.
+const ADMISSION_PATIENCE_MS: u64 = 60_000;
 
 impl World {
     /// Lets the user of a device do something random.
@@ -132,6 +135,30 @@ impl World {
             }
         }
         self.settle()
+    }
+
+    /// Ends the wait of a member whose addition has overlapped with a removal, if the adding device has not admitted them
+    /// again. The user asks an admitted member, or leaves the group if all of those have left. Any other wait is a failure.
+    pub(super) fn seek_admission(&mut self, index: usize) {
+        let (scenario, user) = (&self.encryption, self.devices[index].user.clone());
+        let overdue = scenario.devices[index].not_admitted.iter().find(|(group, since)| {
+            **since + ADMISSION_PATIENCE_MS <= self.now
+                && scenario.messages.overlaps.contains(&(**group, user.clone()))
+        });
+        let Some((&group, _)) = overdue else { return }; // No message has waited that long.
+        let admissions =
+            scenario.wire.key_log(group).rev().find_map(SentKeyEvent::admissions).unwrap_or_default();
+        let helper = scenario.live_devices().into_iter().find(|other| {
+            let other = &self.devices[*other].user;
+            *other != user
+                && admissions.users.contains_key(other)
+                && scenario.messages.is_member(group, other)
+        });
+        self.encryption.devices[index].not_admitted.insert(group, self.now);
+        match helper {
+            Some(helper) => self.ask_noted(helper, EncryptionQuery::Admit { group, user }),
+            None => self.ask_noted(index, Query::ChangeGroup { group, change: GroupChange::Leave }),
+        }
     }
 
     fn read_history(&mut self, index: usize, with: Target) {

@@ -21,6 +21,7 @@ use iris_client_core::{ClientCore, Query};
 use iris_e2ee::KeyBackup;
 use iris_types::{BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, Seq, UserId};
 
+use super::device_lists::States;
 use super::events::kind_of;
 use super::holdings::{Holdings, Kind};
 use super::messages::{Committed, Phase};
@@ -203,6 +204,18 @@ impl World {
 }
 
 impl Scenario {
+    /// Returns `true` if no living device of some user has the secrets of the key backup that the device list names.
+    pub(super) fn lacks_backup_secrets(&self) -> bool {
+        let lists = self.lists();
+        (0..self.people.len()).any(|person| {
+            let devices = self.ready_devices(person).into_iter();
+            let mut backups = devices
+                .flat_map(|at| self.devices[at].holdings.parsed(Kind::KeyBackup, KeyBackup::from_stored));
+            let list = lists.states.get(&user_name(person)).and_then(States::newest);
+            self.choices.key_backup && list.is_some_and(|list| !backups.any(|backup| backup.is_current(list)))
+        })
+    }
+
     /// Records the user who leaves a group with this message, if somebody is adding or inviting them at that time.
     pub(super) fn note_overlap(&mut self, group: ConversationId, seq: Seq) {
         let Some(message) = self.messages.at(group, seq) else { return }; // The caller has just recorded it.

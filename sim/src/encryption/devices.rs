@@ -55,6 +55,8 @@ pub(super) struct Device {
     pub(super) empty_removals: BTreeSet<(ConversationId, UserId)>,
     /// The unconfirmed user for whom messages wait in each group.
     pub(super) unconfirmed: BTreeMap<ConversationId, UserId>,
+    /// The time since which messages wait for the user's own admission to each group.
+    pub(super) not_admitted: BTreeMap<ConversationId, u64>,
 }
 
 impl Device {
@@ -259,6 +261,8 @@ impl World {
                 {
                     self.encryption.totals.confirmations += 1;
                     self.ask_noted(index, EncryptionQuery::Admit { group, user });
+                } else if !self.is_traffic {
+                    self.seek_admission(index);
                 }
             }
             Some(EncryptionStatus::WaitingForApproval { code, has_recovery_key, .. }) => {

@@ -140,6 +140,11 @@ impl World {
             } => {
                 device.unconfirmed.insert(group, user);
             }
+            EncryptionEvent::SendWaits {
+                to: Target::Group(group), reason: WaitReason::NotAdmitted, ..
+            } => {
+                device.not_admitted.entry(group).or_insert(self.now);
+            }
             EncryptionEvent::Alarm(alarm) => self.alarm(index, &alarm),
             _ => {}
         }
@@ -199,7 +204,9 @@ impl World {
                 .problems
                 .add(Check::E1, format!("d{index} has lost the reference of {settled:?}"));
         };
-        scenario.devices[index].unconfirmed.remove(&scenario.messages.written[number].conversation);
+        let conversation = scenario.messages.written[number].conversation;
+        scenario.devices[index].unconfirmed.remove(&conversation);
+        scenario.devices[index].not_admitted.remove(&conversation);
         let is_excused = match settled.outcome {
             Outcome::Sent { .. } | Outcome::Accepted => {
                 scenario.devices[index].shown.extend(settled.id.map(|id| (id, BodyKind::DECRYPTED_TEXT)));

@@ -3,6 +3,7 @@
 use std::hash::Hasher;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use iris_types::limits::BACKUP_SECRETS_WAIT_MS;
 use iris_types::planted::{Bug, plant};
 
 use super::choices::Choices;
@@ -100,14 +101,22 @@ impl World {
         self.recorder.note(|| "phase: settle".to_owned());
         self.is_traffic = false;
         self.switch_off_copies();
-        let deadline = self.now + SETTLE_MS_MAX;
+        let (mut deadline, mut has_waited_for_secrets) = (self.now + SETTLE_MS_MAX, false);
         while self.can_continue() && self.now < deadline {
             (0..self.devices.len()).for_each(|index| self.attend(index));
             self.pass(self.now + STILL_MS / 3);
             let still_ms = self.now - self.encryption.wire.active_at;
             let rests = still_ms >= STILL_MS && self.server.accepts() && self.busy_devices().is_empty();
-            if rests && (still_ms >= PATIENCE_MS || !self.has_waiting_messages()) {
+            if rests && !self.has_waiting_messages() {
                 return true;
+            }
+            if rests && still_ms >= PATIENCE_MS {
+                if has_waited_for_secrets || !self.encryption.lacks_backup_secrets() {
+                    return true;
+                }
+                // The newest secret of a key backup is lost. Devices wait this long for it, and then add one.
+                self.pass(self.now + BACKUP_SECRETS_WAIT_MS);
+                (deadline, has_waited_for_secrets) = (deadline + BACKUP_SECRETS_WAIT_MS, true);
             }
         }
         let text = format!("the world does not come to rest: {:?}", self.busy_devices());
