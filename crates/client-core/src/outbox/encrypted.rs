@@ -10,7 +10,7 @@ use crate::{MessageNumber, UnsentMessage};
 /// A message whose lane is open.
 pub(crate) struct Turn<'a> {
     pub(crate) unsent: &'a UnsentMessage,
-    /// The message before it in the lane, unless the server has taken that.
+    /// The message before it in the lane, unless that is committed. A queued one can still be refused.
     pub(crate) before: Option<&'a UnsentMessage>,
 }
 
@@ -20,7 +20,7 @@ impl Outbox {
         let unsent = &self.sends.get(&number)?.unsent;
         let lane = self.lanes.get(&unsent.to).filter(|lane| lane.state == LaneState::Open)?;
         let before = lane.before(number).and_then(|before| self.sends.get(&before));
-        let before = before.filter(|before| !matches!(before.state, State::Committed | State::Queued));
+        let before = before.filter(|before| before.state != State::Committed);
         Some(Turn { unsent, before: before.map(|before| &before.unsent) })
     }
 

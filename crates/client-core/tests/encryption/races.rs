@@ -1,7 +1,12 @@
 //! Honest devices whose steps overlap, or are cut by a crash. None of them may cause an alarm.
 
-use iris_client_core::{ClientEvent, EncryptionQuery, NewGroup, NewMessage, Query};
-use iris_types::{ConversationId, ErrorCode, GroupChange, GroupDescription, GroupTitle, Policy, Target};
+use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionQuery, NewGroup, NewMessage, Query};
+use iris_protocol::Versions;
+use iris_types::request::{Answer, Request};
+use iris_types::{
+    ConversationId, ErrorCode, GroupChange, GroupDescription, GroupTitle, InboxItem, MessageId, Policy,
+    QueuedOutcome, QueuedResult, Target,
+};
 
 use crate::account::add;
 use crate::chat::*;
@@ -134,6 +139,35 @@ fn two_devices_that_reset_the_identity_at_once_do_so_once_each() {
 }
 
 #[test]
+fn message_is_not_encrypted_before_a_queued_one_that_may_be_refused() {
+    let mut world = World::new(Versions::ALL);
+    for name in ["alice", "bob"] {
+        world.add_encrypted(
+            name,
+            "phone",
+            EncryptionConfig { key_backup: false, ..EncryptionConfig::default() },
+        );
+    }
+    world.calm();
+    let (group, target) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
+    world.server.queue = Some(Vec::new());
+    say(&mut world, ALICE, &target, "one");
+    change(&mut world, ALICE, group, GroupChange::Invite(user("carol")));
+    say(&mut world, ALICE, &target, "two");
+    for (user, device, send) in world.server.queue.take().unwrap() {
+        let id = send.id;
+        let (answer, mut pushes) = world.server.handle(&user, &device, Request::SendMessage(send));
+        let Some(Answer::Refused { refusal, .. }) = answer else { panic!("{answer:?}") };
+        let result = QueuedResult { id, outcome: QueuedOutcome::Refused(refusal.code), at: world.server.now };
+        world.server.append(&user, InboxItem::Queued(result), &mut pushes);
+        world.push(&pushes);
+    }
+    world.calm();
+    assert_eq!(read(&world, BOB, group), ["one", "two"]);
+    assert_quiet(&world);
+}
+
+#[test]
 fn message_that_a_restored_database_encrypts_again_in_a_new_key_epoch_raises_no_alarm() {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, ALICE, &to("bob"), "one");
@@ -141,7 +175,7 @@ fn message_that_a_restored_database_encrypts_again_in_a_new_key_epoch_raises_no_
     // The database is copied while the message has an id and no ciphertext.
     world.is_down = true;
     world.disconnect(ALICE);
-    let id = Some(iris_types::MessageId::from_parts(world.server.now, [7; 10]));
+    let id = Some(MessageId::from_parts(world.server.now, [7; 10]));
     world.send(ALICE, NewMessage { id, ..NewMessage::new(to("bob"), text("two")) });
     world.drain();
     let copy = world.devices[ALICE].database.clone();

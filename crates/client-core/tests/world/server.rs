@@ -56,6 +56,8 @@ pub(crate) struct Server {
     pub(crate) refuses_syncs: bool,
     /// `true` while all changes of groups are refused with `busy`.
     pub(crate) refuses_changes: bool,
+    /// Sends that were answered with Queued. `None` if sends are decided at once.
+    pub(crate) queue: Option<Vec<(UserId, DeviceId, SendMessage)>>,
     /// The devices of every user.
     pub(crate) devices: Vec<DeviceSummary>,
     pub(crate) revoked: Vec<DeviceId>,
@@ -226,6 +228,10 @@ impl Server {
     }
 
     fn send(&mut self, user: &UserId, device: &DeviceId, send: SendMessage) -> (Option<Answer>, Pushes) {
+        if let Some(queue) = &mut self.queue {
+            queue.push((user.clone(), device.clone(), send.clone()));
+            return (Some(Answer::Queued(send.id)), Vec::new());
+        }
         self.sends.push(send.clone());
         if let Some(Some(refusal)) = self.refuse_sends.pop_front() {
             return (Some(self.refused(refusal)), Vec::new());
