@@ -168,6 +168,20 @@ fn message_is_not_encrypted_before_a_queued_one_that_may_be_refused() {
 }
 
 #[test]
+fn old_key_log_from_a_replaced_core_raises_no_alarm() {
+    let mut world = world_of(&["alice", "bob"]);
+    let (group, target) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
+    say(&mut world, ALICE, &target, "one");
+    let known = world.server.key_log(group).events.len();
+    change(&mut world, ALICE, group, GroupChange::Invite(user("carol")));
+    world.server.key_log(group).stale_end = Some(known);
+    say(&mut world, ALICE, &target, "two");
+    world.calm();
+    assert_eq!(read(&world, BOB, group), ["one", "two"]);
+    assert_quiet(&world);
+}
+
+#[test]
 fn message_that_a_restored_database_encrypts_again_in_a_new_key_epoch_raises_no_alarm() {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, ALICE, &to("bob"), "one");

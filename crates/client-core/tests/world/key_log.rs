@@ -30,6 +30,8 @@ pub(crate) struct KeyLog {
     pub(crate) is_stalled: bool,
     /// `true` if each key event is refused as if another had come first.
     pub(crate) is_contended: bool,
+    /// Number of key events that a replaced core knows. It answers every read whose page is not empty there.
+    pub(crate) stale_end: Option<usize>,
 }
 
 impl KeyLog {
@@ -132,7 +134,11 @@ impl Server {
 
     fn key_log_page(&mut self, user: &UserId, read: &ReadKeyLog) -> Result<Answer, ErrorCode> {
         let limit = self.page_items.min(usize::from(read.limit)).min(5);
+        let stale_end = self.key_log(read.target.conversation(user)).stale_end;
+        let stale_end =
+            stale_end.filter(|end| !matches!(read.from, KeyLogFrom::After(after) if after.0 >= *end as u64));
         let all = self.visible(user, &read.target)?;
+        let all = &all[..stale_end.unwrap_or(all.len())];
         let within = |number: KeyEventNumber| number.0.min(all.len() as u64) as usize;
         let range = match read.from {
             KeyLogFrom::After(after) => within(after)..all.len().min(within(after) + limit),

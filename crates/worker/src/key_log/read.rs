@@ -71,7 +71,10 @@ fn read_heads(
     if plan.count == 0
         && let Ok(page) = plan.page(Vec::new())
     {
-        return cx.answer(&caller, Answer::Keys(KeyAnswer::KeyLog(page)), may_read);
+        // The device may know of later key events, and takes an empty page for a loss or a lie. A replaced worker must not
+        // cause that.
+        let proof = cx.prove_ownership();
+        return cx.answer(&caller, Answer::Keys(KeyAnswer::KeyLog(page)), proof);
     }
     let rows = RowRange {
         vnode,

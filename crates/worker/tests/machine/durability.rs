@@ -2,11 +2,12 @@
 
 use iris_store::StoreError;
 use iris_store::memory::Operation;
+use iris_types::keys::{KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::{CRITICAL_READS_MAX, GUARANTEE_WAIT_MS_MAX};
 use iris_types::request::{
     Answer, BlockUser, HistoryFrom, ReadHistory, ReadReceipts, ReadRoster, Request, RequestId, SendMessage,
 };
-use iris_types::{ChangeGroup, ConversationId, Durability, ErrorCode, Policy, Seq, Target};
+use iris_types::{ChangeGroup, ConversationId, Durability, ErrorCode, KeyEventNumber, Policy, Seq, Target};
 use iris_worker::{Input, StopReason, WorkerLimits};
 
 use crate::world::*;
@@ -150,7 +151,7 @@ fn best_effort_message_to_a_critical_conversation_waits_for_its_commit() {
 }
 
 /// Returns the requests of `a` whose answers report the state of a group or of the conversation with `b`.
-fn reads(world: &mut World, group: ConversationId) -> [Request; 7] {
+fn reads(world: &mut World, group: ConversationId) -> [Request; 8] {
     [
         history(Target::Group(group)),
         Request::ReadGroup { group },
@@ -164,6 +165,12 @@ fn reads(world: &mut World, group: ConversationId) -> [Request; 7] {
         Request::ChangeGroup(ChangeGroup { id: world.id(), group, change: change_of("rename title") }),
         history(user("b").into()),
         Request::BlockUser(BlockUser { user: user("b"), on: false }),
+        KeyRequest::ReadKeyLog(ReadKeyLog {
+            target: user("b").into(),
+            from: KeyLogFrom::After(KeyEventNumber(1)),
+            limit: 10,
+        })
+        .into(),
     ]
 }
 
@@ -191,6 +198,11 @@ fn deposed_owner_answers_no_read_of_a_critical_conversation() {
         let (answer, stops) = ask_deposed_owner(false, read);
         assert!(answer.is_some() && stops.is_empty(), "read {read} of an ordinary conversation may be old");
     }
+}
+
+#[test]
+fn deposed_owner_gives_no_empty_page_of_any_key_log() {
+    assert_eq!(ask_deposed_owner(false, 7), (None, vec![StopReason::Sealed]));
 }
 
 #[test]

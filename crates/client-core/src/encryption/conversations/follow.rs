@@ -238,6 +238,8 @@ impl Conversation {
                 self.change().ahead = None;
             } else if !self.is_refused {
                 if std::mem::replace(&mut self.reading.awaited, named) != named {
+                    // A replaced core may have answered with an old key log. Only the true owner gives an empty page.
+                    self.reading.search = Some(self.last());
                     self.read_key_log();
                     return false;
                 }
