@@ -218,9 +218,15 @@ fn key_event_is_neither_read_nor_confirmed_before_its_commit() {
     world.hold = vec!["append"];
     let request = requests(&with("b"), 0, CREATED, b"one", &[]).remove(0);
     let asked = [0, 1].map(|_| world.begin_any("a", request.clone()));
-    assert_eq!(key_log(&mut world, "b", &with("a")), []);
-    assert_eq!(asked.map(|id| world.answer(id)), [None, None]);
+    let read = ReadKeyLog { target: with("a"), from: KeyLogFrom::After(KeyEventNumber::ZERO), limit: 9 };
+    let read = world.begin_any("b", KeyRequest::ReadKeyLog(read).into());
+    world.run();
+    assert_eq!([asked[0], asked[1], read].map(|id| world.answer(id)), [None, None, None]);
     world.release();
+    // The page was made before the commit. It has waited because it is empty.
+    assert!(
+        matches!(world.answer(read), Some(Answer::Keys(KeyAnswer::KeyLog(page))) if page.events.is_empty())
+    );
     assert_eq!(asked.map(|id| world.answer(id)), [Some(Answer::Done), Some(Answer::Done)]);
     assert_eq!(key_log(&mut world, "b", &with("a")).len(), 1);
 }
