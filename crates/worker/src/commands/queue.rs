@@ -2,12 +2,12 @@
 
 use std::collections::VecDeque;
 
-use iris_types::ErrorCode;
+use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::ChunkNumber;
 
 use crate::commands::QueuedCommand;
 use crate::context::Context;
-use crate::memory::refs::ConversationRef;
+use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
 
 /// Refuses all queued commands of a conversation.
@@ -46,4 +46,24 @@ pub(crate) fn take_queued(
         }
     }
     Some(pending)
+}
+
+impl Vnodes {
+    /// Lets the `users` of a vnode that is being released leave memory although commands of other vnodes wait with them. Such a
+    /// command may be waiting for an answer of the vnode's next owner, and goes on as for users of another worker.
+    pub(crate) fn unpin_users_of(&mut self, vnode: VnodeId, users: &[UserRef]) {
+        if users.iter().all(|slot| self.users.get(*slot).is_none_or(|user| user.pins == 0)) {
+            return;
+        }
+        let waiting = self.conversations.iter().filter(|(_, state)| !state.queue.is_empty());
+        for slot in waiting.map(|(slot, _)| slot).collect::<Vec<_>>() {
+            let front = self.conversations.get_mut(slot).and_then(|state| state.queue.front_mut());
+            // The command has pinned nobody.
+            let Some(pinned) = front.and_then(|front| front.pinned.as_mut()) else { continue };
+            pinned.retain(|slot| {
+                let leaving = self.users.get_mut(*slot).filter(|user| user.vnode == vnode);
+                leaving.map(|user| user.pins = user.pins.saturating_sub(1)).is_none()
+            });
+        }
+    }
 }

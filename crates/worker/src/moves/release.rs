@@ -80,6 +80,7 @@ impl Moves {
             }
             if let Release::Emptying { users, conversations } = release {
                 users.iter().for_each(|slot| forget_sessions(vnodes, cx, *slot));
+                vnodes.unpin_users_of(*vnode, users);
                 users.retain(|slot| !evict_user(vnodes, cx, *slot));
                 conversations.retain(|slot| !evict_conversation(vnodes, cx, *slot));
                 if !users.is_empty() || !conversations.is_empty() {

@@ -5,8 +5,8 @@ use iris_types::request::{Request, SendMessage};
 use iris_types::{ErrorCode, Policy};
 use iris_vnode::account::{AccountCall, SecretHash};
 use iris_worker::{
-    AdminAnswer, AdminCommand, Ephemeral, GroupCommand, Input, Rate, ReplyTo, StopReason, WorkerIndex,
-    WorkerLimits, WorkerMessage,
+    AdminAnswer, AdminCommand, AdminId, Ephemeral, GroupCommand, Input, Rate, ReplyTo, StopReason,
+    WorkerIndex, WorkerLimits, WorkerMessage, change_plan,
 };
 
 use crate::world::*;
@@ -104,6 +104,27 @@ fn first_messages_wait_in_order_for_the_next_owner_of_their_recipient() {
     assert!((1..RELAY_MS_MAX / 1_000).contains(&seconds), "{seconds}");
     assert_eq!(requests.map(|id| sent(world.answer(id).unwrap()).unwrap().seq.0), [1, 2, 1]);
     assert_eq!(world.texts(&ben), ["1", "2"]);
+}
+
+#[test]
+fn message_that_waits_for_the_next_owner_of_its_recipient_does_not_hold_up_the_release() {
+    let mut world = World::cluster(2, strict());
+    let anna = world.user_of(0, 'a');
+    let vnode_of = |world: &World, name: &str| world.count().of_user(&user(name));
+    let others = ['b', 'c', 'd', 'e'].map(|letter| world.user_of(0, letter));
+    let ben = others.iter().find(|name| vnode_of(&world, name) != vnode_of(&world, &anna)).unwrap();
+    let (vnode, call) =
+        (vnode_of(&world, ben), Box::new(AccountCall::Invite { name: None, link: SecretHash([1; 32]) }));
+    // The recipient stays in memory until the invitation is committed.
+    world.hold = vec!["append"];
+    world.tell(0, Input::Admin { id: AdminId(1), command: AdminCommand::Account { user: user(ben), call } });
+    change_plan(&world.engine.engine(), |plan| _ = plan.pins.insert(vnode, WorkerIndex(1))).unwrap();
+    world.pass(1_000);
+    let send = message(world.id(), ben, "1");
+    let request = world.begin(&anna, send);
+    world.release();
+    assert!(world.seconds_until(|world| world.answer(request).is_some()) < 5);
+    assert_eq!((refused(world.answer(request).unwrap()), world.owner(vnode)), (None, Some(1)));
 }
 
 #[test]
