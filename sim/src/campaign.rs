@@ -60,7 +60,10 @@ pub const CELL_BUGS: &[Bug] = &[
     Bug::QueuedBeforeCommit,
     Bug::QueuedRefusalDropped,
     Bug::BodyNotMirrored,
-    Bug::GroupHomeNotStored,
+    Bug::GroupNotLocated,
+    Bug::EntryOvertakesProbe,
+    Bug::MoveSkipsChanges,
+    Bug::ReferenceLeavesCell,
     Bug::CellStreamNotResumed,
 ];
 

@@ -27,10 +27,11 @@ pub(crate) enum Fault {
     VnodeMove,
     Member,
     CellCut,
+    HomeMove,
 }
 
 impl Fault {
-    const ALL: [Self; 13] = [
+    const ALL: [Self; 14] = [
         Self::ServerCrash,
         Self::LinkCut,
         Self::DeviceCrash,
@@ -44,6 +45,7 @@ impl Fault {
         Self::VnodeMove,
         Self::Member,
         Self::CellCut,
+        Self::HomeMove,
     ];
 }
 
@@ -69,6 +71,7 @@ impl World {
             Fault::VnodeMove => options.move_every_ms,
             Fault::Member => options.member_fault_every_ms,
             Fault::CellCut => options.cell_cut_every_ms,
+            Fault::HomeMove => options.home_move_every_ms,
         }
     }
 
@@ -111,6 +114,7 @@ impl World {
             Fault::VnodeMove => self.change_plan(),
             Fault::Member => self.harm_some_member(),
             Fault::CellCut => self.cut_some_cells(),
+            Fault::HomeMove => self.move_some_home(),
             Fault::Days => {
                 // No connection survives several days without data.
                 self.cut_all_links();

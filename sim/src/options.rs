@@ -24,6 +24,10 @@ pub struct Options {
     /// Average time in milliseconds between two cuts between cells, or 0 if there are none.
     pub cell_cut_every_ms: u64,
     pub cell_queue_bytes_max: usize,
+    /// Number of the last cells that have only users who were moved there.
+    pub added_cells: u16,
+    /// Average time in milliseconds between two orders to move a user's home, or 0 if there are none.
+    pub home_move_every_ms: u64,
     /// Milliseconds between two heartbeats if the workers are members of a cluster, each in a process of its own. 0 if they
     /// are one server.
     pub heartbeat_ms: u64,
@@ -122,6 +126,8 @@ impl Options {
             cell_skew_ms: 0,
             cell_cut_every_ms: 0,
             cell_queue_bytes_max: 0,
+            added_cells: 0,
+            home_move_every_ms: 0,
             heartbeat_ms: 0,
             member_fault_every_ms: 0,
             users: random.u16(2..=6),
@@ -180,7 +186,7 @@ impl Options {
     /// Chooses between one server, a cluster and several cells.
     fn spread(self, seed: u64, random: &mut fastrand::Rng) -> Self {
         if (CELL_SEEDS_FROM..2 * CELL_SEEDS_FROM).contains(&seed) {
-            self.into_cluster(random).into_cells(random)
+            self.into_cluster(random).into_cells(random).with_moves(seed)
         } else if random.u8(..3) == 0 {
             self.into_cluster(random)
         } else {
@@ -216,6 +222,17 @@ impl Options {
             member_fault_every_ms: often(random, 3, 600..=4_000),
             traffic_ms: if is_long { 3 * self.traffic_ms } else { self.traffic_ms },
             pace_ms: if is_long { 3 * self.pace_ms } else { self.pace_ms },
+            ..self
+        }
+    }
+
+    /// Lets homes move in three of four worlds with several cells.
+    fn with_moves(self, seed: u64) -> Self {
+        let mut random = fastrand::Rng::with_seed(!seed);
+        let home_move_every_ms = often(&mut random, 3, 100..=2_000);
+        Self {
+            home_move_every_ms,
+            added_cells: u16::from(home_move_every_ms > 0 && random.u8(..4) == 0),
             ..self
         }
     }

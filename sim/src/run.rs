@@ -118,7 +118,7 @@ impl World {
             // requests matter, too.
             let rests = self.is_idle()
                 && self.server.waiting() == 0
-                && !self.server.has_forwards_for_other_cells()
+                && !self.server.has_work_for_other_cells()
                 && self.devices.iter().all(DeviceProcess::is_idle);
             if rests && self.server.accepts() && self.server.is_settled() && !self.server.is_read_only() {
                 let still_at = self.active_at + STILL_MS;

@@ -100,6 +100,8 @@ struct Process {
     /// Revocations of tokens that have no answer yet, by their number: the user, and the date up to which tokens are
     /// revoked.
     revocations: BTreeMap<u64, (UserId, u64)>,
+    /// Users whose homes an operator has asked for, by the id of the question.
+    asked_homes: BTreeMap<u64, UserId>,
 }
 
 impl Server {
@@ -228,6 +230,7 @@ impl World {
             reads: BTreeSet::new(),
             promises: promises::Promises::default(),
             revocations: BTreeMap::new(),
+            asked_homes: BTreeMap::new(),
         });
         self.schedule(self.now + 50, Event::Maintain { life });
         for worker in 0..count {

@@ -237,17 +237,19 @@ impl CoreEnd {
         self.serving = serving;
     }
 
-    /// Updates a session if `message` is the answer to its login. A refused session is removed, because the edge sends
+    /// Updates a session if `message` is the answer to its login. A refused or redirected session is removed, because the edge sends
     /// no detach for it. It is also detached, because the worker may have it all the same: the refusal may belong to a second
     /// login, or to a request to which the edge has given the id of a login.
     fn note_login(&mut self, message: &ToEdge, now: Monotonic) {
-        if let ToEdge::Answer { session, id: LOGIN, answer } = message
+        if let ToEdge::Answer { session, id: LOGIN, .. } | ToEdge::Redirect { session, .. } = message
             && let Some(Session { is_accepted, .. }) = self.sessions.get_mut(session)
         {
-            match answer {
-                Answer::Attached(_) => *is_accepted = true,
+            match message {
+                ToEdge::Answer { answer: Answer::Attached(_), .. } => *is_accepted = true,
                 // A later refusal with this id is about an acknowledgement.
-                Answer::Refused { .. } if !*is_accepted => {
+                ToEdge::Answer { answer: Answer::Refused { .. }, .. } | ToEdge::Redirect { .. }
+                    if !*is_accepted =>
+                {
                     self.received.extend(self.sessions.remove(session).map(|ended| ended.detach(*session)));
                     self.retry_at = Some(now);
                 }

@@ -6,6 +6,7 @@
 //!
 //! - [`link`]: messages between edge and core.
 //! - [`Routes`]: the owner of each vnode as an edge knows it, and the requests that have no answer yet.
+//! - [`submit_to_cells`]: the choice among the routes to several cells.
 //! - [`EdgeEnd`], [`CoreEnd`]: the two ends of a link between processes.
 //! - [`BetweenCores`]: a connection between two cores.
 //! - [`HeldPackets`], [`Generations`]: the rules for packets between cells, with which a cell can go on with a copy.
@@ -13,6 +14,7 @@
 //! - [`EdgeQueue`]: a bounded queue of messages that wait for an edge.
 
 mod between_cores;
+mod cells;
 mod core_end;
 mod edge_end;
 mod edge_queue;
@@ -24,6 +26,7 @@ mod peer_connection;
 mod routes;
 
 pub use between_cores::BetweenCores;
+pub use cells::{WithRoutes, submit_to_cells};
 pub use core_end::CoreEnd;
 pub use edge_end::EdgeEnd;
 pub use edge_queue::EdgeQueue;

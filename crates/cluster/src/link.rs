@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_types::placement::{Cells, VnodeCount};
+use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
 use iris_types::{CellId, DeviceId, Epoch, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
 
@@ -71,7 +71,7 @@ impl ToCore {
         }
     }
 
-    /// Returns the user whose cell processes the message.
+    /// Returns the user whom the message is about.
     #[must_use]
     pub const fn user(&self) -> &UserId {
         match self {
@@ -150,6 +150,12 @@ pub enum ToEdge {
         session: ConnectionId,
         code: ErrorCode,
     },
+    /// The answer to a login of a user who is at home in `cell`. The event loop repeats the login there, with
+    /// [`CoreLink::submit_to`].
+    Redirect {
+        session: ConnectionId,
+        cell: CellId,
+    },
     /// The worker that owns these vnodes has restarted. Each event loop closes the sessions of the vnodes' users, and
     /// all sessions that wait for an answer, so that the clients reconnect and repeat their requests. Edges in other
     /// processes do not get this message, because they see the new epochs instead.
@@ -178,6 +184,7 @@ impl ToEdge {
             | Self::SyncNeeded { session, .. }
             | Self::Presence { session, .. }
             | Self::Typing { session, .. }
+            | Self::Redirect { session, .. }
             | Self::Close { session, .. } => Some(*session),
             Self::VnodesRestarted(_) | Self::RegisterSessions(_) | Self::Serving(_) | Self::Cores(_) => None,
         }
@@ -190,15 +197,24 @@ pub struct RestartedVnodes {
     pub vnodes: BTreeSet<VnodeId>,
     /// Number of vnodes in each cell.
     pub count: VnodeCount,
-    /// The cells, as the one with these vnodes sees them.
-    pub cells: Cells,
+    /// The cell of these vnodes.
+    pub cell: CellId,
+    /// The connections whose logins have gone to these vnodes, if the edge links to several cells.
+    pub sessions: Option<BTreeSet<ConnectionId>>,
 }
 
 impl RestartedVnodes {
-    /// Returns `true` if the user belongs to one of these vnodes.
+    /// Returns the `vnodes` of a deployment with one cell, which has `count` in all.
     #[must_use]
-    pub fn include_home_of(&self, user: &UserId) -> bool {
-        self.vnodes.contains(&self.count.of_user(user)) && self.cells.remote_home(user).is_none()
+    pub const fn new(vnodes: BTreeSet<VnodeId>, count: VnodeCount) -> Self {
+        Self { vnodes, count, cell: CellId(0), sessions: None }
+    }
+
+    /// Returns `true` if the connection `session` of `user` has logged in at one of these vnodes.
+    #[must_use]
+    pub fn include_home_of(&self, user: &UserId, session: ConnectionId) -> bool {
+        self.vnodes.contains(&self.count.of_user(user))
+            && self.sessions.as_ref().is_none_or(|sessions| sessions.contains(&session))
     }
 }
 
@@ -207,6 +223,9 @@ pub trait CoreLink: Send + Sync {
     /// Sends the messages of one turn of an event loop to the core, in order. Messages for which the core has no room
     /// stay in `batch`, and the edge refuses them with `busy`. Never blocks.
     fn submit(&self, batch: &mut Vec<ToCore>);
+
+    /// Does the same as [`Self::submit`] for logins that were redirected to `cell`. A link to one cell has room for none.
+    fn submit_to(&self, _cell: CellId, _batch: &mut Vec<ToCore>) {}
 
     /// Returns the number of further requests with which the core has no backlog yet. An event loop uses it to slow
     /// down clients that send much. [`Self::submit`] takes more than this.

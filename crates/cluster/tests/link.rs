@@ -231,15 +231,12 @@ fn every_message_to_the_edge_arrives_unchanged() {
         ToEdge::Presence { session, presence: Presence { user: user("bob"), state: PresenceState::Online } },
         ToEdge::Typing { session, typing: Arc::new(typing) },
         ToEdge::Close { session, code: ErrorCode::Replaced },
+        ToEdge::Redirect { session, cell: iris_types::CellId(3) },
         serving(7),
         ToEdge::Cores(["one:1".to_owned(), "[::1]:2".to_owned()].into()),
     ];
     assert_eq!(format!("{:?}", pair.carry(messages.clone()).1), format!("{messages:?}"));
-    let restarted = Arc::new(RestartedVnodes {
-        vnodes,
-        count: self::vnodes(),
-        cells: iris_types::placement::Cells::SINGLE,
-    });
+    let restarted = Arc::new(RestartedVnodes::new(vnodes, self::vnodes()));
     assert_eq!(pair.carry(vec![ToEdge::VnodesRestarted(restarted)]).0, 0, "new epochs say that");
 }
 

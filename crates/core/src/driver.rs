@@ -96,7 +96,7 @@ impl Driver {
         clock: CoreClock,
         progress: Arc<Progress>,
     ) -> Self {
-        let (index, placement, count, cells) = (config.index, config.placement, config.vnodes, config.cells);
+        let (index, placement, count) = (config.index, config.placement, config.vnodes);
         let vnodes = count.all().filter(|vnode| placement.worker_of(*vnode) == index).collect();
         let (now, mono) = clock();
         let worker = match &member {
@@ -115,7 +115,7 @@ impl Driver {
             shared,
             clock,
             progress,
-            vnodes: Arc::new(RestartedVnodes { vnodes, count, cells }),
+            vnodes: Arc::new(RestartedVnodes::new(vnodes, count)),
             blocking_calls: 0,
             admin: BTreeMap::new(),
             stopped: None,
@@ -271,6 +271,9 @@ impl Driver {
                     outbox.push(session, ToEdge::SyncNeeded { session, offset });
                 }
                 Output::Close { session, code } => outbox.push(session, ToEdge::Close { session, code }),
+                Output::Redirect { session, cell } => {
+                    outbox.push(session, ToEdge::Redirect { session, cell })
+                }
                 Output::Presence { session, presence } => {
                     outbox.push(session, ToEdge::Presence { session, presence });
                 }

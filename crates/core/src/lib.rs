@@ -204,6 +204,11 @@ impl Core {
         self.administer(&user.clone(), AdminCommand::of_account_call(user, call), reply);
     }
 
+    /// Carries out `order`, if any, for the home of a user, and calls `reply` with its state.
+    pub fn call_home(&self, user: UserId, order: Option<iris_worker::MoveOrder>, reply: AdminReply) {
+        self.administer(&user.clone(), AdminCommand::Home { user, order }, reply);
+    }
+
     /// Revokes tokens or a device again, because the restore of a backup has undone their revocation. Calls `reply`
     /// once that is durable.
     pub fn repeat_revocation(&self, revocation: Revocation, reply: AdminReply) {

@@ -236,7 +236,9 @@ fn stopped_worker_restarts_without_affecting_others() {
     );
     match server.next() {
         ToEdge::VnodesRestarted(vnodes) => {
-            assert!(vnodes.include_home_of(&alice) && !vnodes.include_home_of(&bob))
+            let session =
+                iris_types::request::ConnectionId { edge: 0, event_loop: 0, slot: 0, generation: 0 };
+            assert!(vnodes.include_home_of(&alice, session) && !vnodes.include_home_of(&bob, session));
         }
         other => panic!("an answer of a worker that had stopped: {other:?}"),
     }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use iris_cluster::{CoreLink, RestartedVnodes, ToCore, ToEdge};
 use iris_types::limits::{HANDSHAKES_IN_FLIGHT_MAX, LINK_ITEMS_MAX};
 use iris_types::request::ConnectionId;
-use iris_types::{ErrorCode, Monotonic};
+use iris_types::{CellId, ErrorCode, Monotonic};
 use rustix::event::Timespec;
 use rustix::event::epoll::{self, CreateFlags, Event, EventData, EventFlags};
 use rustix::io::Errno;
@@ -370,6 +370,10 @@ impl EventLoop {
                 self.register_sessions(vnodes);
                 continue;
             }
+            if let ToEdge::Redirect { session, cell } = item {
+                self.redirect(session, cell);
+                continue;
+            }
             let Some(session) = item.session() else {
                 self.for_each(|connection, context| connection.handle(item.clone(), context));
                 continue; // The message was for all connections.
@@ -391,7 +395,19 @@ impl EventLoop {
         self.for_each(|connection, _| {
             sessions.extend(connection.machine().and_then(|machine| machine.register(vnodes)));
         });
-        self.core.register(self.context.event_loop, vnodes.cells.own(), sessions);
+        self.core.register(self.context.event_loop, vnodes.cell, sessions);
+    }
+
+    /// Repeats the login of a connection in the `cell` in which its user is at home.
+    fn redirect(&mut self, session: ConnectionId, cell: CellId) {
+        let (key, now) = (key_of(session), self.context.now);
+        let machine = self.slab.at(key).and_then(Connection::machine);
+        let mut login = machine.and_then(|machine| machine.redirect(now)).into_iter().collect();
+        self.core.submit_to(cell, &mut login);
+        for refused in &login {
+            self.refuse(refused);
+        }
+        self.schedule_flush(key);
     }
 
     fn schedule_flush(&mut self, key: Key) {

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use iris_cluster::{RestartedVnodes, ToCore, ToEdge};
 use iris_protocol::DrainHint;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, ServerConfig, ServerConnection, ServerEvent};
-use iris_types::limits::BUSY_RETRY_AFTER_MS;
+use iris_types::limits::{BUSY_RETRY_AFTER_MS, HOME_REDIRECTS_MAX};
 use iris_types::request::{
     Answer, Attached, ConnectionId, Login, Registration, Request, RequestId, TokenInfo,
 };
@@ -54,13 +54,20 @@ struct LoggedInUser {
     user: UserId,
     device: DeviceId,
     token: TokenInfo,
-    /// Time at which the core has accepted the login, by the core's clock. `None` until then.
-    attached_at: Option<Timestamp>,
+    state: LoginState,
     /// Users whose presence the connection watches.
     watched: Box<[PresenceTarget]>,
     /// Time at which the token expires, converted to the monotonic clock at the login. It closes the connection in time
     /// even if the system's clock is set back.
     expires_by: Monotonic,
+}
+
+#[derive(Debug)]
+enum LoginState {
+    /// The login, and the number of times that it was redirected.
+    Pending(Box<Login>, u8),
+    /// The core has accepted the login at this time, by its clock.
+    Attached(Timestamp),
 }
 
 impl EdgeMachine {
@@ -101,8 +108,8 @@ impl EdgeMachine {
             ToEdge::Typing { typing, .. } => self.connection.push_typing(&typing),
             ToEdge::Close { code, .. } => self.connection.close(code),
             ToEdge::VnodesRestarted(restarted) => self.handle_restart(&restarted),
-            // The event loop calls `register`.
-            ToEdge::RegisterSessions(_) => {}
+            // The event loop calls `register` or `redirect`.
+            ToEdge::RegisterSessions(_) | ToEdge::Redirect { .. } => {}
             // These are for the links to the cores.
             ToEdge::Serving(_) | ToEdge::Cores(_) => {}
             // Only the HTTP API makes such calls.
@@ -115,7 +122,7 @@ impl EdgeMachine {
     /// reconnects and repeats its requests.
     fn handle_restart(&mut self, restarted: &RestartedVnodes) {
         let Some(login) = &self.login else { return }; // The worker knows nothing of this connection.
-        if restarted.include_home_of(&login.user) || self.requests_in_flight() > 0 {
+        if restarted.include_home_of(&login.user, self.session) || self.requests_in_flight() > 0 {
             self.connection.close(ErrorCode::Unavailable);
         }
     }
@@ -149,8 +156,8 @@ impl EdgeMachine {
     /// session. Also tells the device to sync, because it may have missed pushes. Does nothing and returns `None` if no
     /// device is logged in, or if the user's vnode is not in `vnodes`.
     pub fn register(&mut self, vnodes: &RestartedVnodes) -> Option<ToCore> {
-        let login = self.login.as_ref().filter(|login| vnodes.include_home_of(&login.user))?;
-        let logged_in_at = login.attached_at?;
+        let login = self.login.as_ref().filter(|login| vnodes.include_home_of(&login.user, self.session))?;
+        let LoginState::Attached(logged_in_at) = login.state else { return None };
         self.connection.resume();
         let registration = Registration {
             user: login.user.clone(),
@@ -161,6 +168,20 @@ impl EdgeMachine {
             watched: login.watched.to_vec(),
         };
         Some(ToCore::Register { session: self.session, registration })
+    }
+
+    /// Handles the redirect of the login to another cell, and returns the message that repeats it there. Returns `None` if no
+    /// login is pending, or if it has gone back and forth too often. That happens while the end of a move is delayed, and the
+    /// client is told to try again.
+    pub fn redirect(&mut self, now: Now) -> Option<ToCore> {
+        let LoginState::Pending(login, redirects) = &mut self.login.as_mut()?.state else { return None };
+        *redirects += 1;
+        if *redirects <= HOME_REDIRECTS_MAX {
+            return Some(ToCore::Attach { session: self.session, login: Login::clone(login) });
+        }
+        self.login = None;
+        self.connection.refuse_login(ErrorCode::Unavailable.into(), now.wall);
+        None
     }
 
     /// Sends the reason to the client, and then closes the connection.
@@ -221,7 +242,7 @@ impl EdgeMachine {
     /// Returns the user and device of a login that waits for the core's answer. `None` if no login is pending.
     #[must_use]
     pub fn logging_in(&self) -> Option<(&UserId, &DeviceId)> {
-        let login = self.login.as_ref().filter(|login| login.attached_at.is_none())?;
+        let login = self.login.as_ref().filter(|login| matches!(login.state, LoginState::Pending(..)))?;
         Some((&login.user, &login.device))
     }
 
@@ -261,7 +282,7 @@ impl EdgeMachine {
             user: login.user.clone(),
             device: login.device.clone(),
             token: login.token,
-            attached_at: None,
+            state: LoginState::Pending(Box::new(login.clone()), 0),
             watched: Box::default(),
             expires_by: now.monotonic.plus_millis(expires_in_ms),
         });
@@ -284,12 +305,12 @@ impl EdgeMachine {
     fn answer(&mut self, id: RequestId, answer: Answer) {
         match (&answer, &mut self.login) {
             (Answer::Attached(Attached { server_time, .. }), Some(login)) => {
-                login.attached_at = Some(*server_time);
+                login.state = LoginState::Attached(*server_time);
             }
             // The first refusal with this id is the answer to the login. Later ones refuse acknowledgements: then the
             // login stays, because the core still has to be told when the connection ends.
             (Answer::Refused { .. }, Some(login))
-                if id == ACKNOWLEDGE_REQUEST && login.attached_at.is_none() =>
+                if id == ACKNOWLEDGE_REQUEST && matches!(login.state, LoginState::Pending(..)) =>
             {
                 self.login = None;
             }

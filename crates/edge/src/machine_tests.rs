@@ -127,6 +127,19 @@ fn login_is_attached_with_the_tokens_user() {
 }
 
 #[test]
+fn redirected_login_is_repeated_unchanged_but_not_for_ever() {
+    let mut pair = Pair::new("good");
+    let first = format!("{:?}", pair.asked().pop());
+    for _ in 0..HOME_REDIRECTS_MAX {
+        assert_eq!(format!("{:?}", pair.server.redirect(START)), first);
+    }
+    assert!(pair.server.redirect(START).is_none());
+    pair.run();
+    assert_eq!(pair.closed_with(), Some(ErrorCode::Unavailable));
+    assert!(pair.server.detach().is_none() && Pair::logged_in().server.redirect(START).is_none());
+}
+
+#[test]
 fn login_with_a_bad_token_does_not_reach_the_core() {
     let mut pair = Pair::new("stolen");
     assert!(pair.asked().is_empty() && pair.server.is_closing());
@@ -143,14 +156,9 @@ fn registered_connection_stays_open_and_is_told_to_sync() {
     pair.answer(SYNC_REQUEST, Answer::InboxPage(page));
     let count = iris_types::placement::VnodeCount::new(2).unwrap();
     let home = count.of_user(&UserId::new("alice").unwrap());
-    let others = RestartedVnodes {
-        vnodes: count.all().filter(|vnode| *vnode != home).collect(),
-        count,
-        cells: iris_types::placement::Cells::SINGLE,
-    };
+    let others = RestartedVnodes::new(count.all().filter(|vnode| *vnode != home).collect(), count);
     assert!(pair.server.register(&others).is_none(), "the user's vnode has the same owner");
-    let vnodes =
-        RestartedVnodes { vnodes: [home].into(), count, cells: iris_types::placement::Cells::SINGLE };
+    let vnodes = RestartedVnodes::new([home].into(), count);
     let register = |pair: &mut Pair| {
         pair.heard.clear();
         let message = pair.server.register(&vnodes);
@@ -177,11 +185,7 @@ fn restarted_vnodes_close_only_connections_that_they_forgot() {
     let home = count.of_user(&UserId::new("alice").unwrap());
     let restarted = |is_home: bool| {
         let vnodes = count.all().filter(|vnode| (*vnode == home) == is_home).collect();
-        ToEdge::VnodesRestarted(Arc::new(RestartedVnodes {
-            vnodes,
-            count,
-            cells: iris_types::placement::Cells::SINGLE,
-        }))
+        ToEdge::VnodesRestarted(Arc::new(RestartedVnodes::new(vnodes, count)))
     };
     for (is_home, has_asked, closed) in [
         (true, false, Some(ErrorCode::Unavailable)),

@@ -5,6 +5,7 @@ mod accounts;
 mod audit;
 pub(crate) mod cluster;
 pub(crate) mod dispatch;
+pub(crate) mod homes;
 mod organisation;
 
 use std::io::{BufRead, BufReader, ErrorKind, Write};
@@ -53,6 +54,7 @@ pub(crate) enum AdminRequest {
     },
     LiftAll,
     Organisation(OrganisationRequest),
+    Homes(homes::HomesRequest),
     Account {
         user: String,
         change: AccountChange,

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod audit;
+mod homes;
 mod organisation;
 
 use std::io::{self, Write as _};
@@ -29,8 +30,8 @@ use crate::credentials::Credentials;
 use crate::management;
 use crate::status::Status;
 
-/// Maximum length in bytes of a request from `iris admin`. The longest request contains a token.
-const REQUEST_BYTES: u64 = 4_096; // layout
+/// Maximum length in bytes of a request from `iris admin`. The longest request names the users whose homes move.
+const REQUEST_BYTES: u64 = 128 * 1_024; // layout
 /// Time limit for receiving a request from `iris admin`, and for sending the reply.
 const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
@@ -48,6 +49,8 @@ pub(crate) struct AdminSocket {
     pub(crate) recorder: backup::Recorder,
     /// Limits of the configuration file, which apply unless the organisation has set others.
     pub(crate) configured: crate::config::Limits,
+    /// Names of the regions, in the order of their cells.
+    pub(crate) regions: Vec<String>,
 }
 
 impl AdminSocket {
@@ -116,7 +119,8 @@ impl AdminSocket {
 
     async fn answer(&self, request: AdminRequest, from: &str) -> AdminResponse {
         let result = audit::run(&*self.core, &request, from, self.act(request.clone())).await;
-        reply(result, audit::action(&request).is_some())
+        // The reply about homes is a long list for the command, not a sentence.
+        reply(result, audit::action(&request).is_some() && !matches!(request, AdminRequest::Homes(_)))
     }
 
     async fn act(&self, request: AdminRequest) -> Result<String> {
@@ -182,6 +186,7 @@ impl AdminSocket {
             AdminRequest::Organisation(request) => {
                 organisation::act(&self.core, self.configured, request).await
             }
+            AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::LiftAll => self.lift(Lift::All).await,
         }
     }
@@ -320,7 +325,9 @@ fn reply_channel() -> (AdminReply, oneshot::Receiver<AdminAnswer>) {
 /// otherwise an empty list.
 async fn receive(answer: oneshot::Receiver<AdminAnswer>) -> Result<Vec<DeviceSummary>> {
     match answer.await.context("the server is stopping; ask again when it is back")? {
-        AdminAnswer::Done | AdminAnswer::Account(_) | AdminAnswer::Groups { .. } => Ok(Vec::new()),
+        AdminAnswer::Done | AdminAnswer::Account(_) | AdminAnswer::Groups { .. } | AdminAnswer::Home(_) => {
+            Ok(Vec::new())
+        }
         AdminAnswer::Devices(items) => Ok(items),
         AdminAnswer::Refused(refusal) => Err(audit::refused(refusal.into(), format!("refused: {refusal}"))),
     }

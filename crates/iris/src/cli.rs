@@ -1,6 +1,7 @@
 //! The command line: all commands with their arguments. Its comments are the help texts that users read.
 
 mod accounts;
+mod homes;
 mod organisation;
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -15,6 +16,7 @@ use iris_types::{DeviceId, UserId};
 use crate::config::{Role, interval};
 
 pub(crate) use self::accounts::{Accounts, Audit, NewLink, SignIn};
+pub(crate) use self::homes::Home;
 pub(crate) use self::organisation::Organisation;
 
 /// Self-hosted messaging: durable, ordered, exactly once
@@ -275,6 +277,8 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Show in which regions users are at home, or move them to another one
+    Home(Home),
     /// Show the cores of a cluster, their vnodes, and the database
     Status(ClusterStatus),
     /// Move a vnode to another core of the cluster. It stays there while that core is alive and not drained

@@ -80,11 +80,12 @@ impl Storage {
     pub(crate) fn cell(&self, config: &config::Config) -> Result<Cell> {
         let (worker, cells) = (&config.worker, config.cells());
         let vnodes = VnodeCount::new(worker.vnodes).context("worker.vnodes: 1 to 65536")?;
-        let cluster =
-            if cells.count() > 1 { config.id_of_cell(cells.own()) } else { ClusterId(*random::<8>()?) };
+        let (cluster, region) =
+            (ClusterId(*random::<8>()?), (cells.count() > 1).then(|| config.id_of_cell(cells.own())));
         let (number, generation) = (cells.own().0, Generation(0));
-        Ok(Cell { number, cells: cells.count(), generation, cluster, vnodes, created: wall() }
-            .read_or_store(&self.engine())?)
+        let cell =
+            Cell { number, cells: cells.count(), region, generation, cluster, vnodes, created: wall() };
+        Ok(cell.read_or_store(&self.engine(), config.is_first_home_of_all())?)
     }
 
     /// Opens a store that may have only a part of the data, because an import was interrupted.

@@ -5,68 +5,13 @@
 mod support;
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use iris_testkit::postgres::PostgresServer;
 use rustix::process::Signal;
 use serde_json::json;
-use support::cluster::Node;
-use support::configured::Configured;
-use support::regions::user_in;
-use support::{Chat, iris, run};
-
-const DOCUMENT: &str = include_str!("../../../docs/regions.md");
-const MACHINES: [&str; 4] = ["10.0.0.1", "10.0.0.2", "10.1.0.1", "10.1.0.2"];
-
-/// The files that all machines have.
-struct Deployment {
-    directory: PathBuf,
-    secrets: Configured,
-}
-
-impl Deployment {
-    fn new(directory: &Path) -> Self {
-        assert_eq!(
-            run(iris().args(["admin", "certs", "init", "--dir"]).arg(directory.join("certs"))).0,
-            Some(0)
-        );
-        Self { directory: directory.to_owned(), secrets: Configured::new(&directory.join("secrets"), &[]) }
-    }
-
-    /// Prepares a machine of the example. Here all machines have one address, and differ by their ports.
-    fn machine(&self, name: &str, database: &PostgresServer) -> Node {
-        let example = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../deploy/regions/{name}.toml"));
-        let mut text = std::fs::read_to_string(example).unwrap();
-        for (number, machine) in (1..).zip(MACHINES) {
-            text = text.replace(&format!("{machine}:7"), &format!("{}:1{number}", self.secrets.proxy));
-        }
-        let text = text.replace("[tokens]", "[tokens]\naccept_unbound = true");
-        let text = text.replace("/run/postgresql", database.socket().to_str().unwrap());
-        let text =
-            text.replace("\"iris\"", "\"postgres\"").replace(":7480", ":0") + "[worker]\nvnodes = 16\n";
-        let (node, certs) = (Node::new(self.directory.join(name), "all", text), self.directory.join("certs"));
-        let issue = ["admin", "certs", "issue", "--role", "all", "--node", name, "--dir"];
-        assert_eq!(run(iris().args(issue).arg(&certs)).0, Some(0));
-        let secrets = ["tokens.secret", "master.key", "server.pem", "server.key"];
-        let files = [
-            (certs.join("ca.pem"), "cluster-ca.pem"),
-            (certs.join(format!("nodes/{name}.pem")), "node.pem"),
-            (certs.join(format!("nodes/{name}.key")), "node.key"),
-        ];
-        for (from, to) in files.into_iter().chain(secrets.map(|file| (self.secrets.file(file), file))) {
-            std::fs::copy(from, node.file(to)).unwrap();
-        }
-        node
-    }
-}
-
-/// Runs a command of the document on a machine.
-fn command(node: &Node, words: &str) -> (Option<i32>, String, String) {
-    assert!(DOCUMENT.contains(&format!("iris {words}")), "{words}");
-    std::fs::write(node.file("iris.toml"), &node.configuration).unwrap();
-    run(iris().args(words.split(' ')).arg("--config").arg(node.file("iris.toml")))
-}
+use support::regions::{Deployment, command, user_in};
+use support::{Chat, run};
 
 fn send(chat: &mut Chat, to: &str, text: &str, answer: &str) {
     let found = chat.ask("send", json!({"to": to, "text": text}), answer);

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use iris_cluster::{CoreLink, ToCore};
+use iris_cluster::{CoreLink, ToCore, submit_to_cells};
 use iris_types::CellId;
 use iris_types::placement::Cells;
 
@@ -17,13 +17,16 @@ pub struct CellLinks {
 
 impl CoreLink for CellLinks {
     fn submit(&self, batch: &mut Vec<ToCore>) {
-        let mut parts: Vec<Vec<ToCore>> = self.links.iter().map(|_| Vec::new()).collect();
-        for message in std::mem::take(batch) {
-            parts.get_mut(usize::from(self.cells.of_user(message.user()).0)).unwrap_or(batch).push(message);
-        }
-        for (mut part, links) in parts.into_iter().zip(&self.links).filter(|(part, _)| !part.is_empty()) {
-            links.submit(&mut part);
-            batch.append(&mut part);
+        submit_to_cells(self.cells, batch, |cell, work| {
+            if let Some(links) = self.links.get(usize::from(cell.0)) {
+                links.with_routes(work);
+            }
+        });
+    }
+
+    fn submit_to(&self, cell: CellId, batch: &mut Vec<ToCore>) {
+        if let Some(links) = self.links.get(usize::from(cell.0)) {
+            links.submit(batch);
         }
     }
 

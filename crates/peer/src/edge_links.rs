@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use iris_cluster::frame::hello::Hello;
-use iris_cluster::{CoreLink, EdgeEnd, EdgeLink, LinkError, LinkId, Routes, ToCore, ToEdge};
+use iris_cluster::{CoreLink, EdgeEnd, EdgeLink, LinkError, LinkId, Routes, ToCore, ToEdge, WithRoutes};
 use iris_types::limits::{CORES_MAX, LINK_HEARTBEAT_MS};
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::{CellId, Monotonic};
@@ -107,6 +107,10 @@ impl EdgeLinks {
     pub async fn first_greeting(&self) {
         // The sender lives as long as `self`.
         let _ = self.shared.has_greeted.subscribe().wait_for(|has_greeted| *has_greeted).await;
+    }
+
+    pub(crate) fn with_routes(&self, work: WithRoutes<'_>) {
+        self.shared.change(work);
     }
 
     #[must_use]

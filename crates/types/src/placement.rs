@@ -91,18 +91,30 @@ impl VnodeCount {
 pub struct Cells {
     own: CellId,
     count: u16,
+    /// Number of the first cells, over which the hash of a name places users. The others were added later.
+    hashed: u16,
 }
 
 impl Cells {
     /// A deployment without regions.
-    pub const SINGLE: Self = Self { own: CellId(0), count: 1 };
+    pub const SINGLE: Self = Self { own: CellId(0), count: 1, hashed: 1 };
 
     /// Returns the view of the cell `own` among `count` cells. `None` if there is no such cell, if there are more than
     /// [`CELLS_MAX`], or if the vnodes would leave no ids for [`CellId::twin`].
     #[must_use]
     pub const fn new(own: CellId, count: u16, vnodes: VnodeCount) -> Option<Self> {
         let has_ids = count == 1 || vnodes.0 + CELLS_MAX as u32 <= 65_536;
-        if own.0 < count && count <= CELLS_MAX && has_ids { Some(Self { own, count }) } else { None }
+        if own.0 < count && count <= CELLS_MAX && has_ids {
+            Some(Self { own, count, hashed: count })
+        } else {
+            None
+        }
+    }
+
+    /// Returns the same cells, of which the last `added` have only users who were moved there. `None` if no other is left.
+    #[must_use]
+    pub const fn with_added(self, added: u16) -> Option<Self> {
+        if added < self.count { Some(Self { hashed: self.count - added, ..self }) } else { None }
     }
 
     #[must_use]
@@ -126,19 +138,26 @@ impl Cells {
         cell.0 < self.count && cell.0 != self.own.0
     }
 
-    /// Returns the cell in which a user is at home.
+    /// Returns the cell in which a user is at home until the first move. It always knows where the user has gone.
     #[must_use]
     pub fn of_user(self, user: &UserId) -> CellId {
         // The name is hashed twice, so that the cell says nothing about the vnode.
         let key = name_hash(&name_hash(user.as_bytes()).to_be_bytes());
-        CellId(u16::try_from(jump_hash(key, self.count.into())).unwrap_or(0))
+        CellId(u16::try_from(jump_hash(key, self.hashed.into())).unwrap_or(0))
     }
 
-    /// Returns the home of a user if that is another cell, and `None` if it is the own one.
+    /// Returns [`Self::of_user`] if that is another cell, and `None` if it is the own one.
     #[inline]
     #[must_use]
-    pub fn remote_home(self, user: &UserId) -> Option<CellId> {
-        if self.count == 1 { None } else { Some(self.of_user(user)).filter(|cell| *cell != self.own) }
+    pub fn other_of_user(self, user: &UserId) -> Option<CellId> {
+        if self.count == 1 { None } else { self.other(self.of_user(user)) }
+    }
+
+    /// Returns `cell` unless it is the own one.
+    #[inline]
+    #[must_use]
+    pub const fn other(self, cell: CellId) -> Option<CellId> {
+        if cell.0 == self.own.0 { None } else { Some(cell) }
     }
 
     /// Returns the cell at the other end of a stream whose end is named `end`. `None` for a vnode of the own cell.
@@ -174,8 +193,8 @@ mod tests {
     }
 
     #[test]
-    fn every_cell_has_users_in_every_vnode() -> Result<(), crate::InvalidName> {
-        let (vnodes, cells) = (VnodeCount(5), Cells { own: CellId(0), count: 5 });
+    fn every_cell_but_the_added_ones_has_users_in_every_vnode() -> Result<(), crate::InvalidName> {
+        let (vnodes, cells) = (VnodeCount(5), Cells { own: CellId(0), count: 7, hashed: 5 });
         let mut users = [0; 25];
         for number in 0..5_000 {
             let user = UserId::new(&format!("user{number}"))?;
@@ -191,7 +210,7 @@ mod tests {
     fn no_vnode_is_taken_for_a_twin() {
         assert_eq!(Cells::new(CellId(0), 2, VnodeCount(65_473)), None);
         assert_eq!(Cells::SINGLE.behind(VnodeId(u16::MAX)), None);
-        let cells = Cells { own: CellId(1), count: CELLS_MAX };
+        let cells = Cells { own: CellId(1), count: CELLS_MAX, hashed: 2 };
         assert_eq!(cells.behind(VnodeId(65_471)), None);
         assert!(cells.others().all(|cell| cells.behind(cell.twin()) == Some(cell)));
     }

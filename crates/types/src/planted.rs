@@ -90,8 +90,14 @@ pub enum Bug {
     QueuedRefusalDropped,
     /// Planted bug: a large body is not stored in the cells of its recipients.
     BodyNotMirrored,
-    /// Planted bug: a cell does not store in which other cell a group is at home.
-    GroupHomeNotStored,
+    /// Planted bug: a cell that does not know a group does not ask the others for it.
+    GroupNotLocated,
+    /// Planted bug: a conversation uses a member's new home although entries are still on their way through the old one.
+    EntryOvertakesProbe,
+    /// Planted bug: rows that change while a user's home moves are not copied.
+    MoveSkipsChanges,
+    /// Planted bug: rows and forwards go to a user's new home with references to messages in the old one.
+    ReferenceLeavesCell,
     /// Planted bug: a stream to another cell stays silent after a confirm is overdue.
     CellStreamNotResumed,
     /// Planted bug: the client acknowledges entries before it has stored them.

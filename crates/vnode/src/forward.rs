@@ -3,41 +3,91 @@
 //! Layout: kind 1, then:
 //!
 //! 1. entry: owner of the inbox, [`crate::item`]
-//! 2. group message: number of recipients, each: user, flags 1 ([`Recipient`]), and for the author the device; then the
-//!    message as in [`crate::item`]
+//! 2. group message: number of recipients, each: user, flags 1 ([`Recipient`]), for the author the device, and for
+//!    a user who has moved the version 2 of the home; then the message as in [`crate::item`]
 //! 3. receipt markers: user, the other user of the conversation, or 0 and a group 16, delivered, read
 //! 4. block: user, blocked user, on 1
 //! 5. queued message: sender, device, target as in 3, id 16, 1 and the previous id 16 or 0, body
+//! 6. entry or block for a user who has moved: version 2 of the user's home, forward 1 or 4
+//! 7. forward that a former home passes on: forward 1, 2, 4, 6 or 8
+//! 8. probe: user, version 2, target as in 3, asking cell 2, number 8
+//! 9. home of a conversation: a member, target as in 3, cell 2
+//! 10. step of a move: [`crate::move_step`]
 
 use bytes::{BufMut, Bytes};
 use iris_types::request::SendMessage;
 use iris_types::{
-    Body, ConversationTitle, DeviceId, Durability, InboxItem, MembershipStatus, ReceiptMarkers, Target,
-    UserId,
+    Body, CellId, ConversationTitle, DeviceId, Durability, InboxItem, MembershipStatus, ReceiptMarkers,
+    Target, UserId,
 };
 
 use crate::codec::{Malformed, Reader, put_body, put_name, put_varint};
 use crate::entry_body::{BodyReference, EntryBody, StoredItem, StoredMessage};
+use crate::home::read_cell;
 use crate::item;
+use crate::move_step::Move;
 
 const HAS_ORIGIN: u8 = 1;
 const IS_JOINING: u8 = 2;
 const INVITED: u8 = 4;
 const GONE: u8 = 8;
+const HAS_MOVED: u8 = 16;
 
-/// A change that another vnode has to apply.
+/// A change that another vnode has to apply. A `version` is that of the user's [`crate::home::Home`] to which it was sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Forward {
     /// Appends an entry to the inbox of `to`.
-    Entry { to: UserId, item: StoredItem },
+    Entry {
+        to: UserId,
+        version: u16,
+        item: StoredItem,
+    },
     /// Appends a message to the inbox of each recipient. There is one forward for all recipients in a vnode.
-    Group { message: StoredMessage, recipients: Vec<Recipient> },
+    Group {
+        message: StoredMessage,
+        recipients: Vec<Recipient>,
+    },
     /// Reports to the vnode of a conversation how far `user` has received and read that conversation.
-    ReceiptMarkers { user: UserId, target: Target, marks: ReceiptMarkers },
+    ReceiptMarkers {
+        user: UserId,
+        target: Target,
+        marks: ReceiptMarkers,
+    },
     /// Tells the vnode of `user` that `user` has blocked `other`, or has unblocked `other` if `on` is `false`.
-    Block { user: UserId, other: UserId, on: bool },
+    Block {
+        user: UserId,
+        version: u16,
+        other: UserId,
+        on: bool,
+    },
     /// Asks the cell of a conversation to decide a message that was answered with Queued. Its durability is not stored.
-    Send { user: UserId, device: DeviceId, send: Box<SendMessage> },
+    Send {
+        user: UserId,
+        device: DeviceId,
+        send: Box<SendMessage>,
+    },
+    /// An entry, a group message, a block or a probe that a user's former home passes on to the next one.
+    PassedOn(Box<Self>),
+    Probe(Box<Probe>),
+    /// Tells a twin that the conversation which `user` names as `target` is at home in `cell`.
+    ConversationHome {
+        user: UserId,
+        target: Target,
+        cell: CellId,
+    },
+    Move(Box<Move>),
+}
+
+/// A forward that takes the way of a conversation's entries to a member who has moved. When the member's home answers it,
+/// all entries before it have arrived there.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Probe {
+    pub user: UserId,
+    pub version: u16,
+    /// The conversation, as `user` names it, and its cell.
+    pub target: Target,
+    pub asker: CellId,
+    pub number: u64,
 }
 
 /// An encoded forward on its way to another vnode.
@@ -61,13 +111,15 @@ pub struct Recipient {
     /// `true` if the recipient joins, is invited, or loses an invitation with this message. Earlier messages then do
     /// not count as unread.
     pub is_joining: bool,
+    /// Version of the recipient's home to which the message is sent.
+    pub version: u16,
 }
 
 impl Recipient {
     /// Returns a recipient who is a member before and after the message.
     #[must_use]
     pub const fn member(user: UserId) -> Self {
-        Self { user, origin: None, standing: MembershipStatus::Member, is_joining: false }
+        Self { user, origin: None, standing: MembershipStatus::Member, is_joining: false, version: 0 }
     }
 
     pub(crate) fn put(&self, bytes: &mut Vec<u8>) {
@@ -77,10 +129,14 @@ impl Recipient {
             MembershipStatus::Gone => GONE,
         };
         let own = if self.origin.is_some() { HAS_ORIGIN } else { 0 };
+        let moved = if self.version > 0 { HAS_MOVED } else { 0 };
         put_name(bytes, self.user.as_bytes());
-        bytes.put_u8(standing | own | if self.is_joining { IS_JOINING } else { 0 });
+        bytes.put_u8(standing | own | moved | if self.is_joining { IS_JOINING } else { 0 });
         if let Some(device) = &self.origin {
             put_name(bytes, device.as_bytes());
+        }
+        if self.version > 0 {
+            bytes.put_u16(self.version);
         }
     }
 
@@ -92,11 +148,12 @@ impl Recipient {
             GONE => MembershipStatus::Gone,
             _ => return Err(reader.malformed()),
         };
-        if flags >= 2 * GONE {
+        if flags >= 2 * HAS_MOVED {
             return Err(reader.malformed());
         }
         let origin = if flags & HAS_ORIGIN > 0 { Some(reader.device()?) } else { None };
-        Ok(Self { user, origin, standing, is_joining: flags & IS_JOINING > 0 })
+        let version = if flags & HAS_MOVED > 0 { read_version(reader)? } else { 0 };
+        Ok(Self { user, origin, standing, is_joining: flags & IS_JOINING > 0, version })
     }
 }
 
@@ -135,8 +192,9 @@ impl Forward {
     pub fn encode(&self) -> Bytes {
         let mut bytes = Vec::new();
         match self {
-            Self::Entry { to, item } => {
+            Self::Entry { to, version, item } => {
                 bytes.reserve(66 + item::bytes_of(item));
+                put_version(&mut bytes, *version);
                 bytes.put_u8(1);
                 put_name(&mut bytes, to.as_bytes());
                 item::put(&mut bytes, item);
@@ -154,7 +212,8 @@ impl Forward {
                 put_target(&mut bytes, target);
                 item::put_marks(&mut bytes, *marks);
             }
-            Self::Block { user, other, on } => {
+            Self::Block { user, version, other, on } => {
+                put_version(&mut bytes, *version);
                 bytes.put_u8(4);
                 put_name(&mut bytes, user.as_bytes());
                 put_name(&mut bytes, other.as_bytes());
@@ -170,6 +229,21 @@ impl Forward {
                 send.previous.iter().for_each(|previous| bytes.put_slice(&previous.to_bytes()));
                 put_body(&mut bytes, &send.body);
             }
+            Self::PassedOn(forward) => {
+                bytes.put_u8(7);
+                bytes.put_slice(&forward.encode());
+            }
+            Self::Probe(probe) => probe.put(&mut bytes),
+            Self::ConversationHome { user, target, cell } => {
+                bytes.put_u8(9);
+                put_name(&mut bytes, user.as_bytes());
+                put_target(&mut bytes, target);
+                bytes.put_u16(cell.0);
+            }
+            Self::Move(step) => {
+                bytes.put_u8(10);
+                step.put(&mut bytes);
+            }
         }
         Bytes::from(bytes)
     }
@@ -180,7 +254,14 @@ impl Forward {
     /// [`Malformed`].
     pub fn decode(bytes: Bytes) -> Result<Self, Malformed> {
         let mut reader = Reader::new(bytes, "forward");
-        match reader.u8()? {
+        let (kind, version) = match reader.u8()? {
+            6 => match (read_version(&mut reader)?, reader.u8()?) {
+                (version, kind @ (1 | 4)) => (kind, version),
+                _ => return Err(reader.malformed()),
+            },
+            kind => (kind, 0),
+        };
+        match kind {
             1 => {
                 let to = reader.user()?;
                 let item = item::decode(reader.rest(), &to)?;
@@ -191,7 +272,7 @@ impl Forward {
                 ) {
                     return Err(reader.malformed());
                 }
-                Ok(Self::Entry { to, item })
+                Ok(Self::Entry { to, version, item })
             }
             2 => {
                 let count = reader.count()?;
@@ -208,7 +289,7 @@ impl Forward {
             4 => {
                 let (user, other, on) = (reader.user()?, reader.user()?, reader.flag()?);
                 reader.end()?;
-                Ok(Self::Block { user, other, on })
+                Ok(Self::Block { user, version, other, on })
             }
             5 => {
                 let (user, device) = (reader.user()?, reader.device()?);
@@ -219,7 +300,40 @@ impl Forward {
                 reader.end()?;
                 Ok(Self::Send { user, device, send: Box::new(send) })
             }
-            _ => Err(reader.malformed()),
+            kind => Self::read_between_homes(kind, reader),
+        }
+    }
+
+    /// Reads the kinds of forwards that only moves cause.
+    fn read_between_homes(kind: u8, mut reader: Reader) -> Result<Self, Malformed> {
+        let forward = match kind {
+            7 => {
+                let inner = reader.rest();
+                if !matches!(inner.first(), Some(1 | 2 | 4 | 6 | 8)) {
+                    return Err(reader.malformed());
+                }
+                Self::PassedOn(Box::new(Self::decode(inner)?))
+            }
+            8 => Self::Probe(Box::new(Probe::read(&mut reader)?)),
+            9 => Self::ConversationHome {
+                user: reader.user()?,
+                target: read_target(&mut reader)?,
+                cell: read_cell(&mut reader)?,
+            },
+            10 => Self::Move(Box::new(Move::read(&mut reader)?)),
+            _ => return Err(reader.malformed()),
+        };
+        reader.end().map(|()| forward)
+    }
+
+    /// Returns the message that the forward brings to inboxes, if any.
+    #[must_use]
+    pub const fn message(&self) -> Option<&StoredMessage> {
+        match self {
+            Self::Group { message, .. } | Self::Entry { item: InboxItem::Message(message), .. } => {
+                Some(message)
+            }
+            _ => None,
         }
     }
 
@@ -238,7 +352,7 @@ impl Forward {
             Self::Group { message, .. } | Self::Entry { item: InboxItem::Message(message), .. } => {
                 Some(message)
             }
-            Self::Entry { .. } | Self::ReceiptMarkers { .. } | Self::Block { .. } | Self::Send { .. } => None,
+            _ => None,
         }
     }
 
@@ -278,22 +392,79 @@ impl Forward {
             Self::Entry { to: user, .. }
             | Self::ReceiptMarkers { user, .. }
             | Self::Block { user, .. }
-            | Self::Send { user, .. } => {
-                vec![(user.clone(), self.clone())]
-            }
+            | Self::Send { user, .. }
+            | Self::ConversationHome { user, .. } => vec![(user.clone(), self.clone())],
+            Self::Probe(probe) => vec![(probe.user.clone(), self.clone())],
+            Self::Move(step) => vec![(step.user.clone(), self.clone())],
+            Self::PassedOn(forward) => forward.per_user(),
         }
     }
 
     /// Returns the users whose state has to be loaded before the forward can be applied.
     pub fn users_to_load(&self) -> impl Iterator<Item = &UserId> {
-        let (one, many) = match self {
-            Self::Entry { to, .. } => (Some(to), &[][..]),
-            Self::Group { recipients, .. } => (None, &recipients[..]),
-            Self::ReceiptMarkers { .. } | Self::Send { .. } => (None, &[][..]),
-            Self::Block { user, .. } => (Some(user), &[][..]),
-        };
-        one.into_iter().chain(many.iter().map(|recipient| &recipient.user))
+        let mover = if let Self::Move(step) = self { Some(&step.user) } else { None };
+        self.addressees().map(|(user, _)| user).chain(mover)
     }
+
+    /// Returns the users at whose homes the forward has to arrive, each with the version of the home to which it was sent.
+    pub fn addressees(&self) -> impl Iterator<Item = (&UserId, u16)> {
+        let (one, many) = match self {
+            Self::Entry { to: user, version, .. } | Self::Block { user, version, .. } => {
+                (Some((user, *version)), &[][..])
+            }
+            Self::Probe(probe) => (Some((&probe.user, probe.version)), &[][..]),
+            Self::Group { recipients, .. } => (None, &recipients[..]),
+            Self::ReceiptMarkers { .. }
+            | Self::Send { .. }
+            | Self::PassedOn(_)
+            | Self::ConversationHome { .. }
+            | Self::Move(_) => (None, &[][..]),
+        };
+        one.into_iter().chain(many.iter().map(|recipient| (&recipient.user, recipient.version)))
+    }
+
+    /// Addresses the forward to the homes with version `next`.
+    pub fn address_to(&mut self, next: u16) {
+        match self {
+            Self::Entry { version, .. } | Self::Block { version, .. } => *version = next,
+            Self::Probe(probe) => probe.version = next,
+            Self::Group { recipients, .. } => recipients.iter_mut().for_each(|one| one.version = next),
+            Self::ReceiptMarkers { .. }
+            | Self::Send { .. }
+            | Self::PassedOn(_)
+            | Self::ConversationHome { .. }
+            | Self::Move(_) => {}
+        }
+    }
+}
+
+impl Probe {
+    fn put(&self, bytes: &mut Vec<u8>) {
+        bytes.put_u8(8);
+        put_name(bytes, self.user.as_bytes());
+        bytes.put_u16(self.version);
+        put_target(bytes, &self.target);
+        bytes.put_u16(self.asker.0);
+        bytes.put_u64(self.number);
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        let (user, version, target) = (reader.user()?, reader.u16()?, read_target(reader)?);
+        Ok(Self { user, version, target, asker: read_cell(reader)?, number: reader.u64()? })
+    }
+}
+
+/// Begins an entry or a block with the version of its user's home, unless that is 0.
+fn put_version(bytes: &mut Vec<u8>, version: u16) {
+    if version > 0 {
+        bytes.put_u8(6);
+        bytes.put_u16(version);
+    }
+}
+
+/// Reads a version that is stored only because it is not 0.
+fn read_version(reader: &mut Reader) -> Result<u16, Malformed> {
+    Some(reader.u16()?).filter(|version| *version > 0).ok_or(reader.malformed())
 }
 
 fn put_target(bytes: &mut Vec<u8>, target: &Target) {

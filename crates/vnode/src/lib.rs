@@ -11,7 +11,7 @@
 //! [`key_log`], [`read_key_log`],
 //! [`user_keys`].
 //! State: [`Conversation`], [`Group`], [`UserState`], [`UserConversation`], [`Devices`], [`RevokedDevices`],
-//! [`account`], [`streams`], [`stream_ends`]. Committed data: [`events`], and the [`rows`] that follow from them.
+//! [`account`], [`home`], [`streams`], [`stream_ends`]. Committed data: [`events`], and the [`rows`] that follow from them.
 
 pub mod account;
 pub mod acknowledge;
@@ -27,10 +27,12 @@ pub mod entry_body;
 pub mod events;
 pub mod forward;
 pub mod group;
+pub mod home;
 pub mod item;
 pub mod key_log;
 pub mod list_conversations;
 pub mod list_devices;
+pub mod move_step;
 pub mod nonces;
 pub mod page;
 pub mod read_group;

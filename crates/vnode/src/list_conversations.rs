@@ -169,7 +169,8 @@ impl Item {
 
 /// Returns the preview that `user` sees of `message`, the last one of a conversation with the title `with`. `None` if
 /// there is no message, or if its author is unknown.
-fn preview_of(user: &UserId, with: &ConversationTitle, message: Option<&MessageRow>) -> Option<Preview> {
+#[must_use]
+pub fn preview_of(user: &UserId, with: &ConversationTitle, message: Option<&MessageRow>) -> Option<Preview> {
     let message = message?;
     let names = with.user().map(|other| if user < other { [user, other] } else { [other, user] });
     let from = message.author.clone().user(names)?;

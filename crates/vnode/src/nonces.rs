@@ -17,6 +17,9 @@ const KEPT_MS: u64 = 4 * LOGIN_SKEW_MS_MAX;
 pub struct Nonces {
     users: Map<UserId, Vec<[u8; NONCE_BYTES]>>,
     order: VecDeque<(Monotonic, UserId)>,
+    /// Times at which users have recently come from another cell, which has the nonces of their earlier logins.
+    arrivals: Map<UserId, Monotonic>,
+    arrival_order: VecDeque<(Monotonic, UserId)>,
 }
 
 /// Result of checking if the user has recently used a login's nonce.
@@ -44,8 +47,28 @@ impl Nonces {
         self.order.push_back((mono, user.clone()));
     }
 
-    /// Drops the nonces of logins that would now be refused because of their date.
+    /// Records that `user` has come from another cell, so that earlier logins have to be refused.
+    pub fn note_arrival(&mut self, user: &UserId, mono: Monotonic) {
+        self.expire(mono);
+        self.arrivals.insert(user.clone(), mono);
+        self.arrival_order.push_back((mono, user.clone()));
+    }
+
+    /// Returns the time at which `user` has come from another cell, or zero if that was long ago or never.
+    #[must_use]
+    pub fn arrival(&self, user: &UserId) -> Monotonic {
+        self.arrivals.get(user).copied().unwrap_or(Monotonic::ZERO)
+    }
+
+    /// Drops the nonces of logins that would now be refused because of their date, and arrivals of that age.
     pub fn expire(&mut self, mono: Monotonic) {
+        while let Some((at, user)) =
+            self.arrival_order.pop_front_if(|(at, _)| mono.millis_since(*at) > KEPT_MS)
+        {
+            if self.arrival(&user) == at {
+                self.arrivals.remove(&user);
+            }
+        }
         while let Some((_, user)) = self.order.pop_front_if(|(at, _)| mono.millis_since(*at) > KEPT_MS) {
             if let Some(nonces) = self.users.get_mut(&user) {
                 // The oldest entry of `order` belongs to the user's first nonce, because both lists are in the order of

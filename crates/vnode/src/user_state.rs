@@ -4,6 +4,7 @@ use iris_types::request::TokenInfo;
 use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings};
 
 use crate::account::Account;
+use crate::home::HomeRow;
 use crate::user_keys::UserKeys;
 use crate::{ChunkNumber, Devices, RevokedDevices, Times};
 
@@ -32,6 +33,8 @@ pub struct UserState {
     pub account: Option<Box<Account>>,
     /// Counters of the user's keys. `None` if the user has stored none.
     pub keys: Option<Box<UserKeys>>,
+    /// The user's home as this cell knows it. `None` if it has heard of no move.
+    pub home: Option<Box<HomeRow>>,
     pub settings: Settings,
     /// Number of the chunk with the latest event that changed this user. Answers that depend on the current state are
     /// sent only after that chunk is committed.
@@ -48,6 +51,13 @@ impl UserState {
     pub fn new(last: Offset, trimmed: Offset, devices: Option<Devices>) -> Self {
         let devices = devices.map(Box::new);
         Self { last, committed: last, last_when_loaded: last, trimmed, devices, ..Self::default() }
+    }
+
+    /// Returns the version of the user's home. Only entries for this version are appended to the inbox.
+    #[inline]
+    #[must_use]
+    pub fn home_version(&self) -> u16 {
+        self.home.as_ref().map_or(0, |row| row.home.version)
     }
 
     /// Returns the fingerprint of the inbox entry at `offset` if it is in memory. Otherwise returns `None`, and the

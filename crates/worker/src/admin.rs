@@ -2,9 +2,11 @@
 
 use iris_types::placement::VnodeCount;
 use iris_types::{
-    ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Timestamp, UserId, VnodeId,
+    CellId, ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Timestamp, UserId,
+    VnodeId,
 };
 use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor, Role};
+use iris_vnode::home::Home;
 use iris_vnode::revocation::Revocation;
 
 /// Id that the driver gives to an admin command. The worker's answer carries the same id, so that the two can be
@@ -31,6 +33,24 @@ pub enum AdminCommand {
     Account { user: UserId, call: Box<AccountCall> },
     /// Lists the user's groups, or takes the user out of one.
     Groups { user: UserId, command: GroupCommand },
+    /// Asks for the user's home, after carrying out `order`. The user need not exist. The answer is [`AdminAnswer::Home`].
+    Home { user: UserId, order: Option<MoveOrder> },
+}
+
+/// An order to move a user to the cell `to`. It replaces a move that has not ended, and only cancels it if the user is there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MoveOrder {
+    pub to: CellId,
+    /// Version of the user's present home. The order is ignored at any other, so that a late copy of it moves nobody.
+    pub version: u16,
+}
+
+/// The home of a user, and the progress of a move from there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HomeStatus {
+    pub home: Home,
+    pub moving_to: Option<CellId>,
+    pub rows_copied: u64,
 }
 
 /// An operator's command about the groups and direct conversations of a user.
@@ -82,6 +102,7 @@ impl AdminCommand {
             | Self::RevokeDevice { user, .. }
             | Self::Account { user, .. }
             | Self::Groups { user, .. }
+            | Self::Home { user, .. }
             | Self::Repeat(Revocation { user, .. }) => user,
         }
     }
@@ -121,6 +142,7 @@ pub enum AdminAnswer {
         others: Vec<UserId>,
         next: Option<ConversationId>,
     },
+    Home(HomeStatus),
     Refused(Refusal),
 }
 
@@ -133,7 +155,9 @@ impl AdminAnswer {
             Self::Refused(refusal) => AccountAnswer::Refused(refusal.into()),
             Self::Done => AccountAnswer::Done { was_known: true },
             Self::Groups { groups, others, next } => AccountAnswer::Groups { groups, others, next },
-            Self::Devices(_) => AccountAnswer::Refused(Refusal::new(ErrorCode::Unavailable).into()),
+            Self::Devices(_) | Self::Home(_) => {
+                AccountAnswer::Refused(Refusal::new(ErrorCode::Unavailable).into())
+            }
         }
     }
 }

@@ -50,7 +50,15 @@ pub(crate) fn refuse_user_command(
         UserCommand::Admin { id, .. } => {
             cx.answer_admin(id, AdminAnswer::Refused(code.into()));
         }
-        UserCommand::CheckRecipient { reply_to } => {
+        // A list of groups would be read from the rows that this cell has, although it may not be the home.
+        UserCommand::PassOn { message, .. } if let Ephemeral::Admin { reply_to, .. } = *message => {
+            let answer =
+                Ephemeral::AdminAnswer { number: reply_to.number, answer: AdminAnswer::Refused(code.into()) };
+            cx.after_commit(ChunkNumber::default(), Effect::Reply(reply_to, Box::new(answer)));
+        }
+        // The message is refused in the way of its kind, for the same reason.
+        UserCommand::PassOn { message, .. } => cx.take_for_user(message),
+        UserCommand::CheckRecipient { reply_to } | UserCommand::Locate { reply_to } => {
             cx.answer_relayed(reply_to, Answer::Refused { refusal: code.into(), server_time: cx.now });
         }
         // No caller waits for these: watches are renewed, unanswered queries are refused after a while, and permits are
@@ -66,7 +74,10 @@ pub(crate) fn drop_user_command(vnodes: &mut Vnodes, cx: &mut Context, command: 
         UserCommand::Attach { session, .. } | UserCommand::Register { session, .. } => {
             vnodes.attaching.remove(&session);
         }
-        UserCommand::Request { .. } | UserCommand::CheckRecipient { .. } => {}
+        UserCommand::Request { .. }
+        | UserCommand::CheckRecipient { .. }
+        | UserCommand::Locate { .. }
+        | UserCommand::PassOn { .. } => {}
         command => refuse_user_command(vnodes, cx, command, ErrorCode::Unavailable),
     }
 }

@@ -15,6 +15,7 @@ use crate::delivery::parked_forwards::Parked;
 use crate::delivery::state::{StreamTransport, WaitingForwards};
 use crate::engine::blocks::SharedCache;
 use crate::engine::call::{Call, CallId, Work};
+use crate::homes::state::HomeMoves;
 use crate::ids::IdGenerator;
 use crate::key_log::state::{KeyEventQuotas, Uploads};
 use crate::loading::state::{LoadPurpose, Loading};
@@ -101,6 +102,7 @@ pub(crate) struct Context {
     pub(crate) stream_transport: StreamTransport,
     pub(crate) forwards: WaitingForwards,
     pub(crate) cell_streams: CellStreams,
+    pub(crate) home_moves: HomeMoves,
     pub(crate) parked: Parked,
     pub(crate) dirty_bytes: usize,
     /// Bytes of rows that may still be decided before the running merges end. `None`, which means no limit, unless merges
@@ -165,6 +167,7 @@ impl Context {
             stream_transport: StreamTransport::default(),
             forwards: WaitingForwards::default(),
             cell_streams: CellStreams::default(),
+            home_moves: HomeMoves::default(),
             parked: Parked::default(),
             dirty_bytes: 0,
             row_allowance: None,

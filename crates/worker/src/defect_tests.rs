@@ -184,7 +184,7 @@ const STEPS: &[(&str, Step)] = &[
         append_group_entries(&mut worker.vnodes, &mut worker.cx, VnodeId(0), item(), vec![Recipient::member(user("carol"))], None, chunk);
     }),
     ("forward from a vnode elsewhere", |worker, chunk| {
-        queue_forward(&mut worker.vnodes, &mut worker.cx, NOWHERE, VnodeId(0), Forward::Block { user: user("alice"), other: user("bob"), on: true }, chunk);
+        queue_forward(&mut worker.vnodes, &mut worker.cx, NOWHERE, VnodeId(0), Forward::Block { version: 0, user: user("alice"), other: user("bob"), on: true }, chunk);
     }),
     ("committed forward of no stream", |worker, _| {
         forward_committed(&mut worker.vnodes, &mut worker.cx, VnodeId(0), NOWHERE, Position(1));
@@ -284,7 +284,7 @@ fn parked_forward_whose_rows_fail_again_stays_parked() {
     let mut harness = Harness::new();
     let carol = user("carol");
     let item = InboxItem::Message(StoredMessage { from: user("alice"), ..item() });
-    let forward = Forward::Entry { to: carol.clone(), item };
+    let forward = Forward::Entry { version: 0, to: carol.clone(), item };
     let pending = PendingWork::Parked { user: carol.clone(), source: VnodeId(0), position: Position(1) };
     let cx = &mut harness.worker.cx;
     cx.restore_parked(pending, forward.encode()).unwrap();
@@ -403,7 +403,7 @@ fn send_forward(harness: &mut Harness, forward: &Bytes) -> Vec<Output> {
 
 #[test]
 fn forward_that_stops_the_worker_twice_is_dropped() {
-    let entry = Forward::Entry { to: user("bob"), item: InboxItem::Message(item()) }.encode();
+    let entry = Forward::Entry { version: 0, to: user("bob"), item: InboxItem::Message(item()) }.encode();
     for forward in [Bytes::from_static(b"malformed"), entry] {
         let mut harness = Harness::new();
         for refuses_request in [false, true] {

@@ -53,6 +53,8 @@ impl RequestIdentity {
             UserCommand::AskPresence(_)
             | UserCommand::ShowPresence(_)
             | UserCommand::Permits { .. }
+            | UserCommand::Locate { .. }
+            | UserCommand::PassOn { .. }
             | UserCommand::CheckRecipient { .. } => {
                 return None;
             }

@@ -6,9 +6,11 @@ use iris_types::{ErrorCode, Refusal, UserId};
 use iris_vnode::ChunkNumber;
 
 use crate::admin::AdminAnswer;
-use crate::admin::{AdminCommand, AdminId};
+use crate::admin::{AdminCommand, AdminId, GroupCommand};
 use crate::admission::send_quota::{grant_permits, permits_granted};
 use crate::answers::{drop_user_command, refuse_user_command};
+use crate::cells::locations::{answer_about_group, chosen};
+use crate::cells::members::{member_found, member_left};
 use crate::commands::recipients::answer_check;
 use crate::commands::run::{dedup_read, member_failed, run_ready_commands};
 use crate::commands::{Caller, UserCommand, Waiter};
@@ -16,9 +18,10 @@ use crate::context::{Context, Phase};
 use crate::defects::Decision;
 use crate::delivery::arrivals::apply_ready_forwards;
 use crate::delivery::parked::deliver_parked;
-use crate::engine::call::Loaded;
+use crate::engine::call::{Loaded, ReadResult};
 use crate::engine::isolation::RequestIdentity;
 use crate::ephemeral::{Ephemeral, ReplyTo};
+use crate::homes::requests::{answer_location, keep_if_at_home};
 use crate::loading::conversations::conversation_read;
 use crate::loading::state::LoadPurpose;
 use crate::loading::user_conversations::user_conversation_read;
@@ -103,11 +106,23 @@ pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command:
     }
     let user = command.user().clone();
     let home = command.home(cx.config.vnodes);
-    let cell = cx.config.cells.remote_home(&user);
-    if cell.is_some() || !vnodes.accepts(home) || matches!(command, AdminCommand::Groups { .. }) {
-        return cx.relay_in(Origin::Admin(id), cell, home, |reply_to| Ephemeral::Admin { reply_to, command });
+    // A search through groups has to stay in one cell. The vnode of a conversation finds the cell that decides it.
+    let cell = match &command {
+        AdminCommand::Groups { command: GroupCommand::List { .. }, .. } => None,
+        AdminCommand::Groups { command: GroupCommand::Scan { .. }, .. } => {
+            Some(cx.config.cells.other_of_user(&user))
+        }
+        AdminCommand::Groups { .. } => Some(None),
+        _ if vnodes.accepts(home) => {
+            return user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
+        }
+        _ => None,
+    };
+    let message = |reply_to| Ephemeral::Admin { reply_to, command };
+    match cell {
+        Some(cell) => cx.relay_in(Origin::Admin(id), cell, home, message),
+        None => cx.relay_to_user(Origin::Admin(id), &user, message),
     }
-    user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
 }
 
 /// Hands a request to the conversation or to the user that decides it.
@@ -128,10 +143,7 @@ pub(crate) fn take_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller
         // The keys of a user are in the user's vnode, whoever asks for them.
         Request::Keys(ref keys) if let KeySubject::User(owner) = keys.subject(&caller.user) => {
             let owner = owner.clone();
-            match cx.config.cells.remote_home(&owner) {
-                Some(cell) => cx.relay_request(caller, (cell, cx.config.vnodes.of_user(&owner)), request),
-                None => user_command(vnodes, cx, &owner, UserCommand::Request { caller, request }),
-            }
+            user_command(vnodes, cx, &owner, UserCommand::Request { caller, request });
         }
         Request::Keys(request) => key_request(vnodes, cx, caller, request),
         request => {
@@ -183,9 +195,25 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
         }
         Ephemeral::Typing { user, target, on } => typing_in(vnodes, cx, &user, &target, on),
         // If the vnode has left, the sender asks the next owner.
-        Ephemeral::CheckRecipient { user, .. } if !vnodes.accepts(cx.config.vnodes.of_user(&user)) => {}
+        Ephemeral::CheckRecipient { user, .. }
+        | Ephemeral::LocateUser { user, .. }
+        | Ephemeral::ForUser { user, .. }
+            if !vnodes.accepts(cx.config.vnodes.of_user(&user)) => {}
         Ephemeral::CheckRecipient { reply_to, user } => {
             user_command(vnodes, cx, &user, UserCommand::CheckRecipient { reply_to });
+        }
+        Ephemeral::LocateUser { reply_to, user } => {
+            user_command(vnodes, cx, &user, UserCommand::Locate { reply_to })
+        }
+        Ephemeral::ForUser { user, hops, message } => {
+            user_command(vnodes, cx, &user, UserCommand::PassOn { hops, message })
+        }
+        Ephemeral::LocateGroup { reply_to, group } => answer_about_group(vnodes, cx, reply_to, group),
+        Ephemeral::Located { number, home } => cx.located(number, home),
+        Ephemeral::MemberLeft { user, target, version } => member_left(vnodes, cx, user, target, version),
+        Ephemeral::Chosen { user, target } => chosen(vnodes, cx, &user, &target),
+        Ephemeral::MemberFound { user, target, number, home } => {
+            member_found(vnodes, cx, (user, target), number, home)
         }
         Ephemeral::AskPermits { user, reply_to } => {
             user_command(vnodes, cx, &user, UserCommand::Permits { reply_to });
@@ -231,6 +259,9 @@ pub(crate) fn run_user_command(vnodes: &mut Vnodes, cx: &mut Context, slot: User
     {
         return drop_user_command(vnodes, cx, command);
     }
+    let command =
+        if cx.config.cells.count() > 1 { keep_if_at_home(vnodes, cx, slot, command) } else { Some(command) };
+    let Some(command) = command else { return }; // The user is at home in another cell.
     let request = RequestIdentity::of_user(&command);
     let is_refused = request.as_ref().is_some_and(|request| cx.defects.refuses(request));
     cx.deciding = request.map(Decision::Request);
@@ -252,6 +283,8 @@ pub(crate) fn run_user_command(vnodes: &mut Vnodes, cx: &mut Context, slot: User
         UserCommand::ShowPresence(watch) => show_presence(vnodes, cx, slot, watch),
         UserCommand::Permits { reply_to } => grant_permits(vnodes, cx, slot, reply_to),
         UserCommand::CheckRecipient { reply_to } => answer_check(vnodes, cx, slot, reply_to),
+        UserCommand::Locate { reply_to } => answer_location(vnodes, cx, slot, reply_to),
+        UserCommand::PassOn { message, .. } => cx.take_for_user(message),
     }
 }
 
@@ -322,6 +355,11 @@ pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPur
                 directory_read(cx, id, &listing, memory, result)
             }
             LoadPurpose::Keys { slot, read } => key_rows_read(vnodes, cx, slot, read, result),
+            LoadPurpose::Move { user, number, .. } => match result {
+                Ok(ReadResult::Rows(rows)) => cx.home_moves.page_read(&user, number, Ok(rows)),
+                Ok(ReadResult::Keys(_)) => cx.defect("single rows in the place of a range"),
+                Err(error) => cx.home_moves.page_read(&user, number, Err(error)),
+            },
             LoadPurpose::Page(page) => page_read(vnodes, cx, *page, result),
         }
     }

@@ -9,6 +9,7 @@ use iris_vnode::deliver::NewEntry;
 
 use crate::context::Context;
 use crate::delivery::streams::forward_committed;
+use crate::homes::departure::close_connections;
 use crate::memory::eviction::count_sessions;
 use crate::memory::refs::UserRef;
 use crate::memory::users::Session;
@@ -19,7 +20,7 @@ use crate::requests::acknowledge::note_pushed;
 use crate::requests::attach::{add_session, connection_count_changed};
 use crate::requests::revoke_device::end_device;
 use crate::requests::user_keys::resume_key_requests;
-use crate::tasks::Effect;
+use crate::tasks::{Effect, Task};
 
 pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) {
     match effect {
@@ -41,6 +42,12 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
         Effect::Forwarded { source, destination, position } => {
             forward_committed(vnodes, cx, source, destination, position);
         }
+        Effect::Left(user) => close_connections(vnodes, cx, &user),
+        Effect::ResumeCommands(key) => {
+            cx.tasks.extend(vnodes.conversation_index.get(&key).copied().map(Task::RunCommands))
+        }
+        Effect::Send { cell, vnode, message } => cx.send_ephemeral_in(cell, vnode, *message),
+        Effect::Reply(reply_to, answer) => cx.reply(reply_to, *answer),
         Effect::Confirm(confirm) => cx.confirm(confirm),
         Effect::RefusalStored(conversation, id) => cx.cell_streams.refusal_committed((conversation, id)),
     }

@@ -3,10 +3,12 @@
 use std::sync::Arc;
 
 use iris_types::keys::KeyRequest;
+use iris_types::placement::Cells;
 use iris_types::request::{Access, Answer, ReadReceipts, Request};
 use iris_types::{
     CellId, ConversationId, DeviceId, PresenceState, ReceiptPage, Refusal, Target, Typing, UserId,
 };
+use iris_vnode::home::Home;
 
 use crate::admin::AdminAnswer;
 use crate::admin::AdminCommand;
@@ -67,13 +69,40 @@ pub enum Ephemeral {
     Request { asker: RemoteCaller, request: Box<Request> },
     /// Answer to a [`Self::Request`]. `number` is copied from its `ReplyTo`.
     Answer { number: u64, answer: Box<Answer> },
+    /// Brings a message to the home of `user`. `hops` counts the cells that have passed it on.
+    ForUser { user: UserId, hops: u8, message: Box<Self> },
+    /// Asks a user's vnode in the own cell for the user's home. The answer is [`Self::Located`].
+    LocateUser { reply_to: ReplyTo, user: UserId },
+    /// Asks a twin for the home of a group. The answer is [`Self::Located`].
+    LocateGroup { reply_to: ReplyTo, group: ConversationId },
+    /// Answer with a home, `None` for a group that the twin does not know. `number` is copied from the question's `ReplyTo`.
+    Located { number: u64, home: Option<Home> },
+    /// Tells the conversation which `user` names as `target` that the user has left the home with `version`.
+    MemberLeft { user: UserId, target: Target, version: u16 },
+    /// Tells a cell that it is the home of the direct conversation which `user` names as `target`.
+    Chosen { user: UserId, target: Target },
+    /// Answer to the probe `number` of the conversation which `user` names as `target`.
+    MemberFound { user: UserId, target: Target, number: u64, home: Home },
 }
 
 impl Ephemeral {
+    /// Returns the message in the form in which the vnode of `user` in any of the `cells` brings it to the user's home.
+    pub(crate) fn for_user(self, user: &UserId, cells: Cells) -> Self {
+        if cells.count() > 1 {
+            Self::ForUser { user: user.clone(), hops: 0, message: Box::new(self) }
+        } else {
+            self
+        }
+    }
+
     /// Returns `false` for a relay that is sent only once. A late copy of a block could undo a later request, and each copy
     /// of a claim would use up a prekey.
     pub(crate) fn may_repeat(&self) -> bool {
-        let Self::Request { request, .. } = self else { return true };
+        let request = match self {
+            Self::ForUser { message, .. } => return message.may_repeat(),
+            Self::Request { request, .. } => request,
+            _ => return true,
+        };
         request.properties().access == Access::Read
             || matches!(
                 **request,

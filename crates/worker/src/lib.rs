@@ -26,6 +26,7 @@ mod dispatch;
 mod effects;
 pub mod engine;
 pub mod ephemeral;
+mod homes;
 mod ids;
 pub mod input;
 mod key_log;
@@ -50,7 +51,7 @@ mod takeover;
 mod tasks;
 pub mod worker;
 
-pub use admin::{AdminAnswer, AdminCommand, AdminId, GroupCommand};
+pub use admin::{AdminAnswer, AdminCommand, AdminId, GroupCommand, HomeStatus, MoveOrder};
 pub use config::{MemberConfig, Placement, WorkerConfig, WorkerIndex, WorkerLimits};
 pub use engine::blocks::SharedCache;
 pub use engine::call::{Call, CallId, CallQueue, CallResult};
@@ -64,6 +65,7 @@ pub use engine::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_
 pub use ephemeral::{Ephemeral, ReplyTo};
 pub use input::Input;
 pub use iris_vnode::account;
+pub use iris_vnode::home::Home;
 pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::token_bucket::Rate;
 pub use members::status::{ClusterStatus, MemberStatus};

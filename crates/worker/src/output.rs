@@ -43,6 +43,11 @@ pub enum Output {
         session: ConnectionId,
         code: ErrorCode,
     },
+    /// The answer to a login of a user who is at home in `cell`. The edge repeats the login there.
+    Redirect {
+        session: ConnectionId,
+        cell: CellId,
+    },
     /// The session's device has to sync, because the entry at `offset` cannot be pushed: its body is not in memory.
     SyncNeeded {
         session: ConnectionId,

@@ -27,6 +27,12 @@ pub struct Statistics {
     pub streams_stopped: u64,
     /// Messages that were answered with Queued.
     pub sends_queued: u64,
+    /// Users who were handed over to another cell.
+    pub homes_moved: u64,
+    /// Users whose rows are being copied to another cell or deleted, or wait for that (gauge).
+    pub homes_moving: u64,
+    /// Forwards that were passed on to the next home of their users.
+    pub forwards_passed_on: u64,
     /// Bytes of forwards that other cells have not confirmed (gauge).
     pub cell_queue_bytes: u64,
     pub chunks: u64,

@@ -6,16 +6,17 @@ use std::collections::VecDeque;
 
 use iris_types::request::{Answer, ConnectionId, RequestId, TokenInfo};
 use iris_types::{
-    ConversationId, DeviceId, ErrorCode, MessageId, Offset, Position, Refusal, UserId, VnodeId,
+    CellId, ConversationId, DeviceId, ErrorCode, MessageId, Offset, Position, Refusal, UserId, VnodeId,
 };
 use iris_vnode::deliver::NewEntry;
+use iris_vnode::home::Home;
 use iris_vnode::revocation::Revocation;
 
 use crate::admin::AdminAnswer;
 use crate::admin::AdminId;
 use crate::cells::state::TwinStream;
 use crate::commands::Waiter;
-use crate::ephemeral::Ephemeral;
+use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::log::guarantees::GuaranteedSend;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
 use crate::messages::{Confirm, MessageAnswer, MessageQuery};
@@ -87,6 +88,18 @@ pub(crate) enum Effect {
     Confirm(Confirm),
     /// Records that the refusal of a message from another cell can be found in its row.
     RefusalStored(ConversationId, MessageId),
+    /// Closes the connections of a user who was handed over to another cell.
+    Left(UserId),
+    /// Continues with the commands of a conversation, which have waited for the choice of its home.
+    ResumeCommands(ConversationKey),
+    /// Sends an ephemeral message to the owner of `vnode` in `cell`, or in this cell if that is `None`.
+    Send {
+        cell: Option<CellId>,
+        vnode: VnodeId,
+        message: Box<Ephemeral>,
+    },
+    /// Sends the answer to a relay.
+    Reply(ReplyTo, Box<Ephemeral>),
 }
 
 #[derive(Debug)]
@@ -106,6 +119,10 @@ pub(crate) enum Task {
     RecipientChecked { command: (ConversationKey, u64), result: Result<(), Refusal> },
     /// Handles the refusal of the queued message at the front of a stream, which its conversation has not decided.
     QueuedRefused(TwinStream, ErrorCode),
+    /// Gives a queued command the answer about the home of `user`, or about that of its group if that is `None`.
+    Located { command: (ConversationKey, u64), user: Option<UserId>, answer: Result<Option<Home>, Refusal> },
+    /// Continues moves of homes, and the forwards that wait for a message to be read.
+    ResumeMoves,
     /// Runs an effect whose decision is committed.
     Run(Box<Effect>),
     /// Processes an ephemeral message that one vnode of this worker has sent to another.

@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use std::vec::Drain;
 
 use iris_store::StoreError;
-use iris_types::{Epoch, ErrorCode, Monotonic, Timestamp, VnodeId};
-use iris_vnode::ChunkNumber;
+use iris_types::{Epoch, Monotonic, Timestamp, VnodeId};
 
+use crate::cells::locations::location_answered;
 use crate::cells::queued::refused_undecided;
 use crate::commands::Caller;
 use crate::commands::recipients::recipient_checked;
@@ -25,6 +25,7 @@ use crate::effects::run_effect;
 use crate::engine::blocks::SharedCache;
 use crate::engine::call::{CallId, CallResult, Outcome};
 use crate::engine::isolation::Isolation;
+use crate::homes::departure::continue_moves;
 use crate::input::Input;
 use crate::loading::reads::issue_loads;
 use crate::log::commit::{appended, resolved};
@@ -140,11 +141,7 @@ impl Worker {
             Input::Detach { session, user } => detach(vnodes, cx, session, &user),
             Input::Request { session, user, device, id, request } => {
                 let caller = Caller { session, id, user, device, arrived: cx.mono };
-                match cx.config.cells.remote_home(&caller.user) {
-                    // The edge has to send the requests of a user to the user's own cell.
-                    Some(_) => cx.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default()),
-                    None => take_request(vnodes, cx, caller, request),
-                }
+                take_request(vnodes, cx, caller, request);
             }
             Input::FromWorker(message) => take_message(vnodes, cx, membership.as_deref_mut(), message),
             Input::Unreachable(member) => membership.iter_mut().for_each(|own| own.refused_by(member)),
@@ -201,6 +198,7 @@ impl Worker {
             self.storage.merging.deadline().filter(|_| self.cx.is_serving()),
             self.storage.publishing.deadline(),
             self.moves.deadline(),
+            self.cx.home_moves.deadline().filter(|_| self.cx.is_serving()),
             self.cx.relays.deadline().filter(|_| self.cx.is_serving()),
             self.membership.as_ref().and_then(|membership| membership.deadline()),
         ];
@@ -236,6 +234,11 @@ impl Worker {
             read_held_messages(vnodes, cx);
             cx.ask_permits_again();
             cx.relay_again();
+            if cx.config.cells.count() > 1 {
+                cx.repeat_fetches();
+                continue_moves(vnodes, cx);
+                cx.statistics.homes_moving = cx.home_moves.count() as u64;
+            }
         }
         run_commands_that_waited_for_room(vnodes, cx);
         run_tasks(vnodes, cx);
@@ -456,6 +459,12 @@ fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
             Task::Refuse { waiter, code, needed } => refuse_waiter(vnodes, cx, waiter, code, &needed),
             Task::RecipientChecked { command, result } => recipient_checked(vnodes, cx, command, result),
             Task::QueuedRefused(stream, code) => refused_undecided(vnodes, cx, stream, code),
+            Task::Located { command, user, answer } => location_answered(vnodes, cx, command, user, answer),
+            Task::ResumeMoves => {
+                apply_waiting_forwards(vnodes, cx);
+                deliver_readable(vnodes, cx);
+                continue_moves(vnodes, cx);
+            }
             Task::Run(effect) => run_effect(vnodes, cx, *effect),
             Task::Take(ephemeral) => take_ephemeral(vnodes, cx, *ephemeral),
             Task::FindMessages(query) => find_messages(vnodes, cx, *query),

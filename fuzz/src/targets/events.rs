@@ -131,9 +131,9 @@ fn direct_events() -> Option<Vec<Event>> {
     let entry = |item| Event::Entry(EntryEvent { user: alice.clone(), offset: Offset(9), from: None, item });
     let (source, destination, confirmed) = (VnodeId(5), VnodeId(4), Position(2));
     let forwards = [
-        Forward::Entry { to: bob.clone(), item: receipt.clone() },
+        Forward::Entry { version: 0, to: bob.clone(), item: receipt.clone() },
         Forward::ReceiptMarkers { user: alice.clone(), target: Target::User(bob.clone()), marks },
-        Forward::Block { user: alice.clone(), other: bob, on: true },
+        Forward::Block { version: 0, user: alice.clone(), other: bob, on: true },
     ];
     let parked = forwards.iter().flat_map(|forward| {
         let (forward, position) = (forward.clone(), Position(4));

@@ -20,18 +20,23 @@ impl Server {
         self.process.as_ref().map_or(CellId(0), |process| process.cell_of(worker))
     }
 
-    /// Returns `true` if a cell has forwards that another has not confirmed. It may be silent for seconds before it
-    /// sends them again.
-    pub(crate) fn has_forwards_for_other_cells(&self) -> bool {
+    /// Returns `true` if a cell has forwards that another has not confirmed, or work for a move. It may be silent for
+    /// seconds before it goes on.
+    pub(crate) fn has_work_for_other_cells(&self) -> bool {
         let mut workers = self.process.iter().flat_map(Process::running);
-        workers.any(|(_, worker)| worker.statistics().cell_queue_bytes > 0)
+        workers.any(|(_, worker)| {
+            worker.statistics().cell_queue_bytes > 0 || worker.statistics().homes_moving > 0
+        })
     }
 }
 
 impl World {
     /// Returns the cells as `own` sees them.
     pub(super) fn cells_of(&self, own: CellId) -> Cells {
-        Cells::new(own, self.options.cells, self.server.vnodes).unwrap_or_else(|| unreachable!("a few cells"))
+        let cells = Cells::new(own, self.options.cells, self.server.vnodes);
+        cells
+            .and_then(|cells| cells.with_added(self.options.added_cells))
+            .unwrap_or_else(|| unreachable!("a few cells"))
     }
 
     pub(super) fn all_cells(&self) -> impl Iterator<Item = Cells> {

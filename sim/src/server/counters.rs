@@ -25,11 +25,16 @@ pub struct ServerCounters {
     pub shortcuts: u64,
     /// Vnodes that members of a cluster have claimed.
     pub moves: u64,
+    pub homes_moved: u64,
+    /// Forwards that a former home has passed on.
+    pub passed_on: u64,
 }
 
 impl ServerCounters {
     pub(super) fn take(&mut self, statistics: &Statistics) {
         self.moves += statistics.claims;
+        self.homes_moved += statistics.homes_moved;
+        self.passed_on += statistics.forwards_passed_on;
         self.chunks += statistics.chunks;
         self.sends += statistics.sends;
         self.queued += statistics.sends_queued;
@@ -49,7 +54,7 @@ impl ServerCounters {
         }
     }
 
-    fn fields(&mut self) -> [&mut u64; 17] {
+    fn fields(&mut self) -> [&mut u64; 19] {
         [
             &mut self.starts,
             &mut self.crashes,
@@ -68,6 +73,8 @@ impl ServerCounters {
             &mut self.forwards,
             &mut self.shortcuts,
             &mut self.moves,
+            &mut self.homes_moved,
+            &mut self.passed_on,
         ]
     }
 }

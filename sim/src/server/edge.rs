@@ -59,6 +59,9 @@ impl World {
         }
         // This message concerns all connections and is delivered by another function.
         let Some(link) = message.session().map(|session| session.slot) else { return };
+        if let ToEdge::Redirect { cell, .. } = message {
+            return self.redirect(link, cell);
+        }
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         // The server has closed the connection.

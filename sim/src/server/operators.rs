@@ -1,12 +1,13 @@
-//! Simulates an operator who stops the server cleanly, or revokes the tokens of a user.
+//! Simulates an operator who stops the server cleanly, revokes the tokens of a user, or moves a home.
 
 use iris_history::{Device, Fact, RevocationFact};
 use iris_protocol::DrainHint;
-use iris_types::{UserId, VnodeId};
-use iris_worker::{AdminAnswer, AdminCommand, AdminId, Input, WorkerIndex, change_plan};
+use iris_types::{CellId, UserId, VnodeId};
+use iris_worker::{AdminAnswer, AdminCommand, AdminId, Input, MoveOrder, WorkerIndex, change_plan};
 
+use crate::device::user_name;
 use crate::network::LinkId;
-use crate::world::World;
+use crate::world::{Event, World};
 
 impl World {
     /// Stops the server cleanly. It commits and flushes everything, and tells its clients when to connect again.
@@ -79,9 +80,33 @@ impl World {
         self.tell_worker(life, worker, Input::Admin { id: AdminId(id), command });
     }
 
+    /// Asks for the home of some user, in order to move it.
+    pub(crate) fn move_some_home(&mut self) {
+        let user = user_name(self.random.usize(..usize::from(self.options.users)));
+        self.ask_about_home(user, None);
+    }
+
+    fn ask_about_home(&mut self, user: UserId, order: Option<MoveOrder>) {
+        let (life, worker, id) = (self.server.life, self.some_member(), self.random.u64(..));
+        // The server is down.
+        let (Some(process), Some(worker)) = (&mut self.server.process, worker) else { return };
+        if order.is_none() {
+            process.asked_homes.insert(id, user.clone());
+        }
+        self.recorder.note(|| format!("the operator asks for the home of {user}: {order:?}"));
+        let input = Input::Admin { id: AdminId(id), command: AdminCommand::Home { user, order } };
+        self.schedule(self.now, Event::ToWorker { life, worker, input });
+    }
+
     pub(super) fn admin_answered(&mut self, id: u64, answer: &AdminAnswer) {
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
+        // An order for the user's present cell cancels a move, and one for a third cell replaces it.
+        if let (Some(user), AdminAnswer::Home(status)) = (process.asked_homes.remove(&id), answer) {
+            let order =
+                MoveOrder { to: CellId(self.random.u16(..self.options.cells)), version: status.home.version };
+            return self.ask_about_home(user, Some(order));
+        }
         // The answer belongs to another command.
         let Some((user, issued_up_to)) = process.revocations.remove(&id) else { return };
         if *answer == AdminAnswer::Done {

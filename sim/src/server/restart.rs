@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use iris_cluster::{RestartedVnodes, ToEdge};
-use iris_types::placement::Cells;
 use iris_worker::{Input, ServedVnodes, StopReason};
 
 use crate::network::LinkId;
@@ -45,7 +44,7 @@ impl World {
     fn notify_edges_of_restart(&mut self, worker: usize) {
         let count = self.server.vnodes;
         let vnodes = count.all().filter(|vnode| self.server.worker_of(*vnode) == worker).collect();
-        let restarted = Arc::new(RestartedVnodes { vnodes, count, cells: Cells::SINGLE });
+        let restarted = Arc::new(RestartedVnodes::new(vnodes, count));
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let links: Vec<LinkId> = process.edges.keys().copied().collect();

@@ -1,6 +1,6 @@
 //! The links between the edge and the members of a cluster.
 
-use iris_cluster::{LinkId, RestartedVnodes, Routed, ToCore, ToEdge};
+use iris_cluster::{LinkId, RestartedVnodes, Routed, ToCore, ToEdge, submit_to_cells};
 use iris_types::CellId;
 use iris_worker::{Input, ServedVnodes};
 
@@ -65,18 +65,28 @@ impl World {
 
     pub(super) fn submit_to_routes(&mut self, mut messages: Vec<ToCore>) {
         let (now, cells) = (self.monotonic(), self.cells_of(CellId(0)));
-        for (cell, routes) in
-            (0..).zip(self.server.cluster().into_iter().flat_map(|cluster| &mut cluster.routes))
-        {
-            let mut own =
-                messages.extract_if(.., |message| cells.of_user(message.user()) == CellId(cell)).collect();
-            routes.submit(&mut own, now);
-            messages.append(&mut own);
+        if let Some(cluster) = self.server.cluster() {
+            submit_to_cells(cells, &mut messages, |cell, work| {
+                work(&mut cluster.routes[usize::from(cell.0)], now)
+            });
         }
         if !messages.is_empty() {
             self.defect(|| "the routes have no room for a few requests".to_owned());
         }
         self.flush_routes();
+    }
+
+    /// Repeats the login of a connection in another cell, as an event loop does.
+    pub(super) fn redirect(&mut self, link: crate::network::LinkId, cell: CellId) {
+        let now = self.server_now();
+        let Some(process) = &mut self.server.process else { return }; // The server is down.
+        let mut login =
+            process.edges.get_mut(&link).and_then(|machine| machine.redirect(now)).into_iter().collect();
+        if let Some(cluster) = &mut process.cluster {
+            cluster.routes[usize::from(cell.0)].submit(&mut login, now.monotonic);
+        }
+        self.flush_routes();
+        self.flush_edge(link);
     }
 
     /// Registers the sessions of some vnodes at their new owners, as an event loop does.
@@ -85,7 +95,7 @@ impl World {
         let sessions = process.edges.values_mut().filter_map(|machine| machine.register(vnodes)).collect();
         let links: Vec<_> = process.edges.keys().copied().collect();
         if let Some(cluster) = &mut process.cluster {
-            cluster.routes[usize::from(vnodes.cells.own().0)].register(0, sessions);
+            cluster.routes[usize::from(vnodes.cell.0)].register(0, sessions);
         }
         for link in links {
             self.resume_edge(link);

@@ -60,6 +60,9 @@ impl World {
                 self.push(worker, session, ToEdge::SyncNeeded { session, offset });
             }
             Output::Close { session, code } => self.send_to_edge(worker, ToEdge::Close { session, code }),
+            Output::Redirect { session, cell } => {
+                self.send_to_edge(worker, ToEdge::Redirect { session, cell })
+            }
             Output::Presence { session, presence } => {
                 self.send_to_edge(worker, ToEdge::Presence { session, presence });
             }

@@ -45,6 +45,7 @@ pub mod kind {
     pub const TYPING: u8 = 13;
     pub const SYNC_NEEDED: u8 = 14;
     pub const ACCOUNT_ANSWER: u8 = 15;
+    pub const REDIRECT: u8 = 16;
 
     /// A part of a message from one core to another. See [`crate::BetweenCores`].
     pub const MESSAGE_PART: u8 = 18;

@@ -10,7 +10,7 @@ use iris_protocol::wire::{Reader, put_name, put_u16, put_u32, put_u64};
 use iris_protocol::{DecodeError, relay};
 use iris_types::limits::{CORES_MAX, LINK_SHARED_BODY_BYTES};
 use iris_types::request::{ConnectionId, RequestId};
-use iris_types::{Body, BodyKind, Epoch, ErrorCode, InboxEntry, InboxItem, VnodeId};
+use iris_types::{Body, BodyKind, CellId, Epoch, ErrorCode, InboxEntry, InboxItem, VnodeId};
 
 use super::{FrameError, kind, put_account_bytes, put_frame, put_session, read_account_bytes, read_session};
 use crate::ToEdge;
@@ -44,7 +44,7 @@ impl Writer {
     ///
     /// Then come in Answer: request id (4), answer. Push: 1 when the body is that of the push before (1), entry.
     /// SyncNeeded: offset (8). Presence and Typing: a frame of the client protocol. Close: error code (2).
-    /// Account: length (2), answer.
+    /// Account: length (2), answer. Redirect: cell (2).
     ///
     /// Serving has no address:
     ///
@@ -63,6 +63,7 @@ impl Writer {
             ToEdge::Presence { .. } => kind::PRESENCE,
             ToEdge::Typing { .. } => kind::TYPING,
             ToEdge::Close { .. } => kind::CLOSE,
+            ToEdge::Redirect { .. } => kind::REDIRECT,
             ToEdge::Serving(_) => kind::SERVING,
             ToEdge::Cores(_) => kind::CORES,
             ToEdge::VnodesRestarted(_) | ToEdge::RegisterSessions(_) => return,
@@ -82,6 +83,7 @@ impl Writer {
                 ToEdge::Presence { presence, .. } => relay::put_presence(out, presence),
                 ToEdge::Typing { typing, .. } => relay::put_typing(out, typing),
                 ToEdge::Close { code, .. } => put_u16(out, *code as u16),
+                ToEdge::Redirect { cell, .. } => put_u16(out, cell.0),
                 ToEdge::Serving(vnodes) => {
                     put_u32(out, vnodes.len() as u32);
                     for (vnode, epoch) in vnodes.iter() {
@@ -118,7 +120,7 @@ impl MessageReader {
     /// # Errors
     /// [`FrameError`] if a core does not send this kind of frame, or if the layout is wrong.
     pub fn read(&mut self, kind: u8, payload: &[u8]) -> Result<ToEdge, FrameError> {
-        if !matches!(kind, kind::SERVING | kind::CORES | kind::ANSWER..=kind::ACCOUNT_ANSWER) {
+        if !matches!(kind, kind::SERVING | kind::CORES | kind::ANSWER..=kind::REDIRECT) {
             return Err(FrameError::Kind(kind));
         }
         let mut reader = Reader::new(payload);
@@ -144,6 +146,7 @@ impl MessageReader {
             kind::SYNC_NEEDED => ToEdge::SyncNeeded { session, offset: reader.offset()? },
             kind::PRESENCE => ToEdge::Presence { session, presence: relay::read_presence(reader)? },
             kind::TYPING => ToEdge::Typing { session, typing: Arc::new(relay::read_typing(reader)?) },
+            kind::REDIRECT => ToEdge::Redirect { session, cell: CellId(reader.u16()?) },
             _ => read_close(session, reader)?,
         })
     }

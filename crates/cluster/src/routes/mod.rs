@@ -114,35 +114,57 @@ impl Routes {
     /// Accepts the messages in `batch` from an event loop, and queues them for the cores in order. Messages for which
     /// the queues have no room stay in `batch`.
     pub fn submit(&mut self, batch: &mut Vec<ToCore>, now: Monotonic) {
-        let mut refused = Vec::new();
-        for message in batch.drain(..) {
-            let vnode = message.home(self.vnodes);
-            let place = self.place(vnode, now);
-            let is_needless = matches!(place, Place::Held { .. }) && answer_id(&message).is_none();
-            match &message {
-                // Connections that have ended are never refused: nobody would repeat that.
-                ToCore::Detach { session, .. } => {
-                    self.sessions.remove(session);
-                    self.outgoing.end_session(*session);
-                }
-                ToCore::Request { session, .. } if self.is_outdated(*session) => continue,
-                _ if !is_needless && !self.outgoing.has_room(place) => {
-                    refused.push(message);
-                    continue;
-                }
-                ToCore::Attach { session, .. } => {
-                    let new = Session { home: vnode, is_accepted: false, generation: 0, is_outdated: false };
-                    self.sessions.insert(*session, new);
-                }
-                ToCore::Register { .. } | ToCore::Request { .. } | ToCore::Account { .. } => {}
-            }
-            // The next owner gets acknowledgements with the registrations, and does not know connections that have ended.
-            // Typing notices would come too late.
-            if !is_needless {
-                self.outgoing.push(message, vnode, place);
+        let mut refused = batch.drain(..).filter_map(|message| self.accept(message, now)).collect();
+        batch.append(&mut refused);
+    }
+
+    /// Takes from `batch` the messages of the connections that have logged in at this cell, and the others that `takes` wants.
+    /// That also learns if the message is a login or a call whose vnode has an owner. Those without room go to `refused`.
+    pub(crate) fn submit_some(
+        &mut self,
+        batch: &mut Vec<ToCore>,
+        refused: &mut Vec<ToCore>,
+        now: Monotonic,
+        takes: impl Fn(&ToCore, bool) -> bool,
+    ) {
+        for message in std::mem::take(batch) {
+            let is_first = matches!(message, ToCore::Attach { .. } | ToCore::Account { .. });
+            let is_served = is_first && self.owners.of(message.home(self.vnodes)).is_some();
+            if self.sessions.contains_key(&message.session()) || takes(&message, is_served) {
+                refused.extend(self.accept(message, now));
+            } else {
+                batch.push(message);
             }
         }
-        batch.append(&mut refused);
+    }
+
+    /// Queues one message. Returns it if there is no room.
+    fn accept(&mut self, message: ToCore, now: Monotonic) -> Option<ToCore> {
+        let vnode = message.home(self.vnodes);
+        let place = self.place(vnode, now);
+        let is_needless = matches!(place, Place::Held { .. }) && answer_id(&message).is_none();
+        match &message {
+            // Connections that have ended are never refused: nobody would repeat that.
+            ToCore::Detach { session, .. } => self.end_session(*session),
+            ToCore::Request { session, .. } if self.is_outdated(*session) => return None,
+            _ if !is_needless && !self.outgoing.has_room(place) => return Some(message),
+            ToCore::Attach { session, .. } => {
+                let new = Session { home: vnode, is_accepted: false, generation: 0, is_outdated: false };
+                self.sessions.insert(*session, new);
+            }
+            ToCore::Register { .. } | ToCore::Request { .. } | ToCore::Account { .. } => {}
+        }
+        // The next owner gets acknowledgements with the registrations, and does not know connections that have ended.
+        // Typing notices would come too late.
+        if !is_needless {
+            self.outgoing.push(message, vnode, place);
+        }
+        None
+    }
+
+    fn end_session(&mut self, session: ConnectionId) {
+        self.sessions.remove(&session);
+        self.outgoing.end_session(session);
     }
 
     /// Queues an event loop's `sessions` for registration with their new owners. Each event loop has to call this once
@@ -190,6 +212,15 @@ impl Routes {
             ToEdge::Account { session, .. } => {
                 let awaited = self.outgoing.answered(link, *session, ACCOUNT_REQUEST, &Answer::Done);
                 self.to_edge.extend(awaited.map(|_| message));
+            }
+            ToEdge::Redirect { session, .. } => {
+                let is_logging_in = self.sessions.get(session).is_some_and(|known| !known.is_accepted);
+                if is_logging_in
+                    && self.outgoing.answered(link, *session, ACKNOWLEDGE_REQUEST, &Answer::Done).is_some()
+                {
+                    self.end_session(*session);
+                    self.to_edge.push(message);
+                }
             }
             // Messages of an earlier owner are dropped. The registration at the present one brings everything up to date.
             _ if message.session().is_some_and(|session| self.is_home_of(session, link)) => {
@@ -353,8 +384,17 @@ impl Routes {
     fn begin_round(&mut self) {
         if self.round.is_none() && !self.unregistered.is_empty() {
             let current = std::mem::take(&mut self.unregistered);
-            let asked =
-                Arc::new(RestartedVnodes { vnodes: current.clone(), count: self.vnodes, cells: self.cells });
+            let own = self
+                .sessions
+                .iter()
+                .filter(|(_, session)| current.contains(&session.home))
+                .map(|(id, _)| *id);
+            let sessions = (self.cells.count() > 1).then(|| own.collect());
+            let asked = Arc::new(RestartedVnodes {
+                cell: self.cells.own(),
+                sessions,
+                ..RestartedVnodes::new(current.clone(), self.vnodes)
+            });
             self.to_edge.push(ToEdge::RegisterSessions(Arc::clone(&asked)));
             self.round = Some(Round { asked, current, missing: (0..self.event_loops).collect() });
         }

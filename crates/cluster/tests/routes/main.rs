@@ -1,6 +1,7 @@
 //! The routes of an edge to many cores, without bytes: single cases here, and random schedules in `schedules`.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+mod cells;
 mod schedules;
 
 use iris_cluster::{AccountBytes, LinkId, Routes, ToCore, ToEdge};
@@ -134,6 +135,7 @@ impl Edge {
             }
             ToEdge::Answer { id, .. } => format!("answer {}", id.0),
             ToEdge::Account { session, .. } => format!("account {}", session.slot),
+            ToEdge::Redirect { session, .. } => format!("redirect {}", session.slot),
             ToEdge::Close { session, .. } => format!("close {}", session.slot),
             ToEdge::RegisterSessions(asked) => {
                 format!("register {:?}", asked.vnodes.iter().map(|vnode| vnode.0).collect::<Vec<_>>())

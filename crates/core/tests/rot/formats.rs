@@ -27,6 +27,7 @@ const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 /// File with what the users see of a data directory.
 const SEEN: &str = "seen.txt";
 const CELL: Cell = Cell {
+    region: None,
     cells: 1,
     number: 0,
     generation: Generation(0),

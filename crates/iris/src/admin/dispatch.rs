@@ -16,6 +16,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Revoke { user, device, token, server } => {
             run_request(server, &revocation(user.as_ref(), device.as_ref(), token.as_deref())?)
         }
+        Admin::Home(arguments) => super::homes::run(arguments),
         Admin::Status(status) => cluster::status(status),
         Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
         Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),

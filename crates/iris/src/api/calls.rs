@@ -77,7 +77,7 @@ impl EdgeLink for Answers {
                     (session, Some(AccountAnswer::Refused(refusal.into())))
                 }
                 ToEdge::RegisterSessions(vnodes) => {
-                    self.registering().insert(vnodes.cells.own());
+                    self.registering().insert(vnodes.cell);
                     self.registration.notify_one();
                     continue;
                 }

@@ -237,6 +237,7 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
             match answer.context(advice)?.context(advice)? {
                 AdminAnswer::Done
                 | AdminAnswer::Devices(_)
+                | AdminAnswer::Home(_)
                 | AdminAnswer::Account(_)
                 | AdminAnswer::Groups { .. } => {}
                 AdminAnswer::Refused(refusal) if refusal.code == iris_types::ErrorCode::DataCorrupt => {

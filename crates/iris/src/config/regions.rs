@@ -17,6 +17,9 @@ pub(crate) struct Region {
     pub(crate) name: String,
     /// Addresses (`HOST:PORT`) at which the other regions reach its cores.
     pub(crate) cores: Vec<String>,
+    /// `true` for a region that was added later. It has only users who were moved there.
+    #[serde(default)]
+    pub(crate) added: bool,
 }
 
 impl Config {
@@ -30,15 +33,25 @@ impl Config {
     /// Returns each region, with the cells as that region sees them.
     pub(crate) fn all_cells(&self) -> impl Iterator<Item = (Cells, &Region)> {
         let (count, vnodes) = (u16::try_from(self.regions.len()).ok(), VnodeCount::new(self.worker.vnodes));
-        (0..CELLS_MAX)
-            .zip(&self.regions)
-            .filter_map(move |(number, region)| Some((Cells::new(CellId(number), count?, vnodes?)?, region)))
+        let added = u16::try_from(self.regions.iter().filter(|region| region.added).count()).ok();
+        let cells = move |number| Cells::new(CellId(number), count?, vnodes?)?.with_added(added?);
+        (0..CELLS_MAX).zip(&self.regions).filter_map(move |(number, region)| Some((cells(number)?, region)))
+    }
+
+    /// Returns `true` if every user is at home in this process's region until a move, as on a server without regions.
+    pub(crate) fn is_first_home_of_all(&self) -> bool {
+        self.cells().own() == CellId(0) && self.regions.iter().skip(1).all(|region| region.added)
     }
 
     /// Returns the id that the nodes of `cell` have in their greetings. It depends on everything by which users are placed,
-    /// so nodes that disagree about that refuse each other, and data refuse a configuration that has changed.
+    /// so nodes that disagree about that refuse each other, and data refuse a configuration that has changed. Regions that
+    /// are added behind `cell` do not change it.
     pub(crate) fn id_of_cell(&self, cell: CellId) -> ClusterId {
-        let names: Vec<&str> = self.regions.iter().map(|region| region.name.as_str()).collect();
+        let counted =
+            (0..).zip(&self.regions).filter(|(number, region)| !region.added || CellId(*number) <= cell);
+        let name =
+            |(_, region): (u16, &Region)| format!("{}{}", if region.added { "+" } else { "" }, region.name);
+        let names: Vec<String> = counted.map(name).collect();
         ClusterId(
             name_hash(format!("{} {} {cell}", names.join(","), self.worker.vnodes).as_bytes()).to_be_bytes(),
         )
@@ -54,7 +67,7 @@ impl Config {
         if !(2..=usize::from(CELLS_MAX)).contains(&self.regions.len()) {
             return problem(format!("give 2 to {CELLS_MAX} of these sections"));
         }
-        for (place, Region { name, cores }) in self.regions.iter().enumerate() {
+        for (place, Region { name, cores, .. }) in self.regions.iter().enumerate() {
             if !NodeNames::is_valid(name)
                 || self.regions.iter().take(place).any(|earlier| earlier.name == *name)
             {
@@ -65,6 +78,11 @@ impl Config {
             if !(1..CORES_MAX).contains(&cores.len()) || !cores.iter().all(|address| is_address(address)) {
                 return problem(format!("`cores` of {name} needs the HOST:PORT of its cores"));
             }
+        }
+        if self.regions.first().is_some_and(|first| first.added)
+            || !self.regions.is_sorted_by_key(|region| region.added)
+        {
+            return problem("those with `added` have to follow the others".to_owned());
         }
         if self.all_cells().next().is_none() {
             return Err(("vnodes", format!("1 to {} with regions", 65_536 - u32::from(CELLS_MAX))));
@@ -105,11 +123,31 @@ mod tests {
     }
 
     #[test]
+    fn added_region_changes_neither_the_ids_of_the_others_nor_the_homes_of_users() {
+        let third = |added| {
+            format!("\"10.1.0.2:7450\"]\n[[regions]]\nname = \"asia\"\ncores = [\"a:1\"]\nadded = {added}")
+        };
+        let [two, added, hashed] = ["\"10.1.0.2:7450\"]".to_owned(), third(true), third(false)]
+            .map(|end| parse(("\"10.1.0.2:7450\"]", &end)).unwrap());
+        let users: Vec<_> =
+            (0..50).map(|number| iris_types::UserId::new(&format!("u{number}")).unwrap()).collect();
+        let placement = |config: &Config| {
+            (
+                [0, 1].map(|cell| config.id_of_cell(CellId(cell))),
+                users.iter().map(|user| config.cells().of_user(user)).collect::<Vec<_>>(),
+            )
+        };
+        assert_eq!((added.cells().count(), placement(&added)), (3, placement(&two)));
+        assert_ne!(placement(&hashed).0, placement(&two).0);
+    }
+
+    #[test]
     fn wrong_regions_are_named() {
         for (change, told) in [
             (("region = \"eu", "region = \"mars"), "has to name the one"),
             (("region = ", "# region = "), "has to name the one"),
             (("name = \"us", "name = \"eu"), "a name of its own"),
+            (("name = \"eu", "added = true\nname = \"eu"), "have to follow the others"),
             ((":7450\"]", "\"]"), "needs the HOST:PORT"),
         ] {
             assert!(parse(change).unwrap_err().contains(told), "{change:?}");

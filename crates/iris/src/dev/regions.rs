@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::path::PathBuf;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::thread::JoinHandle;
 use std::time::Duration;
@@ -27,13 +28,14 @@ use super::cluster::{
 };
 use super::network::{Condition, proxy};
 use super::processes::Process;
+use crate::admin::homes::{ask_about, move_to};
 use crate::cli::Dev;
 use crate::config::{Config, Region};
 
 const NAMES: [&str; 5] = ["eu", "us", "asia", "africa", "oceania"];
 /// Pause between two looks at the regions.
 const PAUSE: Duration = Duration::from_millis(500);
-const COMMANDS: &str = "cut eu | cut eu us | heal | delay eu-us=90ms | kill eu | start eu";
+const COMMANDS: &str = "cut eu | cut eu us | heal | delay eu-us=90ms | kill eu | start eu | move alice eu";
 
 /// The regions of a development server. They are stopped when this value is dropped.
 pub(super) struct DevRegions {
@@ -58,8 +60,8 @@ struct Supervisor {
     pages: Vec<SocketAddr>,
     /// Link between each pair of regions, the lower number first.
     links: BTreeMap<(usize, usize), watch::Sender<Condition>>,
-    /// Sentence that says where the demo users are at home.
-    homes: String,
+    /// Socket for `iris admin`.
+    socket: PathBuf,
 }
 
 impl DevRegions {
@@ -78,6 +80,7 @@ impl DevRegions {
             let region = |(name, address): (&String, &SocketAddr)| Region {
                 name: name.clone(),
                 cores: vec![address.to_string()],
+                added: false,
             };
             names.iter().zip(cores).map(region).collect::<Vec<_>>()
         };
@@ -98,7 +101,7 @@ impl DevRegions {
         }
         become_edge(config, files, Vec::new(), names.first().cloned());
         config.regions = regions(&cores);
-        let supervisor = Supervisor { homes: homes(config)?, names, cores: Vec::new(), pages, links };
+        let supervisor = Supervisor { socket: files.socket(), names, cores: Vec::new(), pages, links };
         arguments.delay.iter().try_for_each(|delay| supervisor.set_delay(delay))?;
         start_network(proxies)?;
         let ((orders, received), (report, started)) = (sync_channel(1), sync_channel(1));
@@ -165,7 +168,7 @@ fn configuration(
     }
     let socket = if own == 0 { files.socket().display().to_string() } else { "admin.sock".to_owned() };
     let (master_key, pages) = (files.master_key().display().to_string(), pages.to_string());
-    let region = |Region { name, cores }| toml! { name = name cores = cores };
+    let region = |Region { name, cores, .. }| toml! { name = name cores = cores };
     let regions: Vec<Table> = regions.iter().cloned().map(region).collect();
     table.extend(toml! {
         regions = regions
@@ -177,14 +180,6 @@ fn configuration(
         socket = socket
     });
     table
-}
-
-fn homes(config: &Config) -> Result<String> {
-    let home = |(user, _): (&str, &str)| {
-        let cell = config.cells().of_user(&UserId::new(user)?);
-        Ok(format!("{user} in {}", config.regions[usize::from(cell.0)].name))
-    };
-    Ok(DEMO_USERS.into_iter().map(home).collect::<Result<Vec<_>>>()?.join(", "))
 }
 
 /// Returns the bytes that a region has for the others, from its page `/stats`. `None` if it does not answer.
@@ -216,7 +211,7 @@ impl Supervisor {
         loop {
             match orders.recv_timeout(PAUSE) {
                 Ok(Order::Show) => {
-                    print_line!("\nHomes: {}.\nType a command: {COMMANDS}", self.homes);
+                    print_line!("\nHomes: {}.\nType a command: {COMMANDS}", self.homes());
                     shown = Some(String::new());
                 }
                 Ok(Order::Command(line)) => {
@@ -253,6 +248,14 @@ impl Supervisor {
             }
             ["delay", delay] => self.set_delay(delay)?,
             ["kill", one] => self.number(one).map(|one| self.cores[one].kill())?,
+            ["move", user, region] => {
+                let (socket, user, region) = (self.socket.clone(), UserId::new(user)?, region.to_owned());
+                // The move may have to wait for another command.
+                spawn("move", move || match move_to(&socket, vec![user.to_string()], &region) {
+                    Ok(()) => print_line!("{user} is in {region}"),
+                    Err(error) => print_line!("{error:#}"),
+                })?;
+            }
             ["start", name] => {
                 let one = self.number(name)?;
                 if self.cores[one].pid().is_some() {
@@ -263,6 +266,20 @@ impl Supervisor {
             _ => bail!("commands are like these: {COMMANDS}"),
         }
         Ok(())
+    }
+
+    /// Returns a sentence that says where the demo users are at home.
+    fn homes(&self) -> String {
+        let users = DEMO_USERS.map(|(user, _)| user.to_owned());
+        match ask_about(&self.socket, &users, None) {
+            Ok(homes) => users
+                .iter()
+                .zip(homes)
+                .map(|(user, home)| format!("{user} {home}"))
+                .collect::<Vec<_>>()
+                .join(", "),
+            Err(error) => format!("{error:#}"),
+        }
     }
 
     fn set_delay(&self, text: &str) -> Result<()> {

@@ -83,7 +83,7 @@ impl ClusterNode {
         cell: &Cell,
         storage: &Storage,
     ) -> Result<Option<Regions>> {
-        self.node.cluster.get_or_init(|| cell.cluster.0);
+        self.node.cluster.get_or_init(|| cell.region.unwrap_or(cell.cluster).0);
         let regions =
             (cell.cells > 1).then(|| Regions::enter(config, &self.node, (cell, storage))).transpose()?;
         Ok(regions.inspect(|regions| _ = self.generations.set(Arc::clone(&regions.generations))))

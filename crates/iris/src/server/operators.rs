@@ -39,6 +39,7 @@ pub(super) async fn serve(
             engine: storage.engine(),
             recorder: recorder.clone(),
             configured: config.limits,
+            regions: config.regions.iter().map(|region| region.name.clone()).collect(),
             core: Arc::clone(core),
             backup: storage.backup_source(true).map(Arc::new),
         };

@@ -2,38 +2,47 @@
 
 use bytes::BufMut;
 use iris_tables::{Table, Window};
-use iris_types::{CellId, ConversationId, ErrorCode, MessageId, Seq};
+use iris_types::{CellId, ConversationId, ErrorCode, MessageId, Seq, UserId};
 
 use super::{Event, RowWriter, kind};
-use crate::codec::{Malformed, Reader, put_varint};
-use crate::rows::{self, MessageRow};
+use crate::codec::{Malformed, Reader, put_name, put_varint};
+use crate::home::{Home, HomeRow};
+use crate::move_step::{MovedRow, put_rows, read_rows};
+use crate::rows::{self, MessageRow, MoveWork, PendingWork};
 
-/// A fact about a conversation that has members in several cells.
+/// A fact about a conversation that has members in several cells, or about a user who moves between cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CellEvent {
-    /// A group of which a user of this cell is or was a member is at home in `cell`.
-    GroupHome { group: ConversationId, cell: CellId },
+    /// A conversation is at home in `cell`, for ever.
+    ConversationHome { conversation: ConversationId, cell: CellId },
     /// Copy of a message of a conversation in another cell, to which inbox entries in this cell refer.
     Mirrored { conversation: ConversationId, seq: Seq, message: MessageRow },
     /// A conversation has refused a queued message, and refuses all further copies of it with the same `code`.
     Refused { conversation: ConversationId, id: MessageId, code: ErrorCode },
+    /// A conversation sends the entries for `user` to `home` from now on.
+    MemberHome { conversation: ConversationId, user: UserId, home: Home },
+    /// New knowledge of this cell about the home of `user`.
+    UserHome { user: UserId, row: HomeRow },
+    /// Rows of `user` that a move has brought, or that are deleted after one.
+    UserRows { user: UserId, rows: Vec<MovedRow> },
 }
 
 impl CellEvent {
-    /// Returns the length of the message body in the event.
-    pub(super) const fn body_bytes(&self) -> usize {
-        if let Self::Mirrored { message, .. } = self { message.body.bytes().len() } else { 0 }
+    /// Returns the length of the message body or of the rows in the event.
+    pub(super) fn body_bytes(&self) -> usize {
+        match self {
+            Self::Mirrored { message, .. } => message.body.bytes().len(),
+            Self::UserRows { rows, .. } => rows.iter().map(MovedRow::bytes).sum(),
+            _ => 0,
+        }
     }
 
     pub(super) fn rows(&self, put: &mut dyn RowWriter) {
+        let none = Window::default();
         match self {
-            Self::GroupHome { group, cell } => {
-                put.put(
-                    Table::Conversations,
-                    Window::default(),
-                    &rows::group_home_key(*group),
-                    &cell.0.to_be_bytes(),
-                );
+            Self::ConversationHome { conversation, cell } => {
+                let key = rows::conversation_home_key(*conversation);
+                put.put(Table::Conversations, none, &key, &cell.0.to_be_bytes());
             }
             Self::Mirrored { conversation, seq, message } => {
                 let key = rows::message_key(*conversation, *seq);
@@ -43,16 +52,29 @@ impl CellEvent {
                 let key = rows::message_id_key(*id, *conversation);
                 put.put(Table::MessageIds, Window::of(id.timestamp()), &key, &rows::refused_id_value(*code));
             }
+            Self::MemberHome { conversation, user, home } => {
+                let mut value = Vec::new();
+                home.put(&mut value);
+                put.put(Table::Conversations, none, &rows::member_home_key(*conversation, user), &value);
+            }
+            Self::UserHome { user, row } => {
+                put.put(Table::Users, none, &rows::home_key(user), &row.encode());
+                let work = MoveWork::of(row).map(MoveWork::encode).unwrap_or_default();
+                put.put(Table::Pending, none, &PendingWork::Move(user.clone()).key(), &work);
+            }
+            Self::UserRows { user, rows } => {
+                rows.iter().for_each(|row| put.put(row.table, row.window, &row.key_of(user), &row.value));
+            }
         }
     }
 
     /// Appends the fields of the event, and returns its kind.
     pub(super) fn put(&self, bytes: &mut Vec<u8>) -> u8 {
         match self {
-            Self::GroupHome { group, cell } => {
-                bytes.put_slice(&group.0);
+            Self::ConversationHome { conversation, cell } => {
+                bytes.put_slice(&conversation.0);
                 bytes.put_u16(cell.0);
-                kind::GROUP_HOME
+                kind::CONVERSATION_HOME
             }
             Self::Mirrored { conversation, seq, message } => {
                 bytes.put_slice(&conversation.0);
@@ -66,20 +88,44 @@ impl CellEvent {
                 bytes.put_u16(*code as u16);
                 kind::REFUSED
             }
+            Self::MemberHome { conversation, user, home } => {
+                bytes.put_slice(&conversation.0);
+                put_name(bytes, user.as_bytes());
+                home.put(bytes);
+                kind::MEMBER_HOME
+            }
+            Self::UserHome { user, row } => {
+                put_name(bytes, user.as_bytes());
+                bytes.put_slice(&row.encode());
+                kind::USER_HOME
+            }
+            Self::UserRows { user, rows } => {
+                put_name(bytes, user.as_bytes());
+                put_rows(bytes, rows);
+                kind::USER_ROWS
+            }
         }
     }
 
     pub(super) fn read(kind: u8, mut fields: Reader) -> Result<Self, Malformed> {
-        let conversation = fields.conversation()?;
         let event = match kind {
-            kind::GROUP_HOME => Self::GroupHome { group: conversation, cell: CellId(fields.u16()?) },
+            kind::CONVERSATION_HOME => {
+                Self::ConversationHome { conversation: fields.conversation()?, cell: CellId(fields.u16()?) }
+            }
             kind::MIRRORED => Self::Mirrored {
-                conversation,
+                conversation: fields.conversation()?,
                 seq: fields.seq()?,
                 message: MessageRow::decode(fields.rest())?,
             },
+            kind::MEMBER_HOME => Self::MemberHome {
+                conversation: fields.conversation()?,
+                user: fields.user()?,
+                home: Home::read(&mut fields)?,
+            },
+            kind::USER_HOME => Self::UserHome { user: fields.user()?, row: HomeRow::decode(fields.rest())? },
+            kind::USER_ROWS => Self::UserRows { user: fields.user()?, rows: read_rows(&mut fields)? },
             _ => {
-                let id = fields.message()?;
+                let (conversation, id) = (fields.conversation()?, fields.message()?);
                 let code = ErrorCode::from_number(fields.u16()?).ok_or(fields.malformed())?;
                 Self::Refused { conversation, id, code }
             }

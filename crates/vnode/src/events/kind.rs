@@ -27,7 +27,7 @@ pub(super) const KEY_EVENT: u8 = 24;
 pub(super) const KEY_EVENT_PIECE: u8 = 25;
 pub(super) const USER_KEYS: u8 = 26;
 pub(super) const KEY_ROW: u8 = 27;
-pub(super) const GROUP_HOME: u8 = 28;
+pub(super) const CONVERSATION_HOME: u8 = 28;
 pub(super) const MIRRORED: u8 = 29;
 pub(super) const REFUSED: u8 = 30;
 // The events of the following kinds refer to the last message of the chunk.
@@ -35,3 +35,7 @@ pub(super) const ENTRY_OF_MESSAGE: u8 = 32;
 pub(super) const GROUP_ENTRIES_OF_MESSAGE: u8 = 33;
 pub(super) const CONVERSATION_OF_AUTHOR: u8 = 34;
 pub(super) const FORWARD_OF_BODY: u8 = 35;
+// Events of moves between cells.
+pub(super) const MEMBER_HOME: u8 = 36;
+pub(super) const USER_HOME: u8 = 37;
+pub(super) const USER_ROWS: u8 = 38;

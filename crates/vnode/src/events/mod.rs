@@ -35,7 +35,7 @@
 //! 25. piece of a key event: conversation 16, number, hash 32, index 2, at, bytes behind their length
 //! 26. counters of a user's keys: user, [`crate::user_keys::UserKeys`]
 //! 27. row of the table UserKeys: key behind its length, value
-//! 28. home of a group in another cell: group 16, cell 2
+//! 28. home of a conversation: conversation 16, cell 2
 //! 29. copy of a message of another cell: conversation 16, seq, row of [`crate::rows::MessageRow`]
 //! 30. refusal of a queued message: conversation 16, id 16, error code 2
 //!
@@ -47,6 +47,12 @@
 //!     entries, each: offset and a recipient
 //! 34. conversation of the author: [`crate::UserConversation`]
 //! 35. forward as in 3 without the body of the message, with which it ends
+//!
+//! Moves of users between cells have these:
+//!
+//! 36. home of a member: conversation 16, user, [`crate::home::Home`]
+//! 37. home of a user: user, [`crate::home::HomeRow`]
+//! 38. rows of a user: user, rows as in [`crate::move_step`]
 //!
 //! Replay turns events into rows without deciding anything, so it fails only if an event is malformed.
 

@@ -148,7 +148,9 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         }
         kind::KEY_EVENT => KeyLogEvent::read_appended(fields)?.into(),
         kind::KEY_EVENT_PIECE => KeyLogEvent::read_piece(fields)?.into(),
-        kind::GROUP_HOME | kind::MIRRORED | kind::REFUSED => CellEvent::read(kind, fields)?.into(),
+        kind::CONVERSATION_HOME..=kind::REFUSED | kind::MEMBER_HOME..=kind::USER_ROWS => {
+            CellEvent::read(kind, fields)?.into()
+        }
         kind::PARKED => Event::Parked(ParkedEvent::read(fields)?),
         kind::UNPARKED => Event::Unparked(UnparkedEvent::read(fields)?),
         kind::SKIPPED => Event::Skipped(SkippedEvent::read(fields)?),

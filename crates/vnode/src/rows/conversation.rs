@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
 use iris_types::{
-    Body, CellId, ConversationId, ErrorCode, HistoryEntry, MessageId, ReceiptMarkers, Seq, Timestamp, UserId,
+    Body, ConversationId, ErrorCode, HistoryEntry, MessageId, ReceiptMarkers, Seq, Timestamp, UserId,
 };
 
 use super::build;
@@ -18,16 +18,17 @@ use crate::page::Row;
 const MEMBER: u8 = 2;
 
 /// Kinds of rows that store the state of a conversation. The number follows the conversation's id in the row's key.
-/// `Member` and `LastSent` rows exist per user of a group, the others at most once per conversation.
+/// `Member`, `LastSent` and `MemberHome` rows exist per user, the others at most once per conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Part {
+pub(super) enum Part {
     Head = 1,
     DirectMembers = 2,
     GroupInfo = 3,
     Member = 4,
     LastSent = 5,
     KeyLog = 6,
-    GroupHome = 7,
+    Home = 7,
+    MemberHome = 8,
 }
 
 #[must_use]
@@ -286,7 +287,7 @@ pub fn group_key(group: ConversationId) -> Bytes {
     part_key(group, Part::GroupInfo, &[])
 }
 
-/// Returns the key of the row with the end of the key log. It is the greatest of its conversation.
+/// Returns the key of the row with the end of the key log. Only the rows about homes have greater ones.
 #[must_use]
 pub fn key_log_key(conversation: ConversationId) -> Bytes {
     part_key(conversation, Part::KeyLog, &[])
@@ -306,22 +307,6 @@ pub fn member_key(group: ConversationId, user: &[u8]) -> Bytes {
 #[must_use]
 pub fn last_sent_key(group: ConversationId, user: &[u8]) -> Bytes {
     part_key(group, Part::LastSent, user)
-}
-
-/// Returns the key of the only row that a group has outside its home.
-#[must_use]
-pub fn group_home_key(group: ConversationId) -> Bytes {
-    part_key(group, Part::GroupHome, &[])
-}
-
-/// Returns the home of a group from its `rows`, if that is another cell.
-///
-/// # Errors
-/// [`Malformed`].
-pub fn read_group_home(rows: &[Row]) -> Result<Option<CellId>, Malformed> {
-    let row = rows.last().filter(|(key, _)| key.get(16..) == Some(&[Part::GroupHome as u8]));
-    let read = |(_, value): &Row| Some(CellId(u16::from_be_bytes(*value.first_chunk()?)));
-    row.map(|row| read(row).ok_or(Malformed("home of a group"))).transpose()
 }
 
 /// Returns the value in the table MessageIds for a queued message that was refused: seq 0 and the code.
@@ -350,7 +335,12 @@ fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
         let (part, user) = split_group_key(&key).ok_or(Malformed("group key"))?;
         let user = UserId::from_bytes(user).map_err(|_| Malformed("group key"))?;
         match part {
-            Part::GroupInfo | Part::Head | Part::DirectMembers | Part::KeyLog | Part::GroupHome => {
+            Part::GroupInfo
+            | Part::Head
+            | Part::DirectMembers
+            | Part::KeyLog
+            | Part::Home
+            | Part::MemberHome => {
                 return Err(Malformed("rows of a group"));
             }
             Part::Member => group.put(user, Member::decode(value)?),
@@ -392,7 +382,7 @@ pub fn read_last_sent(value: Bytes) -> Result<LastSent, Malformed> {
     Ok(sent)
 }
 
-fn part_key(conversation: ConversationId, part: Part, user: &[u8]) -> Bytes {
+pub(super) fn part_key(conversation: ConversationId, part: Part, user: &[u8]) -> Bytes {
     build(17 + user.len(), |bytes| {
         put_part_key(bytes, conversation, part);
         bytes.put_slice(user);

@@ -17,6 +17,7 @@
 //! | Users         | user, 0, 6                              | [`crate::settings`]; none if the user changed nothing |
 //! | Users         | user, 0, 9                              | [`crate::RevokedDevices`]; most users have none |
 //! | Users         | user, 0, 10                             | [`crate::user_keys::UserKeys`]; none before the user stores keys |
+//! | Users         | user, 0, 11                             | [`crate::home::HomeRow`]; only of users who have moved or are moving |
 //! | UserKeys      | user, 0, part 1, and so on              | see `user_keys/rows.rs` |
 //! | Conversations | conversation 16, 1                      | last seq, lower name, higher name; of a group: last seq, 0 |
 //! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, flags 1 (1: blocks, 2: was suspended) |
@@ -24,7 +25,8 @@
 //! | Conversations | conversation 16, 4, user                | [`crate::group::Member`] |
 //! | Conversations | conversation 16, 5, user                | last message of the member, without changes: seq, receipt sent for it: delivered, read |
 //! | Conversations | conversation 16, 6                      | end of the key log: last, created; hash 32 of the last key event |
-//! | Conversations | group 16, 7                             | cell 2 in which the group is at home; only in other cells |
+//! | Conversations | conversation 16, 7                      | cell 2 in which it is at home; only where that does not follow from a name |
+//! | Conversations | conversation 16, 8, user                | [`crate::home::Home`] of a member who has moved |
 //! | KeyEvents     | conversation 16, 0, key event 8         | kind 1, author's name, seq, at, length, hash 32, length of the head, head |
 //! | KeyEvents     | conversation 16, 1, key event 8, hash 32, index 2 | a piece of the bytes behind the head, [`KEY_EVENT_PIECE_BYTES`] but for the last |
 //! | Pending       | 1, destination vnode 2, position 8      | [`crate::Forward`] |
@@ -32,6 +34,7 @@
 //! | Pending       | 3, user, 0, source vnode 2, position 8  | [`crate::Forward`] that is parked, because rows of the user cannot be read |
 //! | Pending       | 4, user                                 | 1: parked forwards of the user were dropped |
 //! | Pending       | 5, user                                 | 1: receipts for acknowledged entries of the user are to be sent |
+//! | Pending       | 6, user                                 | [`MoveWork`] |
 //! | ConversationLists | user, 0, conversation 16, 0         | [`ConversationListRow`] |
 //! | ConversationLists | user, 0, conversation 16, 1         | [`crate::UserConversation`]; none before the user writes, reads or sets a flag |
 //!
@@ -42,12 +45,14 @@
 //! means that the work is done ([`PendingWork`]).
 
 mod conversation;
+mod homes;
 mod inbox;
 mod key_log;
 mod pending;
 mod user;
 
 pub use conversation::*;
+pub use homes::*;
 pub use inbox::*;
 pub use key_log::*;
 pub use pending::*;

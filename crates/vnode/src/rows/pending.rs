@@ -2,16 +2,18 @@
 //! takeover. An empty value means that the work is done.
 
 use bytes::{BufMut, Bytes};
-use iris_types::{ConversationId, Position, UserId, VnodeId};
+use iris_types::{CellId, ConversationId, Position, UserId, VnodeId};
 
 use super::build;
 use crate::codec::{Malformed, Reader};
+use crate::home::{HomeRow, Transfer, read_cell};
 
 const FORWARD: u8 = 1;
 const OWED_IN_GROUP: u8 = 2;
 const PARKED: u8 = 3;
 const DROPPED: u8 = 4;
 const OWED_BY_USER: u8 = 5;
+const MOVE: u8 = 6;
 
 /// Placeholder value for a row of pending work that needs no data besides its key. It marks the work as not done,
 /// because an empty value means that the work is done.
@@ -29,6 +31,51 @@ pub enum PendingWork {
     /// Parked forwards of the user were dropped, because there were too many. The user's devices still have to see a
     /// gap.
     Dropped(UserId),
+    /// A move of the user's home has work left in this cell. The row's value is a [`MoveWork`].
+    Move(UserId),
+}
+
+/// Work that a move leaves to a cell. Layout: 1, cell 2; or 2.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MoveWork {
+    /// The user's rows have to be copied to this cell.
+    Copy(CellId),
+    /// The user's rows have to be deleted.
+    Delete,
+}
+
+impl MoveWork {
+    /// Returns the work that a user's row calls for, if any.
+    #[must_use]
+    pub const fn of(row: &HomeRow) -> Option<Self> {
+        match row.transfer {
+            Some(Transfer::Leaving(to)) => Some(Self::Copy(to)),
+            Some(Transfer::Leftovers | Transfer::Arriving { is_ready: false, .. }) => Some(Self::Delete),
+            Some(Transfer::Left | Transfer::Arriving { is_ready: true, .. }) | None => None,
+        }
+    }
+
+    #[must_use]
+    pub fn encode(self) -> Bytes {
+        match self {
+            Self::Copy(to) => with_kind(1, &to.0.to_be_bytes()),
+            Self::Delete => with_kind(2, &[]),
+        }
+    }
+
+    /// Reads the value of a row of pending work.
+    ///
+    /// # Errors
+    /// [`Malformed`].
+    pub fn decode(value: Bytes) -> Result<Self, Malformed> {
+        let mut reader = Reader::new(value, "work of a move");
+        let work = match reader.u8()? {
+            1 => Self::Copy(read_cell(&mut reader)?),
+            2 => Self::Delete,
+            _ => return Err(reader.malformed()),
+        };
+        reader.end().map(|()| work)
+    }
 }
 
 /// Receipts that still have to be sent to authors: those of a group, or those for entries that a user has acknowledged.
@@ -56,6 +103,7 @@ impl PendingWork {
                 bytes.put_u64(position.0);
             }),
             Self::Dropped(user) => with_kind(DROPPED, user.as_bytes()),
+            Self::Move(user) => with_kind(MOVE, user.as_bytes()),
         }
     }
 
@@ -85,6 +133,7 @@ impl PendingWork {
                 Ok(Self::Parked { user: user(name)?, source: from.vnode()?, position: Position(from.u64()?) })
             }
             Some((&DROPPED, name)) => Ok(Self::Dropped(user(name)?)),
+            Some((&MOVE, name)) => Ok(Self::Move(user(name)?)),
             _ => Err(malformed),
         }
     }

@@ -9,12 +9,13 @@ use super::build;
 use crate::account::Account;
 use crate::codec::{Malformed, Reader, put_varint};
 use crate::devices::Cursors;
+use crate::home::HomeRow;
 use crate::page::Row;
 use crate::user_keys::UserKeys;
 use crate::{Devices, RevokedDevices, UserState, settings};
 
 /// Maximum number of rows that store the state of one user, which [`read_user`] decodes.
-pub const USER_ROWS_MAX: usize = 8; // layout
+pub const USER_ROWS_MAX: usize = 9; // layout
 
 /// Lowest number that is reserved for future kinds of a user's rows which a login does not need. The key of a user's
 /// row ends with the number of its kind (`UserPart`), and a login reads only the kinds below this number.
@@ -31,6 +32,7 @@ pub(super) enum UserPart {
     Settings = 6,
     RevokedDevices = 9,
     Keys = 10,
+    Home = 11,
 }
 
 impl UserPart {
@@ -44,6 +46,7 @@ impl UserPart {
             6 => Some(Self::Settings),
             9 => Some(Self::RevokedDevices),
             10 => Some(Self::Keys),
+            11 => Some(Self::Home),
             _ => None,
         }
     }
@@ -62,7 +65,15 @@ pub fn user_keys(user: &UserId) -> [Bytes; USER_ROWS_MAX] {
         user_key(name, UserPart::Settings),
         user_key(name, UserPart::RevokedDevices),
         user_key(name, UserPart::Keys),
+        user_key(name, UserPart::Home),
     ]
+}
+
+/// Returns the range of keys of all rows of a user, in each of [`crate::move_step::USER_TABLES`].
+#[must_use]
+pub fn all_rows_of(user: &UserId) -> Range<Bytes> {
+    let key = |end: u8| Bytes::from([user.as_bytes(), &[end]].concat());
+    key(0)..key(1)
 }
 
 /// Returns the range of keys that contains all rows which are read to load a user: those of [`user_keys`]. It ends
@@ -85,7 +96,7 @@ pub fn user_range(user: &UserId) -> Range<Bytes> {
 pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
     let (mut last, mut trimmed) = (Offset::ZERO, Offset::ZERO);
     let (mut devices, mut cursors, mut settings, mut revoked) = (None, None, None, None);
-    let (mut account, mut keys) = (None, None);
+    let (mut account, mut keys, mut home) = (None, None, None);
     for (key, value) in rows {
         let part = split_user_key(&key).and_then(|(_, part)| match part {
             [part] => UserPart::from_number(*part),
@@ -100,6 +111,7 @@ pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
             Some(UserPart::Settings) => settings = Some(settings::decode(value)?),
             Some(UserPart::RevokedDevices) => revoked = Some(Box::new(RevokedDevices::decode(value)?)),
             Some(UserPart::Keys) => keys = Some(Box::new(UserKeys::decode(value)?)),
+            Some(UserPart::Home) => home = Some(Box::new(HomeRow::decode(value)?)),
             None => return Err(Malformed("key of a user's state")),
         }
     }
@@ -110,7 +122,7 @@ pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
         None => return Err(Malformed("devices without cursors")),
     };
     let settings = settings.unwrap_or_default();
-    Ok(UserState { revoked, account, keys, settings, ..UserState::new(last, trimmed, devices) })
+    Ok(UserState { revoked, account, keys, home, settings, ..UserState::new(last, trimmed, devices) })
 }
 
 #[must_use]
@@ -153,6 +165,11 @@ pub fn keys_key(user: &UserId) -> Bytes {
 }
 
 #[must_use]
+pub fn home_key(user: &UserId) -> Bytes {
+    user_key(user.as_bytes(), UserPart::Home)
+}
+
+#[must_use]
 pub fn settings_key(user: &UserId) -> Bytes {
     user_key(user.as_bytes(), UserPart::Settings)
 }
@@ -167,7 +184,8 @@ pub fn split_last_offset_key(key: &[u8]) -> Option<&[u8]> {
 
 /// Splits a key that begins with a user's name into the name and the bytes after the zero byte that ends it. `None` if
 /// the key contains no user's name.
-pub(super) fn split_user_key(key: &[u8]) -> Option<(&[u8], &[u8])> {
+#[must_use]
+pub fn split_user_key(key: &[u8]) -> Option<(&[u8], &[u8])> {
     let end = key.iter().position(|byte| *byte == 0).filter(|end| *end > 0)?;
     Some((key.get(..end)?, key.get(end + 1..)?))
 }

@@ -61,6 +61,17 @@ impl UserKeys {
         }
     }
 
+    /// Adapts the counters of a user who comes from a cell of generation `old` to this cell's generation `new`, and returns
+    /// the event that stores them. Prekeys that were used up there by a restore stay used up.
+    pub fn move_to_generation(&mut self, user: &UserId, (old, new): (u16, u16), chunk: ChunkNumber) -> Event {
+        for prekeys in &mut self.devices {
+            // Generations only grow, and no cell gets so far that the number before 0 could be its own.
+            prekeys.generation = if prekeys.generation == old { new } else { new.wrapping_sub(1) };
+        }
+        self.last_change = chunk;
+        self.event(user)
+    }
+
     /// Forgets the devices of an erased user, and returns the event that stores it. [`super::erase_rows`] removes their
     /// rows.
     pub(crate) fn erase(&mut self, user: &UserId, chunk: ChunkNumber) -> Event {
@@ -123,5 +134,24 @@ impl UserKeys {
     #[must_use]
     pub fn bytes(&self) -> usize {
         size_of::<Self>() + self.devices.len() * size_of::<DevicePrekeys>()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn prekeys_stay_valid_or_used_up_in_a_cell_of_another_generation() {
+        let device = DeviceId::new("d").unwrap();
+        let prekeys =
+            |generation| DevicePrekeys { device: device.clone(), generation, one_time: 2..5, signed: None };
+        for new in [0, 2, 3] {
+            let mut keys =
+                UserKeys { devices: vec![prekeys(3), prekeys(2), prekeys(0)], ..UserKeys::default() };
+            keys.move_to_generation(&UserId::new("a").unwrap(), (3, new), ChunkNumber::default());
+            let is_valid = keys.devices.iter().map(|prekeys| prekeys.generation == new);
+            assert!(is_valid.eq([true, false, false]), "in generation {new}");
+        }
     }
 }

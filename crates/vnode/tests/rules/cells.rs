@@ -1,12 +1,19 @@
 //! Layouts that only a deployment with several cells stores.
 
+use bytes::Bytes;
+use iris_tables::{Table, Window};
 use iris_types::request::SendMessage;
-use iris_types::{CellId, Durability, Epoch, ErrorCode, InboxItem, QueuedOutcome, QueuedResult, VnodeId};
+use iris_types::{
+    CellId, Durability, Epoch, ErrorCode, InboxItem, Offset, QueuedOutcome, QueuedResult, VnodeId,
+};
 use iris_vnode::events::CellEvent;
+use iris_vnode::forward::Probe;
+use iris_vnode::home::{Home, HomeRow, Transfer};
+use iris_vnode::move_step::{Move, MoveStep, MovedRow};
 use iris_vnode::rows::MessageRow;
-use iris_vnode::{Author, ChunkReader, ChunkWriter, Event, Forward, StoredMessage};
+use iris_vnode::{Author, ChunkReader, ChunkWriter, Event, Forward, Recipient, StoredMessage};
 
-use crate::layouts::{group_message, hex};
+use crate::layouts::{direct_events, group_message, hex};
 
 #[test]
 fn events_and_forwards_between_cells_have_their_layouts_and_are_read_back() {
@@ -14,7 +21,7 @@ fn events_and_forwards_between_cells_have_their_layouts_and_are_read_back() {
     let (body, code) = (body.into_body().unwrap(), ErrorCode::NotMember);
     let message = MessageRow { author: Author::Member(from.clone()), id, sent_at, body: body.clone() };
     let events = [
-        CellEvent::GroupHome { group: conversation, cell: CellId(3) },
+        CellEvent::ConversationHome { conversation, cell: CellId(3) },
         CellEvent::Mirrored { conversation, seq, message },
         CellEvent::Refused { conversation, id, code },
     ]
@@ -31,6 +38,7 @@ fn events_and_forwards_between_cells_have_their_layouts_and_are_read_back() {
         SendMessage { id, to: conversation.into(), previous: Some(id), body, durability: Durability::Quorum };
     let result = |outcome| Forward::Entry {
         to: from.clone(),
+        version: 0,
         item: InboxItem::Queued(QueuedResult { id, outcome, at: sent_at }),
     };
     let forwards = [
@@ -52,4 +60,101 @@ fn events_and_forwards_between_cells_have_their_layouts_and_are_read_back() {
             "0101610901a0c4506c007101810101010101010101a0c4506c000191"
         ]
     );
+}
+
+/// Returns events that write every row that the user `a` can have in the table Users.
+pub(crate) fn user_events() -> Vec<Event> {
+    let home = CellEvent::UserHome { user: crate::user("a"), row: HomeRow::unmoved(CellId(3)) };
+    direct_events().into_iter().chain([home.into()]).collect()
+}
+
+fn moved_rows() -> Vec<MovedRow> {
+    vec![MovedRow {
+        table: Table::Inbox,
+        window: Window(9),
+        key: Bytes::from_static(b"k"),
+        value: Bytes::from_static(b"v"),
+    }]
+}
+
+#[test]
+fn events_of_moves_have_their_layouts_and_are_read_back() {
+    let (user, home) = (crate::user("a"), Home { cell: CellId(3), version: 2 });
+    let arriving = Transfer::Arriving { from: CellId(1), version: 3, attempt: 7, is_ready: true };
+    let transfers = [
+        None,
+        Some(Transfer::Leaving(CellId(1))),
+        Some(Transfer::Left),
+        Some(Transfer::Leftovers),
+        Some(arriving),
+    ];
+    let homes = transfers.map(|transfer| CellEvent::UserHome {
+        user: user.clone(),
+        row: HomeRow { home, departures: vec![home], transfer },
+    });
+    let others = [
+        CellEvent::MemberHome { conversation: group_message("hi").conversation, user: user.clone(), home },
+        CellEvent::UserRows { user: user.clone(), rows: moved_rows() },
+    ];
+    let events: Vec<Event> = homes.into_iter().chain(others).map(Event::from).collect();
+    let mut writer = ChunkWriter::with_capacity(0);
+    events.iter().for_each(|event| writer.push(VnodeId(1), Epoch(2), event));
+    let chunk = writer.finish();
+    let mut reader = ChunkReader::new(chunk.clone()).unwrap();
+    events
+        .into_iter()
+        .for_each(|event| assert_eq!(reader.next_event(), Ok(Some((VnodeId(1), Epoch(2), event)))));
+    assert_eq!(
+        hex(&chunk),
+        "0200000102250c01610003000201000300020001250e016100030002010003000201000101250c0161000300020100030002\
+         0201250c01610003000201000300020301251901610003000201000300020400010003000000000000000701012416040404\
+         0404040404040404040404040401610003000201260c0161010200000009016b0176"
+    );
+}
+
+#[test]
+fn forwards_of_moves_have_their_layouts_and_are_read_back() {
+    let (user, cell, message) = (crate::user("a"), CellId(3), group_message("hi"));
+    let block = Forward::Block { user: user.clone(), version: 2, other: crate::user("b"), on: true };
+    let steps = [
+        MoveStep::Begin { version: 2, attempt: 7 },
+        MoveStep::Ready { attempt: 7 },
+        MoveStep::Rows { attempt: 7, trimmed: Offset(5), rows: moved_rows() },
+        MoveStep::HandOver { attempt: 7, generation: 1, rows: Vec::new() },
+        MoveStep::Cancel { version: 2 },
+        MoveStep::Arrived { version: 2 },
+        MoveStep::Gap,
+    ];
+    let target = crate::user("b").into();
+    let others = [
+        Forward::Group {
+            message,
+            recipients: vec![Recipient { version: 2, ..Recipient::member(user.clone()) }],
+        },
+        Forward::PassedOn(Box::new(block.clone())),
+        Forward::Probe(Box::new(Probe { user: user.clone(), version: 2, target, asker: cell, number: 7 })),
+        Forward::ConversationHome { user: user.clone(), target: crate::user("b").into(), cell },
+    ];
+    let moves = steps.map(|step| Forward::Move(Box::new(Move { user: user.clone(), from: cell, step })));
+    let forwards: Vec<Forward> = others.into_iter().chain(moves).collect();
+    forwards.iter().for_each(|forward| assert_eq!(Forward::decode(forward.encode()).as_ref(), Ok(forward)));
+    assert_eq!(
+        forwards.iter().map(|forward| hex(&forward.encode())).collect::<Vec<_>>(),
+        [
+            "0201016110000202040404040404040404040404040404040701a0c4506c00710181010101010101010001610854656520f0\
+         9f8db50001026869",
+            "07060002040161016201",
+            "0801610002016200030000000000000007",
+            "09016101620003",
+            "0a016100030100020000000000000007",
+            "0a01610003020000000000000007",
+            "0a0161000303000000000000000705010200000009016b0176",
+            "0a01610003040000000000000007000100",
+            "0a01610003050002",
+            "0a01610003060002",
+            "0a0161000307"
+        ]
+    );
+    let twice = Forward::PassedOn(Box::new(Forward::PassedOn(Box::new(block))));
+    assert!(Forward::decode(twice.encode()).is_err());
 }

@@ -165,8 +165,12 @@ pub(crate) fn recipients() -> Vec<Recipient> {
 
 fn forwards() -> Vec<Forward> {
     let mut forwards = vec![
-        Forward::Entry { to: user("b"), item: InboxItem::Message(inbox_message(false)) },
-        Forward::Entry { to: user("b"), item: InboxItem::Message(referring(inbox_message(false))) },
+        Forward::Entry { version: 0, to: user("b"), item: InboxItem::Message(inbox_message(false)) },
+        Forward::Entry {
+            version: 0,
+            to: user("b"),
+            item: InboxItem::Message(referring(inbox_message(false))),
+        },
         Forward::Group { message: group_message("hello"), recipients: recipients() },
         Forward::Group { message: referring(group_message("hello")), recipients: recipients() },
         Forward::ReceiptMarkers {
@@ -179,9 +183,9 @@ fn forwards() -> Vec<Forward> {
             target: Target::Group(GROUP),
             marks: ReceiptMarkers::default(),
         },
-        Forward::Block { user: user("a"), other: user("b"), on: true },
+        Forward::Block { version: 0, user: user("a"), other: user("b"), on: true },
     ];
-    forwards.extend(items().into_iter().map(|item| Forward::Entry { to: user("b"), item }));
+    forwards.extend(items().into_iter().map(|item| Forward::Entry { version: 0, to: user("b"), item }));
     forwards
 }
 
@@ -371,11 +375,12 @@ fn encoded_rows_decode_to_the_same_values() {
         PendingWork::Receipts(UnsentReceipts::ByUser(user("a"))),
         PendingWork::Parked { user: user("a"), source: VnodeId(0), position: Position(3) },
         PendingWork::Dropped(user("a")),
+        PendingWork::Move(user("a")),
     ];
     for pending in work {
         assert_eq!(PendingWork::read(&pending.key()), Ok(pending));
     }
-    for key in [&b""[..], b"\x01", b"\x03a\x00", b"\x04", b"\x06a"] {
+    for key in [&b""[..], b"\x01", b"\x03a\x00", b"\x04", b"\x07a"] {
         assert!(PendingWork::read(key).is_err(), "{key:?}");
     }
     for member in members() {

@@ -118,11 +118,11 @@ fn page_is_bounded_by_the_bodies_to_which_it_refers() {
 fn forward_takes_a_large_body_along_without_storing_it() {
     let large = body(&"x".repeat(5_000));
     let message = StoredMessage { body: EntryBody::for_entries(&large, 2, 4_096), ..inbox_message(false) };
-    let forward = Forward::Entry { to: user("a"), item: InboxItem::Message(message.clone()) };
+    let forward = Forward::Entry { version: 0, to: user("a"), item: InboxItem::Message(message.clone()) };
     let queued = QueuedForward::from(forward.clone());
     assert!(queued.bytes.len() < 200 && queued.body.as_ref() == Some(&large));
     assert_eq!(queued.clone().decode(), Ok(forward.clone()));
-    let stored = Forward::Entry { to: user("a"), item: InboxItem::Message(referring(message)) };
+    let stored = Forward::Entry { version: 0, to: user("a"), item: InboxItem::Message(referring(message)) };
     assert_eq!(QueuedForward::from(queued.bytes).decode().as_ref(), Ok(&stored));
     assert_eq!(forward.without_body(), stored);
 }

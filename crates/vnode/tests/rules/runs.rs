@@ -12,7 +12,8 @@ use iris_types::request::ListConversations;
 use iris_types::{BlockRef, ConversationId, Offset, RunName, Seq, UserId};
 use iris_vnode::{list_conversations, rows};
 
-use crate::layouts::{GROUP, direct_events, group_events};
+use crate::cells::user_events;
+use crate::layouts::{GROUP, group_events};
 use crate::user;
 
 const ALL: Limit = Limit { rows: usize::MAX, bytes: usize::MAX };
@@ -48,7 +49,7 @@ impl Blocks for Written {
 fn rows_of_every_kind_are_found_in_runs() {
     let mut mem = MemTable::new();
     let mut keys = Vec::new();
-    for event in direct_events().iter().chain(&group_events()) {
+    for event in user_events().iter().chain(&group_events()) {
         event.replayed_rows(&mut |table, window, key, value| {
             mem.put(table, window, key, value);
             keys.push((table, Bytes::copy_from_slice(key)));
@@ -86,7 +87,7 @@ fn login_reads_one_block() {
     let names: Vec<UserId> = (0..USERS).map(|number| user(&format!("user-{number:04}"))).collect();
     let mut mem = MemTable::new();
     for name in &names {
-        for event in direct_events() {
+        for event in user_events() {
             event.replayed_rows(&mut |table, window, key, value| match key.strip_prefix(b"a\0") {
                 Some(part) if table == Table::Users => {
                     mem.put(table, window, &[name.as_bytes(), &[0], part].concat(), value);

@@ -8,7 +8,7 @@ use iris_types::{ConversationId, Offset, Seq};
 use iris_vnode::page::Row;
 use iris_vnode::{Event, Members, UserState, rows, settings};
 
-use crate::layouts::{GROUP, SETTINGS, devices, direct_events, group_events, info, revoked};
+use crate::layouts::{GROUP, SETTINGS, devices, group_events, info, revoked};
 use crate::user;
 
 /// Returns the rows that the events write to a table, ascending by key.
@@ -77,7 +77,7 @@ fn head_of_other_users_is_malformed() {
 #[test]
 fn state_of_a_user_is_one_range() {
     let alice = user("a");
-    let mut rows = rows_of(direct_events(), Table::Users);
+    let mut rows = rows_of(crate::cells::user_events(), Table::Users);
     rows.retain(|(key, _)| rows::user_range(&alice).contains(key));
     assert!(rows.iter().map(|(key, _)| key).eq(&rows::user_keys(&alice)), "{rows:?}");
     let state = rows::read_user(rows.clone()).unwrap();

@@ -36,9 +36,6 @@ pub(crate) fn permit(
     user: &UserId,
     key: ConversationKey,
 ) -> QuotaDecision {
-    if cx.config.cells.remote_home(user).is_some() {
-        return QuotaDecision::Granted; // The user's own cell has counted the message.
-    }
     let home = cx.config.vnodes.of_user(user);
     if vnodes.get(home).is_none() {
         return cx.remote_permit(user, home, key);

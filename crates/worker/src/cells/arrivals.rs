@@ -2,18 +2,20 @@
 //! recipients here, and it reaches their inboxes like a message of a conversation in this cell.
 
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{CellId, ConversationId, ConversationTitle, InboxItem, Target, UserId, VnodeId};
+use iris_types::{ConversationId, ConversationTitle, InboxItem, Target, UserId, VnodeId};
 use iris_vnode::events::CellEvent;
 use iris_vnode::rows::MessageRow;
 use iris_vnode::{Author, ChunkNumber, EntryBody, Forward, Side, StoredMessage};
 
+use crate::cells::locations::record_home;
 use crate::cells::state::TwinStream;
 use crate::context::Context;
 use crate::delivery::forwards::{MissingState, missing_conversation};
+use crate::delivery::group::by_home;
 use crate::delivery::inbox::{deliver, deliver_to_vnode};
 use crate::delivery::streams::{is_stream_full, queue_forward};
 use crate::log::commit::commit;
-use crate::memory::conversations::Participants;
+use crate::memory::conversations::{Address, Participants};
 use crate::memory::refs::{ConversationKey, ConversationRef};
 use crate::memory::vnodes::Vnodes;
 use crate::requests::block_user::send_block;
@@ -31,7 +33,9 @@ pub(crate) fn missing_for_twin(
         return MissingState::Room;
     }
     match forward {
-        Forward::ReceiptMarkers { user, target, .. } => missing_conversation(vnodes, cx, user, target),
+        Forward::ReceiptMarkers { user, target, .. } | Forward::ConversationHome { user, target, .. } => {
+            missing_conversation(vnodes, cx, user, target)
+        }
         Forward::Group { message, recipients } if recipients.iter().any(|one| one.is_joining) => {
             missing_conversation(vnodes, cx, &message.from, &Target::Group(message.conversation))
         }
@@ -48,29 +52,42 @@ pub(crate) fn spread(
     chunk: ChunkNumber,
 ) {
     let vnode = stream.vnode;
-    let mut delivered = Vec::new();
+    let (count, mut delivered) = (cx.config.vnodes, Vec::new());
+    let here = |user: &UserId, version| Address { vnode: count.of_user(user), version };
     match forward {
-        Forward::Entry { to, mut item } => {
+        Forward::Entry { to, version, mut item } => {
             match &mut item {
                 InboxItem::Message(message) => mirror(vnodes, cx, vnode, message, &to, 2),
                 InboxItem::Queued(result) => result.at = cx.now,
                 _ => {}
             }
-            delivered.extend(deliver(vnodes, cx, vnode, (&to, cx.config.vnodes.of_user(&to)), item, chunk));
+            delivered.extend(deliver(vnodes, cx, vnode, (&to, here(&to, version)), item, chunk));
         }
         Forward::Group { mut message, recipients } => {
             if recipients.iter().any(|one| one.is_joining) {
-                record_home(vnodes, cx, message.conversation, stream, chunk);
+                // This precedes the group's first inbox entry here, so nobody who knows of the group has to ask for it.
+                record_home(vnodes, cx, (vnode, ConversationKey::Group(message.conversation)), stream.from);
             }
             let author = message.from.clone();
             mirror(vnodes, cx, vnode, &mut message, &author, recipients.len());
-            for (home, recipients) in cx.by_home(recipients) {
+            for (home, recipients) in by_home(recipients, |one| here(&one.user, one.version)) {
                 delivered.extend(deliver_to_vnode(vnodes, cx, vnode, home, &message, recipients, chunk));
             }
         }
-        Forward::Block { user, other, on } => send_block(vnodes, cx, vnode, &user, &other, on, chunk),
-        Forward::ReceiptMarkers { .. } | Forward::Send { .. } => {
-            cx.defect("a forward for a conversation among those for users")
+        Forward::Block { user, version, other, on } => {
+            send_block(vnodes, cx, vnode, (&user, here(&user, version)), &other, on, chunk);
+        }
+        Forward::Probe(probe) => {
+            let destination = count.of_user(&probe.user);
+            queue_forward(vnodes, cx, vnode, destination, Forward::Probe(probe), chunk);
+        }
+        Forward::ConversationHome { user, target, cell } => {
+            record_home(vnodes, cx, (vnode, ConversationKey::of(&user, &target)), cell);
+        }
+        // Their sender did not know the group either, and has sent them to all cells.
+        Forward::ReceiptMarkers { target, .. } if vnodes.is_unknown_group(&target) => {}
+        Forward::ReceiptMarkers { .. } | Forward::Send { .. } | Forward::PassedOn(_) | Forward::Move(_) => {
+            cx.defect("a forward for this vnode among those for others")
         }
     }
     delivered.into_iter().for_each(|entry| cx.push_entry(entry, None, chunk));
@@ -103,34 +120,12 @@ fn mirror(
     commit(vnodes, cx, vnode, event.into(), None);
 }
 
-/// Records that a group is at home at the source of `stream`. This precedes the first inbox entry of the group in this
-/// cell, so the home is known to everybody who knows of the group.
-fn record_home(
-    vnodes: &mut Vnodes,
-    cx: &mut Context,
-    group: ConversationId,
-    stream: TwinStream,
-    chunk: ChunkNumber,
-) {
-    // The group is loaded unless its rows cannot be read.
-    let slot = vnodes.conversation_index.get(&ConversationKey::Group(group)).copied();
-    if let Some(state) = slot.and_then(|slot| vnodes.conversations.get_mut(slot)) {
-        if state.remote_home.replace(stream.from).is_some() {
-            return;
-        }
-        state.conversation.iter_mut().for_each(|conversation| conversation.last_change = chunk);
-    }
-    if !is_planted(Bug::GroupHomeNotStored) {
-        commit(vnodes, cx, stream.vnode, CellEvent::GroupHome { group, cell: stream.from }.into(), None);
-    }
-}
-
-/// Passes the receipt markers of `user` on to the conversation's `home`. They are never held back: there are at most two
+/// Passes the receipt markers of `user` on to the conversation's home, or to all cells if that is unknown. They are never held back: there are at most two
 /// for each message that has come from there, and a stream within this cell must not wait for another cell.
 pub(crate) fn pass_on_markers(
     vnodes: &mut Vnodes,
     cx: &mut Context,
-    (slot, home): (ConversationRef, CellId),
+    slot: ConversationRef,
     user: &UserId,
     marks: iris_types::ReceiptMarkers,
     chunk: ChunkNumber,
@@ -139,14 +134,11 @@ pub(crate) fn pass_on_markers(
         return cx.defect("markers without a conversation");
     };
     let (vnode, target) = (state.vnode, target_of(&state.participants, state.id, user));
-    queue_forward(
-        vnodes,
-        cx,
-        vnode,
-        home.twin(),
-        Forward::ReceiptMarkers { user: user.clone(), target, marks },
-        chunk,
-    );
+    let home = state.remote_home;
+    for cell in cx.config.cells.others().filter(|cell| home.is_none_or(|home| home == *cell)) {
+        let forward = Forward::ReceiptMarkers { user: user.clone(), target: target.clone(), marks };
+        queue_forward(vnodes, cx, vnode, cell.twin(), forward, chunk);
+    }
 }
 
 /// Returns the target by which `user` names a conversation.

@@ -1,7 +1,7 @@
 //! Sends messages to other cells, and takes theirs. A cell does not know the owners of another cell's vnodes: any worker
 //! there takes a message, and passes it on.
 
-use iris_types::{CellId, UserId, VnodeId};
+use iris_types::{CellId, VnodeId};
 
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
@@ -9,13 +9,6 @@ use crate::messages::{Addressee, CellMessage, Confirm, StreamFrame, WorkerMessag
 use crate::output::Output;
 
 impl Context {
-    /// Returns the vnode through which a conversation of this cell reaches the inbox of `user`: the user's own, or the
-    /// conversation's twin in the user's cell.
-    #[inline]
-    pub(crate) fn destination_of(&self, user: &UserId) -> VnodeId {
-        self.config.cells.remote_home(user).map_or_else(|| self.config.vnodes.of_user(user), CellId::twin)
-    }
-
     pub(crate) fn send_to_cell(&mut self, to: CellId, addressee: Addressee, message: WorkerMessage) {
         let message =
             CellMessage { from: self.config.cells.own(), to, addressee, is_passed_on: false, message };
@@ -30,15 +23,6 @@ impl Context {
             }
             None => self.send_ephemeral(vnode, ephemeral),
         }
-    }
-
-    /// Sends an ephemeral message to the vnode of `user`, in whichever cell.
-    pub(crate) fn send_to_user(&mut self, user: &UserId, ephemeral: Ephemeral) {
-        self.send_ephemeral_in(
-            self.config.cells.remote_home(user),
-            self.config.vnodes.of_user(user),
-            ephemeral,
-        );
     }
 
     /// Sends the answer to a relay to the worker that waits for it, in whichever cell.

@@ -5,6 +5,8 @@
 
 pub(crate) mod arrivals;
 pub(crate) mod links;
+pub(crate) mod locations;
+pub(crate) mod members;
 pub(crate) mod queued;
 pub(crate) mod requests;
 pub(crate) mod state;

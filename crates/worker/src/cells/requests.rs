@@ -1,7 +1,7 @@
 //! Passes requests on to the cell that decides them. Messages are queued. Everything else is a relay, which is refused with
 //! `unavailable` if that cell does not answer.
 
-use iris_types::keys::KeyRequest;
+use iris_types::keys::{KeyRequest, KeySubject};
 use iris_types::limits::{CELL_RELAYS_MAX, LARGE_RELAY_BYTES, LARGE_RELAYS_MAX};
 use iris_types::request::{Request, SendMessage};
 use iris_types::{
@@ -14,7 +14,9 @@ use crate::admin::{AdminCommand, GroupCommand};
 use crate::admission::overload::BUSY_RETRY_MS;
 use crate::admission::send_quota::consume_quota;
 use crate::cells::arrivals::target_of;
-use crate::cells::queued::queue_message;
+use crate::cells::locations::send_to_home;
+use crate::cells::queued::{queue_again, queue_message};
+use crate::cells::state::TwinStream;
 use crate::commands::{Caller, ConversationCommand, QueuedCommand};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, RemoteCaller, ReplyTo};
@@ -46,12 +48,16 @@ pub(crate) fn pass_to_home(
     let (vnode, target) = (state.vnode, target_of(&state.participants, state.id, &caller.user));
     if let Some(reply_to) = ReplyTo::behind(caller.session) {
         // The worker that has relayed the command repeats it, and gets the answer straight from the home.
-        return match relayed_again(reply_to, &caller, command, target) {
-            Some(message) => cx.send_ephemeral_in(Some(home), vnode, message),
+        return match relayed_again(reply_to, &caller, command, target.clone()) {
+            Some(message) if caller.is_passed_on() => cx.send_ephemeral_in(Some(home), vnode, message),
+            Some(message) => send_to_home(cx, state, &caller.user, &target, message),
             None => cx.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default()),
         };
     }
     match command {
+        ConversationCommand::Send(send) if let Some(stream) = TwinStream::behind(caller.session) => {
+            queue_again(vnodes, cx, (stream, home), caller, send)
+        }
         ConversationCommand::Send(send) if is_queued(&send, cx.now) => {
             queue_message(vnodes, cx, (vnode, home), &caller, send)
         }
@@ -60,7 +66,7 @@ pub(crate) fn pass_to_home(
                 consume_quota(vnodes, cx, &caller.user, 0);
             }
             match request_of(command, &target) {
-                Some(request) => cx.relay_request(caller, (home, vnode), request),
+                Some(request) => cx.relay_request(caller, (Some(home), vnode), request),
                 None => cx.defect("a command of a client that no request makes"),
             }
         }
@@ -92,8 +98,7 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
     })
 }
 
-/// Returns the message with which a worker has relayed `command`. `None` for a request that another cell has passed on
-/// already, which must not go in a circle.
+/// Returns the message with which a worker has relayed `command`.
 fn relayed_again(
     reply_to: ReplyTo,
     caller: &Caller,
@@ -102,7 +107,10 @@ fn relayed_again(
 ) -> Option<Ephemeral> {
     let user = caller.user.clone();
     let command = match (command, target) {
-        _ if caller.id == ReplyTo::CLIENT_REQUEST => return None,
+        (command, target) if caller.id == ReplyTo::CLIENT_REQUEST => {
+            let asker = RemoteCaller { reply_to, user, device: caller.device.clone() };
+            return Some(Ephemeral::Request { asker, request: Box::new(request_of(command, &target)?) });
+        }
         (ConversationCommand::ReadReceipts(read, shows_reads), _) => {
             let asker = RemoteCaller { reply_to, user, device: caller.device.clone() };
             return Some(Ephemeral::Receipts { asker, read, shows_reads });
@@ -123,12 +131,13 @@ fn relayed_again(
 }
 
 impl Context {
-    /// Relays the request of a client from `vnode` to its twin in `cell`.
+    /// Relays the request of a client from `vnode` to its twin in `cell`. Without a cell it goes to the home of the
+    /// user whose keys it is about.
     #[cold]
     pub(crate) fn relay_request(
         &mut self,
         caller: Caller,
-        (cell, vnode): (CellId, VnodeId),
+        (cell, vnode): (Option<CellId>, VnodeId),
         request: Request,
     ) {
         let most = if request.heap_bytes() >= LARGE_RELAY_BYTES { LARGE_RELAYS_MAX } else { CELL_RELAYS_MAX };
@@ -140,8 +149,18 @@ impl Context {
             );
         }
         let Caller { session, id, user, device, .. } = caller;
-        self.relay_in(Origin::Request { session, id, home: vnode }, Some(cell), vnode, |reply_to| {
-            Ephemeral::Request { asker: RemoteCaller { reply_to, user, device }, request: Box::new(request) }
-        });
+        let owner = match &request {
+            Request::Keys(keys) if let KeySubject::User(owner) = keys.subject(&user) => Some(owner.clone()),
+            _ => None,
+        };
+        let origin = Origin::Request { session, id, home: vnode };
+        let message = |reply_to| Ephemeral::Request {
+            asker: RemoteCaller { reply_to, user, device },
+            request: Box::new(request),
+        };
+        match owner {
+            Some(owner) => self.relay_to_user(origin, &owner, message),
+            None => self.relay_in(origin, cell, vnode, message),
+        }
     }
 }

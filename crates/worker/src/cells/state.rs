@@ -103,6 +103,10 @@ impl CellStreams {
         self.outgoing.entry(cell).or_default().probing.insert(source);
     }
 
+    pub(crate) fn is_probing(&self, source: VnodeId, cell: CellId) -> bool {
+        self.outgoing.get(&cell).is_some_and(|streams| streams.probing.contains(&source))
+    }
+
     /// Lets a stream send forwards again. Returns `true` if it was probing.
     pub(crate) fn end_probing(&mut self, source: VnodeId, cell: CellId) -> bool {
         self.outgoing.get_mut(&cell).is_some_and(|streams| streams.probing.remove(&source))

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 use iris_tables::Table;
-use iris_types::{ErrorCode, MessageId, Refusal, Target, VnodeId};
+use iris_types::{ErrorCode, MessageId, Refusal, Target};
 use iris_vnode::conversation::AcceptedMessage;
 use iris_vnode::rows::MessageRow;
 use iris_vnode::send_message::must_look_up_previous;
@@ -20,7 +20,7 @@ use crate::loading::reads::push_read;
 use crate::loading::state::LoadPurpose;
 use crate::loading::user_conversations::{missing_user_conversation, wait_for_user_conversation};
 use crate::loading::users::{ensure_user, wait_for_user};
-use crate::memory::conversations::{CachedConversation, Participants};
+use crate::memory::conversations::{Address, CachedConversation, Participants};
 use crate::memory::direct_ids::ordered;
 use crate::memory::refs::{ConversationRef, NeededRows};
 use crate::memory::vnode::{MemoryLookup, Vnode};
@@ -91,6 +91,8 @@ fn enqueue(
         previous_id,
         pinned: None,
         recipients: None,
+        location: None,
+        is_located: state.homes.is_none(),
     };
     cx.loading.waiting_bytes += pending.bytes();
     state.queue.push_back(pending);
@@ -121,9 +123,13 @@ pub(crate) fn load_members(
     let (id, key, vnode) = (state.id, state.key, state.vnode);
     let author = pending.caller.user.clone();
     let members = match &state.participants {
+        Participants::Group { .. } if state.homes.is_some() && pending.caller.is_passed_on() => [None, None],
         Participants::Group { .. } => [Some(author.clone()), None],
         Participants::Direct { names, homes } => {
-            let waits_for = |home: VnodeId| home == vnode || cx.config.limits.waits_for_recipient;
+            let waits_for = |Address { vnode: home, .. }| {
+                home == vnode
+                    || cx.config.limits.waits_for_recipient && cx.config.cells.behind(home).is_none()
+            };
             let [lower, higher] = names;
             [(lower, homes[0]), (higher, homes[1])].map(|(name, home)| waits_for(home).then(|| name.clone()))
         }
@@ -289,7 +295,7 @@ pub(crate) fn conversation_change(
 
 impl Vnodes {
     /// Returns a conversation, and the command at index `place` of its queue.
-    pub(super) fn queued(
+    pub(crate) fn queued(
         &self,
         slot: ConversationRef,
         place: usize,

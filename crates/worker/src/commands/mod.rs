@@ -18,8 +18,9 @@ use iris_vnode::Author;
 use iris_vnode::conversation::AcceptedMessage;
 
 use crate::admin::{AdminCommand, AdminId};
+use crate::cells::state::TwinStream;
 use crate::config::WorkerIndex;
-use crate::ephemeral::{PresenceQueryItem, ReplyTo, WatchPresence};
+use crate::ephemeral::{Ephemeral, PresenceQueryItem, ReplyTo, WatchPresence};
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
 
 /// A user's request for the presence of the user `watched`. The asking user's vnode checks the request, and then passes
@@ -38,6 +39,14 @@ pub(crate) struct Caller {
     pub(crate) user: UserId,
     pub(crate) device: DeviceId,
     pub(crate) arrived: Monotonic,
+}
+
+impl Caller {
+    /// Returns `true` for a client's request that another cell has queued or relayed, after it has checked device and quota.
+    pub(crate) fn is_passed_on(&self) -> bool {
+        TwinStream::behind(self.session).is_some()
+            || self.id == ReplyTo::CLIENT_REQUEST && ReplyTo::behind(self.session).is_some()
+    }
 }
 
 /// Work that is suspended until a user or a user conversation is loaded.
@@ -100,6 +109,15 @@ pub(crate) enum UserCommand {
     CheckRecipient {
         reply_to: ReplyTo,
     },
+    /// Tells the vnode of a conversation where this user is at home.
+    Locate {
+        reply_to: ReplyTo,
+    },
+    /// Brings a message to this user's home. `hops` cells have passed it on so far.
+    PassOn {
+        hops: u8,
+        message: Box<Ephemeral>,
+    },
 }
 
 impl UserCommand {
@@ -127,6 +145,18 @@ pub(crate) struct QueuedCommand {
     pub(crate) pinned: Option<Vec<UserRef>>,
     /// Questions to the vnodes of the command's recipients. `None` for most commands, which need none.
     pub(crate) recipients: Option<Box<RecipientCheck>>,
+    /// Questions about the homes of the conversation or its new members. `None` for most commands, which need none.
+    pub(crate) location: Option<Location>,
+    /// `true` once the homes that the command needs are known.
+    pub(crate) is_located: bool,
+}
+
+/// Progress of the questions about homes that a command needs.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Location {
+    pub(crate) asked: u16,
+    pub(crate) unanswered: u16,
+    pub(crate) has_failed: bool,
 }
 
 /// Progress of the questions if the recipients of a command exist and are not suspended.
@@ -203,6 +233,12 @@ impl ConversationCommand {
             | Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_) => false,
         }
+    }
+
+    /// Returns `true` if the command may store something in its conversation.
+    pub(crate) const fn is_change(&self) -> bool {
+        self.needs_author()
+            || matches!(self, Self::MarkSuspended | Self::PutKeyEvent(_) | Self::PutKeyEventPart(_))
     }
 
     /// Returns the message id by which a retry of the command is recognised. `None` for commands that only read, for

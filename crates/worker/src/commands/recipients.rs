@@ -72,9 +72,7 @@ fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
     if check.unanswered == 0 && check.refusal.is_none() {
         for user in users.iter().skip(check.asked).take(RECIPIENT_CHECKS_MAX) {
             (check.asked, check.unanswered) = (check.asked + 1, check.unanswered + 1);
-            let (origin, home) =
-                (Origin::Command { conversation, number: front.number }, cx.config.vnodes.of_user(user));
-            cx.relay_in(origin, cx.config.cells.remote_home(user), home, |reply_to| {
+            cx.relay_to_user(Origin::Command { conversation, number: front.number }, user, |reply_to| {
                 Ephemeral::CheckRecipient { reply_to, user: user.clone() }
             });
         }

@@ -9,7 +9,10 @@ use iris_vnode::send_message::DedupLookup;
 use crate::admission::overload::BUSY_RETRY_MS;
 use crate::admission::room::{has_room, row_bytes_of_next};
 use crate::admission::send_quota::{QuotaDecision, consume_quota, permit};
+use crate::cells::locations::{Located, locate};
+use crate::cells::queued::refuse_to_sender;
 use crate::cells::requests::{is_queued, pass_to_home};
+use crate::cells::state::TwinStream;
 use crate::commands::enqueue::{decode_accepted, find_accepted, find_previous, is_own_message, load_members};
 use crate::commands::queue::{refuse_queue, take_front, take_queued};
 use crate::commands::recipients::{find_unknown_user, mark_suspended};
@@ -56,6 +59,21 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
         cx.deciding = Some(Decision::Request(request));
         let readiness = match &front.command {
             _ if is_refused => Readiness::Refused(Refusal::new(ErrorCode::DataCorrupt)),
+            _ if !front.is_located => match locate(vnodes, cx, slot) {
+                Located::NeedsQuota => match check_creator(vnodes, cx, slot) {
+                    Some(readiness) => readiness,
+                    None => continue,
+                },
+                Located::Known => {
+                    let front = vnodes.conversations.get_mut(slot).and_then(|state| state.queue.front_mut());
+                    front.into_iter().for_each(|front| front.is_located = true);
+                    continue;
+                }
+                Located::Waiting => Readiness::Waiting,
+                Located::ChosenBy(cell) => prepare_remote(vnodes, cx, slot, cell),
+                // The commands behind this one would wait just as long for the same answer.
+                Located::Refused(code) => return refuse_queue(vnodes, cx, slot, code),
+            },
             _ if let Some(home) = state.remote_home => prepare_remote(vnodes, cx, slot, home),
             // A repetition gets the first answer, even if the device was revoked since.
             command if command.needs_author() && (command.id().is_some() || !is_revoked) => {
@@ -80,20 +98,31 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
             return cx.defect("a decision about a command that is not queued");
         };
         // Key events have a quota of their own.
-        let counts = pending.recipients.is_some() && pending.command.needs_author();
+        let has_asked = pending.recipients.is_some()
+            || pending.location.is_some() && matches!(readiness, Readiness::Ready(_));
+        let counts = has_asked && pending.command.needs_author();
         let checked = counts.then(|| (pending.caller.user.clone(), vnodes.last_seq(slot)));
         match readiness {
             Readiness::Ready(lookups) => run_conversation_command(vnodes, cx, slot, pending, lookups),
             Readiness::Remote(home) => pass_to_home(vnodes, cx, slot, home, pending),
-            Readiness::Refused(refusal) => cx.refuse(&pending.caller, refusal, ChunkNumber::default()),
+            Readiness::Refused(refusal) => refuse(vnodes, cx, &pending, refusal),
             Readiness::Waiting => return,
         }
-        // A check of recipients loads users and holds up the queue, so it counts even if no message comes of it.
+        // Questions about users load them and hold up the queue, so they count even if no message comes of them.
         if let Some((caller, last)) = checked
             && vnodes.last_seq(slot) == last
         {
             consume_quota(vnodes, cx, &caller, 0);
         }
+    }
+}
+
+fn refuse(vnodes: &mut Vnodes, cx: &mut Context, pending: &QueuedCommand, refusal: Refusal) {
+    let is_unanswered = pending.recipients.as_ref().is_some_and(|check| check.refusal.is_some());
+    match TwinStream::behind(pending.caller.session).filter(|stream| cx.cell_streams.is_deciding(*stream)) {
+        // A stream must not wait for a recipient, whose hand-over may be behind the message in the same stream.
+        Some(stream) if is_unanswered => refuse_to_sender(vnodes, cx, stream, ErrorCode::Busy),
+        _ => cx.refuse(&pending.caller, refusal, ChunkNumber::default()),
     }
 }
 
@@ -221,6 +250,10 @@ fn prepare_remote(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, 
         cx.defect("a command for another cell that is not in its queue");
         return Readiness::Waiting;
     };
+    if front.caller.is_passed_on() {
+        let is_full = TwinStream::behind(front.caller.session).is_some() && !cx.has_room_for_queued(home);
+        return if is_full { Readiness::Refused(ErrorCode::Busy.into()) } else { Readiness::Remote(home) };
+    }
     let is_counted = front.command.id().is_some();
     if vnodes.is_revoked(front.caller.session) {
         // `device_revoked` would say that a message was not accepted, which only its home knows.
@@ -239,6 +272,23 @@ fn prepare_remote(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, 
         return Readiness::Waiting;
     }
     check_quota(vnodes, cx, slot).unwrap_or(Readiness::Remote(home))
+}
+
+/// Checks the quota of a group's creator before the homes of the members are looked up and stored. Returns `None` if
+/// the search may begin.
+#[cold]
+fn check_creator(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> Option<Readiness> {
+    let readiness = if load_members(vnodes, cx, slot, 0) {
+        check_quota(vnodes, cx, slot)
+    } else {
+        Some(Readiness::Waiting)
+    };
+    if readiness.is_none()
+        && let Some(front) = vnodes.conversations.get_mut(slot).and_then(|state| state.queue.front_mut())
+    {
+        front.location = Some(<_>::default());
+    }
+    readiness
 }
 
 #[cold]
@@ -267,7 +317,9 @@ fn prepare_key_event(
 /// author's worker has to grant permits first, and `None` if the message may be sent.
 fn check_quota(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> Option<Readiness> {
     let state = vnodes.conversations.get(slot)?;
-    let (user, key) = (state.queue.front()?.caller.user.clone(), state.key);
+    // The cell of the author has counted a message that comes from there.
+    let caller = Some(&state.queue.front()?.caller).filter(|caller| !caller.is_passed_on())?;
+    let (user, key) = (caller.user.clone(), state.key);
     match permit(vnodes, cx, &user, key) {
         QuotaDecision::Granted => None,
         QuotaDecision::Waiting => Some(Readiness::Waiting),

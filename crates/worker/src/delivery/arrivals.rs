@@ -36,7 +36,12 @@ pub(crate) fn apply_ready_forwards(
         let decision = Decision::Forward { source, destination, position };
         let is_given_up = cx.defects.gives_up(&decision);
         cx.deciding = Some(decision);
-        let forward = forward.decode();
+        let (forward, twin) = match forward.decode() {
+            // These come from a twin, but are for users of this vnode.
+            Ok(Forward::PassedOn(forward)) => (Ok(*forward), None),
+            Ok(forward @ Forward::Move(_)) if !is_given_up => (Ok(forward), None),
+            forward => (forward, twin),
+        };
         if is_given_up {
             // The recipients of a forward from a twin are not in this vnode, so nothing can be kept for them.
             let forward = forward.ok().filter(|_| twin.is_none());
@@ -62,11 +67,18 @@ pub(crate) fn apply_ready_forwards(
             (Forward::Send { user, device, send }, Some(stream)) => {
                 return begin_decision(vnodes, cx, stream, (user, device), *send);
             }
-            (forward @ Forward::ReceiptMarkers { .. }, _) | (forward, None) => Applied::Delivered(forward),
-            (forward, Some(stream)) => Applied::Spread(forward, stream),
+            (forward, Some(stream)) if !is_for_conversation(vnodes, &forward) => {
+                Applied::Spread(forward, stream)
+            }
+            (forward, _) => Applied::Delivered(forward),
         };
         apply_forward(vnodes, cx, forward, source, destination, position);
     }
+}
+
+/// Returns `true` for receipt markers that this vnode has to apply or to pass on.
+fn is_for_conversation(vnodes: &Vnodes, forward: &Forward) -> bool {
+    matches!(forward, Forward::ReceiptMarkers { target, .. } if !vnodes.is_unknown_group(target))
 }
 
 /// Lets a stream wait until the state that its next forward misses is there.

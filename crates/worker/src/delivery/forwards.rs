@@ -5,6 +5,8 @@ use iris_vnode::{ChunkNumber, Event, Forward, Recipient};
 
 use crate::context::Context;
 use crate::delivery::inbox::{append_entry, append_group_entries};
+use crate::homes::arrival::{apply_step, must_wait};
+use crate::homes::entries::{answer_probe, must_wait_to_pass_on, pass_on};
 use crate::loading::conversations::conversation_of;
 use crate::loading::user_conversations::missing_user_conversation;
 use crate::loading::users::ensure_user;
@@ -23,7 +25,7 @@ pub(crate) enum MissingState {
     User(UserRef),
     UserConversation(UserRef, ConversationId),
     Conversation(ConversationRef),
-    /// The worker has no room for what a forward from another cell would add.
+    /// The forward waits for something else, such as room or a commit, and is looked at again in each turn.
     Room,
     /// A user or conversation that the forward needs belongs to another worker. This happens only if the source has
     /// sent the forward to the wrong vnode.
@@ -49,7 +51,7 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
         }
     }
     let own = match forward {
-        Forward::Entry { to, item: InboxItem::Message(message) } if message.from == *to => {
+        Forward::Entry { to, item: InboxItem::Message(message), .. } if message.from == *to => {
             Some((&message.from, message.conversation))
         }
         Forward::Group { message, recipients } => {
@@ -60,7 +62,12 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
         Forward::ReceiptMarkers { user, target, .. } => {
             return missing_conversation(vnodes, cx, user, target);
         }
-        Forward::Entry { .. } | Forward::Send { .. } => None,
+        Forward::Entry { .. }
+        | Forward::Send { .. }
+        | Forward::PassedOn(_)
+        | Forward::Probe(_)
+        | Forward::ConversationHome { .. }
+        | Forward::Move(_) => None,
     };
     if let Some((user, conversation)) = own
         && let Some(slot) = vnodes.user_index.get(user).copied()
@@ -69,6 +76,13 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
         && let Some(conversation) = missing_user_conversation(vnodes, cx, slot, &[conversation])
     {
         missing = MissingState::UserConversation(slot, conversation);
+    }
+    if cx.config.cells.count() > 1 && matches!(missing, MissingState::Nothing) {
+        let waits = match forward {
+            Forward::Move(step) => must_wait(vnodes, cx, step),
+            forward => must_wait_to_pass_on(vnodes, cx, forward),
+        };
+        return if waits { MissingState::Room } else { missing };
     }
     missing
 }
@@ -107,8 +121,16 @@ pub(crate) fn act_on_forward(
     chunk: ChunkNumber,
 ) {
     let takes = from.map(|(source, position)| Event::ForwardApplied { source, position });
+    let forward = if cx.config.cells.count() > 1 {
+        pass_on(vnodes, cx, forward, destination, chunk)
+    } else {
+        Some(forward)
+    };
+    let Some(forward) = forward else {
+        return takes.into_iter().for_each(|event| commit(vnodes, cx, destination, event, None));
+    };
     let delivered = match forward {
-        Forward::Entry { to, item } => {
+        Forward::Entry { to, item, .. } => {
             let Some(slot) = vnodes.user_index.get(&to).copied() else { return cx.defect(NOT_LOADED) };
             append_entry(vnodes, cx, destination, slot, item, from, chunk).into_iter().collect()
         }
@@ -123,8 +145,22 @@ pub(crate) fn act_on_forward(
             apply_receipt(vnodes, cx, slot, &user, marks, chunk);
             Vec::new()
         }
-        Forward::Send { .. } => return cx.defect("a queued message from a vnode of the same cell"),
-        Forward::Block { user, other, on } => {
+        Forward::Send { .. } | Forward::PassedOn(_) | Forward::ConversationHome { .. } => {
+            return cx.defect("a forward for twins from a vnode of the same cell");
+        }
+        Forward::Probe(probe) => {
+            takes.into_iter().for_each(|event| commit(vnodes, cx, destination, event, None));
+            let Some(slot) = vnodes.user_index.get(&probe.user).copied() else {
+                return cx.defect(NOT_LOADED);
+            };
+            return answer_probe(vnodes, cx, slot, *probe, chunk);
+        }
+        Forward::Move(step) => {
+            takes.into_iter().for_each(|event| commit(vnodes, cx, destination, event, None));
+            let Some(slot) = vnodes.user_index.get(&step.user).copied() else { return cx.defect(NOT_LOADED) };
+            return apply_step(vnodes, cx, slot, *step);
+        }
+        Forward::Block { user, other, on, .. } => {
             takes.into_iter().for_each(|event| commit(vnodes, cx, destination, event, None));
             let Some(slot) = vnodes.user_index.get(&user).copied() else { return cx.defect(NOT_LOADED) };
             take_block(vnodes, cx, slot, &other, on, chunk);

@@ -13,6 +13,7 @@ use crate::delivery::inbox::{DeliveredEntry, deliver_to_vnode};
 use crate::delivery::members::members_by_vnode;
 use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
+use crate::memory::conversations::Address;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 
@@ -29,7 +30,10 @@ pub(crate) fn deliver_group_message(
     chunk: ChunkNumber,
 ) -> Vec<DeliveredEntry> {
     let homes = match recipients {
-        Some(recipients) => cx.by_home(recipients),
+        Some(recipients) => {
+            let homes = vnodes.conversations.get(slot).and_then(|state| state.homes.as_deref());
+            by_home(recipients, |one| cx.address_of(homes, &one.user))
+        }
         None => members_by_home(vnodes, cx, slot, caller),
     };
     let group = vnodes.conversations.get_mut(slot).and_then(|state| {
@@ -72,9 +76,9 @@ fn members_by_home(
     slot: ConversationRef,
     caller: Option<&Caller>,
 ) -> Vec<(VnodeId, Vec<Recipient>)> {
-    let recipient = |user: &UserId| {
+    let recipient = |(user, version): &(UserId, u16)| {
         let origin = caller.filter(|caller| caller.user == *user).map(|caller| caller.device.clone());
-        Recipient { origin, ..Recipient::member(user.clone()) }
+        Recipient { origin, version: *version, ..Recipient::member(user.clone()) }
     };
     let Some(homes) = members_by_vnode(vnodes, cx, slot) else {
         cx.defect("a message to the members of a group that is not loaded");
@@ -83,12 +87,15 @@ fn members_by_home(
     homes.iter().map(|(home, users)| (*home, users.iter().map(recipient).collect())).collect()
 }
 
-impl Context {
-    pub(crate) fn by_home(&self, recipients: Vec<Recipient>) -> Vec<(VnodeId, Vec<Recipient>)> {
-        let mut homes: BTreeMap<VnodeId, Vec<Recipient>> = BTreeMap::new();
-        for recipient in recipients {
-            homes.entry(self.destination_of(&recipient.user)).or_default().push(recipient);
-        }
-        homes.into_iter().collect()
+/// Gives each recipient the version of the address that `address_of` returns, and lists the recipients by its vnode.
+pub(crate) fn by_home(
+    recipients: Vec<Recipient>,
+    address_of: impl Fn(&Recipient) -> Address,
+) -> Vec<(VnodeId, Vec<Recipient>)> {
+    let mut homes: BTreeMap<VnodeId, Vec<Recipient>> = BTreeMap::new();
+    for recipient in recipients {
+        let Address { vnode, version } = address_of(&recipient);
+        homes.entry(vnode).or_default().push(Recipient { version, ..recipient });
     }
+    homes.into_iter().collect()
 }

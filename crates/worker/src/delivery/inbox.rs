@@ -17,6 +17,7 @@ use crate::delivery::streams::{is_direct, queue_forward};
 use crate::loading::user_conversations::{ListUpdate, update_conversation_list};
 use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
+use crate::memory::conversations::Address;
 use crate::memory::refs::UserRef;
 use crate::memory::users::CachedUser;
 use crate::memory::vnodes::Vnodes;
@@ -30,23 +31,23 @@ pub(crate) struct DeliveredEntry {
     pub(crate) entry: NewEntry,
 }
 
-/// Delivers an item from vnode `source` to a user at vnode `destination`. Returns the new inbox entry, for the caller
+/// Delivers an item from vnode `source` to a user at an address. Returns the new inbox entry, for the caller
 /// to push, or `None` if the item is sent as a forward instead.
 pub(crate) fn deliver(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     source: VnodeId,
-    (user, destination): (&UserId, VnodeId),
+    (user, Address { vnode: destination, version }): (&UserId, Address),
     item: StoredItem,
     chunk: ChunkNumber,
 ) -> Option<DeliveredEntry> {
-    let slot = vnodes.user_index.get(user).copied().filter(|slot| vnodes.is_ready_for(*slot, &item));
+    let slot = vnodes.user_index.get(user).copied().filter(|slot| vnodes.is_ready_for(*slot, version, &item));
     if let Some(slot) = slot
         && is_direct(vnodes, cx, source, destination)
     {
         return append_entry(vnodes, cx, destination, slot, item, None, chunk);
     }
-    let forward = Forward::Entry { to: user.clone(), item };
+    let forward = Forward::Entry { to: user.clone(), version, item };
     queue_forward(vnodes, cx, source, destination, forward, chunk);
     None
 }
@@ -234,10 +235,10 @@ impl Context {
 }
 
 impl Vnodes {
-    /// Returns `true` if the item can be appended to the user's inbox at once: the user is loaded and has no parked
-    /// forwards. For a message that the user wrote, the user conversation has to be loaded as well.
-    fn is_ready_for(&self, slot: UserRef, item: &StoredItem) -> bool {
-        let is_ready = |user: &&CachedUser| user.state.is_some() && !user.has_parked_forwards;
+    /// Returns `true` if the item can be appended to the user's inbox at once ([`CachedUser::takes_entries`]). For a
+    /// message that the user wrote, the user conversation has to be loaded as well.
+    fn is_ready_for(&self, slot: UserRef, version: u16, item: &StoredItem) -> bool {
+        let is_ready = |user: &&CachedUser| user.takes_entries(version);
         // The entry goes through the stream.
         let Some(user) = self.users.get(slot).filter(is_ready) else { return false };
         match item {
@@ -250,7 +251,7 @@ impl Vnodes {
 
     fn is_recipient_ready(&self, message: &StoredMessage, recipient: &Recipient) -> bool {
         let slot = self.user_index.get(&recipient.user).and_then(|slot| self.users.get(*slot));
-        let is_ready = |user: &&CachedUser| user.state.is_some() && !user.has_parked_forwards;
+        let is_ready = |user: &&CachedUser| user.takes_entries(recipient.version);
         let Some(user) = slot.filter(is_ready) else { return false }; // The entry goes through the stream.
         let needs_conversation = message.from == recipient.user && !recipient.is_joining;
         !needs_conversation || user.conversations.contains_key(&message.conversation)

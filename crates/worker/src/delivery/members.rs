@@ -26,9 +26,10 @@ pub(crate) fn members_by_vnode(
     {
         return Some(Arc::clone(homes));
     }
-    let mut found: BTreeMap<VnodeId, Vec<UserId>> = BTreeMap::new();
+    let mut found: BTreeMap<VnodeId, Vec<(UserId, u16)>> = BTreeMap::new();
     for (user, _) in group.members() {
-        found.entry(cx.destination_of(user)).or_default().push(user.clone());
+        let address = cx.address_of(state.homes.as_deref(), user);
+        found.entry(address.vnode).or_default().push((user.clone(), address.version));
     }
     let found: MembersByVnode = Arc::new(found.into_iter().collect());
     *homes = Some((group.version, Arc::clone(&found)));

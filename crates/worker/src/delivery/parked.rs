@@ -3,12 +3,14 @@
 
 use iris_types::{ConversationId, Position, UserId, VnodeId};
 use iris_vnode::events::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
+use iris_vnode::move_step::MoveStep;
 use iris_vnode::{Event, Forward, Recipient, deliver};
 
 use crate::commands::Waiter;
 use crate::context::Context;
 use crate::delivery::forwards::{MissingState, act_on_forward, missing};
 use crate::delivery::parked_forwards::ParkedForward;
+use crate::homes::row::send_step;
 use crate::loading::user_conversations::wait_for_user_conversation;
 use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
@@ -108,7 +110,10 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
         }
         let Some(one) = cx.parked.unreadable.get(needed) else { return }; // All were delivered before.
         if one.has_dropped {
-            if !skip_offset(vnodes, cx, needed) {
+            // Only inboxes have offsets.
+            if let NeededRows::User(user) = needed
+                && !skip_offset(vnodes, cx, user)
+            {
                 return;
             }
             if let Some(one) = cx.parked.unreadable.get_mut(needed) {
@@ -129,11 +134,12 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
                     Waiter::Parked(Box::new(needed.clone())),
                 );
             }
+            MissingState::Room => {
+                cx.parked.readable.insert(needed.clone());
+                return;
+            }
             // The delivery continues when the state is loaded.
-            MissingState::User(_)
-            | MissingState::Conversation(_)
-            | MissingState::NotHere
-            | MissingState::Room => return,
+            MissingState::User(_) | MissingState::Conversation(_) | MissingState::NotHere => return,
         }
     }
     cx.parked.unreadable.remove(needed);
@@ -144,20 +150,23 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
     }
 }
 
-/// Makes a gap in a user's inbox by skipping one offset, after forwards for the user were dropped. Devices that notice
-/// the gap read the conversation list again. `needed` names the user. Returns `false`, and does nothing, if the user is
-/// not loaded.
-fn skip_offset(vnodes: &mut Vnodes, cx: &mut Context, needed: &NeededRows) -> bool {
-    let NeededRows::User(user) = needed else { return true }; // Only inboxes have offsets.
+/// Makes a gap in a user's inbox by skipping one offset, after forwards for the user were dropped, or asks the user's home
+/// to do so. Devices that notice the gap read the conversation list again. Returns `false`, and does nothing, if the user
+/// is not loaded.
+pub(crate) fn skip_offset(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) -> bool {
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let skipped = vnodes.user_index.get(user).copied().and_then(|slot| {
+        let home = cx.other_home(vnodes.users.get(slot)?);
         let (vnode, state) = vnodes.loaded_user(slot)?;
-        Some((slot, vnode, deliver::next_offset(state, chunk)?))
+        // Away from the home the event skips nothing, and only ends the pending work.
+        let up_to = if home.is_some() { state.trimmed } else { deliver::next_offset(state, chunk)? };
+        Some((slot, vnode, up_to, home))
     });
     // The delivery continues when the user is loaded.
-    let Some((slot, vnode, up_to)) = skipped else { return false };
+    let Some((slot, vnode, up_to, home)) = skipped else { return false };
     let event = SkippedEvent { user: user.clone(), up_to };
     commit(vnodes, cx, vnode, Event::Skipped(event), Some(CommittedPosition::Skipped(slot, up_to)));
+    home.into_iter().for_each(|home| send_step(vnodes, cx, user, home, MoveStep::Gap));
     true
 }
 
@@ -213,7 +222,12 @@ impl Vnodes {
             }
             Forward::Entry { to, .. } => to,
             Forward::Group { recipients, .. } => &recipients.first()?.user,
-            Forward::Block { user, .. } | Forward::Send { user, .. } => user,
+            Forward::Block { user, .. }
+            | Forward::Send { user, .. }
+            | Forward::ConversationHome { user, .. } => user,
+            Forward::Probe(probe) => &probe.user,
+            Forward::Move(step) => &step.user,
+            Forward::PassedOn(forward) => return self.needed_by(forward),
         };
         if !self.can_receive_entries(user) {
             return Some(NeededRows::User(user.clone()));

@@ -71,9 +71,12 @@ impl Unreadable {
     }
 
     /// Removes and returns the oldest parked forward that may be dropped, or `None` if there is none. Forwards that
-    /// block or unblock a user are never dropped, because nothing would make up for their loss.
+    /// block, unblock or move a user are never dropped, because nothing would make up for their loss.
     fn drop_oldest(&mut self) -> Option<ParkedForward> {
-        let place = self.forwards.iter().position(|one| !matches!(one.forward, Forward::Block { .. }))?;
+        let place = self
+            .forwards
+            .iter()
+            .position(|one| !matches!(one.forward, Forward::Block { .. } | Forward::Move(_)))?;
         let kept = self.forwards.remove(place)?;
         self.bytes = self.bytes.saturating_sub(bytes_of(&kept.forward));
         Some(kept)
@@ -175,6 +178,8 @@ fn bytes_of(forward: &Forward) -> usize {
         Forward::Entry { item: InboxItem::Message(message), .. } | Forward::Group { message, .. } => {
             message.body.stored_bytes()
         }
+        Forward::PassedOn(forward) => return bytes_of(forward),
+        Forward::Move(step) => step.step.bytes(),
         _ => 0,
     };
     OVERHEAD_BYTES + message

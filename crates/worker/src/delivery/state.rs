@@ -31,3 +31,10 @@ pub(crate) struct StreamTransport {
     /// sends the markers once enough forwards are confirmed.
     pub(crate) holding_receipts: BTreeSet<(VnodeId, VnodeId)>,
 }
+
+impl WaitingForwards {
+    /// Lets a stream try its next forward again in the worker's next turn.
+    pub(crate) fn resume_in_next_turn(&mut self, source: VnodeId, destination: VnodeId) {
+        self.awaiting_log.insert((source, destination));
+    }
+}

@@ -70,11 +70,12 @@ pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: C
             || cx.config.cells.behind(destination).is_some_and(has_room_for_queued)
     };
     match &state.participants {
-        Participants::Direct { homes, .. } => homes.iter().copied().all(has_room),
+        Participants::Direct { homes, .. } => homes.iter().all(|home| has_room(home.vnode)),
         Participants::Group { .. } => {
             let mut members = members.iter().flat_map(|homes| homes.iter());
             let mut named = state.queue.front().into_iter().flat_map(QueuedCommand::affected_users);
-            members.all(|(home, _)| has_room(*home)) && named.all(|user| has_room(cx.destination_of(user)))
+            members.all(|(home, _)| has_room(*home))
+                && named.all(|user| has_room(cx.address_of(state.homes.as_deref(), user).vnode))
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use iris_types::{ConversationId, ErrorCode, VnodeId};
-use iris_vnode::rows::PendingWork;
+use iris_vnode::rows::{MoveWork, PendingWork};
 use iris_vnode::{Forward, Malformed};
 
 use crate::context::Context;
@@ -75,7 +75,7 @@ impl Context {
         self.statistics.forwards_parked = self.parked.count as u64;
     }
 
-    /// Restores a parked forward, or the record that a user's parked forwards were dropped, from its stored row when
+    /// Restores a parked forward, the record that a user's parked forwards were dropped, or a move, from its stored row when
     /// this worker takes over a vnode. Ignores other kinds of pending work.
     pub(crate) fn restore_parked(&mut self, pending: PendingWork, value: Bytes) -> Result<(), Malformed> {
         match pending {
@@ -93,6 +93,7 @@ impl Context {
             PendingWork::Dropped(user) => {
                 self.parked.unreadable.entry(NeededRows::User(user)).or_default().has_dropped = true;
             }
+            PendingWork::Move(user) => self.home_moves.set_work(&user, Some(MoveWork::decode(value)?)),
             PendingWork::Forward { .. } | PendingWork::Receipts(_) => {}
         }
         Ok(())

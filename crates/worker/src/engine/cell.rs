@@ -2,7 +2,7 @@
 //! often they were restored. A process reads it before it starts a worker.
 //!
 //! Layout: format 2, cell 2, generation 2, cluster id 8, number of vnodes 4, created 8, tagged fields: 1, the number of
-//! cells 2, if there are several.
+//! cells 2 and the id of the region 8, if there are several.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -23,8 +23,10 @@ const CELLS_TAG: u64 = 1;
 pub struct Cell {
     /// Number of the cell in its cluster. The first one has 0.
     pub number: u16,
-    /// Number of cells in the deployment, by which users are placed.
+    /// Number of cells in the deployment. It only grows.
     pub cells: u16,
+    /// Id that follows from the configuration of the regions, and with which the nodes of this cell greet. `None` without regions.
+    pub region: Option<ClusterId>,
     pub generation: Generation,
     pub cluster: ClusterId,
     pub vnodes: VnodeCount,
@@ -55,7 +57,7 @@ pub enum CellError {
     OtherVnodeCount { stored: u32, configured: u32 },
     #[error(
         "the data are those of region {number} of {cells}, and were made with other regions than the configuration has: \
-         names, order and number of the regions cannot be changed yet, so put back [[regions]] and `region` in [cluster]"
+         put back [[regions]] and `region` in [cluster]. A new region needs `added = true`, and comes behind the others"
     )]
     OtherRegions { number: u16, cells: u16 },
     #[error("no server has ever started with these data: check that the configuration names the right ones")]
@@ -88,16 +90,17 @@ impl Cell {
         cluster: ClusterId,
         now: Timestamp,
     ) -> Result<Self, CellError> {
-        Self { number: 0, cells: 1, generation: Generation(0), cluster, vnodes, created: now }
-            .read_or_store(engine)
+        Self { number: 0, cells: 1, region: None, generation: Generation(0), cluster, vnodes, created: now }
+            .read_or_store(engine, true)
     }
 
-    /// Reads the register `cell`, or stores this value if it does not exist. The id of one cell among several follows from
-    /// the configuration, so it has to be the stored one.
+    /// Reads the register `cell`, or stores this value if it does not exist. The id of the region has to be the stored one,
+    /// and no cell may be missing. Added cells are stored. Data without regions become a region if `is_first_home_of_all` says that
+    /// no user would be looked for elsewhere.
     ///
     /// # Errors
     /// As [`Self::read_or_create`], and [`CellError::OtherRegions`].
-    pub fn read_or_store(self, engine: &Engine) -> Result<Self, CellError> {
+    pub fn read_or_store(self, engine: &Engine, is_first_home_of_all: bool) -> Result<Self, CellError> {
         let vnodes = self.vnodes;
         let cell = match Self::read(engine)? {
             Some(cell) => cell,
@@ -106,10 +109,24 @@ impl Cell {
         if cell.vnodes != vnodes {
             return Err(CellError::OtherVnodeCount { stored: cell.vnodes.get(), configured: vnodes.get() });
         }
-        if (cell.cells > 1 || self.cells > 1) && cell.cluster != self.cluster {
+        let is_same = cell.region == self.region || cell.region.is_none() && is_first_home_of_all;
+        if !is_same || self.cells < cell.cells {
             return Err(CellError::OtherRegions { number: cell.number + 1, cells: cell.cells });
         }
-        Ok(cell)
+        if self.cells == cell.cells {
+            return Ok(cell);
+        }
+        let Value { version, bytes } = engine.registers.read(KEY)?.ok_or(CellError::Missing)?;
+        if Self::decode(bytes)? == cell {
+            let bytes = Self { cells: self.cells, region: self.region, ..cell }.encode();
+            engine.registers.compare_and_set(&[Change {
+                key: KEY.to_owned(),
+                expected: Some(version),
+                bytes,
+            }])?;
+        }
+        // Either this process or another one has changed the register.
+        self.read_or_store(engine, is_first_home_of_all)
     }
 
     /// Stores this value in the register `cell`, unless another process has created it first. Returns the stored value.
@@ -165,8 +182,8 @@ impl Cell {
         bytes.put_slice(&self.cluster.0);
         bytes.put_u32(self.vnodes.get());
         bytes.put_u64(self.created.0);
-        if self.cells > 1 {
-            put_tagged(&mut bytes, CELLS_TAG, &self.cells.to_be_bytes());
+        if let Some(region) = self.region {
+            put_tagged(&mut bytes, CELLS_TAG, &[&self.cells.to_be_bytes()[..], &region.0].concat());
         }
         bytes.into()
     }
@@ -188,9 +205,12 @@ impl Cell {
         let vnodes = VnodeCount::new(reader.u32()?).ok_or(reader.malformed())?;
         let created = Timestamp(reader.u64()?);
         let mut tagged = reader.tagged();
-        let cells = tagged.take(CELLS_TAG)?.map_or(Ok(1), |mut field| field.u16())?;
+        let (cells, region) = match tagged.take(CELLS_TAG)? {
+            Some(mut field) => (field.u16()?, Some(ClusterId(field.array()?))),
+            None => (1, None),
+        };
         tagged.end()?;
-        Ok(Self { number, cells, generation, cluster, vnodes, created })
+        Ok(Self { number, cells, region, generation, cluster, vnodes, created })
     }
 }
 
@@ -283,12 +303,32 @@ mod tests {
     fn data_are_served_only_with_the_regions_with_which_they_were_made() {
         let (single, engine) = (MemoryEngine::new().engine(), MemoryEngine::new().engine());
         let second =
-            Cell { number: 1, cells: 3, cluster: ClusterId([2; 8]), ..start(&single, 4, 1).unwrap() };
-        assert_eq!(second.read_or_store(&single), Err(CellError::OtherRegions { number: 1, cells: 1 }));
-        (0..2).for_each(|_| assert_eq!(second.read_or_store(&engine), Ok(second)));
+            Cell { number: 1, cells: 3, region: Some(ClusterId([2; 8])), ..start(&single, 4, 1).unwrap() };
+        assert_eq!(
+            second.read_or_store(&single, false),
+            Err(CellError::OtherRegions { number: 1, cells: 1 })
+        );
+        (0..2).for_each(|_| assert_eq!(second.read_or_store(&engine, false), Ok(second)));
         let refused = Err(CellError::OtherRegions { number: 2, cells: 3 });
         assert_eq!(start(&engine, 4, 1), refused);
-        assert_eq!(Cell { cluster: ClusterId([3; 8]), ..second }.read_or_store(&engine), refused);
+        assert_eq!(Cell { region: Some(ClusterId([3; 8])), ..second }.read_or_store(&engine, true), refused);
+    }
+
+    #[test]
+    fn regions_can_be_added_but_not_removed() {
+        let engine = MemoryEngine::new().engine();
+        let single = start(&engine, 4, 1).unwrap();
+        let first_of = |cells| Cell { cells, region: Some(ClusterId([2; 8])), ..single };
+        for cells in [2, 3] {
+            assert_eq!(
+                Cell { cluster: ClusterId([9; 8]), ..first_of(cells) }.read_or_store(&engine, true),
+                Ok(first_of(cells))
+            );
+        }
+        assert_eq!(
+            first_of(2).read_or_store(&engine, true),
+            Err(CellError::OtherRegions { number: 1, cells: 3 })
+        );
     }
 
     #[test]

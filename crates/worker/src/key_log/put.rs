@@ -114,7 +114,7 @@ fn commit_key_event(
     }
     cx.answer(caller, Answer::Done, chunk);
     for (user, notice) in decided.notices {
-        let home = cx.destination_of(&user);
+        let home = vnodes.address_for_entry(cx, slot, &user);
         if let Some(delivered) = deliver(vnodes, cx, vnode, (&user, home), InboxItem::Keys(notice), chunk) {
             cx.push_entry(delivered, None, chunk);
         }

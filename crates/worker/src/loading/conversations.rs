@@ -5,12 +5,14 @@ use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{GROUP_ROSTER_BYTES_MAX, GROUP_ROSTER_MAX};
 use iris_types::{ConversationId, ErrorCode, Target, UserId, VnodeId};
 use iris_vnode::page::Row;
-use iris_vnode::{ChunkNumber, Conversation, receipts, rows};
+use iris_vnode::rows::StoredHomes;
+use iris_vnode::{ChunkNumber, Conversation, Malformed, receipts, rows};
 
 use crate::commands::Waiter;
 use crate::commands::queue::refuse_queue;
 use crate::context::Context;
 use crate::engine::call::{ReadResult, ReadWhat};
+use crate::ephemeral::Ephemeral;
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
 use crate::memory::conversations::{CachedConversation, Participants};
@@ -24,12 +26,12 @@ use crate::tasks::Task;
 /// not evicted.
 const NOT_LOADING: &str = "a load of a conversation that is not in memory";
 
-/// Limit for the read that loads a direct conversation, which has at most three rows: the head row, the state of both
-/// members, and the end of the key log.
-const DIRECT: Limit = Limit { rows: 3, bytes: usize::MAX };
-/// Limit for the read that loads a group, which has at most two rows for each member and invited user, and three for the
+/// Limit for the read that loads a direct conversation, which has at most six rows: the head row, the state of both
+/// members, the end of the key log, its home and those of its members.
+const DIRECT: Limit = Limit { rows: 6, bytes: usize::MAX };
+/// Limit for the read that loads a group, which has at most three rows for each member and invited user, and four for the
 /// group itself.
-const ROSTER: Limit = Limit { rows: 2 * GROUP_ROSTER_MAX + 3, bytes: GROUP_ROSTER_BYTES_MAX };
+const ROSTER: Limit = Limit { rows: 3 * GROUP_ROSTER_MAX + 4, bytes: GROUP_ROSTER_BYTES_MAX };
 
 /// Returns a reference to a direct conversation and starts to load it if necessary. `None` means that its vnode is on
 /// another worker or being released, or that its rows are damaged.
@@ -42,7 +44,7 @@ pub(crate) fn ensure_direct(
     let vnode = cx.config.vnodes.of_direct(lower, higher);
     let key = ConversationKey::Direct(vnodes.direct_ids.of(&names));
     ensure_conversation(vnodes, cx, key, vnode, |cx| {
-        let homes = names.each_ref().map(|member| cx.destination_of(member));
+        let homes = names.each_ref().map(|member| cx.address_of(None, member));
         Participants::Direct { names, homes }
     })
 }
@@ -76,7 +78,7 @@ fn ensure_conversation(
     }
     let (participants, id) = (participants(cx), key.id());
     let remote_home = match &participants {
-        Participants::Direct { homes: [lower, _], .. } => cx.config.cells.behind(*lower),
+        Participants::Direct { homes: [lower, _], .. } => cx.config.cells.behind(lower.vnode),
         Participants::Group { .. } => None,
     };
     let (conversation, queue) = (None, std::collections::VecDeque::new());
@@ -85,6 +87,7 @@ fn ensure_conversation(
         key,
         vnode,
         remote_home,
+        homes: (cx.config.cells.count() > 1).then(Box::default),
         participants,
         conversation,
         queue,
@@ -106,13 +109,21 @@ fn load_conversation(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
     let keys = rows::conversation_range(state.id);
     let range = &keys.start[..]..&keys.end[..];
     let (memory, limit) = match &state.participants {
-        Participants::Direct { .. } => {
+        Participants::Direct { names, .. } => {
             let keys = [
                 rows::conversation_key(state.id),
                 rows::direct_members_key(state.id),
                 rows::key_log_key(state.id),
             ];
-            (hosted.rows_in_memory(table, &keys), DIRECT)
+            let mut memory = hosted.rows_in_memory(table, &keys);
+            if state.homes.is_some() {
+                let members = names.iter().map(|member| rows::member_home_key(state.id, member));
+                let mut keys: Vec<_> =
+                    std::iter::once(rows::conversation_home_key(state.id)).chain(members).collect();
+                keys.dedup();
+                memory.extend(hosted.rows_in_memory(table, &keys));
+            }
+            (memory, DIRECT)
         }
         Participants::Group { .. } => {
             (hosted.rows(table, range.clone(), Direction::Forward, ROSTER.rows), ROSTER)
@@ -147,7 +158,10 @@ pub(crate) fn conversation_read(
     }
 }
 
-fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, found: Vec<Row>) {
+fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, mut found: Vec<Row>) {
+    if take_homes(vnodes, cx, slot, &mut found).is_err() {
+        return conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt);
+    }
     let Some(state) = vnodes.conversations.get(slot) else { return cx.defect(NOT_LOADING) };
     let names = match &state.participants {
         Participants::Direct { names, .. } => Some(names.clone()),
@@ -155,19 +169,34 @@ fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationR
     };
     let key_log = found.last().filter(|(key, _)| rows::is_key_log_key(key));
     let key_log = key_log.map(|(_, value)| rows::read_key_log(value.clone()).map(Box::new)).transpose();
-    let group_home = rows::read_group_home(&found);
-    // Outside its home a group is empty.
-    let found = if matches!(group_home, Ok(Some(_))) { Vec::new() } else { found };
-    match (rows::read_members(found, names), key_log, group_home) {
-        (Ok((members, last)), Ok(key_log), Ok(group_home)) => {
+    match (rows::read_members(found, names), key_log) {
+        (Ok((members, last)), Ok(key_log)) => {
             let conversation = Conversation { key_log, ..Conversation::of(state.id, members, last) };
-            if let Some(state) = vnodes.conversations.get_mut(slot) {
-                state.remote_home = state.remote_home.or(group_home);
-            }
             conversation_loaded(vnodes, cx, slot, conversation);
         }
         _ => conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt),
     }
+}
+
+/// Takes the rows about homes out of those that were `found` of a conversation. A deployment with one cell has none.
+fn take_homes(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    found: &mut Vec<Row>,
+) -> Result<(), Malformed> {
+    if let Some(state) = vnodes.conversations.get_mut(slot)
+        && let Some(homes) = state.homes.as_deref_mut()
+    {
+        let StoredHomes { conversation, members } = rows::take_homes(found)?;
+        (homes.is_stored, homes.had_no_rows, homes.members) =
+            (conversation.is_some(), found.is_empty(), members);
+        state.remote_home = conversation.map_or(state.remote_home, |cell| cx.config.cells.other(cell));
+        cx.update_addresses(&mut state.participants, Some(homes));
+        let question = |reply_to| Task::Take(Box::new(Ephemeral::LocateGroup { reply_to, group: state.id }));
+        cx.tasks.extend(std::mem::take(&mut homes.askers).into_iter().map(question));
+    }
+    Ok(())
 }
 
 fn conversation_loaded(

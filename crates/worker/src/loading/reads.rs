@@ -83,6 +83,7 @@ fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
         LoadPurpose::User { .. }
         | LoadPurpose::UserConversation { .. }
         | LoadPurpose::AcknowledgedEntries { .. }
+        | LoadPurpose::Move { .. }
         | LoadPurpose::Dedup { .. } => false,
     }
 }

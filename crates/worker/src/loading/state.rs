@@ -82,6 +82,12 @@ pub(crate) enum LoadPurpose {
         slot: UserRef,
         read: KeyRead,
     },
+    /// The read `number` gets a page of the rows of a user who moves, or has moved.
+    Move {
+        user: UserId,
+        vnode: VnodeId,
+        number: u64,
+    },
     Page(Box<Page>),
     /// The read gets a page of the user directory or of the audit log, for the call `id`.
     Directory {

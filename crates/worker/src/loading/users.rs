@@ -3,7 +3,7 @@
 use iris_tables::{Limit, Table, TableError};
 use iris_types::{ErrorCode, UserId};
 use iris_vnode::page::Row;
-use iris_vnode::{ChunkNumber, rows};
+use iris_vnode::{ChunkNumber, UserState, rows};
 
 use crate::commands::Waiter;
 use crate::context::Context;
@@ -24,7 +24,7 @@ const NOT_LOADING: &str = "a load of a user who is not in memory";
 const USER: Limit = Limit { rows: rows::USER_ROWS_MAX, bytes: usize::MAX };
 
 /// Returns a reference to a user and starts to load the user if necessary. `None` means that the user's vnode is on
-/// another worker, in another cell or being released, or that the rows are damaged.
+/// another worker or being released, or that the rows are damaged. A user of another cell is loaded with the home alone.
 pub(crate) fn ensure_user(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) -> Option<UserRef> {
     if let Some(slot) = vnodes.user_index.get(user) {
         if let Some(state) = vnodes.users.get_mut(*slot) {
@@ -33,7 +33,7 @@ pub(crate) fn ensure_user(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) 
         return Some(*slot);
     }
     let vnode = cx.config.vnodes.of_user(user);
-    if !vnodes.accepts(vnode) || cx.config.cells.remote_home(user).is_some() {
+    if !vnodes.accepts(vnode) {
         return None;
     }
     let slot = vnodes.users.insert(CachedUser::new(user.clone(), vnode))?;
@@ -87,7 +87,11 @@ pub(crate) fn user_read(
 
 fn user_found(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, found: Vec<Row>) {
     match rows::read_user(found) {
-        Ok(state) => {
+        Ok(mut state) => {
+            if state.home.as_ref().is_some_and(|row| row.home.cell != cx.config.cells.own()) {
+                // The other rows are waiting to be deleted.
+                state = UserState { home: state.home, trimmed: state.trimmed, ..UserState::default() };
+            }
             let Some(user) = vnodes.users.get_mut(slot) else { return cx.defect(NOT_LOADING) };
             let has_unsent_receipts = state
                 .devices

@@ -35,6 +35,7 @@ pub(crate) fn commit(
     let Some(epoch) = vnodes.get(vnode).map(|hosted| hosted.epoch) else {
         return cx.defect("an event of a vnode that is not on this worker");
     };
+    cx.home_moves.note(&event);
     let mono = cx.mono;
     let chunk = &mut cx.log.open;
     let before = chunk.writer.len();

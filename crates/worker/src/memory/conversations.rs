@@ -1,13 +1,15 @@
 //! Conversations in memory.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use iris_types::{CellId, ConversationId, UserId, VnodeId};
+use iris_types::{CellId, ConversationId, Monotonic, Seq, UserId, VnodeId};
 use iris_vnode::conversation::KeyLog;
-use iris_vnode::{ChunkNumber, Conversation};
+use iris_vnode::home::Home;
+use iris_vnode::{ChunkNumber, Conversation, Members};
 
 use crate::commands::QueuedCommand;
+use crate::ephemeral::ReplyTo;
 use crate::memory::refs::ConversationKey;
 use crate::memory::users::OVERHEAD_BYTES;
 
@@ -21,9 +23,11 @@ pub(crate) struct CachedConversation {
     pub(crate) id: ConversationId,
     pub(crate) key: ConversationKey,
     pub(crate) vnode: VnodeId,
-    /// Cell that decides the conversation, if that is another one. The conversation is then empty here. For a group it is
-    /// known once the group is loaded.
+    /// Cell that decides the conversation, if that is another one. The conversation is then empty here. It is certain once
+    /// the conversation is loaded.
     pub(crate) remote_home: Option<CellId>,
+    /// `None` in a deployment with one cell.
+    pub(crate) homes: Option<Box<Homes>>,
     pub(crate) participants: Participants,
     /// State of the conversation, with its members and recent messages. `None` while it is being loaded.
     pub(crate) conversation: Option<Conversation>,
@@ -51,19 +55,63 @@ impl CachedConversation {
         self.conversation.as_ref().is_none_or(|loaded| loaded.last_change > committed)
             || !self.queue.is_empty()
             || self.has_receipts_scheduled
+            || self.homes.as_ref().is_some_and(|homes| homes.last_change > committed)
     }
+
+    /// Returns `true` for a loaded group of which this cell knows nothing, and which may be at home in another one.
+    pub(crate) fn is_unknown_group(&self) -> bool {
+        self.homes.as_ref().is_some_and(|homes| !homes.is_stored)
+            && self.conversation.as_ref().is_some_and(|loaded| matches!(loaded.members, Members::NotCreated))
+    }
+}
+
+/// The knowledge of a conversation about its own home, and about those of its members.
+#[derive(Debug, Default)]
+pub(crate) struct Homes {
+    /// `true` if a row of this cell names the conversation's home.
+    pub(crate) is_stored: bool,
+    /// Chunk in which this cell has chosen another one as the home.
+    pub(crate) chosen_in: ChunkNumber,
+    /// `true` if the conversation had no rows but those about homes when it was loaded.
+    pub(crate) had_no_rows: bool,
+    /// Homes to which entries are sent, for the members for whom that is not the first one.
+    pub(crate) members: BTreeMap<UserId, Home>,
+    pub(crate) probes: BTreeMap<UserId, SentProbe>,
+    /// Other cells that have asked for the group while it is being loaded.
+    pub(crate) askers: Vec<ReplyTo>,
+    /// Chunk with the last change of a row about homes.
+    pub(crate) last_change: ChunkNumber,
+}
+
+/// A probe to a member that has no answer yet.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct SentProbe {
+    pub(crate) number: u64,
+    /// Time from which on it counts as lost.
+    pub(crate) until: Monotonic,
+    /// Last message of the conversation before the probe. `None` once any other entry for the member has followed it.
+    pub(crate) behind: Option<Seq>,
+}
+
+/// The place to which a conversation sends the entries of a member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Address {
+    /// The member's own vnode, or the conversation's twin in another cell.
+    pub(crate) vnode: VnodeId,
+    /// Version of the member's home.
+    pub(crate) version: u16,
 }
 
 /// Kind of a conversation, with the vnodes of its members, to which its messages are delivered.
 #[derive(Debug)]
 pub(crate) enum Participants {
-    /// A direct conversation. `names` are its two users in ascending order, and `homes` their vnodes in the same order.
-    Direct { names: [UserId; 2], homes: [VnodeId; 2] },
+    /// A direct conversation. `names` are its two users in ascending order, and `homes` their addresses in the same order.
+    Direct { names: [UserId; 2], homes: [Address; 2] },
     /// A group. `homes` caches its members by vnode, with the version of the group from which they were computed. It is
     /// `None` until they are first needed.
     Group { homes: Option<(u64, MembersByVnode)> },
 }
 
 /// Members of a group, listed by the vnode to which they belong. The vnodes are in ascending order, and so are the
-/// users of each vnode.
-pub(crate) type MembersByVnode = Arc<Vec<(VnodeId, Vec<UserId>)>>;
+/// users of each vnode, each with the version of the user's home.
+pub(crate) type MembersByVnode = Arc<Vec<(VnodeId, Vec<(UserId, u16)>)>>;

@@ -84,6 +84,7 @@ fn evict_unused(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let is_needed = user.is_needed(committed)
         || user.is_renewal_scheduled
         || user.is_watched()
+        || user.state.iter().flat_map(|state| &state.home).any(|row| row.is_arriving())
         || !user.send_quota.is_full(rate, mono)
         || user.state.iter().flat_map(|state| &state.keys).any(|keys| keys.has_recent_writes(mono));
     if !is_needed && !std::mem::take(&mut user.used) {

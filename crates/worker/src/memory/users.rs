@@ -149,6 +149,13 @@ impl CachedUser {
             || !self.conversation_reads.is_empty()
     }
 
+    /// Returns `true` if an entry that was sent to the home with `version` can be appended to the inbox at once: the user is
+    /// loaded, has that home, and has no parked forwards.
+    #[inline]
+    pub(crate) fn takes_entries(&self, version: u16) -> bool {
+        self.state.as_ref().is_some_and(|state| state.home_version() == version) && !self.has_parked_forwards
+    }
+
     pub(crate) fn new(user: UserId, vnode: VnodeId) -> Self {
         Self {
             user,

@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use bytes::BufMut;
 use iris_protocol::{relay, wire};
-use iris_types::limits::CELLS_MAX;
 use iris_types::request::{Answer, ReadReceipts, Request};
 use iris_types::{
     CellId, ConversationId, DeviceSummary, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage, Refusal,
@@ -14,9 +13,10 @@ use iris_types::{
 };
 use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor};
 use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
+use iris_vnode::home::{Home, read_cell};
 use iris_vnode::revocation::Revocation;
 
-use crate::admin::{AdminAnswer, AdminCommand, GroupCommand};
+use crate::admin::{AdminAnswer, AdminCommand, GroupCommand, HomeStatus, MoveOrder};
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, RemoteCaller, ReplyTo, WatchPresence};
 
@@ -34,6 +34,13 @@ const CHECK_RECIPIENT: u8 = 28;
 const SPREAD_TYPING: u8 = 29;
 const REQUEST: u8 = 30;
 const ANSWER: u8 = 31;
+const FOR_USER: u8 = 33;
+const LOCATE_USER: u8 = 34;
+const LOCATE_GROUP: u8 = 35;
+const LOCATED: u8 = 36;
+const MEMBER_LEFT: u8 = 37;
+const MEMBER_FOUND: u8 = 38;
+const CHOSEN: u8 = 39;
 
 /// A value that can be encoded and decoded as a field of an ephemeral message.
 trait Field: Sized {
@@ -94,6 +101,15 @@ pub(super) fn put(into: &mut Vec<u8>, message: &Ephemeral) -> u8 {
         Ephemeral::Request { asker, request } => (REQUEST, put!(into, asker, request)),
         Ephemeral::Answer { number, answer } => (ANSWER, put!(into, number, answer)),
         Ephemeral::CheckRecipient { reply_to, user } => (CHECK_RECIPIENT, put!(into, reply_to, user)),
+        Ephemeral::ForUser { user, hops, message } => (FOR_USER, put!(into, user, hops, message)),
+        Ephemeral::LocateUser { reply_to, user } => (LOCATE_USER, put!(into, reply_to, user)),
+        Ephemeral::LocateGroup { reply_to, group } => (LOCATE_GROUP, put!(into, reply_to, group)),
+        Ephemeral::Located { number, home } => (LOCATED, put!(into, number, home)),
+        Ephemeral::MemberLeft { user, target, version } => (MEMBER_LEFT, put!(into, user, target, version)),
+        Ephemeral::Chosen { user, target } => (CHOSEN, put!(into, user, target)),
+        Ephemeral::MemberFound { user, target, number, home } => {
+            (MEMBER_FOUND, put!(into, user, target, number, home))
+        }
         Ephemeral::AskPermits { user, reply_to } => (ASK_PERMITS, put!(into, user, reply_to)),
         Ephemeral::Permits { user, granted, retry_after_ms } => {
             (PERMITS, put!(into, user, granted, retry_after_ms))
@@ -124,6 +140,18 @@ pub(super) fn read(kind: u8, from: &mut Reader) -> Result<Option<Ephemeral>, Mal
         REQUEST => Ephemeral::Request { asker: get(from)?, request: get(from)? },
         ANSWER => Ephemeral::Answer { number: get(from)?, answer: get(from)? },
         CHECK_RECIPIENT => Ephemeral::CheckRecipient { reply_to: get(from)?, user: get(from)? },
+        FOR_USER => Ephemeral::ForUser { user: get(from)?, hops: get(from)?, message: get(from)? },
+        LOCATE_USER => Ephemeral::LocateUser { reply_to: get(from)?, user: get(from)? },
+        LOCATE_GROUP => Ephemeral::LocateGroup { reply_to: get(from)?, group: get(from)? },
+        LOCATED => Ephemeral::Located { number: get(from)?, home: get(from)? },
+        MEMBER_LEFT => Ephemeral::MemberLeft { user: get(from)?, target: get(from)?, version: get(from)? },
+        CHOSEN => Ephemeral::Chosen { user: get(from)?, target: get(from)? },
+        MEMBER_FOUND => Ephemeral::MemberFound {
+            user: get(from)?,
+            target: get(from)?,
+            number: get(from)?,
+            home: get(from)?,
+        },
         ASK_PERMITS => Ephemeral::AskPermits { user: get(from)?, reply_to: get(from)? },
         PERMITS => Ephemeral::Permits { user: get(from)?, granted: get(from)?, retry_after_ms: get(from)? },
         _ => return Ok(None),
@@ -150,6 +178,7 @@ fn get<T: Field>(reader: &mut Reader) -> Result<T, Malformed> {
 }
 
 value!(bool, |value, into| into.put_u8(u8::from(*value)), |reader| reader.flag());
+value!(u8, |value, into| into.put_u8(*value), |reader| reader.u8());
 value!(u16, |value, into| into.put_u16(*value), |reader| reader.u16());
 value!(u32, |value, into| put_varint(into, u64::from(*value)), |reader| reader.count());
 value!(u64, |value, into| put_varint(into, *value), |reader| reader.varint());
@@ -170,9 +199,7 @@ value!(Box<AccountCall>, |value, into| put_sized(into, &value.encode()), |reader
 value!(Box<AccountAnswer>, |value, into| put_sized(into, &value.encode()), |reader| {
     AccountAnswer::decode(&reader.sized()?).map(Box::new)
 });
-value!(CellId, |value, into| into.put_u16(value.0), |reader| {
-    Some(Self(reader.u16()?)).filter(|cell| cell.0 < CELLS_MAX).ok_or(reader.malformed())
-});
+value!(CellId, |value, into| into.put_u16(value.0), |reader| read_cell(reader));
 // Requests and answers have the layout that they have between edge and core.
 value!(
     Box<Request>,
@@ -196,6 +223,9 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 });
 
 record!(GroupCursor: vnode, from);
+record!(Home: cell, version);
+record!(MoveOrder: to, version);
+record!(HomeStatus: home, moving_to, rows_copied);
 record!(ReplyTo: cell, worker, number);
 record!(RemoteCaller: reply_to, user, device);
 record!(ReadReceipts: target, seq, after, limit);
@@ -206,6 +236,21 @@ record!(DeviceSummary: device, label, registered_at, last_login, online);
 record!(WatchPresence: watcher, user, group, lookup);
 record!(PresenceQueryItem: number, place);
 record!(Typing: conversation, user, on);
+
+/// A message within another one: its kind 1, and its fields.
+impl Field for Box<Ephemeral> {
+    fn put(&self, into: &mut Vec<u8>) {
+        let mut fields = Vec::new();
+        into.put_u8(put(&mut fields, self));
+        into.put_slice(&fields);
+    }
+
+    fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        // One level is enough, and many would exhaust the stack.
+        let kind = Some(reader.u8()?).filter(|kind| *kind != FOR_USER).ok_or(reader.malformed())?;
+        read(kind, reader)?.map(Self::new).ok_or(reader.malformed())
+    }
+}
 
 impl<T: Field> Field for Option<T> {
     fn put(&self, into: &mut Vec<u8>) {
@@ -295,6 +340,7 @@ impl Field for AdminCommand {
                 put!(into, &4_u64, &revocation.user);
                 revocation.put_without_user(into);
             }
+            Self::Home { user, order } => put!(into, &12_u64, user, order),
             Self::Account { user, call } => put!(into, &5_u64, user, call),
             Self::Groups { user, command: GroupCommand::List { after } } => put!(into, &6_u64, user, after),
             Self::Groups { user, command: GroupCommand::Leave { group, id } } => {
@@ -320,6 +366,7 @@ impl Field for AdminCommand {
             (2, user) => Ok(Self::ListDevices { user }),
             (3, user) => Ok(Self::RevokeDevice { user, device: get(reader)? }),
             (4, user) => Revocation::read_of(user, reader).map(Self::Repeat),
+            (12, user) => Ok(Self::Home { user, order: get(reader)? }),
             (5, user) => Ok(Self::Account { user, call: get(reader)? }),
             (6, user) => Ok(Self::Groups { user, command: GroupCommand::List { after: get(reader)? } }),
             (7, user) => Ok(Self::Groups {
@@ -353,6 +400,7 @@ impl Field for AdminAnswer {
             Self::Done => put!(into, &0_u64),
             Self::Devices(devices) => put!(into, &1_u64, devices),
             Self::Refused(refusal) => put!(into, &2_u64, refusal),
+            Self::Home(status) => put!(into, &5_u64, status),
             Self::Account(answer) => put!(into, &3_u64, answer),
             Self::Groups { groups, others, next } => put!(into, &4_u64, groups, others, next),
         }
@@ -364,6 +412,7 @@ impl Field for AdminAnswer {
             1 => get(reader).map(Self::Devices),
             2 => get(reader).map(Self::Refused),
             3 => get(reader).map(Self::Account),
+            5 => get(reader).map(Self::Home),
             4 => Ok(Self::Groups { groups: get(reader)?, others: get(reader)?, next: get(reader)? }),
             _ => Err(reader.malformed()),
         }

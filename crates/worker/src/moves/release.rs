@@ -109,6 +109,7 @@ fn stop_serving(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Releas
     cx.forget_parked(vnode);
     cx.relays.forget(vnode);
     cx.cell_streams.forget_decisions(vnode);
+    cx.home_moves.forget(vnode, cx.config.vnodes);
     cx.presence_queries.forget(vnode, cx.config.vnodes);
     let (users, conversations) = vnodes.loaded_of(vnode);
     for slot in &conversations {
@@ -134,9 +135,9 @@ impl Context {
         let mut purposes = under_way.flatten().chain(self.loading.planned());
         purposes.any(|purpose| match purpose {
             LoadPurpose::Page(page) => page.rows.vnode == vnode,
-            LoadPurpose::Message { vnode: home, .. } | LoadPurpose::Directory { vnode: home, .. } => {
-                *home == vnode
-            }
+            LoadPurpose::Message { vnode: home, .. }
+            | LoadPurpose::Directory { vnode: home, .. }
+            | LoadPurpose::Move { vnode: home, .. } => *home == vnode,
             _ => false,
         })
     }

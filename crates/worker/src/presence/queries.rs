@@ -37,15 +37,14 @@ impl Context {
         self.answer(&caller, Answer::Presence(answers.collect()), ChunkNumber::default());
     }
 
-    /// Refuses presence queries for which not all answers have arrived in time. If only those of other cells are
-    /// missing, the query is answered without them, because a cut between cells may last.
+    /// Refuses presence queries for which not all answers have arrived in time. With several cells the query is
+    /// answered without them, because a cut between cells may last.
     pub(super) fn refuse_late_queries(&mut self) {
         while let Some(query) = self.presence_queries.lookups.first_entry()
             && query.get().until <= self.mono
         {
-            let (query, cells) = (query.remove(), self.config.cells);
-            if query.answers.iter().all(|(user, state)| state.is_some() || cells.remote_home(user).is_some())
-            {
+            let query = query.remove();
+            if self.config.cells.count() > 1 {
                 self.answer_query(query);
             } else {
                 self.refuse(&query.caller, ErrorCode::Unavailable, ChunkNumber::default());

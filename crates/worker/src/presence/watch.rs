@@ -118,7 +118,7 @@ pub(crate) fn ask_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef,
         Err(conversation) => wait_with(vnodes, cx, slot, conversation, UserCommand::AskPresence(request)),
         Ok(false) => presence_received(vnodes, cx, &user, (&other, group), PresenceState::Hidden, lookup),
         Ok(true) => {
-            if lookup.is_none() && cx.config.cells.remote_home(&other).is_some() {
+            if lookup.is_none() && cx.config.cells.count() > 1 {
                 expect_answer(vnodes, cx, slot, &(other.clone(), group));
             }
             let watch = WatchPresence { watcher: user, user: other.clone(), group, lookup };
@@ -127,7 +127,7 @@ pub(crate) fn ask_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef,
     }
 }
 
-/// Notes that the watch `key` of the user in `slot` waits for an answer from another cell. If an earlier request has got
+/// Notes that the watch `key` of the user in `slot` waits for an answer, which may have to come from another cell. If an earlier request has got
 /// none, the presence is unknown, and the watching connections are told `Hidden`, which says nothing about it.
 fn expect_answer(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, key: &WatchKey) {
     for watching in vnodes.users.get_mut(slot).into_iter().flat_map(|user| &mut user.watching) {

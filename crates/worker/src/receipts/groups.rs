@@ -81,7 +81,7 @@ pub(crate) fn send_group_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
         };
         for (author, receipt, event) in receipts::take_group_receipts(conversation, now, chunk) {
             commit(vnodes, cx, vnode, event, None);
-            let home = cx.destination_of(&author);
+            let home = vnodes.address_for_entry(cx, slot, &author);
             if let Some(delivered) =
                 deliver(vnodes, cx, vnode, (&author, home), InboxItem::GroupReceipt(receipt), chunk)
             {

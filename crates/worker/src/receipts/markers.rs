@@ -257,8 +257,12 @@ pub(crate) fn apply_receipt(
     marks: ReceiptMarkers,
     chunk: ChunkNumber,
 ) {
-    if let Some(home) = vnodes.conversations.get(slot).and_then(|state| state.remote_home) {
-        return pass_on_markers(vnodes, cx, (slot, home), user, marks, chunk);
+    if vnodes
+        .conversations
+        .get(slot)
+        .is_some_and(|state| state.remote_home.is_some() || state.is_unknown_group())
+    {
+        return pass_on_markers(vnodes, cx, slot, user, marks, chunk);
     }
     let at = cx.now;
     let loaded = vnodes.conversations.get_mut(slot).and_then(|state| {
@@ -275,7 +279,7 @@ pub(crate) fn apply_receipt(
     commit(vnodes, cx, vnode, event, None);
     match audience {
         ReceiptAudience::Member(other, marks) => {
-            let home = cx.destination_of(&other);
+            let home = vnodes.address_for_entry(cx, slot, &other);
             let item = InboxItem::Receipt(Receipt { conversation, user: user.clone(), marks, at });
             if let Some(delivered) = deliver(vnodes, cx, vnode, (&other, home), item, chunk) {
                 cx.push_entry(delivered, None, chunk);

@@ -15,10 +15,8 @@ use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
 use crate::memory::vnodes::Vnodes;
-use crate::messages::{MessageAnswer, MessagePart, MessageQuery, WorkerMessage};
-use crate::output::Output;
+use crate::messages::{MessageAnswer, MessagePart};
 use crate::references::state::{Draft, ReferringPage};
-use crate::tasks::Task;
 
 /// Answers a request with a page: immediately, or when the messages to which the page refers are read.
 pub(crate) fn answer_page(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, draft: Draft) {
@@ -58,23 +56,15 @@ fn request_messages(cx: &mut Context, number: u64, mut page: ReferringPage) {
     cx.referring_pages.deadlines.insert((until, number));
     cx.referring_pages.waiting.insert(number, page);
     for (to, messages) in by_worker {
-        let query = MessageQuery {
-            asker: cx.config.index,
-            page: number,
-            wait_ms: REFERENCES_WAIT_MS_MAX,
-            part,
-            messages,
-        };
-        if to == cx.config.index {
-            cx.tasks.push_back(Task::FindMessages(Box::new(query)));
-        } else {
-            cx.push_output(Output::ToWorker { to, message: WorkerMessage::MessageQuery(query) });
-        }
+        cx.query_messages(to, number, part, messages);
     }
 }
 
 /// Adds messages to the page that waits for them. Sends the page if it has all of its messages.
 pub(crate) fn messages_found(vnodes: &mut Vnodes, cx: &mut Context, answer: MessageAnswer) {
+    if !cx.referring_pages.waiting.contains_key(&answer.page) && !cx.referring_pages.fetches.is_empty() {
+        return cx.message_fetched(answer);
+    }
     let now = cx.mono;
     let (lost, unreadable): (Vec<_>, Vec<_>) =
         answer.unreadable.into_iter().partition(|(_, run)| cx.referring_pages.is_given_up(*run, now));

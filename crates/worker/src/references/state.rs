@@ -8,6 +8,7 @@ use iris_types::{Monotonic, RunName, VnodeId};
 use iris_vnode::list_conversations::ConversationsDraft;
 use iris_vnode::page::{FoundMessages, MessageKey};
 use iris_vnode::read_inbox::InboxDraft;
+use iris_vnode::rows::MessageRow;
 
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
@@ -35,6 +36,21 @@ pub(crate) struct ReferringPages {
     /// message whose read from such a run fails counts as lost at once. Otherwise an inbox with many such messages
     /// would wait for each of them.
     pub(super) unreadable_runs: BTreeMap<RunName, Monotonic>,
+    /// Messages that are read for rows and forwards that go to another cell.
+    pub(super) fetches: BTreeMap<MessageKey, Fetch>,
+}
+
+/// The read of one message for rows and forwards that go to another cell.
+#[derive(Debug)]
+pub(super) struct Fetch {
+    pub(super) vnode: VnodeId,
+    /// Number of the latest query, which no page has.
+    pub(super) number: u64,
+    /// Time at which the query is repeated, or the result is dropped.
+    pub(super) until: Monotonic,
+    pub(super) attempts: u32,
+    /// The result, in which `None` means that the message is lost.
+    pub(super) found: Option<Option<MessageRow>>,
 }
 
 /// Destination of a referenced message that is being read: the asking worker, the serial number of its page, and the
@@ -132,6 +148,10 @@ impl ReferringPages {
     }
 
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
-        self.deadlines.first().map(|(until, _)| *until)
+        let page = self.deadlines.first().map(|(until, _)| *until);
+        if self.fetches.is_empty() {
+            return page;
+        }
+        self.fetches.values().map(|fetch| fetch.until).chain(page).min()
     }
 }

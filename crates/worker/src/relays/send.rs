@@ -10,6 +10,7 @@ use iris_types::{
     VnodeId,
 };
 use iris_vnode::ChunkNumber;
+use iris_vnode::home::Home;
 
 use crate::admin::AdminAnswer;
 use crate::admin::AdminId;
@@ -43,8 +44,7 @@ impl Context {
         if self.relays.waiting.len() >= RELAYS_MAX {
             return self.refuse_relay(origin, ErrorCode::Busy.into());
         }
-        self.relays.last += 1;
-        let (number, until) = (self.relays.last, self.mono.plus_millis(RELAY_MS_MAX));
+        let (number, until) = (self.relays.new_number(), self.mono.plus_millis(RELAY_MS_MAX));
         let message = message(ReplyTo { cell: self.config.cells.own(), worker: self.config.index, number });
         self.send_ephemeral_in(cell, vnode, message.clone());
         self.relays.waiting.insert(number, Relay { origin, cell, vnode, message, until });
@@ -72,8 +72,10 @@ impl Context {
 
     /// Sends the unanswered requests and commands for the vnodes `moved` again, because these vnodes have new owners.
     pub(crate) fn relay_to_new_owners(&mut self, moved: &BTreeSet<VnodeId>) {
-        let waiting =
-            self.relays.waiting.values().filter(|relay| relay.cell.is_none() && moved.contains(&relay.vnode));
+        let is_due = |relay: &&Relay| {
+            relay.cell.is_none() && moved.contains(&relay.vnode) && relay.message.may_repeat()
+        };
+        let waiting = self.relays.waiting.values().filter(is_due);
         for (vnode, message) in waiting.map(|relay| (relay.vnode, relay.message.clone())).collect::<Vec<_>>()
         {
             self.send_ephemeral(vnode, message);
@@ -148,8 +150,31 @@ impl Context {
         }
     }
 
+    /// Gives the answer about a home to the command that has asked.
+    pub(crate) fn located(&mut self, number: u64, home: Option<Home>) {
+        match self.relays.waiting.remove(&number) {
+            Some(Relay { origin: Origin::Location { conversation, number }, message, .. }) => {
+                let user = if let Ephemeral::LocateUser { user, .. } = message { Some(user) } else { None };
+                self.tasks.push_back(Task::Located {
+                    command: (conversation, number),
+                    user,
+                    answer: Ok(home),
+                });
+            }
+            Some(relay) => self.refuse_relay(relay.origin, ErrorCode::Unavailable.into()),
+            None => {} // The question was sent twice, or given up because it took too long.
+        }
+    }
+
     fn refuse_relay(&mut self, origin: Origin, refusal: Refusal) {
         match origin {
+            Origin::Location { conversation, number } => {
+                self.tasks.push_back(Task::Located {
+                    command: (conversation, number),
+                    user: None,
+                    answer: Err(refusal),
+                });
+            }
             Origin::Request { session, id, .. } => {
                 self.refuse_session(session, id, refusal, ChunkNumber::default())
             }

@@ -58,6 +58,11 @@ pub(crate) enum Origin {
         conversation: ConversationKey,
         number: u64,
     },
+    /// The queued command with `number`, which waits to learn a home.
+    Location {
+        conversation: ConversationKey,
+        number: u64,
+    },
 }
 
 impl Relays {
@@ -72,6 +77,17 @@ impl Relays {
     pub(crate) fn forget(&mut self, vnode: VnodeId) {
         self.waiting
             .retain(|_, relay| !matches!(relay.origin, Origin::Request { home, .. } if home == vnode));
+    }
+
+    /// Returns a number for a question that neither this worker nor an earlier one has used.
+    pub(crate) const fn new_number(&mut self) -> u64 {
+        self.last += 1;
+        self.last
+    }
+
+    /// Returns `true` if another worker has passed the admin command `id` on to this one.
+    pub(crate) fn is_running(&self, id: AdminId) -> bool {
+        self.running.contains_key(&id)
     }
 
     pub(crate) fn count(&self) -> usize {

@@ -41,8 +41,8 @@ pub(crate) fn detach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionI
     connection_count_changed(vnodes, cx, user, before, after);
 }
 
-/// Removes a user's sessions because the user's vnode is being released. Watchers are not told that the user is
-/// offline, and the connections stay open: the edges register them with the vnode's next owner.
+/// Removes a user's sessions because the user's vnode is being released, or the user has moved. Watchers are not told
+/// that the user is offline, and no connection is closed: edges register those of a vnode with its next owner.
 pub(crate) fn forget_sessions(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let Some(user) = vnodes.users.get_mut(slot) else { return }; // Users with sessions are in memory.
     let before = std::mem::take(&mut user.sessions).len();
@@ -122,7 +122,7 @@ pub(crate) fn run_attach(
 ) {
     vnodes.nonces.expire(cx.mono);
     let claimed_at = vnodes.user_at_home(slot).map_or(cx.started, |(_, hosted)| hosted.claimed_at);
-    let times = cx.times_since(claimed_at);
+    let times = cx.times_since(claimed_at.max(vnodes.nonces.arrival(&login.user)));
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let user = vnodes.users.get_mut(slot);
     let loaded = user.and_then(|user| Some((user.vnode, &user.sessions, user.state.as_mut()?)));

@@ -13,6 +13,7 @@ use crate::delivery::inbox::deliver_conversation_state;
 use crate::delivery::streams::{is_direct, queue_forward};
 use crate::loading::user_conversations::{change_user_conversation, ensure_user_conversation};
 use crate::log::commit::commit;
+use crate::memory::conversations::Address;
 use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Effect;
@@ -44,7 +45,8 @@ pub(crate) fn decide_block(
         if !is_planted(Bug::BlockNotStored) {
             commit(vnodes, cx, vnode, event, None);
         }
-        send_block(vnodes, cx, vnode, &caller.user, &block.user, block.on, chunk);
+        let address = vnodes.address_for_entry(cx, slot, &caller.user);
+        send_block(vnodes, cx, vnode, (&caller.user, address), &block.user, block.on, chunk);
     }
     let seen = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref());
     let seen = seen.map_or(chunk, |conversation| cx.chunk_for_read(conversation, conversation.last_change));
@@ -56,23 +58,23 @@ pub(crate) fn send_block(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     source: iris_types::VnodeId,
-    user: &UserId,
+    (user, Address { vnode: destination, version }): (&UserId, Address),
     other: &UserId,
     on: bool,
     chunk: ChunkNumber,
 ) {
-    let destination = cx.destination_of(user);
     let conversation = ConversationId::direct(user, other);
     let slot = vnodes.user_index.get(user).copied();
     let slot = slot.filter(|slot| {
-        vnodes.is_user_loaded(*slot) && ensure_user_conversation(vnodes, cx, *slot, conversation)
+        vnodes.users.get(*slot).is_some_and(|user| user.takes_entries(version))
+            && ensure_user_conversation(vnodes, cx, *slot, conversation)
     });
     match slot {
         Some(slot) if is_direct(vnodes, cx, source, destination) => {
             take_block(vnodes, cx, slot, other, on, chunk);
         }
         _ => {
-            let forward = Forward::Block { user: user.clone(), other: other.clone(), on };
+            let forward = Forward::Block { user: user.clone(), version, other: other.clone(), on };
             queue_forward(vnodes, cx, source, destination, forward, chunk);
         }
     }

@@ -7,6 +7,7 @@ use iris_vnode::{ChunkNumber, revoke_tokens};
 use crate::admin::AdminAnswer;
 use crate::admin::{AdminCommand, AdminId};
 use crate::context::Context;
+use crate::homes::orders::run_order;
 use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
@@ -46,6 +47,7 @@ pub(crate) fn run_admin(
             return revoke_device(vnodes, cx, slot, id, &user, &device);
         }
         AdminCommand::Account { call, .. } => return run_account_call(vnodes, cx, slot, id, *call),
+        AdminCommand::Home { order, .. } => return run_order(vnodes, cx, (slot, id), order),
         AdminCommand::Groups { .. } => return cx.defect("a command about groups that was not relayed"),
         AdminCommand::Repeat(revocation) => {
             let events = revocation.repeat(state, times.now, chunk);

@@ -8,6 +8,7 @@ use iris_vnode::send_message::{Decision, DedupLookup, decide};
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, StoredMessage};
 
 use crate::admission::send_quota::consume_quota;
+use crate::cells::locations::record_home;
 use crate::cells::queued::{end_decision, store_refusal};
 use crate::cells::state::{TwinStream, is_stand_in};
 use crate::commands::enqueue::conversation_change;
@@ -47,8 +48,8 @@ pub(crate) fn decide_send(
         Durability::BestEffort if cx.is_critical(conversation) => Durability::Quorum,
         asked => asked,
     };
-    let decision = if is_stand_in(caller.session) {
-        match decide_remote(vnodes, cx, slot, (caller, author), send, lookups) {
+    let decision = if cx.config.cells.count() > 1 {
+        match decide_among_cells(vnodes, cx, slot, (caller, author), send, lookups) {
             Some(decision) => decision,
             None => return, // The sender gets its result in another way.
         }
@@ -69,10 +70,10 @@ pub(crate) fn decide_send(
     }
 }
 
-/// Decides a message from another cell. Returns the decision if the message was relayed, for the caller to act on. That about
-/// a queued message is committed here, with the result for its sender.
+/// Decides a message in a deployment with several cells, where a copy of it may be under way even if its sender is here.
+/// Returns the decision for the caller to act on. That about a queued message is committed here, with the result for its sender.
 #[cold]
-fn decide_remote(
+fn decide_among_cells(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     slot: ConversationRef,
@@ -82,7 +83,7 @@ fn decide_remote(
 ) -> Option<Decision> {
     let (stream, chunk) = (TwinStream::behind(caller.session), cx.log.open_chunk_number());
     let state = vnodes.conversations.get_mut(slot)?;
-    let (vnode, conversation) = (state.vnode, state.conversation.as_mut()?);
+    let (vnode, key, conversation) = (state.vnode, state.key, state.conversation.as_mut()?);
     let (id, is_new) = (
         (conversation.id, send.id),
         lookups.accepted.is_none() && conversation.uncommitted_send(send.id).is_none(),
@@ -98,6 +99,10 @@ fn decide_remote(
         && store_refusal(vnodes, cx, vnode, id, *code, stream.is_some())
     {
         *after = chunk;
+        // A home that is chosen later would not know of the refusal.
+        if matches!(author, Author::Side(_)) {
+            record_home(vnodes, cx, (vnode, key), cx.config.cells.own());
+        }
     }
     let Some(stream) = stream else { return Some(decision) };
     let outcome =
@@ -115,7 +120,7 @@ fn decide_remote(
         Decision::Refused { code: ErrorCode::IdTooOld, .. } => QueuedOutcome::Refused(ErrorCode::Expired),
         Decision::Refused { code, .. } => QueuedOutcome::Refused(code),
     };
-    end_decision(vnodes, cx, stream, (&caller.user, send.id), outcome);
+    end_decision(vnodes, cx, stream, (&caller.user, send), Some(outcome));
     None
 }
 
@@ -168,7 +173,8 @@ fn commit_send(
         Authorship::Group { .. } => deliver_group_message(vnodes, cx, slot, Some(caller), event, None, chunk),
     };
     // Only an answer that leaves with the commit can take the place of the entry in the sender's inbox.
-    let own = vnodes.user_index.get(&caller.user).copied().filter(|_| sent.durability == Durability::Quorum);
+    let replaces_entry = sent.durability == Durability::Quorum && !is_stand_in(caller.session);
+    let own = vnodes.user_index.get(&caller.user).copied().filter(|_| replaces_entry);
     let is_own = |delivered: &&DeliveredEntry| Some(delivered.slot) == own;
     let offset = delivered.iter().find(is_own).map(|delivered| delivered.entry.offset());
     let after = if is_planted(Bug::AckBeforeCommit) { ChunkNumber::default() } else { chunk };

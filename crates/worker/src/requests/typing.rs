@@ -8,6 +8,7 @@ use iris_types::limits::TYPING_INTERVAL_MS;
 use iris_types::{CellId, ConversationId, Flags, Target, Typing, UserId};
 use iris_vnode::Members;
 
+use crate::cells::locations::send_to_home;
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
@@ -50,12 +51,9 @@ pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, ta
         return;
     }
     let state = conversation_of(vnodes, cx, user, target).and_then(|slot| vnodes.conversations.get(slot));
-    if let Some((home @ Some(_), vnode)) = state.map(|state| (state.remote_home, state.vnode)) {
-        return cx.send_ephemeral_in(
-            home,
-            vnode,
-            Ephemeral::Typing { user: user.clone(), target: target.clone(), on },
-        );
+    if let Some(state) = state.filter(|state| state.remote_home.is_some()) {
+        let message = Ephemeral::Typing { user: user.clone(), target: target.clone(), on };
+        return send_to_home(cx, state, user, target, message);
     }
     let loaded = state.and_then(|state| Some((state.id, state.vnode, state.conversation.as_ref()?)));
     let Some((id, vnode, conversation)) = loaded else { return }; // It is being loaded, or its rows are damaged.
@@ -73,7 +71,8 @@ pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, ta
     let typing = Arc::new(Typing { conversation: id, user: user.clone(), on });
     let mut cells: BTreeMap<Option<CellId>, Vec<UserId>> = BTreeMap::new();
     for other in others {
-        cells.entry(cx.config.cells.remote_home(&other)).or_default().push(other);
+        let address = cx.address_of(state.and_then(|state| state.homes.as_deref()), &other);
+        cells.entry(cx.config.cells.behind(address.vnode)).or_default().push(other);
     }
     spread_typing(cx, cells.remove(&None).unwrap_or_default(), &typing);
     for (cell, to) in cells {

@@ -184,7 +184,7 @@ fn decide(
     (caller, request): (&Caller, &KeyRequest),
     rows: &KeyRows,
 ) -> Option<NeededKeyRows> {
-    let generation = vnodes.user_at_home(slot).map(|(_, hosted)| Generation::of(hosted.epoch).0);
+    let generation = vnodes.generation_of(slot);
     let loaded =
         vnodes.users.get_mut(slot).and_then(|user| Some((&user.user, user.state.as_mut()?, generation?)));
     let Some((user, state, generation)) = loaded else {
@@ -339,4 +339,11 @@ fn add_rows(rows: &mut KeyRows, read: KeyRead, found: ReadResult) -> Result<(), 
 
 fn last_change(state: &UserState) -> ChunkNumber {
     state.keys.as_ref().map_or(ChunkNumber::default(), |keys| keys.last_change)
+}
+
+impl Vnodes {
+    /// Returns the generation of the data in which the user in `slot` is stored. `None` if the slot is free.
+    pub(crate) fn generation_of(&mut self, slot: UserRef) -> Option<u16> {
+        self.user_at_home(slot).map(|(_, hosted)| Generation::of(hosted.epoch).0)
+    }
 }

@@ -1,5 +1,6 @@
 //! Conversations with members in several cells: queued messages, cut links, and requests that are relayed.
 
+mod homes;
 mod regions;
 
 use iris_types::limits::{ID_AHEAD_MS_MAX, WATCH_LEASE_MS};
@@ -246,14 +247,6 @@ fn commands_of_operators_reach_users_and_groups_in_other_cells() {
     }
     assert_eq!(regions.cells[1].closed, [(session(&bert), ErrorCode::TokenRevoked)]);
     assert_eq!(regions.texts(&anna), ["<created>", "<left>"]);
-}
-
-#[test]
-fn cell_does_not_serve_the_users_of_another() {
-    let (mut regions, anna, bert) = pair(small());
-    assert_eq!(refused(regions.cells[0].attach(&bert)), Some(ErrorCode::Unavailable));
-    let send = message(regions.id(), &anna, "misrouted");
-    assert_eq!(regions.cells[0].send_as(&bert, send), Err(ErrorCode::Unavailable));
 }
 
 #[test]

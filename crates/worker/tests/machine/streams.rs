@@ -206,7 +206,8 @@ fn forward(to: &str, text: &str) -> iris_vnode::QueuedForward {
         sent_at: iris_types::Timestamp(NOON),
         body: iris_vnode::EntryBody::Copy(body(text)),
     };
-    iris_vnode::Forward::Entry { to: user(to), item: iris_types::InboxItem::Message(message) }.into()
+    iris_vnode::Forward::Entry { version: 0, to: user(to), item: iris_types::InboxItem::Message(message) }
+        .into()
 }
 
 #[test]

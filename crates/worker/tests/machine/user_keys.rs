@@ -37,7 +37,7 @@ fn append(after: u32, entry: &str) -> Request {
         .into()
 }
 
-fn read_list(name: &str) -> Request {
+pub(crate) fn read_list(name: &str) -> Request {
     KeyRequest::ReadDeviceList(ReadDeviceList { user: user(name), after: None }).into()
 }
 
@@ -47,7 +47,7 @@ fn put(numbers: Range<u32>) -> Request {
         .into()
 }
 
-fn claim(name: &str) -> Request {
+pub(crate) fn claim(name: &str) -> Request {
     KeyRequest::ClaimPrekeys(ClaimPrekeys {
         user: user(name),
         devices: vec![device("d")],
@@ -56,7 +56,7 @@ fn claim(name: &str) -> Request {
     .into()
 }
 
-fn back_up(key_events: Range<u64>, text: &str) -> Request {
+pub(crate) fn back_up(key_events: Range<u64>, text: &str) -> Request {
     let record = |number| KeyBackupRecord {
         conversation: TALK,
         key_event: KeyEventNumber(number),
@@ -65,7 +65,7 @@ fn back_up(key_events: Range<u64>, text: &str) -> Request {
     KeyRequest::PutKeyBackup(key_events.map(record).collect()).into()
 }
 
-fn read_backup() -> Request {
+pub(crate) fn read_backup() -> Request {
     KeyRequest::ReadKeyBackup(ReadKeyBackup { conversation: TALK, up_to: KeyEventNumber(u64::MAX), limit: 3 })
         .into()
 }
@@ -79,7 +79,7 @@ fn read_shared() -> Request {
 }
 
 /// Returns the keys in an answer, separated by spaces. Of claimed prekeys it shows the one-time prekey if there is one.
-fn shown(answer: Answer) -> String {
+pub(crate) fn shown(answer: Answer) -> String {
     let parts: Vec<Bytes> = match answer {
         Answer::Done => vec![bytes("done")],
         Answer::Refused { refusal, .. } => vec![bytes(refusal.code.name())],
@@ -109,7 +109,7 @@ fn page(world: &mut World, name: &str) -> DeviceListPage {
 }
 
 /// Logs a user in, and stores keys of every kind.
-fn set_up(world: &mut World, name: &str) {
+pub(crate) fn set_up(world: &mut World, name: &str) {
     world.attach(name);
     let requests = [append(0, "first"), put(0..10), back_up(1..2, "root"), share("name", "value")];
     assert_eq!(requests.map(|request| ask(world, name, request)), ["done", "10 left", "", "done"]);

@@ -41,6 +41,7 @@ const ACTIONS: Record<string, string> = {
   'revoke-token': 'Revocation of a token',
   plan: 'Change of the cluster',
   lift: 'End of an isolation',
+  home: 'Move to another region',
 };
 
 const OUTCOMES = { done: '', refused: 'Refused', unknown: 'Result unknown' };

@@ -1,11 +1,11 @@
 //! Several worlds as the cells of one deployment, with links that take time and can be cut.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use iris_types::placement::Cells;
 use iris_types::request::{Answer, Request, SendMessage};
 use iris_types::{CellId, MessageId};
-use iris_worker::{WorkerLimits, WorkerMessage};
+use iris_worker::{AdminAnswer, AdminCommand, HomeStatus, MoveOrder, WorkerLimits, WorkerMessage};
 
 use crate::world::{World, message, user};
 
@@ -16,6 +16,8 @@ pub(crate) struct Regions {
     pub(crate) cells: Vec<World>,
     /// Directions in which messages are lost, each as the numbers of two cells.
     pub(crate) cut: Vec<(usize, usize)>,
+    /// Homes of the users who have moved.
+    moved: BTreeMap<String, usize>,
     /// Messages between cells, each with the time of its arrival and its destination.
     under_way: VecDeque<(u64, usize, WorkerMessage)>,
 }
@@ -29,7 +31,12 @@ impl Regions {
             world.start(2);
             world
         };
-        Self { cells: (0..count).map(start).collect(), cut: Vec::new(), under_way: VecDeque::new() }
+        Self {
+            cells: (0..count).map(start).collect(),
+            cut: Vec::new(),
+            moved: BTreeMap::new(),
+            under_way: VecDeque::new(),
+        }
     }
 
     /// Returns a name that begins with `prefix`, of a user who is at home in `cell`.
@@ -40,7 +47,38 @@ impl Regions {
 
     pub(crate) fn home(&mut self, name: &str) -> &mut World {
         let cell = self.cells[0].cells.of_user(&user(name));
-        &mut self.cells[usize::from(cell.0)]
+        &mut self.cells[self.moved.get(name).copied().unwrap_or(cell.0.into())]
+    }
+
+    /// Gives an order about a user's home, or asks for it, and lets time pass until it is answered.
+    pub(crate) fn status(&mut self, name: &str, order: Option<MoveOrder>) -> HomeStatus {
+        self.home(name).revoke(AdminCommand::Home { user: user(name), order });
+        for _ in 0..2_000 {
+            match self.home(name).admin.pop() {
+                Some(AdminAnswer::Home(status)) => return status,
+                Some(other) => panic!("{other:?}"),
+                None => self.step(10),
+            }
+        }
+        panic!("no answer in 20 s");
+    }
+
+    pub(crate) fn order_move(&mut self, name: &str, to: usize) -> HomeStatus {
+        let version = self.status(name, None).home.version;
+        self.status(name, Some(MoveOrder { to: CellId(to as u16), version }))
+    }
+
+    /// Lets enough time pass for a move and all that follows from it, and checks that it has ended in the cell `to`.
+    pub(crate) fn await_move(&mut self, name: &str, to: usize) {
+        self.pass(4_000);
+        self.moved.insert(name.to_owned(), to);
+        let status = self.status(name, None);
+        assert_eq!((usize::from(status.home.cell.0), status.moving_to), (to, None));
+    }
+
+    pub(crate) fn move_home(&mut self, name: &str, to: usize) {
+        self.order_move(name, to);
+        self.await_move(name, to);
     }
 
     /// Returns a message id that is new in all cells.

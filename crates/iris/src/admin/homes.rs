@@ -1,0 +1,147 @@
+//! `iris admin home`: shows in which regions users are at home, and moves them.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail};
+use iris_console::{print_error, print_line};
+use iris_types::UserId;
+use iris_types::limits::{HOME_PATIENCE_MS, HOME_REQUEST_USERS_MAX};
+use serde::{Deserialize, Serialize};
+
+use super::{AdminRequest, ask};
+use crate::cli::Home;
+use crate::clock::wall;
+
+/// Pause between two looks at moves that have not ended.
+const PAUSE: Duration = Duration::from_millis(300);
+
+/// A question about the homes of at most [`HOME_REQUEST_USERS_MAX`] users. The reply is a [`HomeReport`] for each, as JSON.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct HomesRequest {
+    pub(crate) users: Vec<String>,
+    pub(crate) change: Option<HomeChange>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum HomeChange {
+    MoveTo(String),
+    Cancel,
+}
+
+/// The state of one user's home.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum HomeReport {
+    In(String),
+    Moving {
+        from: String,
+        to: String,
+        rows_copied: u64,
+    },
+    /// The user's region has not answered in time, or is busy. It may have made the change.
+    Unknown,
+    Refused(String),
+}
+
+pub(super) fn run(arguments: &Home) -> Result<()> {
+    let (socket, mut users) =
+        (arguments.server.socket()?, BTreeSet::from_iter(arguments.users.iter().cloned()));
+    if let Some(file) = &arguments.file {
+        let text =
+            std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
+        for name in text.lines().map(str::trim).filter(|name| !name.is_empty()) {
+            users.insert(UserId::new(name).with_context(|| format!("`{name}` in {}", file.display()))?);
+        }
+    }
+    let users: Vec<String> = users.iter().map(UserId::to_string).collect();
+    if let Some(region) = &arguments.to {
+        return move_to(&socket, users, region);
+    }
+    let reports = ask_about(&socket, &users, arguments.cancel.then_some(&HomeChange::Cancel))?;
+    users.iter().zip(&reports).for_each(|(user, report)| print_line!("{user} {report}"));
+    if reports.iter().any(|report| matches!(report, HomeReport::Unknown | HomeReport::Refused(_))) {
+        bail!("not every region has answered: repeat the command");
+    }
+    Ok(())
+}
+
+/// Returns a report for each of `users`, after making `change`.
+pub(crate) fn ask_about(
+    socket: &Path,
+    users: &[String],
+    change: Option<&HomeChange>,
+) -> Result<Vec<HomeReport>> {
+    let mut reports = Vec::with_capacity(users.len());
+    for users in users.chunks(HOME_REQUEST_USERS_MAX) {
+        let request = AdminRequest::Homes(HomesRequest { users: users.to_vec(), change: change.cloned() });
+        reports.extend(serde_json::from_str::<Vec<HomeReport>>(&ask(socket, &request)?)?);
+    }
+    Ok(reports)
+}
+
+/// Moves users to `region`, and prints the progress until all are there, or until nothing has happened for long.
+pub(crate) fn move_to(socket: &Path, users: Vec<String>, region: &str) -> Result<()> {
+    let (count, change) = (users.len(), HomeChange::MoveTo(region.to_owned()));
+    // An order is given again only while it has no answer, so that another operator can cancel it.
+    let (mut unordered, mut moving, mut failed) = (users, Vec::new(), 0);
+    let (mut progress, mut progress_at) = ((0, 0), wall());
+    loop {
+        let (ordered, watched) = (std::mem::take(&mut unordered), std::mem::take(&mut moving));
+        let reports =
+            [ask_about(socket, &watched, None)?, ask_about(socket, &ordered, Some(&change))?].concat();
+        let (first_ordered, mut rows) = (watched.len(), 0);
+        for (place, (user, report)) in watched.into_iter().chain(ordered).zip(reports).enumerate() {
+            match report {
+                HomeReport::In(home) if home == region => {}
+                HomeReport::Moving { to, rows_copied, .. } if to == region => {
+                    rows += rows_copied;
+                    moving.push(user);
+                }
+                HomeReport::Unknown if place < first_ordered => moving.push(user),
+                HomeReport::Unknown => unordered.push(user),
+                report => {
+                    failed += 1;
+                    print_error!("{user} {report}");
+                }
+            }
+        }
+        let left = moving.len() + unordered.len();
+        if left == 0 {
+            break;
+        }
+        if progress != (left, rows) {
+            (progress, progress_at) = ((left, rows), wall());
+            print_line!(
+                "{} of {count} in {region}, {left} moving with {rows} rows copied",
+                count - left - failed
+            );
+        } else if wall().millis_since(progress_at) > HOME_PATIENCE_MS {
+            bail!(
+                "{left} moves get no further. They end by themselves when the regions reach each other, unless you cancel them"
+            );
+        }
+        std::thread::park_timeout(PAUSE);
+    }
+    print_line!("{} of {count} in {region}", count - failed);
+    if failed > 0 {
+        bail!("{failed} have not moved there");
+    }
+    Ok(())
+}
+
+impl std::fmt::Display for HomeReport {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::In(region) => write!(f, "in {region}"),
+            Self::Moving { from, to, rows_copied } => {
+                write!(f, "in {from}, moving to {to}: {rows_copied} rows copied")
+            }
+            Self::Unknown => f.write_str("unknown: no answer"),
+            Self::Refused(reason) => write!(f, "refused: {reason}"),
+        }
+    }
+}
