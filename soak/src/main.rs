@@ -1,4 +1,4 @@
-//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | regions | document`.
+//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | moves | regions | document`.
 //!
 //! They are not part of the product. `iris-bench` generates the load, and the checkers of `iris-history` verify what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
@@ -14,6 +14,7 @@ mod filler;
 // The load generator shares the processors with the server, so it gets the faster allocator of `iris bench`.
 #[path = "../../crates/iris/src/memory.rs"]
 mod memory;
+mod moves;
 mod options;
 mod recorded_clients;
 mod recorder;
@@ -67,6 +68,12 @@ fn run(scenario: Scenario) -> Result<()> {
             let report = regions::regions(&options)?;
             report.publish(options.load.json.as_deref())?;
             regions::check(&report)
+        }
+        Scenario::Moves(mut options) => {
+            options.load.program = Some(iris.clone());
+            let report = moves::moves(&options, &iris)?;
+            report.publish(options.load.json.as_deref())?;
+            moves::check(&report)
         }
         Scenario::Chaos(options) => chaos::run(&options, &iris),
         Scenario::Document(options) => document::write(&options),

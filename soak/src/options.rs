@@ -24,6 +24,8 @@ pub(crate) enum Scenario {
     Fill(Fill),
     /// Delay and cut the links between regions under load: latency, how fast a backlog drains, and that nothing is lost
     Regions(Regions),
+    /// Move the homes of 10,000 connected users to other regions under load, and check that no send fails
+    Moves(Moves),
     /// Write a document from the JSON results of benchmarks
     Document(Document),
     /// Cause faults in a cluster of real processes, and check that no message is lost, duplicated or out of order
@@ -87,18 +89,32 @@ pub(crate) struct Fill {
 pub(crate) struct Regions {
     #[command(flatten)]
     pub(crate) load: Load,
-    /// Number of regions
-    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(2..=5))]
-    pub(crate) regions: u8,
-    /// Delay in each direction between all regions, in milliseconds
-    #[arg(long, default_value_t = 150)]
-    pub(crate) delay_ms: u16,
+    #[command(flatten)]
+    pub(crate) network: Network,
     /// Seconds for which one region is cut off from the others
     #[arg(long, default_value_t = 600)]
     pub(crate) cut_seconds: u64,
     /// Number of cuts of up to 4 seconds that follow
     #[arg(long, default_value_t = 100)]
     pub(crate) short_cuts: u32,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Moves {
+    #[command(flatten)]
+    pub(crate) load: Load,
+    #[command(flatten)]
+    pub(crate) network: Network,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Network {
+    /// Number of regions
+    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(2..=5))]
+    pub(crate) regions: u8,
+    /// Delay in each direction between all regions, in milliseconds
+    #[arg(long, default_value_t = 150)]
+    pub(crate) delay_ms: u16,
 }
 
 #[derive(Debug, Args)]

@@ -69,6 +69,11 @@ impl RecordedClients {
     /// Waits until all messages have arrived. Then new devices read everything back.
     pub(crate) fn finish(mut self) -> Result<Recording> {
         self.finish_delivery()?;
+        self.read_everything()
+    }
+
+    /// Lets new devices read everything back.
+    pub(crate) fn read_everything(mut self) -> Result<Recording> {
         self.read_back()?;
         Ok(self.recorder.history)
     }
@@ -86,7 +91,8 @@ impl RecordedClients {
         }
     }
 
-    fn finish_delivery(&mut self) -> Result<()> {
+    /// Waits until all messages have arrived.
+    pub(crate) fn finish_delivery(&mut self) -> Result<()> {
         self.recorder.observe(Observation::Healed { bound_ms: END_MS });
         self.turn_until(|clients| {
             let tally = clients.recorder.tally;
@@ -101,6 +107,11 @@ impl RecordedClients {
             self.recorder.inbox_complete(index);
         }
         Ok(())
+    }
+
+    /// Ends the devices that have chatted, so that as many new ones get file descriptors.
+    pub(crate) fn stop_devices(&mut self) {
+        (0..self.users.len()).for_each(|index| self.generator.kill(index, &mut self.recorder));
     }
 
     /// Lets a new device of each user read the whole inbox and all histories.

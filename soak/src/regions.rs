@@ -10,6 +10,7 @@ use anyhow::{Context, Result, ensure};
 use iris_bench::clock::Stopwatch;
 use iris_bench::generator::Generator;
 use iris_bench::machine;
+use iris_bench::options::Load;
 use iris_bench::progress::Progress;
 use iris_bench::report::Report;
 use iris_bench::run_seed::seed;
@@ -21,33 +22,34 @@ use iris_types::CellId;
 use iris_types::placement::{Cells, VnodeCount};
 use serde_json::Value;
 
-use crate::options::Regions;
+use crate::options::{Network, Regions};
 use crate::recorded_clients::RecordedClients;
 
 /// Names that `iris dev` gives its regions. The first one is cut off for long.
-const NAMES: [&str; 5] = ["eu", "us", "asia", "africa", "oceania"];
+pub(crate) const NAMES: [&str; 5] = ["eu", "us", "asia", "africa", "oceania"];
 const CONNECTIONS: usize = 200;
 /// Number of messages per second from all users together, if the options give no rate.
-const RATE: f64 = 500.0;
+pub(crate) const RATE: f64 = 500.0;
 const WINDOW: usize = 64;
 /// Milliseconds for logins and first connections, which are not measured.
-const WARM_UP_MS: u64 = 5_000;
+pub(crate) const WARM_UP_MS: u64 = 5_000;
 /// Milliseconds that a short cut lasts. Links notice a cut after 3 seconds, so some connections survive and others do not.
 const SHORT_CUT_MS: Range<u64> = 100..4_000;
 /// Milliseconds between two short cuts.
 const SHORT_PAUSE_MS: Range<u64> = 0..1_000;
 /// Maximum number of violations of invariants that are printed.
-const SHOWN: usize = 20;
+pub(crate) const SHOWN: usize = 20;
 
-struct Run {
+/// The regions, and users who chat in them.
+pub(crate) struct Run {
     clock: Stopwatch,
-    server: OwnServer,
-    clients: RecordedClients,
+    pub(crate) server: OwnServer,
+    pub(crate) clients: RecordedClients,
     progress: Progress,
 }
 
 /// A message that has reached its recipient. Times are in milliseconds.
-struct Delivery {
+pub(crate) struct Delivery {
     sent: u64,
     shown: u64,
     /// Homes of sender and recipient.
@@ -57,12 +59,13 @@ struct Delivery {
 /// Runs the scenario, and returns the report.
 pub(crate) fn regions(options: &Regions) -> Result<Report> {
     let (seed, rate) = (seed()?, options.load.rate.unwrap_or(RATE));
-    let mut names: Vec<&str> = NAMES.into_iter().take(options.regions.into()).collect();
-    let mut run = Run::start(options, &names, seed, rate)?;
+    let mut names: Vec<&str> = NAMES.into_iter().take(options.network.regions.into()).collect();
+    let mut run =
+        Run::start(&options.load, &options.network, options.load.connections.unwrap_or(CONNECTIONS), rate)?;
     run.chat_for(WARM_UP_MS, "warming up")?;
     let healthy = run.chat_for(options.load.seconds * 1_000, "healthy")?;
     // The last messages of the healthy time arrive before the cut.
-    run.chat_for(1_000 + 2 * u64::from(options.delay_ms), "healthy")?;
+    run.chat_for(1_000 + 2 * u64::from(options.network.delay_ms), "healthy")?;
     let cut = run.cut(NAMES[0], options.cut_seconds * 1_000)?;
     // At twice the arrival rate, the backlog needs as long as the cut has lasted.
     while run.undelivered() > rate && run.now_ms() < cut.end + options.cut_seconds * 1_000 {
@@ -74,7 +77,7 @@ pub(crate) fn regions(options: &Regions) -> Result<Report> {
         random.shuffle(&mut names);
         run.cut(&names[..random.usize(1..=2)].join(" "), random.u64(SHORT_CUT_MS))?;
     }
-    let (homes, tally) = (run.homes(options.regions)?, run.clients.recorder.tally);
+    let (homes, tally) = (run.homes(options.network.regions)?, run.clients.recorder.tally);
     let Run { server, clients, .. } = run;
     let recording = clients.finish()?;
     let violations = iris_history::check_all(&recording);
@@ -82,8 +85,8 @@ pub(crate) fn regions(options: &Regions) -> Result<Report> {
     let deliveries = deliveries(&recording, &homes);
     let mut report = Report::new("regions");
     report
-        .put("regions", options.regions)
-        .put("delay_ms", options.delay_ms)
+        .put("regions", options.network.regions)
+        .put("delay_ms", options.network.delay_ms)
         .put("connections", homes.len())
         .put("rate", rate)
         .put("cut_seconds", options.cut_seconds)
@@ -107,21 +110,22 @@ pub(crate) fn check(report: &Report) -> Result<()> {
 }
 
 impl Run {
-    fn start(options: &Regions, names: &[&str], seed: u64, rate: f64) -> Result<Self> {
-        let mut server = OwnServer::new(&options.load, "")?;
+    pub(crate) fn start(load: &Load, network: &Network, users: usize, rate: f64) -> Result<Self> {
+        let (mut server, names, seed) =
+            (OwnServer::new(load, "")?, &NAMES[..network.regions.into()], seed()?);
         server.processes = Some(format!("--regions={}", names.len()));
-        let access = target::access(&server.start()?, options.load.protocol, WINDOW)?;
+        let access = target::access(&server.start()?, load.protocol, WINDOW)?;
         for (place, one) in names.iter().enumerate() {
             for other in &names[..place] {
-                server.command(&format!("delay {one}-{other}={}ms", options.delay_ms))?;
+                server.command(&format!("delay {one}-{other}={}ms", network.delay_ms))?;
             }
         }
-        let (clock, users) = (Stopwatch::start(), options.load.connections.unwrap_or(CONNECTIONS).max(2));
+        let (clock, users) = (Stopwatch::start(), users.max(2));
         let clients = RecordedClients::new(Generator::new(access, clock, seed)?, clock, seed, users, rate)?;
         Ok(Self { clock, server, clients, progress: Progress::new(clock) })
     }
 
-    fn now_ms(&self) -> u64 {
+    pub(crate) fn now_ms(&self) -> u64 {
         self.clock.micros() / 1_000
     }
 
@@ -132,7 +136,7 @@ impl Run {
     }
 
     /// Lets the users chat for `ms` milliseconds, and returns that time.
-    fn chat_for(&mut self, ms: u64, phase: &str) -> Result<Range<u64>> {
+    pub(crate) fn chat_for(&mut self, ms: u64, phase: &str) -> Result<Range<u64>> {
         let began = self.now_ms();
         while self.now_ms() < began + ms {
             self.clients.turn()?;
@@ -150,7 +154,7 @@ impl Run {
     }
 
     /// Returns the home of each device's user.
-    fn homes(&self, regions: u8) -> Result<BTreeMap<Device, CellId>> {
+    pub(crate) fn homes(&self, regions: u8) -> Result<BTreeMap<Device, CellId>> {
         let cells = VnodeCount::new(1).and_then(|vnodes| Cells::new(CellId(0), regions.into(), vnodes));
         let (cells, clients) = (cells.context("too many regions")?, &self.clients);
         let home = |(index, user)| Some((clients.recorder.device(index)?, cells.of_user(user)));
@@ -159,7 +163,7 @@ impl Run {
 }
 
 /// Returns the messages that the devices in `homes` have shown.
-fn deliveries(recording: &Recording, homes: &BTreeMap<Device, CellId>) -> Vec<Delivery> {
+pub(crate) fn deliveries(recording: &Recording, homes: &BTreeMap<Device, CellId>) -> Vec<Delivery> {
     let (mut sends, mut deliveries) = (BTreeMap::new(), Vec::new());
     for record in &recording.records {
         match (&record.fact, homes.get(&record.process)) {
@@ -177,7 +181,7 @@ fn deliveries(recording: &Recording, homes: &BTreeMap<Device, CellId>) -> Vec<De
 }
 
 /// Returns the times from send to delivery of the messages that were sent during `time`, between regions that `counts` accepts.
-fn latency(
+pub(crate) fn latency(
     deliveries: &[Delivery],
     time: &Range<u64>,
     counts: impl Fn([CellId; 2]) -> bool,

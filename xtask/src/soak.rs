@@ -10,7 +10,8 @@ use crate::outcome::Outcome;
 use crate::{build, process};
 
 /// Names of the scenarios that `cargo xtask bench` has in addition to those of `iris bench`.
-pub(crate) const SCENARIOS: [&str; 6] = ["backup", "cluster", "crash", "fill", "regions", "document"];
+pub(crate) const SCENARIOS: [&str; 7] =
+    ["backup", "cluster", "crash", "fill", "moves", "regions", "document"];
 
 const LIMIT: Duration = Duration::from_secs(300);
 
@@ -26,5 +27,12 @@ pub(crate) fn cuts(root: &Path) -> Result<Outcome> {
     let mut command = Command::new(build::program(root, "iris-soak")?);
     let arguments = "regions --connections 30 --rate 100 --seconds 1 --cut-seconds 6 --short-cuts 3";
     command.current_dir(root).args(arguments.split(' '));
+    process::run(command, LIMIT)
+}
+
+/// Moves the homes of users between three regions while they chat, and checks that no send fails.
+pub(crate) fn moves(root: &Path) -> Result<Outcome> {
+    let mut command = Command::new(build::program(root, "iris-soak")?);
+    command.current_dir(root).args("moves --connections 100 --rate 100 --seconds 2".split(' '));
     process::run(command, LIMIT)
 }

@@ -67,6 +67,7 @@ const WAITING: &[Step] = &[
     Step { name: "python client", when: Full, minutes_max: 5, work: Own(python::run) },
     Step { name: "20 kills under load", when: Full, minutes_max: 5, work: Own(soak::kills) },
     Step { name: "cuts between regions", when: Full, minutes_max: 10, work: Own(soak::cuts) },
+    Step { name: "moves between regions", when: Full, minutes_max: 10, work: Own(soak::moves) },
     Step { name: "faults in a cluster", when: Full, minutes_max: 10, work: Own(chaos::briefly) },
     Step { name: "typescript client", when: Full, minutes_max: 15, work: Own(web::sdk) },
     Step { name: "browser", when: Full, minutes_max: 15, work: Own(web::browser) },
