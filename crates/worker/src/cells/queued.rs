@@ -12,7 +12,6 @@ use iris_types::{
     VnodeId,
 };
 use iris_vnode::events::CellEvent;
-use iris_vnode::send_message::{DedupLookup, check_id};
 use iris_vnode::{ChunkNumber, Event, Forward};
 
 use crate::admission::send_quota::consume_quota;
@@ -36,9 +35,6 @@ pub(super) fn queue_message(
     caller: &Caller,
     send: SendMessage,
 ) {
-    if check_id(send.id, cx.now, &DedupLookup::default()) == Err(ErrorCode::IdTooOld) {
-        return cx.refuse(caller, ErrorCode::IdTooOld, ChunkNumber::default());
-    }
     let (id, chunk) = (send.id, cx.log.open_chunk(&cx.config.limits));
     cx.statistics.sends_queued += 1;
     consume_quota(vnodes, cx, &caller.user, 2 * send.body.bytes().len());

@@ -25,11 +25,10 @@ use crate::memory::vnodes::Vnodes;
 use crate::relays::state::Origin;
 
 /// Returns `true` if a message for another cell is queued. A guaranteed one is relayed instead, because only the cell of
-/// its conversation can say that all copies have it. So is one whose id is in the future: only that cell knows that
-/// it has no copy of the message, and only an answer has the time from which the client makes a new id.
+/// its conversation can say that all copies have it. So is one whose id is too old or in the future. The client may
+/// give it a new id after the refusal, and only that cell knows that it has no copy of the message, and will accept none.
 pub(crate) fn is_queued(send: &SendMessage, now: Timestamp) -> bool {
-    send.durability != Durability::Guaranteed
-        && check_id(send.id, now, &DedupLookup::default()) != Err(ErrorCode::IdInFuture)
+    send.durability != Durability::Guaranteed && check_id(send.id, now, &DedupLookup::default()).is_ok()
 }
 
 /// Passes a command for the conversation in `slot` on to its `home`.

@@ -92,6 +92,20 @@ fn message_that_has_waited_seven_days_expires_and_a_younger_one_is_sent() {
     assert_eq!(regions.texts(&bert), ["<expired>", "young", "<sent 1>"]);
 }
 
+/// After `id_too_old` a client sends a message again with a new id, unless it finds it in the history.
+#[test]
+fn only_the_home_refuses_an_id_as_too_old() {
+    let (mut regions, anna, bert) = pair(small());
+    let send = message(regions.id(), &anna, "old");
+    regions.cut_both_ways(0, 1);
+    regions.queue(&bert, send.clone());
+    regions.step(8 * DAY);
+    let repeat = |regions: &mut Regions| refused(regions.ask(&bert, Request::SendMessage(send.clone())));
+    assert_eq!(repeat(&mut regions), Some(ErrorCode::Unavailable));
+    regions.heal();
+    assert_eq!(repeat(&mut regions), Some(ErrorCode::IdTooOld));
+}
+
 #[test]
 fn full_queues_refuse_only_what_needs_them_and_drain_in_both_directions() {
     let (mut regions, anna, bert) = pair(WorkerLimits { cell_queue_bytes_max: 1_000, ..small() });
