@@ -26,6 +26,8 @@ pub(super) struct Reading {
     /// `true` if a read has to begin, after the one that is on its way.
     is_wanted: bool,
     is_asked: bool,
+    /// `true` if the server has refused a read for good.
+    pub(super) is_refused: bool,
     /// The page that has arrived, and was not looked at.
     pub(super) page: Option<KeyLogPage>,
     /// Time at which the last page was looked at. A device list that was read since has all devices in it.

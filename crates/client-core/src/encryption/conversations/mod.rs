@@ -367,7 +367,7 @@ impl Conversation {
             self.answer_state(w, &Roster::default());
             self.give_up(w);
             // A former member still decrypts with the keys that it has.
-            let goes_on = self.record.followed.is_some() && !self.waiting.is_empty();
+            let goes_on = self.is_following() || self.record.followed.is_some() && !self.waiting.is_empty();
             let waiting = if goes_on { Err(w.next_turn()) } else { Ok(()) };
             return (Progress { write: Some(refusal), rest: [Ok(()), waiting, Ok(())] }, true);
         }
@@ -451,7 +451,10 @@ impl Conversation {
                 self.roster.take_summary(round, &group);
                 self.title = Some(group.title);
             }
-            (_, answer) => self.refusal = Some(answer.err().unwrap_or(ErrorCode::BadFrame.into())),
+            (asked, answer) => {
+                self.reading.is_refused |= !matches!(asked, Asked::Roster(_) | Asked::Group(_));
+                self.refusal = Some(answer.err().unwrap_or(ErrorCode::BadFrame.into()));
+            }
         }
     }
 }
