@@ -37,6 +37,8 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
 /// delay of `until_new_tokens`.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
+/// Reply to a request that takes longer than that.
+const NO_ANSWER: &str = "no answer in time: a core or a region may be out of reach. A change may have been made or not, so look or repeat the command";
 
 /// Serves the requests of `iris admin`. Contains the parts of the server that they need.
 pub(crate) struct AdminSocket {
@@ -81,9 +83,9 @@ impl AdminSocket {
             return self.start(job, stream);
         }
         let reply = match serde_json::from_str(&line) {
-            Ok(request) => {
-                timeout(ANSWER_TIME_LIMIT, self.answer(request, &from)).await.context("no answer in time")?
-            }
+            Ok(request) => timeout(ANSWER_TIME_LIMIT, self.answer(request, &from))
+                .await
+                .unwrap_or_else(|_| AdminResponse::Refused { reason: NO_ANSWER.to_owned() }),
             Err(error) => AdminResponse::Refused { reason: format!("not a request: {error}") },
         };
         let line = reply.line()?;

@@ -17,7 +17,8 @@ use crate::clock::wall;
 /// Pause between two looks at moves that have not ended.
 const PAUSE: Duration = Duration::from_millis(300);
 
-/// A question about the homes of at most [`HOME_REQUEST_USERS_MAX`] users. The reply is a [`HomeReport`] for each, as JSON.
+/// A question about the homes of at most [`HOME_REQUEST_USERS_MAX`] users. The reply is a [`HomeReport`] for each, as one
+/// line of JSON, which warnings may follow.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct HomesRequest {
@@ -78,7 +79,10 @@ pub(crate) fn ask_about(
     let mut reports = Vec::with_capacity(users.len());
     for users in users.chunks(HOME_REQUEST_USERS_MAX) {
         let request = AdminRequest::Homes(HomesRequest { users: users.to_vec(), change: change.cloned() });
-        reports.extend(serde_json::from_str::<Vec<HomeReport>>(&ask(socket, &request)?)?);
+        let reply = ask(socket, &request)?;
+        let mut lines = reply.lines();
+        reports.extend(serde_json::from_str::<Vec<HomeReport>>(lines.next().unwrap_or_default())?);
+        lines.for_each(|warning| print_error!("{warning}"));
     }
     Ok(reports)
 }

@@ -12,6 +12,8 @@ use crate::management::Operator;
 
 /// Time for which an urgent command waits for its entry.
 const URGENT_ENTRY_TIME_LIMIT: Duration = Duration::from_secs(2);
+/// Time after which any other command gives up its entry, and is refused. The audit log may be in a region that is cut off.
+const ENTRY_TIME_LIMIT: Duration = Duration::from_secs(8);
 
 /// Error of a command that has certainly changed nothing. After any other error the outcome is unknown.
 #[derive(Debug, thiserror::Error)]
@@ -41,7 +43,8 @@ pub(super) async fn run(
     let entry = if is_urgent(request) {
         tokio::time::timeout(URGENT_ENTRY_TIME_LIMIT, begun).await.ok().and_then(Result::ok)
     } else {
-        Some(begun.await.context("nothing is changed, because the audit log cannot be written")?)
+        let unchanged = "nothing is changed, because the audit log cannot be written";
+        Some(tokio::time::timeout(ENTRY_TIME_LIMIT, begun).await.context(unchanged)?.context(unchanged)?)
     };
     let result = command.await;
     let Some(entry) = entry else {
@@ -57,10 +60,12 @@ pub(super) async fn run(
     result
 }
 
-/// Returns `true` for a repair, which the vnode of the audit log may need, and for a command that locks an intruder out.
+/// Returns `true` for a repair, which the vnode of the audit log may need, for a command that locks an intruder out, and for the
+/// moves of homes, which have to be cancelled while regions are cut off.
 fn is_urgent(request: &AdminRequest) -> bool {
     match request {
         AdminRequest::Plan(_)
+        | AdminRequest::Homes(_)
         | AdminRequest::LiftUser { .. }
         | AdminRequest::LiftConversation { .. }
         | AdminRequest::LiftAll
