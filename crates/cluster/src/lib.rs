@@ -10,6 +10,7 @@
 //! - [`EdgeEnd`], [`CoreEnd`]: the two ends of a link between processes.
 //! - [`BetweenCores`]: a connection between two cores.
 //! - [`HeldPackets`], [`Generations`]: the rules for packets between cells, with which a cell can go on with a copy.
+//! - [`LossDetector`]: the rule by which a cell is declared lost without an operator.
 //! - [`frame`]: messages as bytes.
 //! - [`EdgeQueue`]: a bounded queue of messages that wait for an edge.
 
@@ -22,6 +23,7 @@ pub mod frame;
 mod generations;
 mod held_packets;
 pub mod link;
+mod loss_detector;
 mod peer_connection;
 mod routes;
 
@@ -35,5 +37,6 @@ pub use held_packets::{CopyProgress, HeldPackets, Question};
 pub use link::{
     ACCOUNT_REQUEST, AccountBytes, CoreLink, EdgeLink, LinkedCore, RestartedVnodes, Routed, ToCore, ToEdge,
 };
+pub use loss_detector::{Abstention, LossDetector, Observation, Verdict};
 pub use peer_connection::LinkError;
 pub use routes::{LinkId, Routes};

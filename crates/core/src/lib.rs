@@ -209,6 +209,12 @@ impl Core {
         self.administer(&user.clone(), AdminCommand::Home { user, order }, reply);
     }
 
+    /// Sends a message again that `user` has sent in a lost region, and calls `reply` once it is durable.
+    pub fn send_for(&self, user: UserId, send: iris_types::request::SendMessage, reply: AdminReply) {
+        let command = iris_worker::GroupCommand::Send(Box::new(send));
+        self.administer(&user.clone(), AdminCommand::Groups { user, command }, reply);
+    }
+
     /// Revokes tokens or a device again, because the restore of a backup has undone their revocation. Calls `reply`
     /// once that is durable.
     pub fn repeat_revocation(&self, revocation: Revocation, reply: AdminReply) {

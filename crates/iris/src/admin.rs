@@ -7,6 +7,7 @@ pub(crate) mod cluster;
 pub(crate) mod dispatch;
 pub(crate) mod homes;
 mod organisation;
+pub(crate) mod salvage;
 
 use std::io::{BufRead, BufReader, ErrorKind, Write};
 use std::os::unix::net::UnixStream;
@@ -55,6 +56,7 @@ pub(crate) enum AdminRequest {
     LiftAll,
     Organisation(OrganisationRequest),
     Homes(homes::HomesRequest),
+    Salvage(salvage::SalvageRequest),
     Account {
         user: String,
         change: AccountChange,

@@ -4,6 +4,7 @@ mod accounts;
 mod audit;
 mod homes;
 mod organisation;
+mod salvage;
 
 use std::io::{self, Write as _};
 use std::path::Path;
@@ -30,7 +31,7 @@ use crate::credentials::Credentials;
 use crate::management;
 use crate::status::Status;
 
-/// Maximum length in bytes of a request from `iris admin`. The longest request names the users whose homes move.
+/// Maximum length in bytes of a request from `iris admin`. The longest ones name users whose homes move, or have messages.
 const REQUEST_BYTES: u64 = 128 * 1_024; // layout
 /// Time limit for receiving a request from `iris admin`, and for sending the reply.
 const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
@@ -121,8 +122,9 @@ impl AdminSocket {
 
     async fn answer(&self, request: AdminRequest, from: &str) -> AdminResponse {
         let result = audit::run(&*self.core, &request, from, self.act(request.clone())).await;
-        // The reply about homes is a long list for the command, not a sentence.
-        reply(result, audit::action(&request).is_some() && !matches!(request, AdminRequest::Homes(_)))
+        // These replies are long lists for the command, not sentences.
+        let is_list = matches!(request, AdminRequest::Homes(_) | AdminRequest::Salvage(_));
+        reply(result, audit::action(&request).is_some() && !is_list)
     }
 
     async fn act(&self, request: AdminRequest) -> Result<String> {
@@ -189,6 +191,7 @@ impl AdminSocket {
                 organisation::act(&self.core, self.configured, request).await
             }
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
+            AdminRequest::Salvage(request) => salvage::act(&self.core, self.engine.clone(), request).await,
             AdminRequest::LiftAll => self.lift(Lift::All).await,
         }
     }
@@ -327,9 +330,11 @@ fn reply_channel() -> (AdminReply, oneshot::Receiver<AdminAnswer>) {
 /// otherwise an empty list.
 async fn receive(answer: oneshot::Receiver<AdminAnswer>) -> Result<Vec<DeviceSummary>> {
     match answer.await.context("the server is stopping; ask again when it is back")? {
-        AdminAnswer::Done | AdminAnswer::Account(_) | AdminAnswer::Groups { .. } | AdminAnswer::Home(_) => {
-            Ok(Vec::new())
-        }
+        AdminAnswer::Done
+        | AdminAnswer::Account(_)
+        | AdminAnswer::Groups { .. }
+        | AdminAnswer::Home(_)
+        | AdminAnswer::Sent { .. } => Ok(Vec::new()),
         AdminAnswer::Devices(items) => Ok(items),
         AdminAnswer::Refused(refusal) => Err(audit::refused(refusal.into(), format!("refused: {refusal}"))),
     }

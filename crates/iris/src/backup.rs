@@ -36,7 +36,7 @@ use directory::BackupDirectory;
 use since::Since;
 
 pub(crate) use requests::BackupRequests;
-pub(crate) use restore::{check_restored, restore};
+pub(crate) use restore::{check_restored, finish_takeover, restore};
 pub(crate) use revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};
 pub(crate) use schedule::start_schedule;
 pub(crate) use state::BackupState;

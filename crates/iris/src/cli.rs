@@ -347,6 +347,15 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Count the messages that a lost region has accepted after the end of its recovery copy, and send them again where
+    /// that is safe. Run it at a core that has replaced the region. It can be repeated
+    Salvage {
+        /// Configuration file of a core of the lost region, whose database is back
+        #[arg(long)]
+        from: PathBuf,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
     /// Make and renew the certificates with which the nodes of a cluster know each other
     #[command(subcommand)]
     Certs(Certs),

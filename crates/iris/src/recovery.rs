@@ -1,10 +1,15 @@
 //! The register `recovery`, which says if the data of a region may be served. Other regions rely on what they have seen of
 //! them, so only the recovery copy can take their place, and a backup cannot.
 //!
-//! Layout: 1 if the cores wait for a recovery copy, generation 2 that may be served, generation 2 that has replaced it or 0.
+//! Layout: 1 if the cores wait for a recovery copy, generation 2 that may be served, generation 2 that has replaced it or 0,
+//! time 8 of the last record. After a takeover follow the lost generation 2, the end 8 of its copy, and the hash 8 of a node's name.
 
 use anyhow::{Result, bail};
+use bytes::{Buf as _, BufMut as _};
 use iris_store::{Change, Compared, Engine};
+use iris_types::Timestamp;
+use iris_types::limits::{RECOVERY_TIME_INTERVAL_MS, SALVAGE_MARGIN_MS};
+use iris_types::placement::name_hash;
 use iris_worker::{Cell, Generation};
 
 const KEY: &str = "recovery";
@@ -17,6 +22,18 @@ struct Recovery {
     served: Generation,
     /// Generation that has replaced these data, or 0.
     successor: Generation,
+    /// Last time that a core with a recovery copy has recorded. In the copy it is about the time of the last commit.
+    recorded_at: Timestamp,
+    takeover: Option<Takeover>,
+}
+
+/// The last time that the region has gone on with its recovery copy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Takeover {
+    lost: Generation,
+    copy_ended_at: Timestamp,
+    /// Hash of the name of the node that has done it.
+    node: u64,
 }
 
 /// Error for data whose region has gone on elsewhere, with this generation.
@@ -35,7 +52,7 @@ impl Replaced {
 }
 
 /// Checks that a core may serve the data `cell`, and records if it waits for a recovery copy.
-pub(crate) fn begin_serving(engine: &Engine, cell: &Cell, has_copy: bool) -> Result<()> {
+pub(crate) fn begin_serving(engine: &Engine, cell: &Cell, has_copy: bool, now: Timestamp) -> Result<()> {
     update(engine, |stored| {
         stored.check_successor()?;
         if stored.served != cell.generation {
@@ -44,27 +61,35 @@ pub(crate) fn begin_serving(engine: &Engine, cell: &Cell, has_copy: bool) -> Res
                  recovery copy, after `iris restore --recovery-copy`; see docs/regions.md"
             );
         }
-        Ok(Recovery { has_copy, ..stored })
+        Ok(Recovery { has_copy, recorded_at: now, ..stored })
     })
     .map(drop)
 }
 
 /// Returns the error for the data in `engine` if another core has recorded that they are replaced. A core that does not wait
-/// for a recovery copy also undoes the record of one that has started later and does.
-pub(crate) fn look_again(engine: &Engine, has_copy: bool) -> Result<Option<Replaced>> {
-    let stored = update(engine, |stored| Ok(Recovery { has_copy: stored.has_copy && has_copy, ..stored }))?;
+/// for a recovery copy also undoes the record of one that has started later and does. One that does records the time.
+pub(crate) fn look_again(engine: &Engine, has_copy: bool, now: Timestamp) -> Result<Option<Replaced>> {
+    let stored = update(engine, |stored| {
+        let is_due = has_copy && now.0.abs_diff(stored.recorded_at.0) >= RECOVERY_TIME_INTERVAL_MS;
+        let recorded_at = if is_due { now } else { stored.recorded_at };
+        Ok(Recovery { has_copy: stored.has_copy && has_copy, recorded_at, ..stored })
+    })?;
     Ok(stored.check_successor().err())
 }
 
 /// Records that the data in `engine` come from a backup, so that they cannot be taken for a recovery copy.
 pub(crate) fn note_restore(engine: &Engine) -> Result<()> {
-    look_again(engine, false).map(drop)
+    update(engine, |stored| Ok(Recovery { has_copy: false, ..stored })).map(drop)
 }
 
 /// Gives a promoted recovery copy its next generation, which is greater than `used`, and allows cores to serve it. If it is
-/// interrupted, it can be repeated.
-pub(crate) fn continue_with_copy(engine: &Engine, used: Generation) -> Result<Generation> {
-    update(engine, |stored| {
+/// interrupted, it can be repeated. Returns the generation, and the approximate time at which the copy ends.
+pub(crate) fn continue_with_copy(
+    engine: &Engine,
+    used: Generation,
+    node: &str,
+) -> Result<(Generation, Timestamp)> {
+    let copy = update(engine, |stored| {
         stored.check_successor()?;
         if !stored.has_copy {
             bail!(
@@ -75,8 +100,29 @@ pub(crate) fn continue_with_copy(engine: &Engine, used: Generation) -> Result<Ge
         Ok(stored)
     })?;
     let served = Cell::take_next_generation(engine, used)?;
-    update(engine, |stored| Ok(Recovery { served, ..stored }))?;
-    Ok(served)
+    // No core has recorded a time since the last takeover if this call repeats it.
+    let repeated = copy.takeover.filter(|last| last.copy_ended_at == copy.recorded_at);
+    let takeover = Some(Takeover {
+        lost: repeated.map_or(copy.served, |last| last.lost),
+        copy_ended_at: copy.recorded_at,
+        node: name_hash(node.as_bytes()),
+    });
+    update(engine, |stored| Ok(Recovery { served, takeover, ..stored }))?;
+    Ok((served, copy.recorded_at))
+}
+
+/// Returns `true` if `node` has made the last takeover, and a core has served the data since. A standby core has no recovery
+/// copy itself, so data that still say that they have one are from before its start.
+pub(crate) fn is_taken_over_by(engine: &Engine, node: &str) -> Result<bool> {
+    let stored = update(engine, Ok)?;
+    Ok(!stored.has_copy && stored.takeover.is_some_and(|last| last.node == name_hash(node.as_bytes())))
+}
+
+/// Returns the time from which on these data may lack messages of the generation `lost`. `None` unless they have gone on with
+/// the recovery copy of that generation.
+pub(crate) fn lacking_since(engine: &Engine, lost: Generation) -> Result<Option<Timestamp>> {
+    let takeover = update(engine, Ok)?.takeover.filter(|last| last.lost == lost);
+    Ok(takeover.map(|last| Timestamp(last.copy_ended_at.0.saturating_sub(SALVAGE_MARGIN_MS))))
 }
 
 /// Replaces the register's contents by the result of `change`, and returns it. Begins again if another core has changed them meanwhile.
@@ -100,15 +146,34 @@ impl Recovery {
     }
 
     fn encode(self) -> Vec<u8> {
-        [&[self.has_copy.into()][..], &self.served.0.to_be_bytes(), &self.successor.0.to_be_bytes()].concat()
+        let mut bytes = vec![self.has_copy.into()];
+        bytes.put_u16(self.served.0);
+        bytes.put_u16(self.successor.0);
+        bytes.put_u64(self.recorded_at.0);
+        if let Some(Takeover { lost, copy_ended_at, node }) = self.takeover {
+            bytes.put_u16(lost.0);
+            bytes.put_u64(copy_ended_at.0);
+            bytes.put_u64(node);
+        }
+        bytes
     }
 
     fn decode(bytes: &[u8]) -> Result<Self> {
-        let [has_copy @ (0 | 1), a, b, c, d] = *bytes else {
+        // The shortest layout has no time.
+        let (&[has_copy @ (0 | 1), ref rest @ ..], 5 | 13 | 31) = (bytes, bytes.len()) else {
             bail!("the register {KEY} was written by a newer version of Iris: start that one");
         };
-        let [served, successor] = [[a, b], [c, d]].map(|bytes| Generation(u16::from_be_bytes(bytes)));
-        Ok(Self { has_copy: has_copy == 1, served, successor })
+        let mut rest = rest;
+        let (served, successor) = (Generation(rest.try_get_u16()?), Generation(rest.try_get_u16()?));
+        let recorded_at = Timestamp(rest.try_get_u64().unwrap_or_default());
+        let takeover = match rest.try_get_u16() {
+            Ok(lost) => {
+                let (copy_ended_at, node) = (Timestamp(rest.try_get_u64()?), rest.try_get_u64()?);
+                Some(Takeover { lost: Generation(lost), copy_ended_at, node })
+            }
+            Err(_) => None,
+        };
+        Ok(Self { has_copy: has_copy == 1, served, successor, recorded_at, takeover })
     }
 }
 
@@ -117,7 +182,6 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use iris_store::memory::MemoryEngine;
-    use iris_types::Timestamp;
     use iris_types::placement::VnodeCount;
     use iris_worker::ClusterId;
 
@@ -125,19 +189,39 @@ mod tests {
 
     fn serve(engine: &Engine, has_copy: bool) -> Result<(), String> {
         let cell = Cell::read_or_create(engine, VnodeCount::new(1).unwrap(), ClusterId([1; 8]), Timestamp(0));
-        begin_serving(engine, &cell.unwrap(), has_copy).map_err(|error| error.to_string())
+        begin_serving(engine, &cell.unwrap(), has_copy, Timestamp(1)).map_err(|error| error.to_string())
+    }
+
+    fn go_on(engine: &Engine) -> Result<(Generation, Timestamp)> {
+        continue_with_copy(engine, Generation(0), "spare")
+    }
+
+    #[test]
+    fn takeover_that_is_repeated_still_knows_the_lost_generation_and_the_end_of_its_copy() {
+        let (engine, end) = (MemoryEngine::new().engine(), Timestamp(SALVAGE_MARGIN_MS + 7));
+        serve(&engine, true).unwrap();
+        look_again(&engine, true, end).unwrap();
+        for generation in [1, 2] {
+            assert_eq!(go_on(&engine).unwrap(), (Generation(generation), end));
+            assert!(!is_taken_over_by(&engine, "spare").unwrap());
+        }
+        serve(&engine, false).unwrap();
+        assert_eq!(["spare", "other"].map(|node| is_taken_over_by(&engine, node).unwrap()), [true, false]);
+        let since = [0, 1].map(|lost| lacking_since(&engine, Generation(lost)).unwrap());
+        assert_eq!(since, [Some(Timestamp(7)), None]);
     }
 
     #[test]
     fn only_data_whose_cores_have_waited_for_a_copy_can_go_on() {
         let engine = MemoryEngine::new().engine();
         assert_eq!([true, false].map(|has_copy| serve(&engine, has_copy)), [Ok(()), Ok(())]);
-        assert!(
-            continue_with_copy(&engine, Generation(0)).unwrap_err().to_string().contains("no recovery copy")
-        );
+        assert!(go_on(&engine).unwrap_err().to_string().contains("no recovery copy"));
         serve(&engine, true).unwrap();
-        assert_eq!(continue_with_copy(&engine, Generation(0)).unwrap(), Generation(1));
-        assert_eq!(engine.registers.read(KEY).unwrap().unwrap().bytes, [1, 0, 1, 0, 0][..]);
+        assert_eq!(go_on(&engine).unwrap().0, Generation(1));
+        let (time, node) = (1_u64.to_be_bytes(), name_hash(b"spare").to_be_bytes());
+        let stored = [&[1, 0, 1, 0, 0][..], &time, &[0, 0], &time, &node].concat();
+        assert_eq!(engine.registers.read(KEY).unwrap().unwrap().bytes, stored);
+        assert_eq!(Recovery::decode(&stored[..5]).unwrap().served, Generation(1));
         assert_eq!(serve(&engine, false), Ok(()));
     }
 
@@ -145,8 +229,12 @@ mod tests {
     fn core_without_a_copy_undoes_the_record_of_a_later_one() {
         let engine = MemoryEngine::new().engine();
         serve(&engine, true).unwrap();
-        assert!([false, true].iter().all(|has_copy| look_again(&engine, *has_copy).unwrap().is_none()));
-        assert!(continue_with_copy(&engine, Generation(0)).is_err());
+        assert!(
+            [false, true]
+                .iter()
+                .all(|has_copy| look_again(&engine, *has_copy, Timestamp(1)).unwrap().is_none())
+        );
+        assert!(go_on(&engine).is_err());
     }
 
     #[test]
@@ -156,8 +244,8 @@ mod tests {
         Cell::take_next_generation(&engine, Generation(0)).unwrap();
         assert!(serve(&engine, true).unwrap_err().contains("restored"));
         Replaced(Generation(3)).store(&engine).unwrap();
-        assert!(look_again(&engine, true).unwrap().is_some());
+        assert!(look_again(&engine, true, Timestamp(1)).unwrap().is_some());
         assert!(serve(&engine, true).unwrap_err().contains("as generation 3"));
-        assert!(continue_with_copy(&engine, Generation(0)).unwrap_err().is::<Replaced>());
+        assert!(go_on(&engine).unwrap_err().is::<Replaced>());
     }
 }

@@ -7,6 +7,7 @@ mod parts;
 mod regions;
 mod settings;
 mod signals;
+mod standby;
 mod systemd;
 
 use std::net::SocketAddr;
@@ -82,6 +83,7 @@ pub(crate) fn run(
     plain: Option<&PlainWeb>,
     serving: impl AsyncFnOnce(&Serving) -> Result<()>,
 ) -> Result<()> {
+    standby::wait_for_loss(config)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(serve(config, plain, serving))
 }

@@ -1,6 +1,6 @@
 //! The store of a server, on files or in a database, with its encryption and the threads that maintain it.
 
-mod database;
+pub(crate) mod database;
 mod files;
 pub(crate) mod import_mark;
 

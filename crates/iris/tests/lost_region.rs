@@ -10,8 +10,9 @@ use std::time::Instant;
 use iris_testkit::postgres::PostgresServer;
 use rustix::process::Signal;
 use serde_json::json;
+use support::cluster::Node;
 use support::regions::{Deployment, command, user_in};
-use support::{Chat, run};
+use support::{Chat, iris, run};
 
 fn send(chat: &mut Chat, to: &str, text: &str, answer: &str) {
     let found = chat.ask("send", json!({"to": to, "text": text}), answer);
@@ -94,4 +95,90 @@ fn region_goes_on_with_its_recovery_copy_and_the_old_one_stops_when_it_returns()
     assert_eq!(BTreeSet::from_iter(bert.texts()), ["a1", "a2", "c1", "c2"].map(str::to_owned).into());
     let expected = ["b1", "a1", "b2", "a2", "b3"].map(|text| json!(text).to_string());
     assert_eq!([history(&mut anna, &second), history(&mut bert, &first)], [expected.clone(), expected]);
+}
+
+/// Nobody declares this loss. Afterwards the old data tell what the copy has lacked.
+#[test]
+fn standby_core_takes_a_silent_region_over_and_its_last_messages_are_counted_and_salvaged() {
+    let folder = tempfile::tempdir().unwrap();
+    let deployment = Deployment::new(folder.path());
+    let (eu_data, us_data) = (PostgresServer::start(""), PostgresServer::start(""));
+    let us_copy = us_data.standby("us-copy");
+    let [mut eu, mut us, mut spare] = [("eu-1", &eu_data), ("us-1", &us_data), ("us-spare", &us_copy)]
+        .map(|(name, database)| deployment.machine(name, database));
+    eu.configuration = eu.configuration.replace("recovery_standby", "# recovery_standby");
+    spare.configuration = spare.configuration.replace("seconds = 30", "seconds = 10");
+    eu.launch();
+    spare.launch();
+    us.start();
+    eu.wait_until_ready();
+    // All conversations are at home in us. Only Zoe is at home in eu.
+    let names = [("anna", 1), ("bert", 1), ("zoe", 0), ("dora", 1), ("emil", 1)]
+        .map(|(name, home)| user_in(home, name));
+    let [first, second, third, fourth, fifth] = &names;
+    let [mut anna, mut bert, mut zoe] =
+        [first, second, third].map(|user| deployment.secrets.plain_chat_at(eu.addresses[0], user));
+    let [mut dora, _emil] =
+        [fourth, fifth].map(|user| deployment.secrets.chat_at(eu.addresses[0], user, "d"));
+    let create = json!({"name": "g", "members": [second, third], "policy": ["admins_add"]});
+    let group = anna.ask("group_create", create, "group")["group"].clone();
+    send(&mut dora, fifth, "copied", "sent");
+    let guaranteed = json!({"to": second, "text": "copied", "durability": "guaranteed"});
+    assert_eq!(anna.ask("send", guaranteed, "sent")["durability"], "guaranteed");
+    spare.wait_for_log("the copy follows its region", 1);
+
+    us_data.freeze_replication();
+    send(&mut dora, fifth, "encrypted", "sent");
+    send(&mut anna, second, "a1", "sent");
+    send(&mut anna, third, "a2", "sent");
+    send(&mut zoe, first, "z1", "queued");
+    receive(&mut anna, "z1");
+    anna.ask("send", json!({"group": group, "text": "g1"}), "sent");
+    anna.ask("group_remove", json!({"group": group, "user": third}), "done");
+    anna.ask("send", json!({"group": group, "text": "not for zoe"}), "sent");
+    us.kill();
+    us_data.freeze();
+    let began = Instant::now();
+    spare.wait_until_ready();
+    send(&mut anna, second, "a3", "sent");
+    receive(&mut bert, "a3");
+    zoe.wait_for("sent");
+    println!("the chat has gone on after {:?}", began.elapsed());
+
+    us_data.resume();
+    let salvage = |from: &Node, at: &Node| {
+        let [from, at] = [from, at].map(|node| node.file("iris.toml"));
+        run(iris().args(["admin", "salvage", "--from"]).arg(from).arg("--config").arg(at))
+    };
+    assert!(salvage(&us, &eu).2.contains("has not gone on with a recovery copy of those data"));
+    for _ in 0..2 {
+        let (code, told, errors) = salvage(&us, &spare);
+        let lost = told.lines().filter_map(|line| line.strip_prefix("lost: 1 from "));
+        let to_group = format!("{first} to group {}", group.as_str().unwrap());
+        let expected = [
+            format!("{fourth} to {fifth} (encrypted)"),
+            format!("{to_group} (change of the group)"),
+            format!("{to_group} (behind a lost change of the group)"),
+        ];
+        assert_eq!(
+            (code, lost.map(str::to_owned).collect()),
+            (Some(0), BTreeSet::from(expected)),
+            "{told}{errors}"
+        );
+        assert!(
+            told.ends_with("lacked 7 messages: 4 are in their conversations again, and 3 are lost.\n"),
+            "{told}"
+        );
+    }
+    ["a2", "g1"].into_iter().for_each(|text| receive(&mut zoe, text));
+    assert_eq!(history(&mut bert, first), ["copied", "a3", "a1"].map(|text| json!(text).to_string()));
+    assert_eq!(history(&mut zoe, first), ["z1", "a2"].map(|text| json!(text).to_string()));
+    assert!(run(&mut us.command()).2.contains("are never served again"));
+
+    assert_eq!(spare.stop(), Some(0));
+    spare.start();
+    send(&mut anna, second, "a4", "sent");
+    receive(&mut bert, "a4");
+    assert!(!spare.log().contains("generation 2"), "{}", spare.log());
+    assert_eq!(bert.texts(), ["copied", "a1", "g1", "not for zoe", "a3", "a4"]);
 }

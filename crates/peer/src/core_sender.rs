@@ -87,6 +87,14 @@ impl CoreSender {
         }
     }
 
+    /// Returns `true` if a connection to one of the cores at `addresses` is open. Begins to open the others.
+    #[must_use]
+    pub fn reaches_any(&self, addresses: &[String]) -> bool {
+        let mut queues = lock(&self.shared.queues);
+        addresses.iter().for_each(|address| self.connect(&mut queues, address));
+        addresses.iter().any(|address| queues.get(address).is_some_and(|queue| queue.is_open))
+    }
+
     /// Starts a task that connects to `address`, unless there is one.
     fn connect(&self, queues: &mut BTreeMap<String, Queue>, address: &str) {
         if !queues.contains_key(address) && queues.len() < CORES_MAX {

@@ -10,7 +10,7 @@
 //! - [`PostgresEngine`]: connects to a database, or refuses to, and implements the three traits of `iris-store`.
 //! - [`Config`], [`ServerAddress`]: the servers of the database, and how to log in.
 //! - [`OpenError`], [`Problem`]: the reason for which a database is not used, with what to do about it.
-//! - [`RecoveryCopy`]: tells how far the standby in another region is.
+//! - [`RecoveryCopy`]: tells how far the standby in another region is. [`StandbyServer`]: watches and promotes it there.
 //! - [`SCHEMA`]: the tables, as SQL.
 //!
 //! To understand the code, read first `session.rs` (when an answer of the database can be trusted), then `schema.sql`
@@ -33,6 +33,7 @@ mod runtime;
 mod schema;
 mod servers;
 mod session;
+mod standby;
 mod wait;
 
 pub use check::Problem;
@@ -42,3 +43,4 @@ pub use engine::PostgresEngine;
 pub use error::OpenError;
 pub use lease::{Lease, Replication};
 pub use schema::SCHEMA;
+pub use standby::{StandbyServer, StandbyState};

@@ -142,11 +142,7 @@ impl Servers {
 
     fn connect_to(&self, server: usize, address: &ServerAddress) -> Result<Primary, Unusable> {
         let failures = self.known().failures.get(server).copied().unwrap_or_default();
-        let handle = &self.runtime.handle;
-        let is_socket = matches!(address, ServerAddress::Socket { .. });
-        let tls = self.tls.clone().filter(|_| !is_socket);
-        let session = Session::open(handle, self.login(address, tls.is_some()), tls, &self.patience);
-        let state = session.and_then(|session| Ok((ServerState::read(&session)?, session)));
+        let state = self.open(address).and_then(|session| Ok((ServerState::read(&session)?, session)));
         let (state, session) = state.map_err(|failure| {
             // A server that refuses a login, for example because it has too many clients, still serves the open connections.
             if !matches!(failure, Failure::Refused { .. }) {
@@ -167,6 +163,18 @@ impl Servers {
         known.newest = Some(state.history.clone());
         known.primary = Some(server);
         Ok(Primary { session, server, failures, state })
+    }
+
+    /// Connects to the first configured server, even if it takes no writes.
+    pub(crate) fn connect_to_first(&self) -> Result<Session, Failure> {
+        self.open(
+            self.config.servers.first().ok_or_else(|| Failure::InDoubt("no server is named".to_owned()))?,
+        )
+    }
+
+    fn open(&self, address: &ServerAddress) -> Result<Session, Failure> {
+        let tls = self.tls.clone().filter(|_| !matches!(address, ServerAddress::Socket { .. }));
+        Session::open(&self.runtime.handle, self.login(address, tls.is_some()), tls, &self.patience)
     }
 
     fn login(&self, address: &ServerAddress, has_tls: bool) -> tokio_postgres::Config {

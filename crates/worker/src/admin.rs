@@ -1,9 +1,10 @@
 //! Commands of operators about a user, and their answers.
 
 use iris_types::placement::VnodeCount;
+use iris_types::request::SendMessage;
 use iris_types::{
-    CellId, ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Timestamp, UserId,
-    VnodeId,
+    CellId, ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Target, Timestamp,
+    UserId, VnodeId,
 };
 use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor, Role};
 use iris_vnode::home::Home;
@@ -68,6 +69,8 @@ pub enum GroupCommand {
     Read { group: ConversationId, after: Option<UserId> },
     /// Leaves a group as its owner, and makes the member `successor` the owner.
     HandOver { group: ConversationId, id: MessageId, successor: UserId },
+    /// Sends a message again that the user has sent in a lost region. The answer is [`AdminAnswer::Sent`].
+    Send(Box<SendMessage>),
 }
 
 impl AdminCommand {
@@ -122,6 +125,10 @@ impl AdminCommand {
             Self::Groups { user, command: GroupCommand::MarkSuspended { other } } => {
                 vnodes.of_direct(user, other)
             }
+            Self::Groups { user, command: GroupCommand::Send(send) } => match &send.to {
+                Target::User(other) => vnodes.of_direct(user, other),
+                Target::Group(group) => vnodes.of_group(*group),
+            },
             command => vnodes.of_user(command.user()),
         }
     }
@@ -143,6 +150,10 @@ pub enum AdminAnswer {
         next: Option<ConversationId>,
     },
     Home(HomeStatus),
+    /// The conversation has the command's message, which it has accepted at this time.
+    Sent {
+        at: Timestamp,
+    },
     Refused(Refusal),
 }
 
@@ -153,7 +164,7 @@ impl AdminAnswer {
         match self {
             Self::Account(answer) => *answer,
             Self::Refused(refusal) => AccountAnswer::Refused(refusal.into()),
-            Self::Done => AccountAnswer::Done { was_known: true },
+            Self::Done | Self::Sent { .. } => AccountAnswer::Done { was_known: true },
             Self::Groups { groups, others, next } => AccountAnswer::Groups { groups, others, next },
             Self::Devices(_) | Self::Home(_) => {
                 AccountAnswer::Refused(Refusal::new(ErrorCode::Unavailable).into())

@@ -62,6 +62,7 @@ pub use engine::execute::execute;
 pub use engine::give_up::{GiveUp, Loss};
 pub use engine::isolation::{Isolation, Lift, RequestIdentity};
 pub use engine::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_plan, member_index};
+pub use engine::messages::{FoundMessage, MessagesSince};
 pub use ephemeral::{Ephemeral, ReplyTo};
 pub use input::Input;
 pub use iris_vnode::account;

@@ -17,6 +17,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
             run_request(server, &revocation(user.as_ref(), device.as_ref(), token.as_deref())?)
         }
         Admin::Home(arguments) => super::homes::run(arguments),
+        Admin::Salvage { from, server } => super::salvage::run(from, server),
         Admin::Status(status) => cluster::status(status),
         Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
         Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),

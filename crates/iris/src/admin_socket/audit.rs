@@ -89,6 +89,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         | AdminRequest::Audit(_) => return None,
         AdminRequest::Organisation(request) => return super::organisation::action(request),
         AdminRequest::Homes(request) => return super::homes::action(request),
+        AdminRequest::Salvage(request) => return super::salvage::action(request),
         AdminRequest::RevokeUser { user } => Action::new("sign-out").about(user),
         AdminRequest::RevokeToken { token } => {
             Action::new("revoke-token").about(subject(token).unwrap_or_default())

@@ -7,6 +7,7 @@ use anyhow::{Context, Result, bail};
 use iris_console::{print_error, print_line};
 use iris_server_files::write_private;
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
+use iris_store_postgres::Lease;
 use iris_types::Timestamp;
 use iris_worker::{Cell, Generation, Revocation};
 
@@ -14,6 +15,7 @@ use super::directory::{BackupDirectory, time_of};
 use super::since::Since;
 use super::{listed, revocations};
 use crate::cli::Restore;
+use crate::clock::date;
 use crate::config;
 use crate::data_key;
 use crate::storage::{REPAIR, Storage, master_key};
@@ -51,14 +53,15 @@ fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()
         bail!("this server has its data in files, not in PostgreSQL: run `iris restore BACKUPS`");
     };
     // No core of a cluster may run meanwhile either.
-    postgres.lease = iris_store_postgres::Lease::Exclusive;
+    postgres.lease = Lease::Exclusive;
     let storage = Storage::open(&config.storage)?;
     let (engine, used) = (storage.engine(), Generation(arguments.after_generation));
     let (generation, source) = if arguments.recovery_copy {
-        (recovery::continue_with_copy(&engine, used)?, "last commit of the copy")
+        let (generation, end) = recovery::continue_with_copy(&engine, used, node_of(&config))?;
+        (generation, format!("last commit of the copy, at about {},", date(end)))
     } else {
         recovery::note_restore(&engine)?;
-        (Cell::take_next_generation(&engine, used)?, "backup")
+        (Cell::take_next_generation(&engine, used)?, "backup".to_owned())
     };
     print_line!("the data are now generation {generation}");
     let revoked = repeat_in_database(&config, &storage)?;
@@ -66,6 +69,34 @@ fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()
         "Start the server. Clients notice by themselves that messages since the {source} are gone.\n{revoked}"
     );
     Ok(())
+}
+
+/// Does the same as `iris restore --recovery-copy` for a standby core whose copy is promoted, unless this node has served it
+/// before.
+pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
+    // Other cores may have joined it meanwhile.
+    let storage = Storage::open(&config.storage)?;
+    let is_finished = recovery::is_taken_over_by(&storage.engine(), node_of(config))?;
+    storage.close();
+    drop(storage);
+    if is_finished {
+        return Ok(());
+    }
+    let mut config = config.clone();
+    config.storage.postgres.iter_mut().for_each(|postgres| postgres.lease = Lease::Exclusive);
+    let storage = Storage::open(&config.storage)?;
+    let (generation, end) = recovery::continue_with_copy(&storage.engine(), Generation(0), node_of(&config))?;
+    let revoked = repeat_in_database(&config, &storage)?;
+    storage.close();
+    tracing::warn!(
+        "the region goes on with its copy, which ends at about {}, as generation {generation}. {revoked}",
+        date(end)
+    );
+    Ok(())
+}
+
+fn node_of(config: &config::Config) -> &str {
+    config.cluster.as_ref().map_or("", |cluster| &cluster.node)
 }
 
 /// Repeats all revocations that are recorded for a database, because the date of its backup is not known. Those that the

@@ -238,6 +238,7 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
                 AdminAnswer::Done
                 | AdminAnswer::Devices(_)
                 | AdminAnswer::Home(_)
+                | AdminAnswer::Sent { .. }
                 | AdminAnswer::Account(_)
                 | AdminAnswer::Groups { .. } => {}
                 AdminAnswer::Refused(refusal) if refusal.code == iris_types::ErrorCode::DataCorrupt => {

@@ -61,6 +61,14 @@ impl Config {
     pub(super) fn check_regions(&self) -> Result<(), (&'static str, String)> {
         let own = self.cluster.as_ref().and_then(|cluster| cluster.region.as_ref());
         if self.regions.is_empty() && own.is_none() {
+            if self
+                .storage
+                .postgres
+                .as_ref()
+                .is_some_and(|database| database.take_over_after_seconds.is_some())
+            {
+                return Err(("take_over_after_seconds", "only a core of a region can stand by".to_owned()));
+            }
             return Ok(());
         }
         let problem = |text: String| Err(("[[regions]]", text));

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use iris_store_postgres::ServerAddress;
+use iris_types::limits::{TAKE_OVER_SECONDS_MAX, TAKE_OVER_SECONDS_MIN};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
@@ -51,6 +52,9 @@ pub(crate) struct Postgres {
     pub(crate) single_database: bool,
     /// Name of the standby in another region with which this region goes on after its loss.
     pub(crate) recovery_standby: Option<String>,
+    /// Seconds of silence after which this core takes its region over. Until then it stands by, and `servers` is the region's
+    /// recovery copy.
+    pub(crate) take_over_after_seconds: Option<u64>,
     /// Directory in which the server records revocations, so that a restore of the database cannot undo them.
     pub(crate) revocations_directory: Option<PathBuf>,
     /// Lease that the server takes on the database: exclusive, or shared with the other cores of a cluster. It is not
@@ -124,6 +128,17 @@ impl Postgres {
         if self.servers.is_empty() {
             return Err(("servers", "name the primary and its standbys".to_owned()));
         }
+        if let Some(seconds) = self.take_over_after_seconds {
+            let problem = |text| Err(("take_over_after_seconds", text));
+            if !(TAKE_OVER_SECONDS_MIN..=TAKE_OVER_SECONDS_MAX).contains(&seconds) {
+                return problem(format!("{TAKE_OVER_SECONDS_MIN} to {TAKE_OVER_SECONDS_MAX}"));
+            }
+            if self.servers.len() > 1 || self.recovery_standby.is_some() {
+                return problem(
+                    "give only the recovery copy in `servers`, and no recovery_standby".to_owned(),
+                );
+            }
+        }
         match self.servers.iter().find(|server| !server.is_local()) {
             Some(remote) if self.ca_file.is_none() => Err((
                 "servers",
@@ -155,6 +170,18 @@ mod tests {
             assert_eq!(parse(&wrong).unwrap_err().0, "directory");
         }
         assert_eq!(parse(&format!("{database}servers = []")).unwrap_err().0, "servers");
+    }
+
+    #[test]
+    fn standby_has_one_server_and_no_copy_of_its_own() {
+        let with = |servers: &str, more: &str| {
+            let text = format!("[postgres]\ndatabase = \"i\"\nuser = \"i\"\nservers = [{servers}]\n");
+            parse(&format!("{text}take_over_after_seconds = {more}")).map(drop).map_err(|error| error.0)
+        };
+        assert_eq!(with("'/a'", "30"), Ok(()));
+        for (servers, more) in [("'/a'", "1"), ("'/a', '/b'", "30"), ("'/a'", "30\nrecovery_standby = 'c'")] {
+            assert_eq!(with(servers, more), Err("take_over_after_seconds"), "{servers} {more}");
+        }
     }
 
     #[test]

@@ -5,9 +5,11 @@ use std::fmt;
 
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
-use iris_store::NewRun;
-use iris_types::RunName;
-use iris_worker::{Cell, ClusterId, CopiedVnode, Generation, read_run, vnodes_without_logs};
+use iris_store::{Engine, NewRun, StoreError};
+use iris_types::{RunName, Timestamp};
+use iris_worker::{
+    Cell, ClusterId, CopiedVnode, FoundMessage, Generation, MessagesSince, read_run, vnodes_without_logs,
+};
 
 use crate::backup::has_revocations_to_repeat;
 use crate::config::Config;
@@ -86,6 +88,20 @@ impl StoppedServer {
         let origin = Origin { cluster: cell.cluster, generation: cell.generation, vnodes: cell.vnodes.get() };
         let contents = Contents { origin, runs: places.keys().copied().collect(), registers };
         Ok(Self { storage, vnodes, places, contents })
+    }
+
+    pub(crate) fn engine(&self) -> Engine {
+        self.storage.engine()
+    }
+
+    /// Reads the messages that were accepted at or after `since`. Those of a conversation come together, in their order.
+    /// `engine` is [`Self::engine`].
+    pub(crate) fn messages_since<'a>(
+        &'a self,
+        engine: &'a Engine,
+        since: Timestamp,
+    ) -> impl Iterator<Item = Result<FoundMessage, StoreError>> + 'a {
+        self.vnodes.iter().flat_map(move |vnode| MessagesSince::new(engine, vnode, since))
     }
 
     /// Reads all blocks of one of the runs in `contents`.

@@ -58,7 +58,7 @@ impl Regions {
     pub(super) fn enter(config: &Config, node: &Node, (cell, storage): (&Cell, &Storage)) -> Result<Self> {
         let (engine, copy) = (storage.engine(), storage.recovery_copy());
         let has_copy = copy.is_some();
-        recovery::begin_serving(&engine, cell, has_copy)?;
+        recovery::begin_serving(&engine, cell, has_copy, crate::clock::wall())?;
         let mut senders = BTreeMap::new();
         for (cells, region) in config.all_cells() {
             let sender = CoreSender::start(node_in(node, config, cells.own()), Arc::new(|_| {}))?;
@@ -107,7 +107,7 @@ fn announce(
             }
         }
         // Announcements do not reach a core that no configuration lists. Errors of the engine are logged by its watch.
-        if let Ok(Some(replaced)) = recovery::look_again(engine, has_copy) {
+        if let Ok(Some(replaced)) = recovery::look_again(engine, has_copy, crate::clock::wall()) {
             end_replaced(engine, replaced);
         }
         std::thread::park_timeout(Duration::from_millis(GENERATIONS_INTERVAL_MS));

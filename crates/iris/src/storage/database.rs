@@ -10,7 +10,7 @@ use iris_core::CoreClock;
 use iris_server_files::{random, read_private};
 use iris_store::keys::DataKey;
 use iris_store::{Engine, StoreError};
-use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine};
+use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine, StandbyServer};
 use iris_types::Monotonic;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
@@ -83,6 +83,11 @@ impl Database {
 /// The reason for which a server would not start, with advice.
 pub(crate) fn check(postgres: &config::Postgres) -> Result<Engine> {
     Ok(PostgresEngine::open(login(postgres)?)?.engine())
+}
+
+/// Returns the configured server for a core that stands by beside it.
+pub(crate) fn standby(postgres: &config::Postgres) -> Result<StandbyServer> {
+    Ok(StandbyServer::new(login(postgres)?)?)
 }
 
 /// Returns `true` if the database has a data key. Creates nothing.

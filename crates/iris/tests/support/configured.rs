@@ -182,8 +182,19 @@ impl Configured {
         chat
     }
 
+    /// Starts a client that does not encrypt, and connects to another address.
+    pub fn plain_chat_at(&self, address: SocketAddr, user: &str) -> Chat {
+        let mut chat = self.start_chat_with(address, user, "d", &["--plain"]);
+        chat.wait_for("synced");
+        chat
+    }
+
     /// Starts a client without waiting until it has logged in.
     pub fn start_chat(&self, address: SocketAddr, user: &str, device: &str) -> Chat {
+        self.start_chat_with(address, user, device, &[])
+    }
+
+    fn start_chat_with(&self, address: SocketAddr, user: &str, device: &str, options: &[&str]) -> Chat {
         let secret = self.file("tokens.secret");
         let is_named = self.configuration.starts_with("name");
         let bound = if is_named { &["--device", device][..] } else { &[] };
@@ -195,7 +206,7 @@ impl Configured {
         std::fs::write(&file, token).unwrap();
         let address = if is_named { format!("localhost:{}", address.port()) } else { address.to_string() };
         let authority = self.file("ca.pem");
-        Chat::with(&[
+        let arguments = [
             "--as",
             user,
             "--device",
@@ -208,7 +219,8 @@ impl Configured {
             file.to_str().unwrap(),
             "--state",
             state.to_str().unwrap(),
-        ])
+        ];
+        Chat::with(&[&arguments, options].concat())
     }
 
     /// Returns the web client's first page as curl gets it, which trusts only `ca.pem`. Returns `None` if curl fails.

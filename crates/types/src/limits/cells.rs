@@ -50,3 +50,29 @@ pub const HOME_REQUEST_USERS_MAX: usize = 1_000;
 pub const HOME_ANSWER_MS_MAX: u64 = 3_000;
 /// Milliseconds without progress after which `iris admin home` stops waiting for moves.
 pub const HOME_PATIENCE_MS: u64 = 60_000;
+/// Milliseconds between two looks of a standby core at the recovery copy and at the regions.
+pub const STANDBY_LOOK_MS: u64 = 500;
+/// Milliseconds without such a look after which it declares no loss until the copy is up to date again.
+pub const STANDBY_LOOK_GAP_MS_MAX: u64 = 10_000;
+/// Greatest age in milliseconds of the last commit of a recovery copy that counts as up to date.
+pub const COPY_BEHIND_MS_MAX: i64 = 10_000;
+/// Least value of `take_over_after_seconds`. A shorter silence could be a pause between two commits.
+pub const TAKE_OVER_SECONDS_MIN: u64 = 5;
+/// Greatest value of `take_over_after_seconds`.
+pub const TAKE_OVER_SECONDS_MAX: u64 = 3_600;
+/// Milliseconds after which a region with a recovery copy records the time again, so that the copy knows when it has ended.
+pub const RECOVERY_TIME_INTERVAL_MS: u64 = 2_000;
+/// Milliseconds before that time from which on `iris admin salvage` looks at messages, because clocks differ and commits take time.
+pub const SALVAGE_MARGIN_MS: u64 = 30_000;
+/// Bytes of a lost region's messages that are read at a time.
+pub const SALVAGE_PAGE_BYTES: usize = 1_024 * 1_024;
+/// Bytes of the cache of blocks meanwhile.
+pub const SALVAGE_CACHE_BYTES: usize = 32 * 1_024 * 1_024;
+/// Number of messages that `iris admin salvage` gives the server at a time.
+pub const SALVAGE_REQUEST_MESSAGES_MAX: usize = 100;
+/// Bytes of their bodies, unless the first is longer.
+pub const SALVAGE_REQUEST_BYTES: usize = 48 * 1_024;
+/// Milliseconds for which the server works on them before it answers.
+pub const SALVAGE_ANSWER_MS_MAX: u64 = 3_000;
+/// Milliseconds without progress after which `iris admin salvage` gives up.
+pub const SALVAGE_PATIENCE_MS: u64 = 120_000;

@@ -124,6 +124,7 @@ fn relayed_again(
             GroupCommand::HandOver { group, id, successor }
         }
         (ConversationCommand::MarkSuspended, Target::User(other)) => GroupCommand::MarkSuspended { other },
+        (ConversationCommand::Send(send), _) => GroupCommand::Send(Box::new(send)),
         _ => return None,
     };
     Some(Ephemeral::Admin { reply_to, command: AdminCommand::Groups { user, command } })

@@ -47,6 +47,11 @@ impl Caller {
         TwinStream::behind(self.session).is_some()
             || self.id == ReplyTo::CLIENT_REQUEST && ReplyTo::behind(self.session).is_some()
     }
+
+    /// Returns `true` for an operator's command, which no client knows of.
+    pub(crate) fn is_operator(&self) -> bool {
+        self.id != ReplyTo::CLIENT_REQUEST && ReplyTo::behind(self.session).is_some()
+    }
 }
 
 /// Work that is suspended until a user or a user conversation is loaded.

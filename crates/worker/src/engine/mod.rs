@@ -11,6 +11,7 @@ pub mod give_up;
 pub mod isolation;
 pub mod members;
 pub(crate) mod merge;
+pub mod messages;
 pub(crate) mod ownership;
 pub(crate) mod recover;
 pub(crate) mod repair;

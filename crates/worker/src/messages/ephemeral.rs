@@ -6,13 +6,13 @@ use std::sync::Arc;
 
 use bytes::BufMut;
 use iris_protocol::{relay, wire};
-use iris_types::request::{Answer, ReadReceipts, Request};
+use iris_types::request::{Answer, ReadReceipts, Request, SendMessage};
 use iris_types::{
-    CellId, ConversationId, DeviceSummary, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage, Refusal,
-    Target, Timestamp, Typing, UserId,
+    CellId, ConversationId, DeviceSummary, Durability, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage,
+    Refusal, Target, Timestamp, Typing, UserId,
 };
 use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor};
-use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
+use iris_vnode::codec::{Malformed, Reader, put_body, put_name, put_sized, put_varint};
 use iris_vnode::home::{Home, read_cell};
 use iris_vnode::revocation::Revocation;
 
@@ -199,6 +199,7 @@ value!(Box<AccountCall>, |value, into| put_sized(into, &value.encode()), |reader
 value!(Box<AccountAnswer>, |value, into| put_sized(into, &value.encode()), |reader| {
     AccountAnswer::decode(&reader.sized()?).map(Box::new)
 });
+value!(iris_types::Body, |value, into| put_body(into, value), |reader| reader.body());
 value!(CellId, |value, into| into.put_u16(value.0), |reader| read_cell(reader));
 // Requests and answers have the layout that they have between edge and core.
 value!(
@@ -356,6 +357,9 @@ impl Field for AdminCommand {
             Self::Groups { user, command: GroupCommand::MarkSuspended { other } } => {
                 put!(into, &8_u64, user, other)
             }
+            Self::Groups { user, command: GroupCommand::Send(send) } => {
+                put!(into, &13_u64, user, &send.to, &send.id, &send.previous, &send.body)
+            }
         }
     }
 
@@ -386,6 +390,11 @@ impl Field for AdminCommand {
                     successor: get(reader)?,
                 },
             }),
+            (13, user) => {
+                let (to, id, previous, body) = (get(reader)?, get(reader)?, get(reader)?, get(reader)?);
+                let send = SendMessage { id, to, previous, body, durability: Durability::Quorum };
+                Ok(Self::Groups { user, command: GroupCommand::Send(Box::new(send)) })
+            }
             (8, user) => {
                 Ok(Self::Groups { user, command: GroupCommand::MarkSuspended { other: get(reader)? } })
             }
@@ -401,6 +410,7 @@ impl Field for AdminAnswer {
             Self::Devices(devices) => put!(into, &1_u64, devices),
             Self::Refused(refusal) => put!(into, &2_u64, refusal),
             Self::Home(status) => put!(into, &5_u64, status),
+            Self::Sent { at } => put!(into, &6_u64, at),
             Self::Account(answer) => put!(into, &3_u64, answer),
             Self::Groups { groups, others, next } => put!(into, &4_u64, groups, others, next),
         }
@@ -413,6 +423,7 @@ impl Field for AdminAnswer {
             2 => get(reader).map(Self::Refused),
             3 => get(reader).map(Self::Account),
             5 => get(reader).map(Self::Home),
+            6 => Ok(Self::Sent { at: get(reader)? }),
             4 => Ok(Self::Groups { groups: get(reader)?, others: get(reader)?, next: get(reader)? }),
             _ => Err(reader.malformed()),
         }

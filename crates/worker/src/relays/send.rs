@@ -107,7 +107,11 @@ impl Context {
         let answer = match answer {
             Answer::Receipts(page) => Ok(page),
             Answer::Refused { refusal, .. } => Err(refusal),
-            Answer::Sent(_) | Answer::Done => {
+            Answer::Sent(sent) => {
+                let answer = AdminAnswer::Sent { at: sent.sent_at };
+                return self.reply(reply_to, Ephemeral::AdminAnswer { number, answer });
+            }
+            Answer::Done => {
                 return self.reply(reply_to, Ephemeral::AdminAnswer { number, answer: AdminAnswer::Done });
             }
             Answer::Conversations(page) => {

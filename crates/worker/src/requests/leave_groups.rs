@@ -1,5 +1,6 @@
 //! Lists a user's conversations, leaves the groups and marks the others, for an operator who has suspended the user.
-//! Also finds the groups in which that was left undone, and gives them a new owner.
+//! Also finds the groups in which that was left undone, and gives them a new owner, and sends the messages of a lost
+//! region again.
 //!
 //! They run as ordinary requests of the user, so ownership passes on and members are told as always. They are relayed
 //! even within one worker, because a relay is repeated if its vnode moves.
@@ -17,6 +18,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::requests::change_group::change_group;
 use crate::requests::directory::{Listing, read_listing};
 use crate::requests::list_conversations::list_conversations;
+use crate::requests::send_message::send_message;
 
 /// Runs a command whose vnode this worker serves. The answer goes to `reply_to`.
 pub(crate) fn run_group_command(
@@ -65,6 +67,7 @@ pub(crate) fn run_group_command(
                 ConversationCommand::HandOver(id, successor),
             );
         }
+        GroupCommand::Send(send) => send_message(vnodes, cx, caller, *send),
         GroupCommand::MarkSuspended { other } => {
             conversation_change(vnodes, cx, caller, &Target::User(other), ConversationCommand::MarkSuspended);
         }

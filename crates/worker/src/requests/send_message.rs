@@ -96,6 +96,7 @@ fn decide_among_cells(
     let mut decision = decide(conversation, author, send, lookups, cx.now, chunk);
     if let Decision::Refused { code, after } = &mut decision
         && is_new
+        && !caller.is_operator()
         && store_refusal(vnodes, cx, vnode, id, *code, stream.is_some())
     {
         *after = chunk;

@@ -257,7 +257,7 @@ fn commands_of_operators_reach_users_and_groups_in_other_cells() {
     ] {
         regions.cells[0].tell(1, Input::Admin { id: AdminId(1), command });
         regions.pass(1_000);
-        assert_eq!(regions.cells[0].admin.pop(), Some(AdminAnswer::Done));
+        assert!(matches!(regions.cells[0].admin.pop(), Some(AdminAnswer::Done | AdminAnswer::Sent { .. })));
     }
     assert_eq!(regions.cells[1].closed, [(session(&bert), ErrorCode::TokenRevoked)]);
     assert_eq!(regions.texts(&anna), ["<created>", "<left>"]);

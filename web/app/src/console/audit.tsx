@@ -42,6 +42,7 @@ const ACTIONS: Record<string, string> = {
   plan: 'Change of the cluster',
   lift: 'End of an isolation',
   home: 'Move to another region',
+  salvage: 'Salvage from a lost region',
 };
 
 const OUTCOMES = { done: '', refused: 'Refused', unknown: 'Result unknown' };

@@ -1,0 +1,249 @@
+//! `iris admin salvage`: counts the messages that a lost region has accepted after the end of its recovery copy, and sends
+//! them again where that is safe ([ADR 76](../../../../docs/adr/0076-lost-messages-are-counted-and-sent-again.md)).
+
+use std::collections::{BTreeMap, VecDeque};
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail};
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
+use iris_console::print_line;
+use iris_types::limits::{SALVAGE_PATIENCE_MS, SALVAGE_REQUEST_BYTES, SALVAGE_REQUEST_MESSAGES_MAX};
+use iris_types::{BodyKind, ConversationId, Target, Timestamp};
+use iris_worker::{FoundMessage, Generation};
+use serde::{Deserialize, Serialize};
+
+use super::{AdminRequest, ask};
+use crate::cli::ServerSelection;
+use crate::clock::{date, wall};
+use crate::export::contents::StoppedServer;
+use crate::recovery::Replaced;
+
+/// Pause after the server has had no time for any message.
+const PAUSE: Duration = Duration::from_millis(300);
+
+/// Messages from the data with this id and generation, which the server's have replaced. The reply is a [`SalvageReply`].
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct SalvageRequest {
+    pub(crate) cluster: [u8; 8],
+    pub(crate) generation: u16,
+    pub(crate) messages: Vec<OldMessage>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct OldMessage {
+    pub(crate) from: String,
+    pub(crate) to: Recipient,
+    pub(crate) id: [u8; 16],
+    pub(crate) sent_at: u64,
+    pub(crate) kind: u8,
+    /// The bytes of the body in base64.
+    pub(crate) body: String,
+    /// `true` if an earlier change of the message's group is lost.
+    pub(crate) is_behind_lost_change: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Recipient {
+    User(String),
+    Group([u8; 16]),
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct SalvageReply {
+    /// Generation of the server's data.
+    pub(crate) generation: u16,
+    /// Time in milliseconds from which on the copy may lack messages.
+    pub(crate) since: u64,
+    /// The fates of the first messages of the request. The others have to be asked about again.
+    pub(crate) fates: Vec<Fate>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Fate {
+    InCopy,
+    /// The copy lacked the message, and the conversation has it now: from this command, another region, or its device.
+    Recovered,
+    Lost(String),
+}
+
+impl OldMessage {
+    /// Returns the reason for which the message is only looked for, and must not be sent.
+    pub(crate) const fn obstacle(&self) -> Option<&'static str> {
+        match BodyKind(self.kind) {
+            BodyKind::CHANGE => Some("change of the group"),
+            BodyKind::ENCRYPTED => Some("encrypted"),
+            _ if self.is_behind_lost_change => Some("behind a lost change of the group"),
+            _ => None,
+        }
+    }
+}
+
+/// Runs `iris admin salvage`. `from` is the configuration of a core of the lost region.
+pub(super) fn run(from: &Path, server: &ServerSelection) -> Result<()> {
+    let old = ServerSelection { dir: from.to_owned(), config: Some(from.to_owned()) };
+    let old = StoppedServer::open(&old.configuration()?, "the lost region", "--from")?;
+    let (origin, socket) = (old.contents.origin, server.socket()?);
+    let ask = |messages| {
+        let request = SalvageRequest { cluster: origin.cluster.0, generation: origin.generation.0, messages };
+        Ok(serde_json::from_str::<SalvageReply>(&ask(&socket, &AdminRequest::Salvage(request))?)?)
+    };
+    let SalvageReply { generation, since, .. } = ask(Vec::new())?;
+    let engine = old.engine();
+    Replaced(Generation(generation)).store(&engine)?;
+    print_line!("looking at the messages since {}", date(Timestamp(since)));
+    let messages = old.messages_since(&engine, Timestamp(since));
+    let count = salvage(messages.map(|found| found.context("cannot read the data of the lost region")), ask)?;
+    print_line!(
+        "The copy lacked {} messages: {} are in their conversations again, and {} are lost.",
+        count.recovered + count.lost,
+        count.recovered,
+        count.lost
+    );
+    Ok(())
+}
+
+/// Finds out the fate of each of `messages`, which are sorted by conversation and seq.
+fn salvage(
+    mut messages: impl Iterator<Item = Result<FoundMessage>>,
+    ask: impl Fn(Vec<OldMessage>) -> Result<SalvageReply>,
+) -> Result<Count> {
+    let (mut waiting, mut count, mut progress_at) = (VecDeque::new(), Count::default(), wall());
+    loop {
+        for found in messages.by_ref().take(SALVAGE_REQUEST_MESSAGES_MAX - waiting.len()) {
+            waiting.push_back(found?);
+        }
+        if waiting.is_empty() {
+            count.print_conversation();
+            return Ok(count);
+        }
+        let fates = ask(count.next_request(&waiting))?.fates;
+        if !fates.is_empty() {
+            progress_at = wall();
+        } else if wall().millis_since(progress_at) > SALVAGE_PATIENCE_MS {
+            bail!(
+                "the server gets no further, perhaps because a region is cut off: repeat the command later"
+            );
+        } else {
+            std::thread::park_timeout(PAUSE);
+        }
+        for (fate, found) in fates.into_iter().zip(std::iter::from_fn(|| waiting.pop_front())) {
+            count.add(&found, fate);
+        }
+    }
+}
+
+/// The fates of the messages so far.
+#[derive(Debug, Default)]
+struct Count {
+    recovered: u64,
+    lost: u64,
+    /// The last conversation with a lost message, and the number of those by sender and reason.
+    conversation: Option<(ConversationId, BTreeMap<String, u64>)>,
+    /// The last group with a lost change. Its members may differ from those for whom the later messages were written.
+    changed_group: Option<ConversationId>,
+}
+
+impl Count {
+    /// Returns the first of `waiting` that fit into a request. It ends with a change of a group, because the fate of that
+    /// decides about the next messages.
+    fn next_request(&self, waiting: &VecDeque<FoundMessage>) -> Vec<OldMessage> {
+        let (mut request, mut bytes) = (Vec::new(), 0);
+        for FoundMessage { conversation, to, entry } in waiting {
+            bytes += entry.body.bytes().len();
+            if bytes > SALVAGE_REQUEST_BYTES && !request.is_empty() {
+                break;
+            }
+            request.push(OldMessage {
+                from: entry.from.to_string(),
+                to: match to {
+                    Target::User(user) => Recipient::User(user.to_string()),
+                    Target::Group(group) => Recipient::Group(group.0),
+                },
+                id: entry.id.to_bytes(),
+                sent_at: entry.sent_at.0,
+                kind: entry.body.kind().0,
+                body: BASE64_STANDARD.encode(entry.body.bytes()),
+                is_behind_lost_change: self.changed_group == Some(*conversation),
+            });
+            if entry.body.kind() == BodyKind::CHANGE {
+                break;
+            }
+        }
+        request
+    }
+
+    fn add(&mut self, FoundMessage { conversation, to, entry }: &FoundMessage, fate: Fate) {
+        let reason = match fate {
+            Fate::InCopy => return,
+            Fate::Recovered => return self.recovered += 1,
+            Fate::Lost(reason) => reason,
+        };
+        if entry.body.kind() == BodyKind::CHANGE {
+            self.changed_group = Some(*conversation);
+        }
+        if self.conversation.as_ref().is_some_and(|(last, _)| last != conversation) {
+            self.print_conversation();
+        }
+        let to = match to {
+            Target::User(user) => user.to_string(),
+            Target::Group(group) => format!("group {group}"),
+        };
+        let (_, lines) = self.conversation.get_or_insert_with(|| (*conversation, BTreeMap::new()));
+        *lines.entry(format!("from {} to {to} ({reason})", entry.from)).or_default() += 1;
+        self.lost += 1;
+    }
+
+    fn print_conversation(&mut self) {
+        for (line, count) in self.conversation.take().into_iter().flat_map(|(_, lines)| lines) {
+            print_line!("lost: {count} {line}");
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use std::cell::RefCell;
+
+    use iris_types::{Body, HistoryEntry, MessageId, Seq, UserId};
+
+    use super::*;
+
+    #[test]
+    fn messages_behind_a_lost_change_of_their_group_are_only_looked_for() {
+        let (text, change, encrypted) = (BodyKind::TEXT, BodyKind::CHANGE, BodyKind::ENCRYPTED);
+        let messages = [(1, change), (1, text), (1, change), (1, text), (2, text), (2, encrypted)];
+        let found = (0..).zip(messages).map(|(seq, (group, kind))| {
+            let (conversation, body) = (ConversationId([group; 16]), Body::new(kind, "x".into()).unwrap());
+            let (from, id) = (UserId::new("a").unwrap(), MessageId::from_parts(Timestamp(1), [0; 10]));
+            let entry = HistoryEntry { seq: Seq(seq), from, id, sent_at: Timestamp(seq), body };
+            Ok(FoundMessage { conversation, to: Target::Group(conversation), entry })
+        });
+        // The copy has the first message. The server answers for two at a time.
+        let sent = RefCell::new(Vec::new());
+        let fate = |message: OldMessage| match message.obstacle() {
+            _ if message.sent_at == 0 => Fate::InCopy,
+            Some(reason) => Fate::Lost(reason.to_owned()),
+            None => {
+                sent.borrow_mut().push(message.sent_at);
+                Fate::Recovered
+            }
+        };
+        let count = salvage(found, |messages| {
+            Ok(SalvageReply {
+                generation: 1,
+                since: 0,
+                fates: messages.into_iter().take(2).map(fate).collect(),
+            })
+        });
+        let count = count.unwrap();
+        assert_eq!((count.recovered, count.lost, sent.into_inner()), (2, 3, vec![1, 4]));
+    }
+}

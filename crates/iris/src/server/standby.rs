@@ -1,0 +1,115 @@
+//! A core that stands by beside the recovery copy of its region, and takes the region over when it is lost
+//! ([ADR 75](../../../../docs/adr/0075-a-standby-core-declares-a-loss.md)).
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail};
+use iris_cluster::{LossDetector, Observation, Verdict};
+use iris_peer::{CoreSender, Node};
+use iris_server_files::random;
+use iris_store_postgres::{StandbyServer, StandbyState};
+use iris_types::limits::{COPY_BEHIND_MS_MAX, STANDBY_LOOK_MS};
+
+use super::cluster::node_in;
+use super::{clock_of_the_core, systemd};
+use crate::config::Config;
+use crate::credentials::Credentials;
+use crate::storage::database;
+
+/// Returns when this process may serve. If it is configured to take its region over, that is after the loss of the region,
+/// or after an operator has promoted the copy. Nothing is written before, so a signal may end the process.
+pub(super) fn wait_for_loss(config: &Config) -> Result<()> {
+    let Some(postgres) = config.storage.postgres.as_ref().filter(|_| config.role.has_core()) else {
+        return Ok(()); // There is no database.
+    };
+    let Some(seconds) = postgres.take_over_after_seconds else { return Ok(()) }; // This is an ordinary core.
+    let mut standby = Standby::start(config, database::standby(postgres)?, seconds)?;
+    // The service manager would otherwise end a start that takes so long.
+    systemd::notify("READY=1");
+    while !standby.look()? {
+        std::thread::park_timeout(Duration::from_millis(STANDBY_LOOK_MS));
+    }
+    drop(standby);
+    crate::backup::finish_takeover(config)
+}
+
+struct Standby {
+    copy: StandbyServer,
+    node: Node,
+    /// For each region, a sender that only keeps connections open, and the addresses of the region's cores.
+    regions: Vec<(CoreSender, Vec<String>)>,
+    detector: LossDetector,
+    /// Position that the copy had replayed at the last look.
+    replayed: Option<i64>,
+    /// The last state that was logged.
+    logged: String,
+}
+
+impl Standby {
+    fn start(config: &Config, copy: StandbyServer, seconds: u64) -> Result<Self> {
+        let node = Node {
+            identity: Credentials::read(config)?
+                .identity()
+                .context("a standby needs the section [cluster]")?,
+            process: *random::<16>()?,
+            cluster: Arc::default(),
+            clock: clock_of_the_core(),
+            // A connection that has failed in this way would look like the loss of a region.
+            on_failure: Arc::new(|reason| super::fail(&iris_worker::StopReason::Defect(reason))),
+        };
+        let mut regions = Vec::new();
+        for (cells, region) in config.all_cells() {
+            let sender = CoreSender::start(node_in(&node, config, cells.own()), Arc::new(|_| {}))?;
+            regions.push((sender, region.cores.clone()));
+        }
+        let detector = LossDetector::new(config.cells().own(), 1_000 * seconds);
+        Ok(Self { copy, node, regions, detector, replayed: None, logged: String::new() })
+    }
+
+    /// Looks at the copy and the regions once, and promotes the copy if its region is lost. Returns `true` if it is promoted.
+    fn look(&mut self) -> Result<bool> {
+        let (replayed, behind_ms) = match self.copy.state() {
+            Ok(StandbyState::Promoted) => return Ok(true),
+            Ok(StandbyState::Following { may_promote: false, .. }) => bail!(
+                "the role of Iris may not promote the copy: on the primary, GRANT EXECUTE ON FUNCTION pg_promote TO that role"
+            ),
+            Ok(StandbyState::Following { replayed, behind_ms, .. }) => (replayed, behind_ms),
+            // If this lasts, the detector notices the missing looks.
+            Err(reason) => {
+                self.log(format!("standing by, but {reason}"), false);
+                return Ok(false);
+            }
+        };
+        let has_advanced = self.replayed.replace(replayed).is_some_and(|before| before < replayed);
+        let seen = Observation {
+            is_copy_current: has_advanced && behind_ms.is_some_and(|ms| ms <= COPY_BEHIND_MS_MAX),
+            reached: self.regions.iter().map(|(sender, cores)| sender.reaches_any(cores)).collect(),
+        };
+        match self.detector.observe(&seen, (self.node.clock)().1) {
+            Verdict::Watching => self.log("standing by: the copy follows its region".to_owned(), true),
+            Verdict::Abstaining(reason) => {
+                self.log(format!("standing by, but only an operator can declare a loss now: {reason}"), false)
+            }
+            Verdict::Lost => {
+                self.log("the region is lost: promoting its copy".to_owned(), false);
+                if let Err(reason) = self.copy.promote() {
+                    tracing::warn!("{reason}");
+                }
+            }
+        }
+        Ok(false)
+    }
+
+    fn log(&mut self, state: String, is_normal: bool) {
+        if state == self.logged {
+            return;
+        }
+        if is_normal {
+            tracing::info!("{state}");
+        } else {
+            tracing::warn!("{state}");
+        }
+        self.logged = state;
+    }
+}
