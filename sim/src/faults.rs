@@ -28,10 +28,11 @@ pub(crate) enum Fault {
     Member,
     CellCut,
     HomeMove,
+    CellOutage,
 }
 
 impl Fault {
-    const ALL: [Self; 14] = [
+    const ALL: [Self; 15] = [
         Self::ServerCrash,
         Self::LinkCut,
         Self::DeviceCrash,
@@ -46,6 +47,7 @@ impl Fault {
         Self::Member,
         Self::CellCut,
         Self::HomeMove,
+        Self::CellOutage,
     ];
 }
 
@@ -72,6 +74,7 @@ impl World {
             Fault::Member => options.member_fault_every_ms,
             Fault::CellCut => options.cell_cut_every_ms,
             Fault::HomeMove => options.home_move_every_ms,
+            Fault::CellOutage => options.cell_outage_every_ms,
         }
     }
 
@@ -115,6 +118,7 @@ impl World {
             Fault::Member => self.harm_some_member(),
             Fault::CellCut => self.cut_some_cells(),
             Fault::HomeMove => self.move_some_home(),
+            Fault::CellOutage => self.kill_some_cell(),
             Fault::Days => {
                 // No connection survives several days without data.
                 self.cut_all_links();

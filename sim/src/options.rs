@@ -23,6 +23,8 @@ pub struct Options {
     pub cell_skew_ms: i64,
     /// Average time in milliseconds between two cuts between cells, or 0 if there are none.
     pub cell_cut_every_ms: u64,
+    /// Average time in milliseconds between two outages of a whole cell, or 0 if there are none.
+    pub cell_outage_every_ms: u64,
     pub cell_queue_bytes_max: usize,
     /// Number of the last cells that have only users who were moved there.
     pub added_cells: u16,
@@ -125,6 +127,7 @@ impl Options {
             cell_delay_ms: 0,
             cell_skew_ms: 0,
             cell_cut_every_ms: 0,
+            cell_outage_every_ms: 0,
             cell_queue_bytes_max: 0,
             added_cells: 0,
             home_move_every_ms: 0,
@@ -186,7 +189,7 @@ impl Options {
     /// Chooses between one server, a cluster and several cells.
     fn spread(self, seed: u64, random: &mut fastrand::Rng) -> Self {
         if (CELL_SEEDS_FROM..2 * CELL_SEEDS_FROM).contains(&seed) {
-            self.into_cluster(random).into_cells(random).with_moves(seed)
+            self.into_cluster(random).into_cells(random).with_moves_and_outages(seed)
         } else if random.u8(..3) == 0 {
             self.into_cluster(random)
         } else {
@@ -226,13 +229,14 @@ impl Options {
         }
     }
 
-    /// Lets homes move in three of four worlds with several cells.
-    fn with_moves(self, seed: u64) -> Self {
+    /// Lets homes move in three of four worlds with several cells, and whole cells fail in one of four.
+    fn with_moves_and_outages(self, seed: u64) -> Self {
         let mut random = fastrand::Rng::with_seed(!seed);
         let home_move_every_ms = often(&mut random, 3, 100..=2_000);
         Self {
             home_move_every_ms,
             added_cells: u16::from(home_move_every_ms > 0 && random.u8(..4) == 0),
+            cell_outage_every_ms: often(&mut random, 1, 2_000..=8_000),
             ..self
         }
     }

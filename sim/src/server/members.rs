@@ -156,7 +156,36 @@ impl World {
 
     /// Ends the process of a member, and plans the next.
     pub(super) fn end_member(&mut self, worker: usize) {
-        let (life, down_ms) = (self.server.life, self.random.u64(1..10 * self.options.heartbeat_ms));
+        let down_ms = self.random.u64(1..10 * self.options.heartbeat_ms);
+        self.end_member_for(worker, down_ms);
+    }
+
+    /// Kills all members of a cell at once. They come back together, perhaps after every time-out of the other cells. For those
+    /// that is the same as the loss of a region which goes on with its recovery copy.
+    pub(crate) fn kill_some_cell(&mut self) {
+        let cell = CellId(self.random.u16(..self.options.cells));
+        let longest_ms = [3_000, 25_000][self.random.usize(..2)];
+        let down_ms = self.random.u64(1..longest_ms);
+        let members =
+            self.server.cluster().into_iter().flat_map(|cluster| cluster.members.iter().enumerate());
+        let living: Vec<_> = members.filter(|(_, member)| member.cell == cell && !member.has_ended).collect();
+        // Each process has one fault at a time.
+        if living.iter().any(|(_, member)| member.fault.is_some()) {
+            return;
+        }
+        let workers: Vec<usize> = living.into_iter().map(|(worker, _)| worker).collect();
+        self.recorder.note(|| format!("cell {} is down for {down_ms} ms", cell.0));
+        for worker in workers {
+            self.server
+                .member(worker)
+                .into_iter()
+                .for_each(|member| member.fault = Some(MemberFault::Killed));
+            self.end_member_for(worker, down_ms);
+        }
+    }
+
+    fn end_member_for(&mut self, worker: usize, down_ms: u64) {
+        let life = self.server.life;
         self.server.member(worker).into_iter().for_each(|member| member.has_ended = true);
         self.unlink_member(worker);
         self.schedule(self.now + down_ms, Event::MemberRecovers { life, worker, fault: MemberFault::Killed });
