@@ -3,7 +3,7 @@
 //! The region is lost if neither its database nor any of its cores has been heard for the configured time. Two rules keep
 //! a cut from being taken for a loss on both sides, and an outdated copy from being used:
 //!
-//! - A majority of the regions has to be within reach during all that time. Only one side of a cut has a majority.
+//! - Other regions that are a majority of all have to be within reach during all that time. Only one side of a cut has a majority.
 //! - The copy has to have been up to date when the silence began. A region that lives on without its copy may give it up, and
 //!   the copy would not know.
 
@@ -34,7 +34,7 @@ pub enum Verdict {
 pub enum Abstention {
     #[error("the copy is not up to date")]
     CopyBehind,
-    #[error("this machine does not reach a majority of the regions")]
+    #[error("the other regions that this machine reaches are no majority")]
     NoMajority,
     #[error("this process was held up, and has not seen what happened meanwhile")]
     HeldUp,
@@ -74,15 +74,18 @@ impl LossDetector {
     }
 
     fn next(&self, seen: &Observation, now: Monotonic) -> Result<Heard, Abstention> {
+        let own = usize::from(self.region.0);
+        let others = seen.reached.iter().enumerate().map(|(region, is_reached)| *is_reached && region != own);
+        if !is_majority(&others.collect::<Vec<_>>()) {
+            return Err(Abstention::NoMajority);
+        }
         if seen.is_copy_current {
             return Ok(Heard { copy: now, core: now, look: now });
         }
         let heard = self.state?;
         if now.millis_since(heard.look) > STANDBY_LOOK_GAP_MS_MAX {
             Err(Abstention::HeldUp)
-        } else if !is_majority(&seen.reached) {
-            Err(Abstention::NoMajority)
-        } else if seen.reached.get(usize::from(self.region.0)) != Some(&true) {
+        } else if seen.reached.get(own) != Some(&true) {
             Ok(Heard { look: now, ..heard })
         } else if now.millis_since(heard.copy) > self.silence_ms {
             Err(Abstention::CopyBehind)
@@ -136,6 +139,7 @@ mod tests {
             }
         }
         assert_eq!([lost_at(1, "ab+ ax ax ax"), lost_at(0, "ab+ xb xb xb")], [Some(3), None]);
+        assert_eq!(verdicts(0, "ab+"), [Verdict::Abstaining(Abstention::NoMajority)]);
     }
 
     #[test]

@@ -2,14 +2,13 @@
 //! them, so only the recovery copy can take their place, and a backup cannot.
 //!
 //! Layout: 1 if the cores wait for a recovery copy, generation 2 that may be served, generation 2 that has replaced it or 0,
-//! time 8 of the last record. After a takeover follow the lost generation 2, the end 8 of its copy, and the hash 8 of a node's name.
+//! time 8 of the last record. After a takeover follow the lost generation 2, the end 8 of its copy, and the timeline 4.
 
 use anyhow::{Result, bail};
 use bytes::{Buf as _, BufMut as _};
 use iris_store::{Change, Compared, Engine};
 use iris_types::Timestamp;
 use iris_types::limits::{RECOVERY_TIME_INTERVAL_MS, SALVAGE_MARGIN_MS};
-use iris_types::placement::name_hash;
 use iris_worker::{Cell, Generation};
 
 const KEY: &str = "recovery";
@@ -32,8 +31,8 @@ struct Recovery {
 struct Takeover {
     lost: Generation,
     copy_ended_at: Timestamp,
-    /// Hash of the name of the node that has done it.
-    node: u64,
+    /// Timeline that the copy has got with its promotion.
+    timeline: u32,
 }
 
 /// Error for data whose region has gone on elsewhere, with this generation.
@@ -87,7 +86,7 @@ pub(crate) fn note_restore(engine: &Engine) -> Result<()> {
 pub(crate) fn continue_with_copy(
     engine: &Engine,
     used: Generation,
-    node: &str,
+    timeline: u32,
 ) -> Result<(Generation, Timestamp)> {
     let copy = update(engine, |stored| {
         stored.check_successor()?;
@@ -105,17 +104,17 @@ pub(crate) fn continue_with_copy(
     let takeover = Some(Takeover {
         lost: repeated.map_or(copy.served, |last| last.lost),
         copy_ended_at: copy.recorded_at,
-        node: name_hash(node.as_bytes()),
+        timeline,
     });
     update(engine, |stored| Ok(Recovery { served, takeover, ..stored }))?;
     Ok((served, copy.recorded_at))
 }
 
-/// Returns `true` if `node` has made the last takeover, and a core has served the data since. A standby core has no recovery
-/// copy itself, so data that still say that they have one are from before its start.
-pub(crate) fn is_taken_over_by(engine: &Engine, node: &str) -> Result<bool> {
+/// Returns `true` if the last takeover has followed the promotion that began `timeline`, and a core without a recovery
+/// copy, as a standby core is, has served the data since.
+pub(crate) fn is_taken_over(engine: &Engine, timeline: u32) -> Result<bool> {
     let stored = update(engine, Ok)?;
-    Ok(!stored.has_copy && stored.takeover.is_some_and(|last| last.node == name_hash(node.as_bytes())))
+    Ok(!stored.has_copy && stored.takeover.is_some_and(|last| last.timeline == timeline))
 }
 
 /// Returns the time from which on these data may lack messages of the generation `lost`. `None` unless they have gone on with
@@ -150,17 +149,17 @@ impl Recovery {
         bytes.put_u16(self.served.0);
         bytes.put_u16(self.successor.0);
         bytes.put_u64(self.recorded_at.0);
-        if let Some(Takeover { lost, copy_ended_at, node }) = self.takeover {
+        if let Some(Takeover { lost, copy_ended_at, timeline }) = self.takeover {
             bytes.put_u16(lost.0);
             bytes.put_u64(copy_ended_at.0);
-            bytes.put_u64(node);
+            bytes.put_u32(timeline);
         }
         bytes
     }
 
     fn decode(bytes: &[u8]) -> Result<Self> {
         // The shortest layout has no time.
-        let (&[has_copy @ (0 | 1), ref rest @ ..], 5 | 13 | 31) = (bytes, bytes.len()) else {
+        let (&[has_copy @ (0 | 1), ref rest @ ..], 5 | 13 | 27) = (bytes, bytes.len()) else {
             bail!("the register {KEY} was written by a newer version of Iris: start that one");
         };
         let mut rest = rest;
@@ -168,8 +167,8 @@ impl Recovery {
         let recorded_at = Timestamp(rest.try_get_u64().unwrap_or_default());
         let takeover = match rest.try_get_u16() {
             Ok(lost) => {
-                let (copy_ended_at, node) = (Timestamp(rest.try_get_u64()?), rest.try_get_u64()?);
-                Some(Takeover { lost: Generation(lost), copy_ended_at, node })
+                let (copy_ended_at, timeline) = (Timestamp(rest.try_get_u64()?), rest.try_get_u32()?);
+                Some(Takeover { lost: Generation(lost), copy_ended_at, timeline })
             }
             Err(_) => None,
         };
@@ -193,7 +192,7 @@ mod tests {
     }
 
     fn go_on(engine: &Engine) -> Result<(Generation, Timestamp)> {
-        continue_with_copy(engine, Generation(0), "spare")
+        continue_with_copy(engine, Generation(0), 2)
     }
 
     #[test]
@@ -203,10 +202,10 @@ mod tests {
         look_again(&engine, true, end).unwrap();
         for generation in [1, 2] {
             assert_eq!(go_on(&engine).unwrap(), (Generation(generation), end));
-            assert!(!is_taken_over_by(&engine, "spare").unwrap());
+            assert!(!is_taken_over(&engine, 2).unwrap());
         }
         serve(&engine, false).unwrap();
-        assert_eq!(["spare", "other"].map(|node| is_taken_over_by(&engine, node).unwrap()), [true, false]);
+        assert_eq!([2, 3].map(|timeline| is_taken_over(&engine, timeline).unwrap()), [true, false]);
         let since = [0, 1].map(|lost| lacking_since(&engine, Generation(lost)).unwrap());
         assert_eq!(since, [Some(Timestamp(7)), None]);
     }
@@ -218,8 +217,8 @@ mod tests {
         assert!(go_on(&engine).unwrap_err().to_string().contains("no recovery copy"));
         serve(&engine, true).unwrap();
         assert_eq!(go_on(&engine).unwrap().0, Generation(1));
-        let (time, node) = (1_u64.to_be_bytes(), name_hash(b"spare").to_be_bytes());
-        let stored = [&[1, 0, 1, 0, 0][..], &time, &[0, 0], &time, &node].concat();
+        let time = 1_u64.to_be_bytes();
+        let stored = [&[1, 0, 1, 0, 0][..], &time, &[0, 0], &time, &[0, 0, 0, 2]].concat();
         assert_eq!(engine.registers.read(KEY).unwrap().unwrap().bytes, stored);
         assert_eq!(Recovery::decode(&stored[..5]).unwrap().served, Generation(1));
         assert_eq!(serve(&engine, false), Ok(()));

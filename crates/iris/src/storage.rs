@@ -128,6 +128,14 @@ impl Storage {
         }
     }
 
+    /// Returns a number that grows whenever a standby of the database is promoted. It is 0 for files.
+    pub(crate) fn timeline(&self) -> u32 {
+        match self {
+            Self::Files(_) => 0,
+            Self::Database(database) => database.engine.timeline(),
+        }
+    }
+
     /// Returns the sizes of writes, and the pauses between them, that suit the store's engine.
     pub(crate) const fn pacing(&self) -> iris_worker::Pacing {
         match self {

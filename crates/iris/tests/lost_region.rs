@@ -180,5 +180,7 @@ fn standby_core_takes_a_silent_region_over_and_its_last_messages_are_counted_and
     send(&mut anna, second, "a4", "sent");
     receive(&mut bert, "a4");
     assert!(!spare.log().contains("generation 2"), "{}", spare.log());
+    // Anna's device has dropped the lost messages, and gets them as if another of her devices had sent them.
+    assert_eq!(BTreeSet::from_iter(anna.texts()), ["a1", "a2", "g1", "z1"].map(str::to_owned).into());
     assert_eq!(bert.texts(), ["copied", "a1", "g1", "not for zoe", "a3", "a4"]);
 }

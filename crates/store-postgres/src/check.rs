@@ -62,7 +62,7 @@ pub(crate) struct ServerState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct History {
     database: String,
-    timeline: u32,
+    pub(crate) timeline: u32,
 }
 
 impl History {

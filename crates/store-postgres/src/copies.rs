@@ -91,6 +91,12 @@ impl PostgresEngine {
         Some(RecoveryCopy { name, connection: Pool::new(Arc::clone(&self.0.servers), 1) })
     }
 
+    /// Returns the timeline of the newest primary that was found. It grows with each promotion of a standby.
+    #[must_use]
+    pub fn timeline(&self) -> u32 {
+        self.0.servers.newest().map_or(0, |history| history.timeline)
+    }
+
     /// Carries out [`iris_store::Logs::await_copies`]. All queries use one connection, so all positions are those of
     /// one primary.
     pub(crate) fn await_standbys(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {

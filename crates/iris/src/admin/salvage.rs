@@ -70,6 +70,8 @@ pub(crate) enum Fate {
     /// The copy lacked the message, and the conversation has it now: from this command, another region, or its device.
     Recovered,
     Lost(String),
+    /// The conversation has forgotten ids of that age.
+    Unknown,
 }
 
 impl OldMessage {
@@ -99,6 +101,9 @@ pub(super) fn run(from: &Path, server: &ServerSelection) -> Result<()> {
     print_line!("looking at the messages since {}", date(Timestamp(since)));
     let messages = old.messages_since(&engine, Timestamp(since));
     let count = salvage(messages.map(|found| found.context("cannot read the data of the lost region")), ask)?;
+    if count.unknown > 0 {
+        print_line!("{} messages are too old to tell if the copy had them.", count.unknown);
+    }
     print_line!(
         "The copy lacked {} messages: {} are in their conversations again, and {} are lost.",
         count.recovered + count.lost,
@@ -143,6 +148,7 @@ fn salvage(
 struct Count {
     recovered: u64,
     lost: u64,
+    unknown: u64,
     /// The last conversation with a lost message, and the number of those by sender and reason.
     conversation: Option<(ConversationId, BTreeMap<String, u64>)>,
     /// The last group with a lost change. Its members may differ from those for whom the later messages were written.
@@ -182,6 +188,7 @@ impl Count {
         let reason = match fate {
             Fate::InCopy => return,
             Fate::Recovered => return self.recovered += 1,
+            Fate::Unknown => return self.unknown += 1,
             Fate::Lost(reason) => reason,
         };
         if entry.body.kind() == BodyKind::CHANGE {

@@ -77,6 +77,7 @@ async fn decide(core: &Core, message: OldMessage) -> Result<Option<Fate>> {
         AdminAnswer::Sent { .. } => Fate::Recovered,
         // Its device has encrypted it anew, and has sent it again.
         AdminAnswer::Refused(refusal) if refusal.code == ErrorCode::IdConflict => Fate::Recovered,
+        AdminAnswer::Refused(refusal) if refusal.code == ErrorCode::IdTooOld => Fate::Unknown,
         AdminAnswer::Refused(refusal) if is_passing(refusal.code) => return Ok(None),
         AdminAnswer::Refused(refusal) => {
             Fate::Lost(obstacle.map_or_else(|| refusal.code.to_string(), str::to_owned))

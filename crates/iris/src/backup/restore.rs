@@ -57,7 +57,7 @@ fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()
     let storage = Storage::open(&config.storage)?;
     let (engine, used) = (storage.engine(), Generation(arguments.after_generation));
     let (generation, source) = if arguments.recovery_copy {
-        let (generation, end) = recovery::continue_with_copy(&engine, used, node_of(&config))?;
+        let (generation, end) = recovery::continue_with_copy(&engine, used, storage.timeline())?;
         (generation, format!("last commit of the copy, at about {},", date(end)))
     } else {
         recovery::note_restore(&engine)?;
@@ -71,12 +71,12 @@ fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()
     Ok(())
 }
 
-/// Does the same as `iris restore --recovery-copy` for a standby core whose copy is promoted, unless this node has served it
-/// before.
+/// Does the same as `iris restore --recovery-copy` for a standby core whose copy is promoted, unless that was done and the
+/// copy has been served since.
 pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
     // Other cores may have joined it meanwhile.
     let storage = Storage::open(&config.storage)?;
-    let is_finished = recovery::is_taken_over_by(&storage.engine(), node_of(config))?;
+    let is_finished = recovery::is_taken_over(&storage.engine(), storage.timeline())?;
     storage.close();
     drop(storage);
     if is_finished {
@@ -85,7 +85,8 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
     let mut config = config.clone();
     config.storage.postgres.iter_mut().for_each(|postgres| postgres.lease = Lease::Exclusive);
     let storage = Storage::open(&config.storage)?;
-    let (generation, end) = recovery::continue_with_copy(&storage.engine(), Generation(0), node_of(&config))?;
+    let (generation, end) =
+        recovery::continue_with_copy(&storage.engine(), Generation(0), storage.timeline())?;
     let revoked = repeat_in_database(&config, &storage)?;
     storage.close();
     tracing::warn!(
@@ -93,10 +94,6 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
         date(end)
     );
     Ok(())
-}
-
-fn node_of(config: &config::Config) -> &str {
-    config.cluster.as_ref().map_or("", |cluster| &cluster.node)
 }
 
 /// Repeats all revocations that are recorded for a database, because the date of its backup is not known. Those that the

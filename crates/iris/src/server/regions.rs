@@ -191,7 +191,7 @@ impl Releaser {
             let reason = released.err().map_or("it is too far behind", String::as_str);
             tracing::error!(
                 "messages for other regions wait for the recovery copy: {reason}; only if it is lost, and has not been \
-                 and will never be promoted, remove recovery_standby from [storage.postgres], and restart the cores"
+                 and will never be promoted, not by a standby core either, remove recovery_standby from [storage.postgres], and restart the cores"
             );
         }
     }

@@ -26,7 +26,7 @@ pub struct Configured {
     lines: Option<Receiver<String>>,
     /// Addresses for clients, for browsers and for operators. They are known when the server is ready.
     pub addresses: [SocketAddr; 3],
-    /// Loopback address that a proxy uses to connect to this server. No other test process uses it.
+    /// Loopback address that a proxy uses to connect to this server. No other test uses it.
     pub proxy: Ipv4Addr,
 }
 
@@ -239,9 +239,10 @@ impl Configured {
     }
 }
 
-/// Returns a loopback address that depends on the process id, so that test processes use different ones.
+/// Returns a loopback address that depends on the id of this thread, so that tests use different ones, also within one process.
 fn own_address() -> Ipv4Addr {
-    let [_, a, b, c] = std::process::id().to_be_bytes();
+    let thread = std::fs::read_link("/proc/thread-self").unwrap();
+    let [_, a, b, c] = thread.file_name().unwrap().to_str().unwrap().parse::<u32>().unwrap().to_be_bytes();
     Ipv4Addr::new(127, 128 | a, b, c)
 }
 
