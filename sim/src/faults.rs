@@ -166,7 +166,7 @@ impl World {
         self.recorder.fact(
             iris_history::Device::NOBODY,
             0,
-            Fact::Observed(iris_history::Observation::Healed { bound_ms: crate::run::UNTIL_IDLE_MS_MAX }),
+            Fact::Observed(iris_history::Observation::Healed { bound_ms: self.options.until_idle_ms_max() }),
         );
     }
 

@@ -5,6 +5,8 @@
 
 use std::fmt;
 
+use crate::run::UNTIL_IDLE_MS_MAX;
+
 /// First seed of the worlds with several cells.
 pub const CELL_SEEDS_FROM: u64 = 1_000_000_000_000_000;
 
@@ -255,6 +257,12 @@ impl Options {
             2 * self.latency_ms_max + 3 * self.disk_ms_max + 2 * self.slow_log_ms_max + self.slow_read_ms_max;
         // A queued message is committed in two cells, and so is its result.
         if self.cells > 1 { 4 * in_cell + 2 * self.cell_delay_ms } else { in_cell }
+    }
+
+    /// Returns the maximum time in milliseconds until everything is delivered after the last fault. A message that is too old
+    /// gets a new id only after a search of the history, and each page of that may have to come from another cell.
+    pub(crate) const fn until_idle_ms_max(&self) -> u64 {
+        if self.cells > 1 && self.days_every_ms > 0 { 3 * UNTIL_IDLE_MS_MAX } else { UNTIL_IDLE_MS_MAX }
     }
 
     /// Returns `true` if the server may leave out no receipt, because its queues are long enough and no data expires.

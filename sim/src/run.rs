@@ -112,7 +112,7 @@ impl World {
 
     /// Runs the simulation until there is nothing left to do. Returns `false` if this takes too long.
     pub(crate) fn run_until_idle(&mut self) -> bool {
-        let deadline = self.now + UNTIL_IDLE_MS_MAX;
+        let deadline = self.now + self.options.until_idle_ms_max();
         while self.can_continue() {
             // Devices renew their watches even in a quiet world. The server may have to read rows for this, so waiting
             // requests matter, too.
