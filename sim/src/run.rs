@@ -119,6 +119,7 @@ impl World {
             let rests = self.is_idle()
                 && self.server.waiting() == 0
                 && !self.server.has_work_for_other_cells()
+                && !self.server.is_cell_down()
                 && self.devices.iter().all(DeviceProcess::is_idle);
             if rests && self.server.accepts() && self.server.is_settled() && !self.server.is_read_only() {
                 let still_at = self.active_at + STILL_MS;

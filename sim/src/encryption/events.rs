@@ -215,7 +215,7 @@ impl World {
             Outcome::Failed(refusal) => match refusal.code {
                 ErrorCode::NotMember | ErrorCode::UnknownUser => true,
                 ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
-                ErrorCode::IdTooOld => self.days_ms > 0,
+                ErrorCode::IdTooOld | ErrorCode::Expired => self.days_ms > 0,
                 _ => false,
             },
         };

@@ -106,7 +106,8 @@ impl World {
             (0..self.devices.len()).for_each(|index| self.attend(index));
             self.pass(self.now + STILL_MS / 3);
             let still_ms = self.now - self.encryption.wire.active_at;
-            let rests = still_ms >= STILL_MS && self.server.accepts() && self.busy_devices().is_empty();
+            let serves = self.server.accepts() && !self.server.is_cell_down();
+            let rests = still_ms >= STILL_MS && serves && self.busy_devices().is_empty();
             if rests && !self.has_waiting_messages() {
                 return true;
             }

@@ -88,6 +88,15 @@ impl Server {
         members.filter(|member| !member.has_ended).all(|member| member.is_settled)
     }
 
+    /// Returns `true` if one of several cells has no process.
+    pub(crate) fn is_cell_down(&self) -> bool {
+        self.process.iter().flat_map(|process| &process.cluster).any(|Cluster { routes, members, .. }| {
+            let has_process =
+                |cell| members.iter().any(|member| usize::from(member.cell.0) == cell && !member.has_ended);
+            routes.len() > 1 && !(0..routes.len()).all(has_process)
+        })
+    }
+
     pub(super) fn cluster(&mut self) -> Option<&mut Cluster> {
         self.process.as_mut()?.cluster.as_mut()
     }

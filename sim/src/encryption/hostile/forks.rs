@@ -17,6 +17,9 @@ use crate::encryption::wire::SentKeyEvent;
 use crate::encryption::{Check, Scenario};
 use crate::world::World;
 
+/// Kind of the meaningless key events with which a fork is made longer.
+const PADDING: KeyEventKind = KeyEventKind(99);
+
 pub(super) struct Fork {
     /// Number of real key events that the fork begins with.
     shared: u64,
@@ -30,6 +33,10 @@ pub(super) struct Fork {
 impl Fork {
     fn last(&self) -> KeyEventNumber {
         KeyEventNumber(self.shared + self.events.len() as u64)
+    }
+
+    fn is_padding(&self, number: KeyEventNumber) -> bool {
+        self.events.iter().any(|(event, _)| (event.number, event.kind) == (number, PADDING))
     }
 
     fn append(&mut self, kind: KeyEventKind, author: UserId, bytes: Bytes, at: Timestamp) {
@@ -170,7 +177,7 @@ impl World {
         let member = removed_user(&event.author, &body).filter(|user| *user != self.devices[index].user)?;
         let mut fork = Fork { shared: event.number.0 - 1, seq: event.seq, member, events: Vec::new() };
         for _ in 0..self.random.u8(..8).saturating_sub(4) {
-            fork.append(KeyEventKind(99), event.author.clone(), Bytes::from_static(b"x"), event.at);
+            fork.append(PADDING, event.author.clone(), Bytes::from_static(b"x"), event.at);
         }
         Some(fork)
     }
@@ -197,11 +204,15 @@ impl Scenario {
             let Some(fork) = self.attacker.forks.get(&(index, *group)) else { continue }; // Nothing was hidden.
             let reveals = |(to, message): &&(usize, InboxMessage)| {
                 let is_removal = removed_user(&message.from, &message.body).as_ref() == Some(&fork.member);
-                let is_later = message.body.key_event().is_some_and(|named| named.0 > fork.shared)
-                    && self
-                        .messages
-                        .text(message.id)
-                        .is_some_and(|other| !self.attacker.forks.contains_key(&(other.device, *group)));
+                // Without the root key, a message that names a padding may look like one whose sender key is deleted.
+                // It stays unread, and tells as little as one that the server withholds (docs/e2ee.md).
+                let may_reveal = |named| self.choices.key_backup || !fork.is_padding(named);
+                let is_later =
+                    message.body.key_event().is_some_and(|named| named.0 > fork.shared && may_reveal(named))
+                        && self
+                            .messages
+                            .text(message.id)
+                            .is_some_and(|other| !self.attacker.forks.contains_key(&(other.device, *group)));
                 (*to, message.conversation) == (index, *group)
                     && (fork.seq..=written.seen).contains(&message.seq)
                     && (is_removal || is_later && !self.attacker.alarmed.contains(&index))
