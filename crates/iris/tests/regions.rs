@@ -74,6 +74,7 @@ fn messages_are_queued_during_a_cut_and_outlive_the_death_of_their_region() {
 fn encrypted_chat_begins_across_regions_and_goes_on_through_a_cut() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = start(&folder);
+    server.wait_for_line("Homes: alice in us, bob in eu, carol in us.");
     let (first, second) = (user_in(0, "anna"), user_in(1, "bert"));
     let [mut anna, mut bert] = [&first, &second].map(|user| server.chat(user, "d"));
     anna.wait_for("synced");

@@ -184,24 +184,30 @@ fn configuration(
 
 /// Returns the bytes that a region has for the others, from its page `/stats`. `None` if it does not answer.
 fn queued_bytes(pages: SocketAddr) -> Option<u64> {
-    let (mut stream, mut answer) = (TcpStream::connect_timeout(&pages, PAUSE).ok()?, String::new());
-    stream.set_read_timeout(Some(PAUSE)).ok()?;
-    stream
-        .write_all(b"GET /stats HTTP/1.0\r\n\r\n")
-        .and_then(|()| stream.read_to_string(&mut answer))
-        .ok()?;
-    let figures: serde_json::Value = serde_json::from_str(answer.split_once("\r\n\r\n")?.1).ok()?;
+    let figures: serde_json::Value = serde_json::from_str(&read_page(pages, "/stats")?).ok()?;
     figures["worker"]["region_queue_bytes"].as_u64()
 }
 
+/// Returns the body of a region's page for operators. `None` unless it answers with the status 200.
+fn read_page(pages: SocketAddr, path: &str) -> Option<String> {
+    let (mut stream, mut answer) = (TcpStream::connect_timeout(&pages, PAUSE).ok()?, String::new());
+    stream.set_read_timeout(Some(PAUSE)).ok()?;
+    stream
+        .write_all(format!("GET {path} HTTP/1.0\r\n\r\n").as_bytes())
+        .and_then(|()| stream.read_to_string(&mut answer))
+        .ok()?;
+    let (head, body) = answer.split_once("\r\n\r\n")?;
+    (head.split(' ').nth(1) == Some("200")).then(|| body.to_owned())
+}
+
 impl Supervisor {
-    /// Starts the regions, and waits until they answer. The sockets in `reserved` keep their ports free until then.
+    /// Starts the regions, and waits until they serve. The sockets in `reserved` keep their ports free until then.
     fn start(mut self, files: &DevFiles, reserved: [Vec<TcpListener>; 2]) -> Result<Self> {
         issue_certificates(files, &self.names)?;
         drop(reserved);
         self.cores = self.names.iter().map(|name| start_core(files, name)).collect::<Result<_>>()?;
         for (core, pages) in self.cores.iter_mut().zip(&self.pages) {
-            core.wait_until(false, || queued_bytes(*pages).is_some())?;
+            core.wait_until(false, || read_page(*pages, "/readyz").is_some())?;
         }
         Ok(self)
     }
