@@ -151,7 +151,7 @@ struct Count {
     unknown: u64,
     /// The last conversation with a lost message, and the number of those by sender and reason.
     conversation: Option<(ConversationId, BTreeMap<String, u64>)>,
-    /// The last group with a lost change. Its members may differ from those for whom the later messages were written.
+    /// The last group with a change that is or may be lost. Its members may differ from those for whom the later messages were written.
     changed_group: Option<ConversationId>,
 }
 
@@ -185,15 +185,15 @@ impl Count {
     }
 
     fn add(&mut self, FoundMessage { conversation, to, entry }: &FoundMessage, fate: Fate) {
+        if entry.body.kind() == BodyKind::CHANGE && matches!(fate, Fate::Lost(_) | Fate::Unknown) {
+            self.changed_group = Some(*conversation);
+        }
         let reason = match fate {
             Fate::InCopy => return,
             Fate::Recovered => return self.recovered += 1,
             Fate::Unknown => return self.unknown += 1,
             Fate::Lost(reason) => reason,
         };
-        if entry.body.kind() == BodyKind::CHANGE {
-            self.changed_group = Some(*conversation);
-        }
         if self.conversation.as_ref().is_some_and(|(last, _)| last != conversation) {
             self.print_conversation();
         }
@@ -226,17 +226,27 @@ mod tests {
     #[test]
     fn messages_behind_a_lost_change_of_their_group_are_only_looked_for() {
         let (text, change, encrypted) = (BodyKind::TEXT, BodyKind::CHANGE, BodyKind::ENCRYPTED);
-        let messages = [(1, change), (1, text), (1, change), (1, text), (2, text), (2, encrypted)];
+        let messages = [
+            (1, change),
+            (1, text),
+            (1, change),
+            (1, text),
+            (2, text),
+            (2, encrypted),
+            (3, change),
+            (3, text),
+        ];
         let found = (0..).zip(messages).map(|(seq, (group, kind))| {
             let (conversation, body) = (ConversationId([group; 16]), Body::new(kind, "x".into()).unwrap());
             let (from, id) = (UserId::new("a").unwrap(), MessageId::from_parts(Timestamp(1), [0; 10]));
             let entry = HistoryEntry { seq: Seq(seq), from, id, sent_at: Timestamp(seq), body };
             Ok(FoundMessage { conversation, to: Target::Group(conversation), entry })
         });
-        // The copy has the first message. The server answers for two at a time.
+        // The copy has the first message, and the last change is too old to tell. The server answers for two at a time.
         let sent = RefCell::new(Vec::new());
         let fate = |message: OldMessage| match message.obstacle() {
             _ if message.sent_at == 0 => Fate::InCopy,
+            _ if message.sent_at == 6 => Fate::Unknown,
             Some(reason) => Fate::Lost(reason.to_owned()),
             None => {
                 sent.borrow_mut().push(message.sent_at);
@@ -251,6 +261,6 @@ mod tests {
             })
         });
         let count = count.unwrap();
-        assert_eq!((count.recovered, count.lost, sent.into_inner()), (2, 3, vec![1, 4]));
+        assert_eq!((count.recovered, count.lost, count.unknown, sent.into_inner()), (2, 4, 1, vec![1, 4]));
     }
 }

@@ -12,7 +12,7 @@ use iris_types::request::SendMessage;
 use iris_types::{
     Body, BodyKind, ConversationId, Durability, ErrorCode, MessageId, Target, Timestamp, UserId,
 };
-use iris_worker::account::{AccountAnswer, AccountCall};
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
 use iris_worker::{AdminAnswer, Cell, Generation};
 use tokio::time::{Instant, timeout_at};
 
@@ -56,7 +56,9 @@ async fn decide(core: &Core, message: OldMessage) -> Result<Option<Fate>> {
             Ok(AccountAnswer::Profile { is_suspended, .. }) => {
                 obstacle = is_suspended.then_some("sender is suspended or erased");
             }
-            _ => return Ok(None),
+            Err(AccountRefusal::Other(refusal)) if is_passing(refusal.code) => return Ok(None),
+            // A sender whose rows are damaged must not hold up the messages of all others.
+            _ => obstacle = Some("sender's account cannot be read"),
         }
     }
     let send = SendMessage {

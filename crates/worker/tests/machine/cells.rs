@@ -251,14 +251,16 @@ fn commands_of_operators_reach_users_and_groups_in_other_cells() {
     let group = group(&mut regions, &anna, &[&bert]);
     regions.home(&bert).attach(&bert);
     let leave = GroupCommand::Leave { group, id: regions.id() };
-    for command in [
+    let answers = [
         AdminCommand::RevokeUser { user: user(&bert) },
         AdminCommand::Groups { user: user(&bert), command: leave },
-    ] {
+    ]
+    .map(|command| {
         regions.cells[0].tell(1, Input::Admin { id: AdminId(1), command });
         regions.pass(1_000);
-        assert!(matches!(regions.cells[0].admin.pop(), Some(AdminAnswer::Done | AdminAnswer::Sent { .. })));
-    }
+        regions.cells[0].admin.pop()
+    });
+    assert!(matches!(answers, [Some(AdminAnswer::Done), Some(AdminAnswer::Sent { .. })]), "{answers:?}");
     assert_eq!(regions.cells[1].closed, [(session(&bert), ErrorCode::TokenRevoked)]);
     assert_eq!(regions.texts(&anna), ["<created>", "<left>"]);
 }
