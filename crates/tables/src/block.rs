@@ -13,6 +13,9 @@
 //!
 //! `v` is a number in LEB128. Blocks have no checksum, because the layers below verify them.
 
+use std::cmp::Ordering;
+use std::ops::Range;
+
 use bytes::Bytes;
 
 use crate::codec::{Reader, put_varint};
@@ -113,6 +116,10 @@ impl Block {
         Ok(Self { end: end.ok_or(Malformed("a block without rows"))?, bytes, groups: count })
     }
 
+    fn part(&self, offsets: &Range<usize>) -> &[u8] {
+        self.bytes.get(offsets.clone()).unwrap_or_default()
+    }
+
     fn start(&self, group: usize) -> Option<usize> {
         let at = self.end + group * GROUP_BYTES;
         self.bytes.get(at..at + GROUP_BYTES)?.first_chunk().map(|start| u16::from_be_bytes(*start).into())
@@ -147,21 +154,26 @@ impl Block {
     }
 }
 
-/// A cursor over the rows of one block. It decodes one group of 16 rows at a time.
+/// A cursor over the rows of one block. It decodes only the rows that it passes.
 #[derive(Clone, Debug)]
 pub(crate) struct Rows {
     block: Block,
     group: usize,
-    /// The complete keys of all rows in the decoded group, one after the other.
-    keys: Vec<u8>,
-    rows: Vec<Row>,
+    /// Offset in the block at which the group ends.
+    group_end: usize,
+    /// Number of the current row in its group, counted from 0.
     place: usize,
+    key: Vec<u8>,
+    /// Offsets of the current row's value in the block. The next row begins at its end.
+    value: Range<usize>,
 }
 
-#[derive(Clone, Copy, Debug)]
+/// An encoded row: the number of bytes that its key shares with the key before, and the offsets of its other parts in
+/// the block.
 struct Row {
-    key: (usize, usize),
-    value: (usize, usize),
+    shared: usize,
+    rest: Range<usize>,
+    value: Range<usize>,
 }
 
 impl Rows {
@@ -174,68 +186,58 @@ impl Rows {
     pub(crate) fn last(block: Bytes) -> Result<Self, Malformed> {
         let block = Block::open(block)?;
         let last = block.groups - 1;
-        Self::at_group(block, last).map(Self::at_end)
+        let mut rows = Self::at_group(block, last)?;
+        rows.skip_to(GROUP_ROWS)?;
+        Ok(rows)
     }
 
     /// Returns a cursor at the first row whose key is not less than `key`, or `None` if all keys are less.
     pub(crate) fn at_or_after(block: Bytes, key: &[u8]) -> Result<Option<Self>, Malformed> {
-        let (mut rows, less) = Self::search(block, key)?;
-        Ok((less < rows.rows.len() || rows.enter(rows.group.checked_add(1))?).then_some(rows))
+        let mut rows = Self::at_group_of(block, key)?;
+        Ok((!rows.skip_while(key, Ordering::Less)? || rows.next()?).then_some(rows))
     }
 
     /// Returns a cursor at the last row whose key is less than `key`, or `None` if no key is less.
     pub(crate) fn before(block: Bytes, key: &[u8]) -> Result<Option<Self>, Malformed> {
-        let (mut rows, less) = Self::search(block, key)?;
-        if let Some(place) = less.checked_sub(1) {
-            rows.place = place;
-            return Ok(Some(rows));
-        }
-        Ok(rows.enter(rows.group.checked_sub(1))?.then(|| rows.at_end()))
+        let mut rows = Self::at_group_of(block, key)?;
+        Ok((rows.skip_while(key, Ordering::Less)? || rows.previous()?).then_some(rows))
     }
 
     /// Returns a cursor at the last row whose key is not greater than `key`, or `None` if all keys are greater.
     pub(crate) fn at_or_before(block: Bytes, key: &[u8]) -> Result<Option<Self>, Malformed> {
-        let (mut rows, less) = Self::search(block, key)?;
-        if rows.key() == key && less < rows.rows.len() {
-            return Ok(Some(rows));
-        }
-        // All keys of the group are greater than `key`. As `search` chose the last possible group, no earlier row fits
-        // either.
-        let Some(place) = less.checked_sub(1) else { return Ok(None) };
-        rows.place = place;
-        Ok(Some(rows))
+        let mut rows = Self::at_group_of(block, key)?;
+        Ok(rows.skip_while(key, Ordering::Equal)?.then_some(rows))
     }
 
     /// Moves to the next row of the block. Returns `false` if this is the last row.
     pub(crate) fn next(&mut self) -> Result<bool, Malformed> {
-        if self.place + 1 < self.rows.len() {
-            self.place += 1;
-            return Ok(true);
+        match self.following()? {
+            Some(row) => self.move_to(row),
+            None if self.group + 1 < self.block.groups => self.enter(self.group + 1)?,
+            None => return Ok(false),
         }
-        self.enter(self.group.checked_add(1))
+        Ok(true)
     }
 
-    /// Moves to the previous row. Returns `false` if this is the first row of the block.
+    /// Moves to the previous row. Returns `false` if this is the first row of the block. A key depends on those before
+    /// it, so its group is decoded from the start.
     pub(crate) fn previous(&mut self) -> Result<bool, Malformed> {
-        if self.place > 0 {
-            self.place -= 1;
-            return Ok(true);
-        }
-        let is_there = self.enter(self.group.checked_sub(1))?;
-        if is_there {
-            self.place = self.rows.len() - 1;
-        }
-        Ok(is_there)
+        let (group, place) = match (self.place.checked_sub(1), self.group.checked_sub(1)) {
+            (Some(place), _) => (self.group, place),
+            (None, Some(group)) => (group, GROUP_ROWS),
+            (None, None) => return Ok(false),
+        };
+        self.enter(group)?;
+        self.skip_to(place)?;
+        Ok(true)
     }
 
     pub(crate) fn key(&self) -> &[u8] {
-        let key = self.rows.get(self.place).map(|row| row.key);
-        key.and_then(|(from, to)| self.keys.get(from..to)).unwrap_or_default()
+        &self.key
     }
 
     pub(crate) fn value(&self) -> &[u8] {
-        let value = self.rows.get(self.place).map(|row| row.value);
-        value.and_then(|(from, to)| self.block.bytes.get(from..to)).unwrap_or_default()
+        self.block.part(&self.value)
     }
 
     /// Returns key and value of the current row. The key is a copy. The value is not, so it keeps the whole block in
@@ -244,65 +246,87 @@ impl Rows {
         (Bytes::copy_from_slice(self.key()), self.block.bytes.slice_ref(self.value()))
     }
 
-    /// Returns a cursor in the only group of rows that may contain `key`, and the number of rows in that group with
-    /// smaller keys. The cursor is just after those rows, which may be past the end of the group.
-    fn search(block: Bytes, key: &[u8]) -> Result<(Self, usize), Malformed> {
+    /// Returns a cursor at the start of the only group of rows that may contain `key`.
+    fn at_group_of(block: Bytes, key: &[u8]) -> Result<Self, Malformed> {
         let block = Block::open(block)?;
         let group = block.group_of(key)?;
-        let mut rows = Self::at_group(block, group)?;
-        while rows.place < rows.rows.len() && compare(rows.key(), key).is_lt() {
-            rows.place += 1;
-        }
-        let less = rows.place;
-        Ok((rows, less))
+        Self::at_group(block, group)
     }
 
     fn at_group(block: Block, group: usize) -> Result<Self, Malformed> {
-        let (keys, rows) = (Vec::with_capacity(GROUP_ROWS * USUAL_KEY_BYTES), Vec::with_capacity(GROUP_ROWS));
-        let mut rows = Self { block, group, keys, rows, place: 0 };
-        rows.decode()?;
+        let key = Vec::with_capacity(USUAL_KEY_BYTES);
+        let mut rows = Self { block, group, group_end: 0, place: 0, key, value: 0..0 };
+        rows.enter(group)?;
         Ok(rows)
     }
 
-    /// Decodes a group of rows and moves to its first row. Returns `false`, and does not move, if the block has no such
-    /// group.
-    fn enter(&mut self, group: Option<usize>) -> Result<bool, Malformed> {
-        let Some(group) = group.filter(|group| *group < self.block.groups) else { return Ok(false) };
-        self.group = group;
-        self.decode()?;
+    /// Moves to the first row of a group.
+    fn enter(&mut self, group: usize) -> Result<(), Malformed> {
+        let (start, rows) = self.block.group(group)?;
+        (self.group, self.group_end, self.place, self.value) = (group, start + rows.len(), 0, start..start);
+        self.key.clear();
+        let first = self.following()?.ok_or(BAD_GROUP)?;
+        self.move_to(first);
+        self.place = 0;
+        Ok(())
+    }
+
+    /// Moves forward to the row number `place` of the group, or to its last row if it has fewer.
+    fn skip_to(&mut self, place: usize) -> Result<(), Malformed> {
+        while self.place < place
+            && let Some(row) = self.following()?
+        {
+            self.move_to(row);
+        }
+        Ok(())
+    }
+
+    /// Moves forward to the last row of the group whose key compares to `key` as at most `greatest`. Returns `false`, and
+    /// does not move, if the current key is already too great.
+    fn skip_while(&mut self, key: &[u8], greatest: Ordering) -> Result<bool, Malformed> {
+        if compare(&self.key, key) > greatest {
+            return Ok(false);
+        }
+        let mut matched = shared_bytes(&self.key, key);
+        // A key that leaves the current one before the end of the match is greater than `key`. One that leaves it later
+        // is less, as the current one is.
+        while let Some(row) = self.following()?.filter(|row| row.shared >= matched) {
+            if row.shared == matched {
+                let (rest, wanted) = (self.block.part(&row.rest), key.get(matched..).unwrap_or_default());
+                let shared = shared_bytes(rest, wanted);
+                if rest.get(shared).cmp(&wanted.get(shared)) > greatest {
+                    break;
+                }
+                matched += shared;
+            }
+            self.move_to(row);
+        }
         Ok(true)
     }
 
-    fn at_end(mut self) -> Self {
-        self.place = self.rows.len() - 1;
-        self
+    /// Returns the row after the current one, or `None` at the end of the group.
+    #[inline]
+    fn following(&self) -> Result<Option<Row>, Malformed> {
+        let mut reader = Reader::new(self.block.part(&(self.value.end..self.group_end)));
+        if reader.left() == 0 {
+            return Ok(None);
+        }
+        let mut lengths = || Some((reader.length()?, reader.length()?, reader.length()?));
+        let (shared, rest, value) = lengths().ok_or(BAD_ROW)?;
+        // Without a limit of rows per group, each step backward through a forged block could decode all of it.
+        if shared > self.key.len() || self.place + 1 == GROUP_ROWS {
+            return Err(BAD_GROUP);
+        }
+        let start = self.group_end - reader.left();
+        reader.bytes(rest).and_then(|_| reader.bytes(value)).ok_or(BAD_ROW)?;
+        Ok(Some(Row { shared, rest: start..start + rest, value: start + rest..start + rest + value }))
     }
 
-    fn decode(&mut self) -> Result<(), Malformed> {
-        self.keys.clear();
-        self.rows.clear();
-        self.place = 0;
-        let (start, bytes) = self.block.group(self.group)?;
-        let mut reader = Reader::new(bytes);
-        let mut last = (0, 0);
-        while reader.left() > 0 {
-            let mut lengths = || Some((reader.length()?, reader.length()?, reader.length()?));
-            let (shared, rest, value) = lengths().ok_or(BAD_ROW)?;
-            let rest = reader.bytes(rest).ok_or(BAD_ROW)?;
-            // Without a limit of rows per group, the complete keys of a forged block could take far more memory than
-            // the block.
-            if shared > last.1 - last.0 || self.rows.len() == GROUP_ROWS {
-                return Err(BAD_GROUP);
-            }
-            let from = self.keys.len();
-            self.keys.extend_from_within(last.0..last.0 + shared);
-            self.keys.extend_from_slice(rest);
-            last = (from, self.keys.len());
-            let from = start + bytes.len() - reader.left();
-            reader.bytes(value).ok_or(BAD_ROW)?;
-            self.rows.push(Row { key: last, value: (from, from + value) });
-        }
-        Ok(())
+    #[inline]
+    fn move_to(&mut self, row: Row) {
+        self.key.truncate(row.shared);
+        self.key.extend_from_slice(self.block.part(&row.rest));
+        (self.place, self.value) = (self.place + 1, row.value);
     }
 }
 
@@ -348,6 +372,27 @@ mod tests {
     }
 
     #[test]
+    fn keys_that_begin_with_other_keys_are_found() {
+        // All words of up to five letters from two.
+        let word = |n: u32| format!("{n:b}").into_bytes().split_off(1);
+        let mut all: Vec<Vec<u8>> = (1..64).map(word).collect();
+        all.sort();
+        for step in 1..5 {
+            let (keys, mut writer): (Vec<_>, _) =
+                (all.iter().skip(1).step_by(step).collect(), BlockWriter::default());
+            keys.iter().for_each(|key| writer.push(key, b"value"));
+            let block = Bytes::from(writer.take());
+            for key in &all {
+                let found = |rows: Result<Option<Rows>, Malformed>| rows.unwrap().map(|rows| rows.key);
+                let (keys, block) = (|| keys.iter().copied().cloned(), || block.clone());
+                assert_eq!(found(Rows::at_or_after(block(), key)), keys().find(|one| one >= key));
+                assert_eq!(found(Rows::before(block(), key)), keys().rfind(|one| one < key));
+                assert_eq!(found(Rows::at_or_before(block(), key)), keys().rfind(|one| one <= key));
+            }
+        }
+    }
+
+    #[test]
     fn rows_are_visited_in_both_directions() {
         for count in [1, 16, 17, 100] {
             let mut rows = Rows::first(block(count)).unwrap();
@@ -368,6 +413,6 @@ mod tests {
         let mut bytes = block(16).to_vec();
         let end = bytes.len() - 4;
         bytes.splice(end..end, [0, 0, 0]);
-        assert_eq!(Rows::first(bytes.into()).unwrap_err(), BAD_GROUP);
+        assert_eq!(Rows::last(bytes.into()).unwrap_err(), BAD_GROUP);
     }
 }
