@@ -13,6 +13,7 @@ static ALLOCATOR: Jemalloc = Jemalloc;
 /// - A background thread returns freed pages within 200 ms, also when nothing else runs. At full load, flushes and
 ///   merges free hundreds of megabytes a second.
 /// - There are few arenas, because none can use the free pages of another one.
+/// - Large allocations get no extra page for a random offset, which would add a quarter to each block of 16 KiB.
 /// - Huge pages make the memory tables faster: a message touches dozens of cache lines in different places, and with
 ///   small pages the address translation costs as much as the access.
 #[expect(unsafe_code, reason = "the name that jemalloc looks for; nothing else has it")]
@@ -20,6 +21,6 @@ static ALLOCATOR: Jemalloc = Jemalloc;
 // pointer to such a string, which lives as long as the process. No other definition of the name exists.
 #[unsafe(export_name = "_rjem_malloc_conf")]
 static MALLOC_CONF: Option<&'static u8> =
-    c"background_thread:true,dirty_decay_ms:200,muzzy_decay_ms:0,narenas:2,thp:always,metadata_thp:auto"
+    c"background_thread:true,dirty_decay_ms:200,muzzy_decay_ms:0,narenas:2,cache_oblivious:false,thp:always,metadata_thp:auto"
         .to_bytes_with_nul()
         .first();

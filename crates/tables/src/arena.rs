@@ -4,7 +4,7 @@
 const FIRST_BLOCK_BYTES: usize = 1_024; // layout
 /// Size in bytes at which an arena's memory blocks stop growing. A byte string that is longer gets a larger block of
 /// its own.
-const LAST_BLOCK_BYTES: usize = 64 * 1_024; // layout
+const LAST_BLOCK_BYTES: usize = 16 * 1_024; // layout
 
 /// Memory for many short byte strings, called pieces. They are stored in large blocks and freed together.
 #[derive(Debug, Default)]
