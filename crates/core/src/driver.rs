@@ -28,6 +28,8 @@ use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
 /// Greatest number of requests that a worker processes in one turn. At the end of each turn its outputs are carried
 /// out: calls to the storage engine, answers and pushes.
 const EVENTS_PER_TURN: usize = 1_024; // layout
+/// Number of requests after which an urgent event ends the turn. Until then it waits, so that all requests make progress.
+const EVENTS_PER_TURN_MIN: usize = 16; // layout
 /// Number of waiting requests from which on the driver gives priority to results of calls and other internal events. It
 /// then carries out the outputs of those events before it passes the requests to the worker, so that the next append to
 /// the log is not delayed.
@@ -136,18 +138,32 @@ impl Driver {
             let until = self.worker.deadline().into_iter().chain(pause_end).min();
             let until = if takes && !requests.is_empty() { Some(before) } else { until };
             let more = (takes && requests.is_empty()).then_some(&mut requests);
-            mailbox.take(&mut internal, more, until.map(|until| time_left(until, before)));
+            let urgent = mailbox.take(&mut internal, more, until.map(|until| time_left(until, before)));
             let (now, mono) = (self.clock)();
+            if urgent > 0 {
+                for event in internal.drain(..urgent) {
+                    // A request waits with the others until the worker has started, instead of being refused.
+                    let is_early = self.stopped.is_some() || self.worker.is_starting();
+                    if is_early && !matches!(event, Event::Done { .. }) && requests.len() < EVENTS_PER_TURN {
+                        requests.push_back(event);
+                    } else {
+                        self.take(event, now, mono);
+                    }
+                }
+                self.carry_out();
+            }
             // The result of an append starts the next one. That must not wait until many requests are decided.
-            let is_urgent = !internal.is_empty() && requests.len() >= EVENTS_BEHIND_MAX;
+            let is_behind = !internal.is_empty() && requests.len() >= EVENTS_BEHIND_MAX;
             while let Some(event) = internal.pop_front() {
                 self.take(event, now, mono);
             }
-            if is_urgent {
+            if is_behind {
                 self.carry_out();
             }
-            for _ in 0..EVENTS_PER_TURN {
-                if self.stopped.is_some() || pause.update(self.must_wait(), mono).is_some() {
+            for handled in 0..EVENTS_PER_TURN {
+                let is_interrupted = handled >= EVENTS_PER_TURN_MIN && mailbox.has_urgent();
+                if is_interrupted || self.stopped.is_some() || pause.update(self.must_wait(), mono).is_some()
+                {
                     break;
                 }
                 // No further request is waiting.

@@ -1,9 +1,10 @@
 //! Events that wake the thread of a worker.
 
 use iris_cluster::{Routed, ToCore};
+use iris_types::request::Request;
 use iris_worker::{AdminCommand, AdminId, CallId, CallQueue, CallResult, WorkerIndex, WorkerMessage};
 
-use crate::mailbox::MemorySize;
+use crate::mailbox::{Item, Precedence};
 
 /// An event for a worker. It wakes the worker's thread.
 pub(crate) enum Event {
@@ -42,7 +43,7 @@ impl From<Routed> for Event {
     }
 }
 
-impl MemorySize for Event {
+impl Item for Event {
     fn bytes(&self) -> usize {
         let more = match self {
             Self::FromEdge(ToCore::Request { request, .. })
@@ -52,5 +53,22 @@ impl MemorySize for Event {
             _ => 0,
         };
         size_of::<Self>() + more
+    }
+
+    /// A page of a history has only committed messages, so it does not depend on the requests that wait before it. Changes
+    /// of groups are the exception, because they decide who may read, and so are registrations, which end revoked sessions.
+    /// While one of those waits, no page of any user overtakes.
+    fn precedence(&self) -> Precedence {
+        match self {
+            Self::FromEdge(ToCore::Request { request, .. })
+            | Self::Routed(Routed { message: ToCore::Request { request, .. }, .. }) => match request {
+                Request::ReadHistory(_) => Precedence::Overtakes,
+                Request::CreateGroup(_) | Request::ChangeGroup(_) => Precedence::Barrier,
+                _ => Precedence::InOrder,
+            },
+            Self::FromEdge(ToCore::Register { .. })
+            | Self::Routed(Routed { message: ToCore::Register { .. }, .. }) => Precedence::Barrier,
+            _ => Precedence::InOrder,
+        }
     }
 }

@@ -14,7 +14,7 @@ use iris_worker::{Isolation, Lift, Revocation};
 
 use crate::CoreState;
 use crate::event::Event;
-use crate::mailbox::MemorySize;
+use crate::mailbox::Item;
 
 /// Key prefix of the registers in which a restore stores the revocations made after its backup. A core refuses the
 /// users that they name, until the revocations are repeated and removed from the registers.
@@ -31,7 +31,7 @@ pub(crate) enum Order {
     Lift(Lift, IsolationReply),
 }
 
-impl MemorySize for Order {
+impl Item for Order {
     fn bytes(&self) -> usize {
         size_of::<Self>()
     }
