@@ -90,6 +90,9 @@ pub trait DiskFile: Send + Sync {
     /// copies, which are rarely read, and before it checks the bytes on the disk.
     fn forget_cached(&self) {}
 
+    /// Tells the operating system that these bytes are about to be read, so that it asks the disk for them without waiting.
+    fn will_read(&self, _offset: u64, _length: u64) {}
+
     /// Returns the length of the file in bytes.
     ///
     /// # Errors

@@ -68,10 +68,10 @@ impl Runs for LocalEngine {
     }
 
     fn get(&self, blocks: &[BlockRef]) -> Vec<Result<Bytes, StoreError>> {
-        blocks
-            .chunk_by(BlockRef::is_before)
-            .flat_map(|neighbours| self.shared.read_blocks(neighbours))
-            .collect()
+        let ranges = blocks.chunk_by(BlockRef::is_before);
+        // The disk works on the later ranges while the first is read.
+        ranges.clone().skip(1).for_each(|neighbours| self.shared.announce_read(neighbours));
+        ranges.flat_map(|neighbours| self.shared.read_blocks(neighbours)).collect()
     }
 
     fn list(&self) -> Result<Vec<RunInfo>, StoreError> {
@@ -214,6 +214,18 @@ impl Shared {
         let table = self.runs_ref();
         let found = table.runs.get(&run).ok_or(StoreError::NoSuchRun(run))?;
         Ok((table.open(&*self.disk, found.file)?, found.indexed))
+    }
+
+    /// Asks the disk for consecutive blocks of one run, without waiting for them. Errors are left to the read.
+    fn announce_read(&self, neighbours: &[BlockRef]) {
+        if let Some(first) = neighbours.first()
+            && let Ok((open, run)) = self.locate(first.run)
+        {
+            let length: u64 =
+                neighbours.iter().map(|at| u64::from(at.length) + u64::from(CHECKSUM_BYTES)).sum();
+            let offset = first.with_overhead(CHECKSUM_BYTES).offset;
+            open.file.will_read(run.offset.saturating_add(offset), length.min(run.bytes));
+        }
     }
 
     /// Reads and verifies consecutive blocks of one run, and returns a result for each. Tries a single read of the disk

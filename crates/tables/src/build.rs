@@ -6,7 +6,7 @@ use iris_types::{BlockRef, RunName};
 
 use crate::block::BlockWriter;
 use crate::compression::{Packer, pack, pack_plain, unpack};
-use crate::filter::PrefixHash;
+use crate::filter::{FilterBits, PrefixHash};
 use crate::index::{NodeWriter, put_node};
 use crate::key::shared_bytes;
 use crate::prefix::prefix_of;
@@ -40,15 +40,16 @@ pub(crate) struct RunBuilder {
     /// Template for the metadata of the next run. Its name is all zeros, and is replaced when the run gets its first
     /// row.
     next: RunMeta,
+    bits: FilterBits,
     part: Option<PartBuilder>,
 }
 
 impl RunBuilder {
-    pub(crate) const fn new(table: Table, window: Window, level: u8, age: u64) -> Self {
+    pub(crate) const fn new(table: Table, window: Window, level: u8, age: u64, bits: FilterBits) -> Self {
         let name = RunName([0; 16]);
         let next =
             RunMeta { name, table, window, level, age, part: 0, blocks: 0, bytes: 0, root_bytes: 0, rows: 0 };
-        Self { next, part: None }
+        Self { next, bits, part: None }
     }
 
     /// Adds a row. If the current run is full, returns it and begins a new run with this row, named by `names`.
@@ -58,7 +59,7 @@ impl RunBuilder {
         let part = self.part.get_or_insert_with(|| {
             let meta = RunMeta { name: names(), ..self.next };
             self.next.part += 1;
-            PartBuilder::new(meta)
+            PartBuilder::new(meta, self.bits)
         });
         part.push(key, value);
         finished
@@ -73,6 +74,7 @@ impl RunBuilder {
 /// Builds one run of at most about `RUN_BYTES_MAX` bytes.
 pub(crate) struct PartBuilder {
     meta: RunMeta,
+    bits: FilterBits,
     blocks: Vec<Bytes>,
     /// Block of rows that is being filled. The run's index will list it under the key `separator`, and add the key
     /// prefixes in `prefixes` to its Bloom filter.
@@ -88,15 +90,16 @@ pub(crate) struct PartBuilder {
 }
 
 impl PartBuilder {
-    pub(crate) fn new(meta: RunMeta) -> Self {
+    pub(crate) fn new(meta: RunMeta, bits: FilterBits) -> Self {
         Self {
             meta,
+            bits,
             blocks: Vec::new(),
             rows: BlockWriter::default(),
             separator: Vec::new(),
             prefixes: Vec::new(),
-            lower: NodeWriter::default(),
-            upper: NodeWriter::default(),
+            lower: NodeWriter::new(bits),
+            upper: NodeWriter::new(bits),
             first_key: Vec::new(),
             packer: Packer::default(),
         }
@@ -133,7 +136,7 @@ impl PartBuilder {
     pub(crate) fn finish(mut self) -> BuiltRun {
         let mut node = Vec::new();
         let levels = if self.blocks.is_empty() {
-            put_node(&mut node, &self.prefixes, &self.rows.take());
+            put_node(&mut node, &self.prefixes, self.bits, &self.rows.take());
             0
         } else {
             self.close_rows();

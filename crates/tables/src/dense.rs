@@ -5,8 +5,10 @@
 //! hole, and the page is read again from all runs.
 
 use bytes::Bytes;
+use iris_types::limits::{READ_AHEAD_RUNS, RUNS_OPENED_ALONE};
 
 use crate::cursor::{Cursor, KeyRange, Range};
+use crate::run::open_together;
 use crate::scan::Page;
 use crate::{Blocks, Direction, Limit, RunSet, Table, TableError};
 
@@ -104,10 +106,7 @@ impl RunSet {
             _ if from >= to => Some(Vec::new()),
             Direction::Forward => page.read(self.runs_from_first_row(table, range, blocks)?)?,
             // The newest run has the greatest numbers, so reading begins there.
-            Direction::Backward => {
-                let open = |sequence| Cursor::open(sequence, range, blocks).transpose();
-                page.read(self.sequences(table, None).filter_map(open))?
-            }
+            Direction::Backward => page.read(self.runs_with_rows(table, range, blocks))?,
         };
         match rows {
             Some(rows) => Ok(DensePage { rows, has_read_all_runs: false }),
@@ -127,9 +126,8 @@ impl RunSet {
         blocks: &'a dyn Blocks,
     ) -> Result<impl Iterator<Item = Result<Cursor<'a>, TableError>>, TableError> {
         let mut runs = Vec::new();
-        for sequence in self.sequences(table, None) {
-            // A run without rows of the range has no cursor.
-            let Some(cursor) = Cursor::open(sequence, range, blocks)? else { continue };
+        for cursor in self.runs_with_rows(table, range, blocks) {
+            let cursor = cursor?;
             let is_first = cursor.key() == range.keys.from;
             runs.push(cursor);
             if is_first {
@@ -137,6 +135,24 @@ impl RunSet {
             }
         }
         Ok(runs.into_iter().rev().map(Ok))
+    }
+
+    /// Returns a cursor for each sequence with rows of the range, newest first. Most pages are in the newest runs, which
+    /// are opened one by one. A search that goes further back reads the indexes of several runs at a time.
+    fn runs_with_rows<'a>(
+        &'a self,
+        table: Table,
+        range: Range<'a>,
+        blocks: &'a dyn Blocks,
+    ) -> impl Iterator<Item = Result<Cursor<'a>, TableError>> {
+        let candidates = move || self.candidates(table, None, &[], range.prefix);
+        candidates().enumerate().filter_map(move |(place, sequence)| {
+            if place % READ_AHEAD_RUNS == RUNS_OPENED_ALONE {
+                let runs = candidates().skip(place).take(READ_AHEAD_RUNS).flat_map(|next| next.parts.first());
+                open_together(runs.filter(|run| !run.is_excluded(range, blocks)), blocks);
+            }
+            Cursor::open(sequence, range, blocks).transpose()
+        })
     }
 }
 

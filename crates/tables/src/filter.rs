@@ -5,7 +5,11 @@
 //! The upper half of the prefix's hash chooses the line, and seven 9-bit pieces of a second hash choose the bits.
 //! Filters are stored, so hash and layout must not change without a new format.
 
-use iris_types::limits::FILTER_BITS_PER_PREFIX;
+use std::sync::Arc;
+
+use iris_types::limits::{FILTER_BITS_PER_PREFIX, NEWER_FILTER_BITS_PER_PREFIX};
+
+use crate::Table;
 
 const LINE_BYTES: usize = 64;
 const BITS_PER_PREFIX: usize = 7;
@@ -41,14 +45,30 @@ impl PrefixHash {
     }
 }
 
+/// Number of bits that a new filter gets for each prefix. Readers need not know it, because they see the filter's length.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct FilterBits(usize);
+
+impl FilterBits {
+    /// Returns the bits for a run of `table`. `is_oldest` is `true` if no run of the table is older. Newer runs are many and
+    /// small, so their filters avoid the most reads for their memory (Dayan et al., "Monkey", SIGMOD 2017).
+    pub(crate) const fn of(table: Table, is_oldest: bool) -> Self {
+        Self(if table.is_replaced() && !is_oldest {
+            NEWER_FILTER_BITS_PER_PREFIX
+        } else {
+            FILTER_BITS_PER_PREFIX
+        })
+    }
+}
+
 /// Returns the length in bytes of a Bloom filter for this number of key prefixes.
-pub(crate) const fn length(prefixes: usize) -> usize {
-    prefixes.saturating_mul(FILTER_BITS_PER_PREFIX).div_ceil(LINE_BYTES * 8) * LINE_BYTES
+pub(crate) const fn length(prefixes: usize, bits: FilterBits) -> usize {
+    prefixes.saturating_mul(bits.0).div_ceil(LINE_BYTES * 8) * LINE_BYTES
 }
 
 /// Builds a Bloom filter that contains the key prefixes with these hashes.
-pub(crate) fn build(hashes: &[PrefixHash]) -> Vec<u8> {
-    let mut filter = vec![0; length(hashes.len())];
+pub(crate) fn build(hashes: &[PrefixHash], bits: FilterBits) -> Vec<u8> {
+    let mut filter = vec![0; length(hashes.len(), bits)];
     let lines = filter.len() / LINE_BYTES;
     for hash in hashes {
         let start = hash.line(lines) * LINE_BYTES;
@@ -65,10 +85,40 @@ pub(crate) fn build(hashes: &[PrefixHash]) -> Vec<u8> {
 /// returns `true` for every prefix.
 pub(crate) fn may_contain(filter: &[u8], hash: PrefixHash) -> bool {
     let (lines, _) = filter.as_chunks::<LINE_BYTES>();
-    let Some(line) = lines.get(hash.line(lines.len())) else { return true };
+    lines.get(hash.line(lines.len())).is_none_or(|line| has_bits(line, hash))
+}
+
+#[inline]
+fn has_bits(line: &[u8; LINE_BYTES], hash: PrefixHash) -> bool {
     // All bits are tested, because the processor cannot predict at which one a loop would stop. It can then fetch the
     // filter of the next run while it waits for this one.
     hash.bits().fold(1, |all, bit| all & (line[bit / 8] >> (bit % 8))) == 1
+}
+
+/// A Bloom filter that stays in memory. Clones share it. The default is empty, and excludes no prefix.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KeptFilter(Arc<[Line]>);
+
+/// A line of a filter, aligned so that a test reads one line of the processor's cache and not two.
+#[derive(Debug)]
+#[repr(align(64))]
+struct Line([u8; LINE_BYTES]);
+
+impl KeptFilter {
+    pub(crate) fn copy_of(filter: &[u8]) -> Self {
+        Self(filter.as_chunks().0.iter().copied().map(Line).collect())
+    }
+
+    pub(crate) fn bytes(&self) -> usize {
+        self.0.len() * LINE_BYTES
+    }
+
+    /// Returns `false` if the filter certainly does not contain the prefix. Returns `true` if `prefix` is `None`.
+    #[inline]
+    pub(crate) fn may_contain(&self, prefix: Option<PrefixHash>) -> bool {
+        prefix
+            .is_none_or(|hash| self.0.get(hash.line(self.0.len())).is_none_or(|line| has_bits(&line.0, hash)))
+    }
 }
 
 #[cfg(test)]
@@ -87,9 +137,12 @@ mod tests {
     #[test]
     fn filter_excludes_most_absent_and_no_present_prefixes() {
         let hash = |n: u32| PrefixHash::of(format!("user-{n}").as_bytes());
-        let filter = build(&(0..10_000).map(hash).collect::<Vec<_>>());
-        assert!((0..10_000).all(|n| may_contain(&filter, hash(n))));
-        let wrong = (10_000..110_000).filter(|n| may_contain(&filter, hash(*n))).count();
-        assert!(wrong < 2_000, "{wrong} of 100,000 absent prefixes pass");
+        for (is_oldest, wrong_max) in [(true, 1_300), (false, 150)] {
+            let bits = FilterBits::of(Table::Users, is_oldest);
+            let filter = build(&(0..10_000).map(hash).collect::<Vec<_>>(), bits);
+            assert!((0..10_000).all(|n| may_contain(&filter, hash(n))));
+            let wrong = (10_000..110_000).filter(|n| may_contain(&filter, hash(*n))).count();
+            assert!(wrong <= wrong_max, "{wrong} of 100,000 absent prefixes pass");
+        }
     }
 }

@@ -16,7 +16,7 @@ use iris_types::limits::INDEX_BLOCK_BYTES;
 
 use crate::block::{BlockWriter, Malformed};
 use crate::codec::{Reader, put_prefixed, put_varint};
-use crate::filter::{self, PrefixHash};
+use crate::filter::{self, FilterBits, PrefixHash};
 
 /// A node of a run's index. Its children are further nodes or blocks of rows.
 #[derive(Clone, Debug)]
@@ -60,8 +60,8 @@ pub(crate) fn read_child(parent: BlockRef, value: &[u8]) -> Result<BlockRef, Mal
 }
 
 /// Builder of the nodes of a run's index. It collects the children of one node at a time.
-#[derive(Default)]
 pub(crate) struct NodeWriter {
+    bits: FilterBits,
     children: BlockWriter,
     prefixes: Vec<PrefixHash>,
     /// Key under which the parent node lists this node. It is greater than all keys of earlier nodes, and not greater
@@ -70,6 +70,10 @@ pub(crate) struct NodeWriter {
 }
 
 impl NodeWriter {
+    pub(crate) fn new(bits: FilterBits) -> Self {
+        Self { bits, children: BlockWriter::default(), prefixes: Vec::new(), separator: Vec::new() }
+    }
+
     pub(crate) const fn is_empty(&self) -> bool {
         self.children.is_empty()
     }
@@ -77,7 +81,7 @@ impl NodeWriter {
     /// Returns `true` if the node stays within `INDEX_BLOCK_BYTES` when a child is added under the key `separator`.
     /// `prefixes` is the number of key prefixes that the child adds to the node's Bloom filter.
     pub(crate) fn has_room(&self, separator: &[u8], prefixes: usize) -> bool {
-        let filter = filter::length(self.prefixes.len() + prefixes);
+        let filter = filter::length(self.prefixes.len() + prefixes, self.bits);
         self.children.has_room(separator, &[0; CHILD_BYTES_MAX], INDEX_BLOCK_BYTES.saturating_sub(filter))
     }
 
@@ -95,7 +99,7 @@ impl NodeWriter {
 
     /// Appends the finished node to `into`, and starts an empty node.
     pub(crate) fn take(&mut self, into: &mut Vec<u8>) {
-        put_node(into, &self.prefixes, &self.children.take());
+        put_node(into, &self.prefixes, self.bits, &self.children.take());
         self.prefixes.clear();
     }
 }
@@ -103,7 +107,7 @@ impl NodeWriter {
 /// Upper bound of the encoded size of a child block's position in bytes: three varints of at most 5 bytes each.
 const CHILD_BYTES_MAX: usize = 15; // layout
 
-pub(crate) fn put_node(into: &mut Vec<u8>, prefixes: &[PrefixHash], rows: &[u8]) {
-    put_prefixed(into, &filter::build(prefixes));
+pub(crate) fn put_node(into: &mut Vec<u8>, prefixes: &[PrefixHash], bits: FilterBits, rows: &[u8]) {
+    put_prefixed(into, &filter::build(prefixes, bits));
     into.extend_from_slice(rows);
 }

@@ -12,6 +12,7 @@ use iris_types::RunName;
 
 use crate::arena::{Arena, Place};
 use crate::build::RunBuilder;
+use crate::filter::FilterBits;
 use crate::key::compare;
 use crate::{BuiltRun, Direction, Table, Window};
 
@@ -187,7 +188,7 @@ impl MemTable {
         keep: &mut KeepRow<'_>,
     ) -> Vec<BuiltRun> {
         let (mut builders, mut built) = (BTreeMap::<Window, RunBuilder>::new(), Vec::new());
-        let rows = self.rows(table);
+        let (rows, bits) = (self.rows(table), FilterBits::of(table, false));
         // Copies the list of sorted rows, so that the lock is not held while runs are built.
         let sorted = rows.ordered(&self.arena).sorted.clone();
         for place in sorted {
@@ -196,7 +197,7 @@ impl MemTable {
             if keep(table, key, &value) {
                 let window = row.window;
                 let builder = builders.entry(window);
-                let builder = builder.or_insert_with(|| RunBuilder::new(table, window, 0, age));
+                let builder = builder.or_insert_with(|| RunBuilder::new(table, window, 0, age, bits));
                 built.extend(builder.push(names, key, &value));
             }
         }

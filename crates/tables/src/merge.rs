@@ -6,6 +6,7 @@ use iris_types::RunName;
 
 use crate::build::RunBuilder;
 use crate::cursor::{KeyRange, Merged, Range};
+use crate::filter::FilterBits;
 use crate::{Blocks, BuiltRun, Direction, MergePlan, RunSet, Table, TableError};
 
 /// A merge that is under way. It yields the new runs one at a time, so that a large merge needs little memory.
@@ -37,11 +38,12 @@ impl<'a> RunMerger<'a> {
         let sequences = sequences
             .filter(|sequence| sequence.parts.first().is_some_and(|run| inputs.contains(&run.meta.name)));
         let range = Range::new(plan.table, KeyRange::ALL, Direction::Forward);
+        let bits = FilterBits::of(plan.table, plan.has_oldest);
         Ok(Self {
             table: plan.table,
             drops_removed: plan.has_oldest,
             merged: Merged::open(sequences, range, blocks)?,
-            builder: Some(RunBuilder::new(plan.table, plan.window, plan.level, age)),
+            builder: Some(RunBuilder::new(plan.table, plan.window, plan.level, age, bits)),
         })
     }
 

@@ -90,10 +90,12 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
         small.find_map(|sequences| plan_level(sequences, APPENDED_MERGE_RUNS_MIN))
     };
     let chosen = chosen.filter(|chosen| chosen.len() > 1)?;
-    let levels = chosen.chunk_by(|one, other| one.level() == other.level());
+    // A merge with the oldest sequence may have to leave out the newest ones, which pile up all the same.
+    let waiting = if first.table.is_replaced() { &sequences } else { chosen };
+    let levels = waiting.chunk_by(|one, other| one.level() == other.level());
     let counted = levels.filter(|level| !is_over || level.first().is_some_and(|parts| parts.level() == 0));
     Some(MergePlan {
-        piled_up: counted.map(<[_]>::len).max().unwrap_or(0),
+        piled_up: counted.map(<[_]>::len).max().unwrap_or(0).min(MERGE_RUNS_MAX),
         inputs: chosen.iter().flat_map(|parts| parts.runs).map(|run| run.name).collect(),
         table: first.table,
         window: first.window,

@@ -11,17 +11,15 @@
 //!    node (`index.rs`) up to the end
 //! ```
 
-use std::sync::Arc;
-
 use bytes::Bytes;
-use iris_types::limits::ROOT_FILTER_BYTES_MAX;
+use iris_types::limits::{REPLACED_ROOT_FILTER_BYTES_MAX, ROOT_FILTER_BYTES_MAX};
 use iris_types::{BlockRef, FORMAT};
 
 use crate::RunMeta;
 use crate::block::{Malformed, Rows};
 use crate::codec::{Reader, put_prefixed, put_varint};
 use crate::cursor::KeyRange;
-use crate::filter::{self, PrefixHash};
+use crate::filter::{KeptFilter, PrefixHash};
 use crate::index::{Node, read_child};
 
 /// Maximum number of levels in the index of a run. Two levels are enough for the largest run.
@@ -36,7 +34,7 @@ pub(crate) struct Root {
     pub(crate) levels: u8,
     /// Bloom filter over the prefixes of all keys in the run. Only small runs have it here. For other runs it is empty
     /// and excludes no prefix, because their filters are in the nodes of the index.
-    pub(crate) filter: Arc<[u8]>,
+    pub(crate) filter: KeptFilter,
     /// Offset of the top node of the index in the run's last block.
     pub(crate) node_at: usize,
     /// Nodes of the lower level of the index, each with its separator, so that a lookup goes straight to the one filter
@@ -65,8 +63,10 @@ impl Root {
         }
         let node_at = block.len() - reader.left();
         let node = Node::open(&block.slice(node_at..))?;
-        let is_kept = levels < 2 && node.filter.len() <= ROOT_FILTER_BYTES_MAX;
-        let filter = if is_kept { node.filter.as_ref().into() } else { Arc::default() };
+        let bytes_max =
+            if meta.table.is_replaced() { REPLACED_ROOT_FILTER_BYTES_MAX } else { ROOT_FILTER_BYTES_MAX };
+        let is_kept = levels < 2 && node.filter.len() <= bytes_max;
+        let filter = if is_kept { KeptFilter::copy_of(&node.filter) } else { KeptFilter::default() };
         let children =
             if levels == 2 && meta.table.is_replaced() { children(at, &node)? } else { Box::default() };
         let (first_key, last_key) = (first_key.into(), last_key.into());
@@ -90,13 +90,13 @@ impl Root {
     /// Returns `false` if the root's Bloom filter shows that the run has no row with this key prefix. Returns `true` if
     /// `prefix` is `None`.
     pub(crate) fn may_contain(&self, prefix: Option<PrefixHash>) -> bool {
-        prefix.is_none_or(|prefix| filter::may_contain(&self.filter, prefix))
+        self.filter.may_contain(prefix)
     }
 
     /// Returns the memory that the root takes, in bytes.
     pub(crate) fn bytes(&self) -> usize {
         let children: usize = self.children.iter().map(|child| size_of_val(child) + child.0.len()).sum();
-        size_of::<Self>() + self.first_key.len() + self.last_key.len() + self.filter.len() + children
+        size_of::<Self>() + self.first_key.len() + self.last_key.len() + self.filter.bytes() + children
     }
 }
 

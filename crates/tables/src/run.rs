@@ -68,7 +68,7 @@ impl Run {
     pub(crate) fn is_excluded(&self, range: Range<'_>, blocks: &dyn Blocks) -> bool {
         // Without the root or a prefix, no filter can be asked.
         let (Some(root), Some(prefix)) = (self.root.get(), range.prefix) else { return false };
-        if !root.filter.is_empty() {
+        if root.filter.bytes() > 0 {
             return !root.may_contain(range.prefix);
         }
         let node = if root.levels < 2 {
@@ -90,13 +90,16 @@ impl Run {
 
     /// Reads the last block. Returns the root of the run and the top node of the index.
     pub(crate) fn open(&self, blocks: &dyn Blocks) -> Result<(&Root, Node), TableError> {
+        self.decode(&read_block(self.last_block(), BlockKind::Index, blocks)?)
+    }
+
+    fn decode(&self, block: &Bytes) -> Result<(&Root, Node), TableError> {
         let at = self.last_block();
-        let block = read_block(at, BlockKind::Index, blocks)?;
         if let Some(root) = self.root.get() {
-            return Ok((root, root.node(&block).map_err(|what| TableError::malformed(at, what))?));
+            return Ok((root, root.node(block).map_err(|what| TableError::malformed(at, what))?));
         }
         let (root, node) =
-            Root::read(&self.meta, at, &block).map_err(|what| TableError::malformed(at, what))?;
+            Root::read(&self.meta, at, block).map_err(|what| TableError::malformed(at, what))?;
         // Two threads may read the root at the same time. `get_or_init` keeps the first result and returns it to both.
         Ok((self.root.get_or_init(|| root), node))
     }
@@ -179,6 +182,19 @@ impl Run {
             return Ok(Node { filter: Bytes::new(), rows: read_block(at, BlockKind::Rows, blocks)? });
         }
         Node::open(&read_block(at, BlockKind::Index, blocks)?).map_err(|what| TableError::malformed(at, what))
+    }
+}
+
+/// Reads the last blocks of several runs with one call, because a disk or a database returns many blocks almost as fast
+/// as one. Afterwards the runs know their roots, and the blocks are in the cache. A run that cannot be read is left as it
+/// is, so that only a lookup that needs it fails.
+pub(crate) fn open_together<'a>(runs: impl Iterator<Item = &'a Arc<Run>>, blocks: &dyn Blocks) {
+    let runs: Vec<_> = runs.collect();
+    if runs.len() > 1 {
+        let places: Vec<BlockRef> = runs.iter().map(|run| run.last_block()).collect();
+        for (run, block) in runs.into_iter().zip(blocks.read(&places, BlockKind::Index)) {
+            let _ = block.map(|block| run.decode(&block));
+        }
     }
 }
 

@@ -4,6 +4,7 @@ use iris_types::{BlockRef, RunName};
 
 use crate::block::Rows;
 use crate::build::PartBuilder;
+use crate::filter::FilterBits;
 use crate::index::Node;
 use crate::run::Run;
 use crate::{Blocks, BuiltRun, RunMeta, TableError};
@@ -16,7 +17,8 @@ use crate::{Blocks, BuiltRun, RunMeta, TableError};
 pub fn salvage(meta: RunMeta, name: RunName, blocks: &dyn Blocks) -> Result<Option<BuiltRun>, TableError> {
     let run = Run::new(meta);
     let Some((root, node)) = unless_lost(run.open(blocks))? else { return Ok(None) };
-    let copy = PartBuilder::new(RunMeta { name, rows: 0, blocks: 0, bytes: 0, root_bytes: 0, ..meta });
+    let empty = RunMeta { name, rows: 0, blocks: 0, bytes: 0, root_bytes: 0, ..meta };
+    let copy = PartBuilder::new(empty, FilterBits::of(meta.table, true));
     let mut salvage = Salvage { run: &run, blocks, copy, is_empty: true };
     unless_lost(salvage.add(run.last_block(), node, root.levels))?;
     Ok((!salvage.is_empty).then(|| salvage.copy.finish()))

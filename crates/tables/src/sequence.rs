@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::filter::{self, PrefixHash};
+use crate::filter::{KeptFilter, PrefixHash};
 use crate::run::Run;
 use crate::{Blocks, RunMeta, TableError};
 
@@ -59,7 +59,7 @@ impl<'a> Sequence<'a> {
 #[derive(Debug, Default)]
 pub(crate) struct Summary {
     /// Bloom filter of the root, if the sequence is one small run.
-    filter: Arc<[u8]>,
+    filter: KeptFilter,
     /// [`front`] of the greatest key. Message ids begin with a time, so new ones are greater than those of old runs.
     last_front: Option<u64>,
 }
@@ -68,15 +68,14 @@ impl Summary {
     /// Returns the summary of a sequence, or the default if its last root has not been read yet.
     pub(crate) fn of(parts: &[Arc<Run>]) -> Self {
         let Some(root) = parts.last().and_then(|run| run.known_root()) else { return Self::default() };
-        let filter = if parts.len() == 1 { Arc::clone(&root.filter) } else { Arc::default() };
+        let filter = if parts.len() == 1 { root.filter.clone() } else { KeptFilter::default() };
         Self { filter, last_front: Some(front(&root.last_key)) }
     }
 
     /// Returns `false` if the sequence certainly has no key with the prefix `prefix` and a [`front`] of at least
     /// `least_front`.
     pub(crate) fn may_have(&self, least_front: u64, prefix: Option<PrefixHash>) -> bool {
-        self.last_front.is_none_or(|last| least_front <= last)
-            && prefix.is_none_or(|prefix| filter::may_contain(&self.filter, prefix))
+        self.last_front.is_none_or(|last| least_front <= last) && self.filter.may_contain(prefix)
     }
 }
 

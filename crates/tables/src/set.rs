@@ -11,7 +11,7 @@ use crate::cursor::{KeyRange, Merged, Range};
 use crate::filter::PrefixHash;
 use crate::prefix::{prefix_of, window_of};
 use crate::root::Root;
-use crate::run::{Run, WrittenRun};
+use crate::run::{Run, WrittenRun, open_together};
 use crate::scan::Page;
 use crate::sequence::{Sequence, Summary, continues, front};
 use crate::{Blocks, Direction, Limit, Manifest, RunMeta, Table, TableError, Window};
@@ -31,6 +31,8 @@ struct Inner {
     runs: Vec<Arc<Run>>,
     /// All sequences, in the order of `runs`. A lookup finds those of its table here without visiting any other run.
     sequences: Vec<SequenceEntry>,
+    /// For each table, the index in `sequences` behind its last sequence.
+    table_ends: [u32; Table::ALL.len()],
 }
 
 /// Table and time window of a sequence, and the indexes of its runs in [`Inner::runs`].
@@ -71,7 +73,10 @@ impl RunSet {
             _ => Arc::new(Run::new(*meta)),
         };
         let runs: Vec<_> = manifest.runs().iter().map(take).collect();
-        Self { inner: Arc::new(Inner { sequences: list_sequences(&runs), manifest, runs }) }
+        let sequences = list_sequences(&runs);
+        let table_ends =
+            Table::ALL.map(|table| sequences.partition_point(|entry| entry.table <= table) as u32);
+        Self { inner: Arc::new(Inner { manifest, runs, sequences, table_ends }) }
     }
 
     #[must_use]
@@ -83,6 +88,13 @@ impl RunSet {
     #[must_use]
     pub fn index_bytes(&self) -> usize {
         self.inner.runs.iter().filter_map(|run| run.known_root()).map(Root::bytes).sum()
+    }
+
+    /// Reads the roots of a table's runs that are not in memory yet, all with one call. After a start, the first scan of
+    /// the table would otherwise wait for one after the other.
+    pub fn read_roots(&self, table: Table, blocks: &dyn Blocks) {
+        let runs = self.sequences(table, None).flat_map(|sequence| sequence.parts.first());
+        open_together(runs.filter(|run| run.known_root().is_none()), blocks);
     }
 
     /// Returns the greatest key of a run.
@@ -184,7 +196,7 @@ impl RunSet {
 
     /// Returns the sequences as [`Self::sequences`] does, without those whose [`Summary`] shows that they have no key
     /// from `from` on with the prefix `prefix`.
-    fn candidates(
+    pub(crate) fn candidates(
         &self,
         table: Table,
         window: Option<Window>,
@@ -192,10 +204,14 @@ impl RunSet {
         prefix: Option<PrefixHash>,
     ) -> impl Iterator<Item = Sequence<'_>> + use<'_> {
         let least_front = front(from);
-        let Inner { runs, sequences, .. } = &*self.inner;
+        let Inner { runs, sequences, table_ends, .. } = &*self.inner;
         let (first, last) = window.map_or((Window(0), Window(u32::MAX)), |window| (window, window));
-        let end = sequences.partition_point(|entry| (entry.table, entry.window) <= (table, last));
-        let newest_first = sequences.iter().take(end).rev();
+        let mut up_to_last = sequences.get(..table_ends[table.place()] as usize).unwrap_or_default();
+        if up_to_last.last().is_some_and(|entry| entry.window > last) {
+            let end = up_to_last.partition_point(|entry| (entry.table, entry.window) <= (table, last));
+            up_to_last = up_to_last.split_at(end).0;
+        }
+        let newest_first = up_to_last.iter().rev();
         newest_first
             .take_while(move |entry| (entry.table, entry.window) >= (table, first))
             .filter(move |entry| entry.summary.may_have(least_front, prefix))

@@ -1,6 +1,6 @@
 //! Pages of rows with consecutive numbers, as in inboxes and conversations.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
@@ -83,6 +83,62 @@ fn cold_page_reads_the_index_and_the_rows_of_one_run() {
         });
         assert!(merged > 30, "{merged} blocks, at least one of each run");
     }
+}
+
+/// A source of blocks that counts the calls that need a block for the first time, as if a cache kept the blocks.
+struct CountingCalls {
+    blocks: Counting,
+    calls: Cell<usize>,
+}
+
+impl Blocks for CountingCalls {
+    fn read(&self, blocks: &[BlockRef], kind: BlockKind) -> Vec<Result<Bytes, BlockError>> {
+        let is_new = blocks.iter().any(|block| !self.blocks.seen.borrow().contains(block));
+        self.calls.set(self.calls.get() + usize::from(is_new));
+        self.blocks.read(blocks, kind)
+    }
+}
+
+/// Returns thirty runs of a table with one row each, as after a start. The row of user 0 is in the oldest run. The run
+/// with the row of user 20 is missing if `has_missing_run` is `true`.
+fn cold_runs(table: Table, has_missing_run: bool) -> (CountingCalls, RunSet) {
+    let (mut store, mut set) = (Store::default(), RunSet::default());
+    for user in 0..30 {
+        let mut mem = MemTable::new();
+        mem.put(table, Window(0), &key(user, 1), b"value");
+        set = store.flush(&mem, &set);
+    }
+    if has_missing_run {
+        store.runs.remove(&set.manifest().runs()[20].name).unwrap();
+    }
+    let blocks = Counting { store, seen: RefCell::default() };
+    (CountingCalls { blocks, calls: Cell::new(0) }, RunSet::open(set.manifest().clone()))
+}
+
+#[test]
+fn search_for_an_old_page_reads_many_indexes_with_one_call() {
+    for direction in [Direction::Forward, Direction::Backward] {
+        let (blocks, set) = cold_runs(Table::Inbox, false);
+        let page = set.scan_dense(Table::Inbox, &key(0, 1), &key(0, 2), direction, ALL, &blocks).unwrap();
+        assert_eq!((page.rows.len(), blocks.calls.get()), (1, 5), "{direction:?}");
+    }
+}
+
+#[test]
+fn missing_run_that_is_only_read_ahead_does_no_harm() {
+    let (blocks, set) = cold_runs(Table::Inbox, true);
+    let read =
+        |user| set.scan_dense(Table::Inbox, &key(user, 1), &key(user, 2), Direction::Backward, ALL, &blocks);
+    assert_eq!(read(21).unwrap().rows.len(), 1);
+    assert!(read(20).is_err());
+}
+
+#[test]
+fn roots_of_a_table_are_read_with_one_call() {
+    let (blocks, set) = cold_runs(Table::Users, false);
+    set.read_roots(Table::Users, &blocks);
+    let rows = set.scan(Table::Users, &key(0, 1), &key(0, 2), Direction::Forward, ALL, &blocks).unwrap();
+    assert_eq!((rows.len(), blocks.calls.get()), (1, 1));
 }
 
 /// Many small runs belong to the current day. Their filters are in memory.

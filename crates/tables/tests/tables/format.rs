@@ -36,7 +36,7 @@ fn layout_of_an_index_is_unchanged() {
     let run = run_of(&rows, Table::Users, RunName([1; 16]));
     let plain: Vec<Bytes> = run.blocks.iter().map(|block| unpack(block).unwrap()).collect();
     let sum = plain.iter().fold(0, |sum, block| crc32c::crc32c_append(sum, block));
-    assert_eq!((plain.len(), plain.last().unwrap().len(), sum), (138, 5_396, 2_742_811_083));
+    assert_eq!((plain.len(), plain.last().unwrap().len(), sum), (138, 7_636, 1_989_476_810));
 }
 
 #[test]

@@ -141,6 +141,8 @@ fn runs_count_as_piled_up_only_if_an_earlier_merge_was_due() {
     };
     assert_eq!(piled_up(Table::Inbox, 0, &[0; 20]), 20);
     assert_eq!(piled_up(Table::Users, 0, &[[2; 3], [1; 3], [0; 3]].concat()), 3);
+    let more_than_one_merge = [&[2][..], &[1; 15], &[0; 40]].concat();
+    assert_eq!(piled_up(Table::Users, 0, &more_than_one_merge), MERGE_RUNS_MAX);
     assert_eq!(
         piled_up(Table::Inbox, 2, &[&[3; 20][..], &[1; 7], &[0; 5]].concat()),
         5,

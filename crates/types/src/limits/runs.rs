@@ -15,12 +15,21 @@ pub const INDEX_BLOCK_BYTES: usize = 16 * 1_024 - BLOCK_MARGIN_BYTES;
 pub const COMPRESSED_BLOCK_BYTES_MAX: usize = 256 * 1_024;
 /// Number of run blocks that a scan of a key range reads with one call. Only its first block is read alone.
 pub const READ_AHEAD_BLOCKS: usize = 4;
+/// Number of runs that the search for a page opens one by one, because most pages are in the newest runs.
+pub const RUNS_OPENED_ALONE: usize = 3;
+/// Number of further runs whose indexes that search reads with one call.
+pub const READ_AHEAD_RUNS: usize = 16;
 /// Bits in a run's Bloom filter for each user or conversation that has rows in the run. With 10 bits, about one in a
 /// hundred lookups of a user or conversation without rows in the run reads a block in vain.
 pub const FILTER_BITS_PER_PREFIX: usize = 10;
+/// The same for the newer runs of tables whose rows are overwritten: one lookup in a thousand reads a block in vain. Every
+/// lookup asks all of these runs, although together they have at most a third of the rows.
+pub const NEWER_FILTER_BITS_PER_PREFIX: usize = 16;
 /// Maximum size in bytes of a run's Bloom filter that is kept in memory. Runs with such small filters are new, and are
 /// read most often.
 pub const ROOT_FILTER_BYTES_MAX: usize = 4 * 1_024;
+/// The same in tables whose rows are overwritten. They have few runs, and a message to a cold conversation asks them all.
+pub const REPLACED_ROOT_FILTER_BYTES_MAX: usize = 8 * 1_024;
 /// Bytes after which a run ends and the next run of the sequence begins. All blocks of a new run are in memory until it
 /// is written.
 pub const RUN_BYTES_MAX: u64 = 32 * 1_024 * 1_024;

@@ -190,6 +190,7 @@ fn load(read: &Read, blocks: &dyn Blocks, pages_of_all_runs: &mut u64) -> Result
             .collect::<Result<_, _>>()
             .map(ReadResult::Keys),
         ReadWhat::Range { table, from, to, direction, limit, is_dense: false } => {
+            runs.read_roots(*table, blocks);
             runs.scan(*table, from, to, *direction, *limit, blocks).map(ReadResult::Rows)
         }
         ReadWhat::Range { table, from, to, direction, limit, is_dense: true } => {

@@ -3,6 +3,7 @@
 //! The further merges fall behind the flushes, the more they get: first shorter pauses, then normal priority and no
 //! pauses, and at last new messages are slowed down. So runs do not pile up without end under lasting overload.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use iris_store::StoreError;
@@ -26,6 +27,9 @@ const LOOK_MS: u64 = iris_types::limits::EXPIRY_CHECK_INTERVAL_MS;
 /// Milliseconds until a merge or an expiry is repeated that failed because the disk was full or did not answer.
 const RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
 
+/// Number of calls of merges among which one follows the rotation of [`MergeOrder`].
+const CALLS_PER_ROTATION: u64 = 8; // layout
+
 #[derive(Debug)]
 pub(crate) struct MergeScheduler {
     /// Vnodes to check for possible merges, because their runs have changed or a merge was postponed or has failed.
@@ -46,6 +50,7 @@ pub(crate) struct MergeScheduler {
     pause_end: Monotonic,
     /// Backlog of merges at the last planning.
     backlog: Backlog,
+    order: MergeOrder,
     retry_at: Option<Monotonic>,
     next_look: Monotonic,
 }
@@ -61,6 +66,7 @@ impl MergeScheduler {
             began: mono,
             pause_end: mono,
             backlog: backlog_of(&[]),
+            order: MergeOrder::default(),
             retry_at: None,
             next_look: mono,
         }
@@ -143,11 +149,10 @@ impl Storage {
                 plan_merges(hosted.runs.manifest()).into_iter().filter(is_possible).map(|plan| (vnode, plan)),
             );
         }
-        // Paced merges can fall behind the flushes. Then small merges would keep large ones from ever having their turn.
         self.merging.backlog = backlog_of(&plans);
         let is_overdue = self.merging.backlog.is_overdue();
         let bytes_max = if is_overdue { MERGE_BATCH_BYTES } else { cx.config.limits.pacing.merge_bytes };
-        let postponed = postpone(&mut plans, bytes_max);
+        let postponed = self.merging.order.choose(&mut plans, bytes_max);
         self.merging.candidates.extend(postponed.iter().map(|(vnode, _)| vnode));
         let mut merges = Vec::with_capacity(plans.len());
         for (vnode, plan) in plans {
@@ -234,13 +239,43 @@ fn backlog_of(plans: &[(VnodeId, MergePlan)]) -> Backlog {
     Backlog { size: runs as u64, due: APPENDED_MERGE_RUNS_MIN as u64, overdue: OVERDUE_MERGE_RUNS as u64 }
 }
 
-/// Removes the merges that exceed `bytes_max` from `plans`, and returns them. The cheapest merges stay,
-/// measured in bytes read per run removed, and are sorted by vnode. At least one stays.
+/// Vnode, table and time window of a merge. There is at most one merge for each.
+type MergeKey = (VnodeId, Table, Window);
+
+const fn key_of((vnode, plan): &(VnodeId, MergePlan)) -> MergeKey {
+    (*vnode, plan.table, plan.window)
+}
+
+/// Order in which merges get their turn.
 ///
-/// Under full load there is not enough time for all merges, and every further run slows down the look-ups of its vnode.
-/// Choosing by vnode number instead would starve the last vnodes.
+/// Under full load there is not enough time to merge as soon as possible. The widest merge then comes first, because wide
+/// merges rewrite a row less often, so that the work shrinks to the time that there is for it. A merge without new runs
+/// never becomes wider, so some calls take the merges in a fixed rotation instead.
+#[derive(Debug, Default)]
+struct MergeOrder {
+    calls: u64,
+    /// First merge that the last call in rotation has left out.
+    next_in_rotation: Option<MergeKey>,
+}
+
+impl MergeOrder {
+    /// Leaves the merges of the next call in `plans`, and returns the others.
+    fn choose(&mut self, plans: &mut Vec<(VnodeId, MergePlan)>, bytes_max: u64) -> Vec<(VnodeId, MergePlan)> {
+        self.calls += u64::from(!plans.is_empty());
+        if plans.is_empty() || !self.calls.is_multiple_of(CALLS_PER_ROTATION) {
+            plans.sort_by_key(|(_, plan)| (Reverse(plan.piled_up), plan.bytes));
+            return postpone(plans, bytes_max);
+        }
+        plans.sort_by_key(|plan| (Some(key_of(plan)) < self.next_in_rotation, key_of(plan)));
+        let postponed = postpone(plans, bytes_max);
+        self.next_in_rotation = postponed.first().map(key_of);
+        postponed
+    }
+}
+
+/// Removes the merges behind the first `bytes_max` from `plans`, and returns them. At least one stays. Those that stay are
+/// sorted by vnode.
 fn postpone(plans: &mut Vec<(VnodeId, MergePlan)>, bytes_max: u64) -> Vec<(VnodeId, MergePlan)> {
-    plans.sort_by_key(|(_, plan)| plan.bytes / (plan.inputs.len() as u64).saturating_sub(1).max(1));
     let mut bytes = 0;
     let fits = |(_, plan): &&(VnodeId, MergePlan)| {
         let is_first = bytes == 0;
@@ -259,9 +294,9 @@ mod tests {
 
     use super::*;
 
-    /// Returns the vnodes whose merges stay. Each merge is given by its number of runs and its bytes, and its index is
-    /// its vnode.
-    fn staying(merges: &[(usize, u64)]) -> Vec<u16> {
+    /// Returns the vnodes whose merges are in the next call. Each merge is given by its number of runs and its bytes, and
+    /// its index is its vnode.
+    fn next_call(order: &mut MergeOrder, merges: &[(usize, u64)]) -> Vec<u16> {
         let plan = |(runs, bytes): (usize, u64)| MergePlan {
             inputs: vec![RunName([0; 16]); runs],
             table: Table::Users,
@@ -272,15 +307,30 @@ mod tests {
             piled_up: runs,
         };
         let mut plans: Vec<_> = (0..).map(VnodeId).zip(merges.iter().copied().map(plan)).collect();
-        assert_eq!(postpone(&mut plans, MERGE_BATCH_BYTES).len() + plans.len(), merges.len());
+        assert_eq!(order.choose(&mut plans, MERGE_BATCH_BYTES).len() + plans.len(), merges.len());
         plans.iter().map(|(vnode, _)| vnode.0).collect()
     }
 
     #[test]
-    fn merges_that_remove_most_runs_for_their_bytes_come_first_in_any_vnode() {
+    fn widest_merges_come_first_in_any_vnode() {
         let half = MERGE_BATCH_BYTES / 2;
+        let staying = |merges: &[(usize, u64)]| next_call(&mut MergeOrder::default(), merges);
         assert_eq!(staying(&[(2, half), (4, half), (8, half), (32, half)]), [2, 3]);
-        assert_eq!(staying(&[(8, half), (8, half), (4, 1_000)]), [0, 2]);
+        assert_eq!(
+            staying(&[(8, half), (8, half), (4, 1_000)]),
+            [0, 1],
+            "small merges do not starve large ones"
+        );
         assert_eq!(staying(&[(2, 4 * half), (2, 3 * half)]), [1], "one merge may be larger than a call");
+    }
+
+    #[test]
+    fn narrow_merges_get_their_turn_while_wide_ones_keep_coming() {
+        let (mut order, merges) = (MergeOrder::default(), [9, 0, 2, 0].map(|runs| (runs, MERGE_BATCH_BYTES)));
+        let mut turns = [0; 4];
+        for _ in 0..8 * CALLS_PER_ROTATION {
+            next_call(&mut order, &merges).into_iter().for_each(|vnode| turns[usize::from(vnode)] += 1);
+        }
+        assert_eq!(turns[1..], [2, 2, 2]);
     }
 }
