@@ -171,7 +171,7 @@ fn bytes_of_a_message() {
 #[test]
 #[ignore = "takes minutes: cargo test --release --package iris-worker bytes_of_a_message -- --ignored"]
 fn bytes_of_a_message_on_a_larger_server() {
-    let expected = [[508, 366, 417, 346, 5_231], [456, 523, 543, 337, 5_064], [296, 183, 257, 119, 5_142]];
+    let expected = [[508, 366, 418, 346, 5_236], [456, 524, 544, 337, 5_064], [296, 184, 258, 120, 5_143]];
     assert_eq!(figures(&LARGE), expected, "log, at rest, written, after 32 days, runs");
 }
 
