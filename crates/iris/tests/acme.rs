@@ -127,7 +127,7 @@ fn certificate_is_renewed_before_its_end_and_stays_if_the_authority_is_gone() {
     drop(pebble);
     let mut bob = server.chat("bob", "phone");
     alice.send("bob", "still here");
-    assert_eq!(bob.wait_for("message")["text"], "still here");
+    bob.wait_for_text("still here");
     assert_eq!(
         alice.seen.iter().filter(|event| event.get("synced").is_some()).count(),
         1,

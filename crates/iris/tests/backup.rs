@@ -89,11 +89,11 @@ fn restored_server_has_everything_that_was_acknowledged_before_the_backup() {
     let mut bob = server.chat("bob", "b");
     let mut expected = numbered("before", 40);
     expected.extend(numbered("between", 20));
-    bob.wait_until("message", |message| message["text"] == "between 19");
+    bob.wait_for_text("between 19");
     assert_eq!(bob.texts(), expected);
     // Alice's device has received messages that the restored server has lost. It still continues.
     send(&mut alice, "bob", ["again".to_owned()]);
-    bob.wait_until("message", |message| message["text"] == "again");
+    bob.wait_for_text("again");
     assert_eq!(alice.seen.iter().filter(|event| event.get("restored").is_some()).count(), 1);
 }
 
@@ -119,7 +119,7 @@ fn kill_during_a_backup_harms_neither_the_data_nor_the_next_backup() {
     done(&server, &["backup", "--to", to]);
     done(&server, &["backup", "--check", to]);
     let mut bob = server.chat("bob", "b");
-    bob.wait_until("message", |message| message["text"] == "later 1");
+    bob.wait_for_text("later 1");
     assert_eq!(bob.texts().len(), 22);
 }
 
@@ -147,7 +147,7 @@ fn damaged_backup_is_named_and_not_restored() {
     flip(&log, 700);
     done(&server, &["restore", to]);
     server.restart();
-    server.chat("bob", "b").wait_until("message", |message| message["text"] == "message 4");
+    server.chat("bob", "b").wait_for_text("message 4");
 }
 
 #[test]
@@ -175,7 +175,7 @@ fn missing_run_file_comes_back_from_a_backup() {
     assert!(code == Some(1) && error.contains("iris repair"), "{error}");
     assert!(done(&server, &["repair", "--from", to]).contains("repaired: runs/"));
     server.restart();
-    server.chat("bob", "b").wait_until("message", |message| message["text"] == "message 4");
+    server.chat("bob", "b").wait_for_text("message 4");
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn lost_part_of_the_data_comes_back_from_a_backup() {
         }
         server.restart();
         let mut bob = server.chat("bob", if is_running { "second" } else { "first" });
-        bob.wait_until("message", |message| message["text"] == "message 4");
+        bob.wait_for_text("message 4");
         assert_eq!(server.stop(), Some(0));
     }
 }
@@ -231,7 +231,7 @@ fn backup_of_a_damaged_server_says_so_and_removes_no_other_one() {
         done(&server, &backup);
     }
     server.restart();
-    server.chat("bob", "b").wait_until("message", |message| message["text"] == "message 4");
+    server.chat("bob", "b").wait_for_text("message 4");
 }
 
 #[test]
@@ -447,7 +447,7 @@ fn device_that_was_away_during_a_restore_is_told_and_misses_nothing() {
     send(&mut alice, "bob", numbered("saved", 2));
     done(&server, &["backup", "--to", to.to_str().unwrap()]);
     send(&mut alice, "bob", numbered("lost", 3));
-    bob.wait_until("message", |message| message["text"] == "lost 2");
+    bob.wait_for_text("lost 2");
     assert_eq!(bob.quit().1, Some(0));
     server.kill();
     std::fs::remove_dir_all(server.data()).unwrap();
@@ -456,7 +456,7 @@ fn device_that_was_away_during_a_restore_is_told_and_misses_nothing() {
     send(&mut alice, "bob", numbered("new", 8));
     let mut bob = server.chat("bob", "b");
     if !bob.texts().contains(&"new 7".to_owned()) {
-        bob.wait_until("message", |message| message["text"] == "new 7");
+        bob.wait_for_text("new 7");
     }
     assert_eq!(bob.texts(), numbered("new", 8));
     assert_eq!(bob.seen.iter().filter(|event| event.get("restored").is_some()).count(), 1);

@@ -26,14 +26,14 @@ fn server_has_no_encrypted_text_in_its_memory_its_log_or_its_data() {
         "group",
     );
     alice.command(&json!({"send": {"group": group["group"], "text": IN_GROUP}}));
-    bob.wait_until("message", |message| message["text"] == IN_GROUP);
+    bob.wait_for_text(IN_GROUP);
     alice.send("bob", DIRECT);
-    bob.wait_until("message", |message| message["text"] == DIRECT);
+    bob.wait_for_text(DIRECT);
     // A further device gets the texts, too, by way of the key backup.
     let mut laptop = server.chat("bob", "laptop");
     laptop.wait_for("synced");
     laptop.command(&json!({"history": {"with": "alice", "limit": 1}}));
-    laptop.wait_until("message", |message| message["text"] == DIRECT);
+    laptop.wait_for_text(DIRECT);
     let mut carol = server.plain_chat("carol", "c");
     carol.send("dave", CONTROL);
     carol.wait_for("sent");

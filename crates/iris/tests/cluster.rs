@@ -57,7 +57,7 @@ impl Ring {
         self.send();
         let expected: Vec<String> = (0..self.sent).map(|number| number.to_string()).collect();
         for chat in &mut self.chats {
-            chat.wait_until("message", |message| message["text"] == expected[self.sent - 1]);
+            chat.wait_for_text(&expected[self.sent - 1]);
             assert_eq!(chat.texts(), expected);
             assert!(!chat.seen.iter().any(|event| event.get("disconnected").is_some()), "{:?}", chat.seen);
         }
@@ -115,9 +115,9 @@ fn check_canary(ring: &mut Ring) {
         "group",
     );
     ring.chats[0].command(&json!({"send": {"group": group["group"], "text": IN_GROUP}}));
-    ring.chats[1].wait_until("message", |message| message["text"] == IN_GROUP);
+    ring.chats[1].wait_for_text(IN_GROUP);
     ring.chats[0].send("bob", DIRECT);
-    ring.chats[1].wait_until("message", |message| message["text"] == DIRECT);
+    ring.chats[1].wait_for_text(DIRECT);
     let mut grace = ring.server.plain_chat("grace", "phone");
     grace.send("alice", CONTROL);
     grace.wait_for("sent");

@@ -34,7 +34,7 @@ fn chat_survives_the_death_of_server_and_database() {
             alice.send("bob", &text);
             expected.push(text);
         }
-        bob.wait_until("message", |message| message["text"] == json!(format!("{round}-5")));
+        bob.wait_for_text(&format!("{round}-5"));
         if round % 2 == 0 {
             database.kill();
             database.restart();
@@ -44,7 +44,7 @@ fn chat_survives_the_death_of_server_and_database() {
         }
     }
     let last = expected.last().cloned().unwrap();
-    bob.wait_until("message", |message| message["text"] == json!(last));
+    bob.wait_for_text(&last);
     assert_eq!(bob.texts(), expected);
     assert_eq!(server.stop(), Some(0));
     server.restart();
@@ -77,7 +77,7 @@ fn guaranteed_message_waits_for_a_stopped_standby_while_the_chat_goes_on() {
     let plain = alice.ask("send", send("plain", "quorum"), "sent");
     assert_eq!((&plain["seq"], plain.get("durability")), (&json!(3), None));
     assert_eq!(alice.ask("send", send("loose", "best_effort"), "accepted").get("code"), None);
-    bob.wait_until("message", |message| message["text"] == "loose");
+    bob.wait_for_text("loose");
     assert!(alice.seen.iter().all(|event| event["sent"]["ref"] != "held"), "{:?}", alice.seen);
 
     two.restart();
@@ -89,7 +89,7 @@ fn guaranteed_message_waits_for_a_stopped_standby_while_the_chat_goes_on() {
         "not the accepted one"
     );
     alice.ask("send", send("last", "quorum"), "sent");
-    bob.wait_until("message", |message| message["text"] == "last");
+    bob.wait_for_text("last");
     assert_eq!(bob.texts(), ["all", "held", "plain", "loose", "last"]);
 }
 

@@ -74,7 +74,7 @@ fn a_failed_flush_ends_the_server_and_loses_nothing_acknowledged() {
     server.restart();
     alice.wait_for("sent");
     let mut bob = server.chat("bob", "b");
-    bob.wait_until("message", |message| message["text"] == "during");
+    bob.wait_for_text("during");
     let mut expected: Vec<_> = (0..20).map(|number| format!("before {number}")).collect();
     expected.push("during".to_owned());
     assert_eq!(bob.texts(), expected);

@@ -25,7 +25,7 @@ fn send(from: &mut Chat, to: &str, numbers: std::ops::Range<usize>) {
 
 fn wait_for_number(chat: &mut Chat, number: usize) {
     let text = number.to_string();
-    chat.wait_until("message", |message| message["text"] == text);
+    chat.wait_for_text(&text);
 }
 
 /// Waits for the messages up to `count`, and checks that each has arrived once and in its order.

@@ -235,7 +235,7 @@ fn terminal_removes_a_lost_device_and_resets_the_identity_and_a_script_logs_no_c
     enter("/lost laptop", "* done");
     assert_eq!(laptop.wait_for("error")["name"], "device_revoked");
     enter("/history", "you (from a removed or unverified device): from the laptop");
-    bob.wait_until("message", |message| message["text"] == "from the laptop");
+    bob.wait_for_text("from the laptop");
     say(&mut bob, &json!({"to": "alice"}), "without the laptop");
     enter("", "bob: without the laptop");
     assert_eq!(bob.ask("contact", json!({"user": "alice"}), "contact")["devices"], json!(["terminal"]));

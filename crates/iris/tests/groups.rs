@@ -25,7 +25,7 @@ fn say(chat: &mut Chat, group: &Value, text: &str) -> Value {
 }
 
 fn heard(chat: &mut Chat, text: &str) {
-    chat.wait_until("message", |message| message["text"] == text);
+    chat.wait_for_text(text);
 }
 
 /// MSG-8: a member is invited, accepts, is promoted and removed. All members receive the same changes in the same

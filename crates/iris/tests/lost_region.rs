@@ -21,7 +21,7 @@ fn send(chat: &mut Chat, to: &str, text: &str, answer: &str) {
 
 fn receive(chat: &mut Chat, text: &str) {
     if !chat.texts().iter().any(|seen| seen == text) {
-        chat.wait_until("message", |message| message["text"] == text);
+        chat.wait_for_text(text);
     }
 }
 

@@ -58,7 +58,7 @@ fn renewed_certificate_and_secret_are_used_after_sighup() {
     std::fs::copy(new.file("ca.pem"), server.file("ca.pem")).unwrap();
     let mut bob = server.chat("bob", "phone");
     alice.send("bob", "still here");
-    bob.wait_until("message", |message| message["text"] == "still here");
+    bob.wait_for_text("still here");
     assert!(alice.seen.iter().all(|event| event.get("disconnected").is_none()), "{:?}", alice.seen);
 }
 

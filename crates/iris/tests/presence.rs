@@ -111,6 +111,6 @@ fn typing_is_seen_and_ends() {
     alice.seen.clear();
     bob.ask("typing", json!({"conversation": direct, "on": true}), "done");
     bob.ask("send", json!({"to": "alice", "text": "done"}), "sent");
-    alice.wait_until("message", |message| message["text"] == "done");
+    alice.wait_for_text("done");
     assert!(alice.seen.iter().all(|event| event.get("typing").is_none()), "{:?}", alice.seen);
 }

@@ -137,7 +137,7 @@ fn the_list_of_conversations_is_the_same_on_every_device() {
     let long = "x".repeat(500);
     let sent = say(&mut server.plain_chat("user-3", "laptop"), &json!({"to": "alice"}), &long);
     let conversation = &sent["conversation"];
-    alice.wait_until("message", |message| message["text"] == json!(long));
+    alice.wait_for_text(&long);
     for (flags, muted) in [(json!({"mute": true, "pin": true}), true), (json!({"mute": false}), false)] {
         let mut fields = flags;
         fields["conversation"] = conversation.clone();
@@ -183,5 +183,5 @@ fn a_blocked_user_writes_no_more_and_hears_nothing() {
     assert_eq!(list(&mut alice)[0]["blocked"], true);
     alice.ask("unblock", json!({"user": "bob"}), "done");
     assert_eq!(say(&mut bob, &json!({"to": "alice"}), "thanks")["seq"], 2);
-    alice.wait_until("message", |message| message["text"] == "thanks");
+    alice.wait_for_text("thanks");
 }

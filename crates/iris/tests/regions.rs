@@ -27,7 +27,7 @@ fn send(chat: &mut Chat, to: &str, texts: &[String], answer: &str) {
 
 fn receive(chat: &mut Chat, expected: &[String]) {
     if chat.texts().last() != expected.last() {
-        chat.wait_until("message", |message| message["text"] == expected[expected.len() - 1]);
+        chat.wait_for_text(&expected[expected.len() - 1]);
     }
     assert_eq!(chat.texts(), expected);
 }

@@ -159,7 +159,7 @@ fn member_whom_a_client_without_keys_has_added_reads_after_an_admission() {
     screen.type_in("/admit bob\r");
     screen.wait_for("Done.");
     screen.type_in("for bob, too\r");
-    bob.wait_until("message", |message| message["text"] == "for bob, too");
+    bob.wait_for_text("for bob, too");
     assert_eq!(bob.texts(), ["for bob, too"]);
 }
 
@@ -181,5 +181,5 @@ fn lines_are_for_pipes_and_for_who_wants_them() {
     assert!(text.contains("You are alice; what you type goes to bob.") && !text.contains('\u{1b}'), "{text}");
     assert_eq!(output.status.code(), Some(0));
     let mut bob = server.chat("bob", "b");
-    bob.wait_until("message", |message| message["text"] == "hello from a pipe");
+    bob.wait_for_text("hello from a pipe");
 }

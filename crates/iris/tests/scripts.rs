@@ -165,7 +165,7 @@ fn commands_of_other_platforms_are_taken() {
     };
     assert_eq!((refs("sent"), refs("error")), (BTreeSet::from([1, 2, 4]), BTreeSet::from([3])), "{events:?}");
     let mut bob = server.chat("bob", "b");
-    bob.wait_until("message", |message| message["text"] == "last");
+    bob.wait_for_text("last");
     assert_eq!(bob.texts(), ["first", "Great \u{fffd}", "last"]);
 }
 
@@ -205,7 +205,7 @@ fn lines_show_the_local_time_and_go_to_the_user_who_is_known() {
         let shown = format!("{:02}:{:02} bob: what time is it?", minute / 60, minute % 60);
         assert!(said.contains(&shown), "{shown} is not in {said}");
         writeln!(alice.stdin.take().unwrap(), "nine hours later").unwrap();
-        bob.wait_until("message", |message| message["text"] == "nine hours later");
+        bob.wait_for_text("nine hours later");
         assert!(alice.wait().unwrap().success());
     }
 }

@@ -43,7 +43,7 @@ fn server_with_an_own_authority_serves_browsers_and_other_clients_on_one_port() 
     alice.send("bbo", "hello");
     assert_eq!(alice.wait_for("error")["name"], "unknown_user");
     alice.send("bob", "hello");
-    assert_eq!(bob.wait_for("message")["text"], "hello");
+    bob.wait_for_text("hello");
     let (_, findings) = server.doctor();
     ["certificate", "served", "master key"].into_iter().for_each(|what| check_ok(&findings, what));
 

@@ -27,7 +27,7 @@ fn a_chat_survives_kill_9_of_the_server() {
         server.restart();
     }
     let last = expected.last().cloned().unwrap();
-    bob.wait_until("message", |message| message["text"] == json!(last));
+    bob.wait_for_text(&last);
     assert_eq!(bob.texts(), expected);
     for _ in &expected {
         alice.wait_for("sent");
@@ -68,7 +68,7 @@ fn a_second_device_and_history_show_the_same_conversation() {
     for number in 1..=300 {
         phone.send("bob", &format!("m{number}"));
     }
-    laptop.wait_until("message", |message| message["text"] == "m300");
+    laptop.wait_for_text("m300");
     assert_eq!(laptop.texts(), (1..=300).map(|number| format!("m{number}")).collect::<Vec<_>>());
     let mut history = |question: serde_json::Value| {
         laptop.seen.clear();
@@ -98,11 +98,9 @@ fn a_chat_goes_on_when_an_old_copy_of_the_data_is_put_back() {
     let mut server = DevServer::start(&folder.path().join("dev"));
     let (mut alice, mut bob) = (server.chat("alice", "a"), server.chat("bob", "b"));
     bob.wait_for("synced");
-    // After the restore, a message can arrive before its keys.
-    const TEXTS: [&str; 2] = ["message", "decrypted"];
     let say = |from: &mut support::Chat, to: &mut support::Chat, user: &str, text: &str| {
         from.send(user, text);
-        to.wait_until_any(&TEXTS, |message| message["text"] == json!(text));
+        to.wait_for_text(text);
     };
     say(&mut alice, &mut bob, "bob", "before");
     assert_eq!(server.stop(), Some(0));
@@ -112,7 +110,7 @@ fn a_chat_goes_on_when_an_old_copy_of_the_data_is_put_back() {
     let mut phone = server.chat("bob", "phone");
     for text in ["lost 1", "lost 2", "lost 3"] {
         say(&mut alice, &mut bob, "bob", text);
-        phone.wait_until("message", |message| message["text"] == json!(text));
+        phone.wait_for_text(text);
     }
     phone.kill();
     server.kill();
@@ -123,10 +121,10 @@ fn a_chat_goes_on_when_an_old_copy_of_the_data_is_put_back() {
     let after: Vec<String> = (0..8).map(|number| format!("after {number}")).collect();
     let mut carol = server.chat("carol", "c");
     after.iter().for_each(|text| say(&mut carol, &mut bob, "bob", text));
-    let arrived =
-        bob.seen.iter().filter_map(|event| TEXTS.iter().find_map(|name| event[name]["text"].as_str()));
-    let seen: Vec<&str> = arrived.collect();
-    assert_eq!(seen, [&["before", "lost 1", "lost 2", "lost 3"].map(String::from)[..], &after].concat());
+    assert_eq!(
+        bob.texts(),
+        [&["before", "lost 1", "lost 2", "lost 3"].map(String::from)[..], &after].concat()
+    );
     say(&mut bob, &mut alice, "alice", "still here");
     say(&mut alice, &mut bob, "bob", "so am I");
     let mut phone = server.chat("bob", "phone");
@@ -134,7 +132,7 @@ fn a_chat_goes_on_when_an_old_copy_of_the_data_is_put_back() {
         message["text"].as_str().is_some_and(|text| text.starts_with("after") || text == "so am I")
     };
     let mut texts: Vec<String> = (0..=after.len())
-        .map(|_| phone.wait_until_any(&TEXTS, is_new)["text"].as_str().unwrap().to_owned())
+        .map(|_| phone.wait_until_any(&["message", "decrypted"], is_new)["text"].as_str().unwrap().to_owned())
         .collect();
     texts.sort();
     assert_eq!(texts, [&after[..], &["so am I".to_owned()]].concat());

@@ -332,11 +332,20 @@ impl Chat {
         self.wait_until_any(&[name], test)
     }
 
-    /// Returns the texts of all received messages in order, except those in answers to history queries.
+    /// Waits for a message with this text, and returns its fields. A message can arrive before its keys, above all
+    /// on a device that has just joined. Its text then follows in the event `decrypted`.
+    pub fn wait_for_text(&mut self, text: &str) -> Value {
+        self.wait_until_any(&["message", "decrypted"], |message| message["text"] == text)
+    }
+
+    /// Returns the texts of all received messages in order, except those in answers to history queries. A text that
+    /// was decrypted later has the place of its message.
     pub fn texts(&self) -> Vec<String> {
-        let messages = self.seen.iter().filter_map(|event| event.get("message"));
-        let live = messages.filter(|message| message.get("history").is_none());
-        live.filter_map(|message| message["text"].as_str().map(str::to_owned)).collect()
+        let events = |name| self.seen.iter().filter_map(move |event| event.get(name));
+        let decrypted = |message: &Value| events("decrypted").find(|later| later["id"] == message["id"]);
+        let live = events("message").filter(|message| message.get("history").is_none());
+        let texts = live.filter_map(|message| decrypted(message).unwrap_or(message)["text"].as_str());
+        texts.map(str::to_owned).collect()
     }
 
     pub fn pid(&self) -> u32 {
