@@ -72,3 +72,50 @@ impl Item for Event {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use iris_types::request::{ConnectionId, HistoryFrom, ReadHistory, Registration, RequestId, TokenInfo};
+    use iris_types::{
+        ChangeGroup, ConversationId, DeviceId, Epoch, GroupChange, MessageId, Offset, Timestamp, UserId,
+    };
+
+    use super::*;
+
+    #[test]
+    fn pages_overtake_neither_a_change_of_a_group_nor_a_registration() {
+        let session = ConnectionId { edge: 0, event_loop: 0, slot: 0, generation: 0 };
+        let (user, device) = (UserId::new("alice").unwrap(), DeviceId::new("phone").unwrap());
+        let (id, now) = (RequestId(1), Timestamp(1));
+        let request =
+            |request| ToCore::Request { session, user: user.clone(), device: device.clone(), id, request };
+        let page = || ReadHistory { with: user.clone().into(), from: HistoryFrom::Latest, limit: 1 };
+        let change = || ChangeGroup {
+            id: MessageId::from_parts(now, [0; 10]),
+            group: ConversationId([1; 16]),
+            change: GroupChange::Remove(user.clone()),
+        };
+        let registration = || Registration {
+            user: user.clone(),
+            device: device.clone(),
+            token: TokenInfo { id: [1; 16], issued_at: now, expires_at: now, is_bound: true },
+            logged_in_at: now,
+            acknowledged: Offset::ZERO,
+            watched: Vec::new(),
+        };
+        let from_another_process = |message| Event::Routed(Routed { epoch: Epoch(1), message });
+        for event in [Event::FromEdge, from_another_process] {
+            let messages = [
+                request(Request::ReadHistory(page())),
+                request(Request::ReadSettings),
+                request(Request::ChangeGroup(change())),
+                ToCore::Register { session, registration: registration() },
+            ];
+            let expected =
+                [Precedence::Overtakes, Precedence::InOrder, Precedence::Barrier, Precedence::Barrier];
+            assert_eq!(messages.map(|message| event(message).precedence()), expected);
+        }
+    }
+}

@@ -13,7 +13,8 @@ use iris_store::{Change, Compared, Doubt, Engine, Registers, StoreError, Value};
 use iris_types::limits::DEFECTS_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::request::{
-    Answer, ConnectionId, CursorCheck, Login, Request, RequestId, SendMessage, TokenInfo,
+    Answer, ConnectionId, CursorCheck, HistoryFrom, Login, ReadHistory, Request, RequestId, SendMessage,
+    TokenInfo,
 };
 use iris_types::{
     Body, BodyKind, DeviceId, Durability, ErrorCode, InboxItem, MessageId, Monotonic, Offset, Timestamp,
@@ -25,8 +26,8 @@ const NOW: Timestamp = Timestamp(20_500 * 86_400_000);
 const PATIENCE: Duration = Duration::from_secs(60);
 const VNODES: VnodeCount = VnodeCount::new(2).unwrap();
 
-/// Registers whose values can panic when the worker drops them.
-struct FaultyRegisters(Arc<dyn Registers>, Arc<AtomicBool>);
+/// Registers whose values can panic when the worker drops them, and whose scans wait while a test holds the mutex.
+struct FaultyRegisters(Arc<dyn Registers>, Arc<AtomicBool>, Arc<Mutex<()>>);
 
 impl Registers for FaultyRegisters {
     fn read(&self, key: &str) -> Result<Option<Value>, StoreError> {
@@ -34,6 +35,7 @@ impl Registers for FaultyRegisters {
     }
 
     fn scan(&self, prefix: &str) -> Result<Vec<(String, Value)>, StoreError> {
+        drop(self.2.lock().unwrap());
         let mut values = self.0.scan(prefix)?;
         for (_, value) in &mut values {
             value.bytes = Bytes::from_owner(Fragile(value.bytes.to_vec(), Arc::clone(&self.1)));
@@ -75,6 +77,8 @@ struct Server {
     engine: MemoryEngine,
     /// The next register value that is dropped panics.
     panics: Arc<AtomicBool>,
+    /// No worker finishes its start while this is locked.
+    starts: Arc<Mutex<()>>,
     told: mpsc::Receiver<ToEdge>,
     events: mpsc::Receiver<CoreEvent>,
 }
@@ -86,12 +90,13 @@ impl Server {
 
     /// Starts a core on existing data. `life` has to differ for each start.
     fn start_on(engine: MemoryEngine, workers: u16, life: u8) -> Self {
-        let panics = Arc::new(AtomicBool::new(false));
+        let (panics, starts) = (Arc::new(AtomicBool::new(false)), Arc::default());
         let (inbox, told) = mpsc::sync_channel(1_000);
         let (report, events) = mpsc::sync_channel(1_000);
         let report = Mutex::new(report);
         let inner = engine.engine();
-        let registers = FaultyRegisters(Arc::clone(&inner.registers), Arc::clone(&panics));
+        let registers =
+            FaultyRegisters(Arc::clone(&inner.registers), Arc::clone(&panics), Arc::clone(&starts));
         let faulty = Engine { registers: Arc::new(registers), ..inner };
         // The clock advances by a millisecond each time it is read.
         let clock = AtomicU64::new(1);
@@ -110,7 +115,7 @@ impl Server {
             member: None,
             report: Arc::new(move |event| report.lock().unwrap().send(event).unwrap()),
         });
-        let server = Self { core: core.unwrap(), engine, panics, told, events };
+        let server = Self { core: core.unwrap(), engine, panics, starts, told, events };
         assert_eq!(server.event(), CoreEvent::Ready);
         server
     }
@@ -251,6 +256,24 @@ fn stopped_worker_restarts_without_affecting_others() {
     assert_eq!(server.sent_seq(), 2, "what was not is taken once");
     assert_eq!(server.inbox(&alice, 3), [1, 2]);
     assert_eq!(server.core.statistics().iter().map(|worker| worker.restarts).sum::<u64>(), 1);
+}
+
+#[test]
+fn page_that_is_requested_during_a_restart_waits_for_its_end() {
+    let server = Server::start(1);
+    let alice = user_of(0);
+    server.attach(&alice, 1);
+    server.send(&alice, 1, 1);
+    assert_eq!(server.sent_seq(), 1);
+    let held_start = server.starts.lock().unwrap();
+    server.plan_defects(1);
+    server.send(&alice, 1, 2);
+    assert!(matches!(server.next(), ToEdge::VnodesRestarted(_)));
+    let read = ReadHistory { with: alice.clone().into(), from: HistoryFrom::Latest, limit: 9 };
+    server.request(&alice, 2, Request::ReadHistory(read));
+    drop(held_start);
+    let answer = server.answer();
+    assert!(matches!(&answer, Answer::HistoryPage(page) if page.entries.len() == 1), "{answer:?}");
 }
 
 #[test]
