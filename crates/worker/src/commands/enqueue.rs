@@ -18,7 +18,9 @@ use crate::engine::call::ReadWhat;
 use crate::loading::conversations::{ensure_direct, ensure_group};
 use crate::loading::reads::push_read;
 use crate::loading::state::LoadPurpose;
-use crate::loading::user_conversations::{missing_user_conversation, wait_for_user_conversation};
+use crate::loading::user_conversations::{
+    add_empty_user_conversation, missing_user_conversation, wait_for_user_conversation,
+};
 use crate::loading::users::{ensure_user, wait_for_user};
 use crate::memory::conversations::{Address, CachedConversation, Participants};
 use crate::memory::direct_ids::ordered;
@@ -81,7 +83,7 @@ fn enqueue(
     if state.queue.is_empty() {
         state.queue = VecDeque::with_capacity(1);
     }
-    let (own_id, previous_id) = (LookupState::Unasked, LookupState::Unasked);
+    let (own_id, previous_id, is_change) = (LookupState::Unasked, LookupState::Unasked, command.is_change());
     let pending = QueuedCommand {
         number,
         caller,
@@ -99,7 +101,7 @@ fn enqueue(
     let (index, is_loading) = (state.queue.len() - 1, state.conversation.is_none());
     cx.loading.waiting += 1;
     // Members and message id are looked up now, and not one after the other when the command is the next one.
-    if is_loading {
+    if is_loading && is_change {
         load_members(vnodes, cx, slot, index);
     }
     if is_loading || index > 0 {
@@ -122,6 +124,7 @@ pub(crate) fn load_members(
     };
     let (id, key, vnode) = (state.id, state.key, state.vnode);
     let author = pending.caller.user.clone();
+    let is_in_no_list = state.is_in_no_list();
     let members = match &state.participants {
         Participants::Group { .. } if state.homes.is_some() && pending.caller.is_passed_on() => [None, None],
         Participants::Group { .. } => [Some(author.clone()), None],
@@ -146,6 +149,7 @@ pub(crate) fn load_members(
             all = false;
             wait_for_user(vnodes, cx, user, Waiter::Conversation(key));
         } else if *member == author
+            && !(is_in_no_list && add_empty_user_conversation(vnodes, cx, user, id))
             && let Some(missing) = missing_user_conversation(vnodes, cx, user, &[id])
         {
             all = false;

@@ -90,6 +90,7 @@ fn ensure_conversation(
         homes: (cx.config.cells.count() > 1).then(Box::default),
         participants,
         conversation,
+        was_unused: false,
         queue,
         streams: Vec::new(),
         has_receipts_scheduled: false,
@@ -162,11 +163,13 @@ fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationR
     if take_homes(vnodes, cx, slot, &mut found).is_err() {
         return conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt);
     }
-    let Some(state) = vnodes.conversations.get(slot) else { return cx.defect(NOT_LOADING) };
+    let Some(state) = vnodes.conversations.get_mut(slot) else { return cx.defect(NOT_LOADING) };
     let names = match &state.participants {
         Participants::Direct { names, .. } => Some(names.clone()),
         Participants::Group { .. } => None,
     };
+    state.was_unused =
+        names.is_some() && state.homes.is_none() && found.iter().all(|(key, _)| rows::is_key_log_key(key));
     let key_log = found.last().filter(|(key, _)| rows::is_key_log_key(key));
     let key_log = key_log.map(|(_, value)| rows::read_key_log(value.clone()).map(Box::new)).transpose();
     match (rows::read_members(found, names), key_log) {

@@ -95,6 +95,29 @@ pub(crate) fn missing_user_conversation(
     missing
 }
 
+/// Adds an empty user conversation without a look at the tables. The caller must know that they have no row about
+/// it. Returns `false`, and does nothing, if a read of the user conversation is under way.
+pub(crate) fn add_empty_user_conversation(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    conversation: ConversationId,
+) -> bool {
+    let Some(user) = vnodes.users.get_mut(slot) else {
+        cx.defect(NO_USER);
+        return false;
+    };
+    if user.conversation_reads.contains(conversation) {
+        return false;
+    }
+    if !user.conversations.contains_key(&conversation) {
+        evict_user_conversations(user, cx.log.committed, &[]);
+        user.conversations.insert(conversation, Box::default());
+        user_conversation_readable(vnodes, cx, slot, conversation);
+    }
+    true
+}
+
 /// Loads a user conversation. Returns `true` if that is done at once, because no run block has to be read. Otherwise
 /// starts to read it from runs, and returns `false`.
 fn load_user_conversation(

@@ -31,6 +31,9 @@ pub(crate) struct CachedConversation {
     pub(crate) participants: Participants,
     /// State of the conversation, with its members and recent messages. `None` while it is being loaded.
     pub(crate) conversation: Option<Conversation>,
+    /// `true` if this is a direct conversation that had nothing but key events when it was loaded, and in which nobody has
+    /// been blocked since. Always `false` with several cells, where a lost region may have taken the newest events along.
+    pub(crate) was_unused: bool,
     /// Commands for this conversation that are not decided yet, in the order of their arrival.
     pub(crate) queue: VecDeque<QueuedCommand>,
     /// Streams whose next forward waits for this conversation to be loaded. Each is given as (source vnode, destination
@@ -56,6 +59,12 @@ impl CachedConversation {
             || !self.queue.is_empty()
             || self.has_receipts_scheduled
             || self.homes.as_ref().is_some_and(|homes| homes.last_change > committed)
+    }
+
+    /// Returns `true` if no conversation list can have a row about this conversation. Such rows are written only with or
+    /// after a message or a block.
+    pub(crate) fn is_in_no_list(&self) -> bool {
+        self.was_unused && self.conversation.as_ref().is_some_and(|loaded| loaded.last == Seq::ZERO)
     }
 
     /// Returns `true` for a loaded group of which this cell knows nothing, and which may be at home in another one.

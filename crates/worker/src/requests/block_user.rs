@@ -35,6 +35,7 @@ pub(crate) fn decide_block(
 ) {
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let loaded = vnodes.conversations.get_mut(slot).and_then(|state| {
+        state.was_unused = false;
         let conversation = state.conversation.as_mut()?;
         Some((state.vnode, conversation))
     });
