@@ -34,7 +34,7 @@ pub struct MergePlan {
     pub has_oldest: bool,
     /// Number of sequences that have piled up because this merge was not done earlier, at most `MERGE_RUNS_MAX`. It is the
     /// size of the fullest level. In a window that has ended it counts only new sequences, because all levels are merged
-    /// at once there, however timely the earlier merges were.
+    /// at once there, however timely the earlier merges were. In an open window, sequences above level 0 count half.
     pub piled_up: usize,
 }
 
@@ -81,7 +81,7 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
     let first = runs.first()?;
     let sequences: Vec<Parts<'_>> = runs.chunk_by(continues).map(Parts::new).collect();
     let is_over = first.table.is_over(first.window, today);
-    let chosen = if first.table.is_replaced() {
+    let due = if first.table.is_replaced() {
         plan_replaced(&sequences)
     } else if is_over {
         sequences.split(|parts| parts.bytes > MERGE_BYTES_MAX / 2).find_map(plan_over)
@@ -89,13 +89,19 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
         let mut small = sequences.split(|parts| parts.bytes > RUN_BYTES_MAX / 2);
         small.find_map(|sequences| plan_level(sequences, APPENDED_MERGE_RUNS_MIN))
     };
-    let chosen = chosen.filter(|chosen| chosen.len() > 1)?;
+    let due = due.filter(|due| due.len() > 1)?;
+    let chosen = bounded(due);
     // A merge with the oldest sequence may have to leave out the newest ones, which pile up all the same.
-    let waiting = if first.table.is_replaced() { &sequences } else { chosen };
+    let waiting = if first.table.is_replaced() { &sequences } else { due };
     let levels = waiting.chunk_by(|one, other| one.level() == other.level());
-    let counted = levels.filter(|level| !is_over || level.first().is_some_and(|parts| parts.level() == 0));
+    let count = |level: &[Parts<'_>]| match level.first().map(Parts::level) {
+        Some(1..) if is_over => 0,
+        // These levels fill slowly, cost much to merge and are seldom read, so they can wait longer for a quiet time.
+        Some(1..) if !first.table.is_replaced() => level.len() / 2,
+        _ => level.len(),
+    };
     Some(MergePlan {
-        piled_up: counted.map(<[_]>::len).max().unwrap_or(0).min(MERGE_RUNS_MAX),
+        piled_up: levels.map(count).max().unwrap_or(0).min(MERGE_RUNS_MAX),
         inputs: chosen.iter().flat_map(|parts| parts.runs).map(|run| run.name).collect(),
         table: first.table,
         window: first.window,
@@ -113,7 +119,7 @@ fn plan_replaced<'a, 'b>(sequences: &'a [Parts<'b>]) -> Option<&'a [Parts<'b>]> 
     // A merge of a few tiny runs saves hardly any space, and writes one more run.
     let is_tiny = sequences.len() < REPLACED_MERGE_RUNS_MIN && weight(sequences) < POINT_BLOCK_BYTES as u64;
     if !is_tiny && weight(newer) >= oldest.bytes / REPLACED_MERGE_RATIO_MAX {
-        Some(bounded(sequences))
+        Some(sequences)
     } else {
         plan_level(newer, REPLACED_MERGE_RUNS_MIN)
     }
@@ -138,7 +144,7 @@ fn plan_over<'a, 'b>(sequences: &'a [Parts<'b>]) -> Option<&'a [Parts<'b>]> {
 fn plan_level<'a, 'b>(sequences: &'a [Parts<'b>], runs_min: usize) -> Option<&'a [Parts<'b>]> {
     let levels = sequences.chunk_by(|one, other| one.level() == other.level());
     let enough = levels.filter(|level| level.len() >= runs_min);
-    enough.min_by_key(|level| level.first().map(Parts::level)).map(bounded)
+    enough.min_by_key(|level| level.first().map(Parts::level))
 }
 
 /// Returns the oldest `MERGE_RUNS_MAX` of `sequences`, which is as many as one merge may read.

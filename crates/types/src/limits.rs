@@ -364,7 +364,7 @@ pub const FREE_MEMORY_DIVISOR: usize = 4;
 /// free memory. Above this, messages are refused with `busy`.
 pub const WAITING_BYTES_MAX: usize = 64 * 1_024 * 1_024;
 /// Default size in bytes of the cache of decoded run blocks.
-pub const BLOCK_CACHE_BYTES: usize = 56 * 1_024 * 1_024;
+pub const BLOCK_CACHE_BYTES: usize = 48 * 1_024 * 1_024;
 /// Bytes of loaded users and conversations that a worker keeps in memory. Above this, unchanged ones are evicted.
 pub const STATE_CACHE_BYTES: usize = 20 * 1_024 * 1_024;
 /// Free bytes on the disk below which the server refuses writes. On a small disk the limit is 5 % of its size.
