@@ -51,7 +51,7 @@ pub use mem::{MemRange, MemTable};
 pub use merge::{KeepRow, RunMerger};
 pub use plan::{MergePlan, expired, plan_merges};
 pub use run::WrittenRun;
-pub use salvage::salvage;
+pub use salvage::{salvage, visit_readable_rows};
 pub use scan::{Direction, Limit, overlay};
 pub use set::RunSet;
 pub use table::{Table, Window};

@@ -1,4 +1,4 @@
-//! Copies the readable rows of a damaged run into a new run.
+//! Reads the rows that are left of a damaged run, and copies them into a new run.
 
 use iris_types::{BlockRef, RunName};
 
@@ -10,58 +10,72 @@ use crate::run::Run;
 use crate::{Blocks, BuiltRun, RunMeta, TableError};
 
 /// Copies all readable rows of the damaged run `meta` into a new run called `name`, which can replace it. Returns
-/// `None` if no row is readable. If a block of the run's index is lost, so are all rows to which it leads.
+/// `None` if no row is readable.
 ///
 /// # Errors
 /// [`TableError::Io`], because a retry may read more.
 pub fn salvage(meta: RunMeta, name: RunName, blocks: &dyn Blocks) -> Result<Option<BuiltRun>, TableError> {
-    let run = Run::new(meta);
-    let Some((root, node)) = unless_lost(run.open(blocks))? else { return Ok(None) };
     let empty = RunMeta { name, rows: 0, blocks: 0, bytes: 0, root_bytes: 0, ..meta };
-    let copy = PartBuilder::new(empty, FilterBits::of(meta.table, true));
-    let mut salvage = Salvage { run: &run, blocks, copy, is_empty: true };
-    unless_lost(salvage.add(run.last_block(), node, root.levels))?;
-    Ok((!salvage.is_empty).then(|| salvage.copy.finish()))
+    let mut copy = None;
+    let mut add = |key: &[u8], value: &[u8]| {
+        copy.get_or_insert_with(|| PartBuilder::new(empty, FilterBits::of(meta.table, true))).push(key, value)
+    };
+    visit_readable_rows(meta, &|error| !matches!(error, TableError::Io { .. }), &mut add, blocks)?;
+    Ok(copy.map(PartBuilder::finish))
 }
 
-struct Salvage<'a> {
+/// Passes key and value of all readable rows of the run `meta` to `visit`, ascending by key. Skips each block for whose
+/// error `is_lost` returns `true`. If a block of the run's index is lost, so are all rows to which it leads.
+///
+/// # Errors
+/// The first [`TableError`] for which `is_lost` returns `false`.
+pub fn visit_readable_rows(
+    meta: RunMeta,
+    is_lost: &dyn Fn(&TableError) -> bool,
+    visit: &mut dyn FnMut(&[u8], &[u8]),
+    blocks: &dyn Blocks,
+) -> Result<(), TableError> {
+    let run = Run::new(meta);
+    let mut walk = Walk { run: &run, blocks, is_lost, visit };
+    let visited = run.open(blocks).and_then(|(root, node)| walk.node(run.last_block(), node, root.levels));
+    walk.unless_lost(visited)
+}
+
+/// A walk through the index of a run to all its rows.
+struct Walk<'a> {
     run: &'a Run,
     blocks: &'a dyn Blocks,
-    copy: PartBuilder,
-    is_empty: bool,
+    is_lost: &'a dyn Fn(&TableError) -> bool,
+    visit: &'a mut dyn FnMut(&[u8], &[u8]),
 }
 
-impl Salvage<'_> {
-    /// Adds to the copy all readable rows to which `node`, the block at `at`, leads. `levels` is the number of index
-    /// levels from this node down, and 0 if the node contains the rows itself.
-    fn add(&mut self, at: BlockRef, node: Node, levels: u8) -> Result<(), TableError> {
-        let Some(level) = levels.checked_sub(1) else { return self.add_rows(at, node) };
+impl Walk<'_> {
+    /// Visits all readable rows to which `node`, the block at `at`, leads. `levels` is the number of index levels from
+    /// this node down, and 0 if the node contains the rows itself.
+    fn node(&mut self, at: BlockRef, node: Node, levels: u8) -> Result<(), TableError> {
+        let Some(level) = levels.checked_sub(1) else { return self.rows(at, node) };
         for child in self.run.children(at, node)? {
             let node = self.run.read_node(child, level, self.blocks);
-            unless_lost(node.and_then(|node| self.add(child, node, level)))?;
+            let visited = node.and_then(|node| self.node(child, node, level));
+            self.unless_lost(visited)?;
         }
         Ok(())
     }
 
-    fn add_rows(&mut self, at: BlockRef, node: Node) -> Result<(), TableError> {
+    fn rows(&mut self, at: BlockRef, node: Node) -> Result<(), TableError> {
         let malformed = |what| TableError::malformed(at, what);
         let mut row = Rows::first(node.rows).map_err(malformed)?;
         loop {
-            self.copy.push(row.key(), row.value());
-            self.is_empty = false;
+            (self.visit)(row.key(), row.value());
             if !row.next().map_err(malformed)? {
                 return Ok(());
             }
         }
     }
-}
 
-/// Converts the error of a corrupt or missing block to `Ok(None)`, so that the caller skips the block. Other errors,
-/// which a retry may cure, are returned.
-fn unless_lost<T>(read: Result<T, TableError>) -> Result<Option<T>, TableError> {
-    match read {
-        Err(TableError::Corrupt { .. } | TableError::Missing { .. }) => Ok(None),
-        read => read.map(Some),
+    /// Drops the error of a lost block, so that the walk goes on behind it.
+    fn unless_lost(&self, visited: Result<(), TableError>) -> Result<(), TableError> {
+        visited.or_else(|error| if (self.is_lost)(&error) { Ok(()) } else { Err(error) })
     }
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use iris_store::{Engine, StoreError};
-use iris_tables::{Blocks, BuiltRun, Direction, Limit, MemTable, Table, TableError, Window};
+use iris_tables::{Blocks, BuiltRun, MemTable, Table, TableError, Window, visit_readable_rows};
 use iris_types::{ConversationId, Seq, UserId, VnodeId};
 use iris_vnode::codec::Malformed;
 use iris_vnode::rows;
@@ -72,12 +72,7 @@ fn join_seqs(
     let damage = Damage::of(engine);
     let mut heads: BTreeMap<(VnodeId, ConversationId), (&RepairVnode, Head)> = BTreeMap::new();
     for member in work.vnodes.iter().filter(|member| work.vnodes.iter().any(|home| home.is_behind(member))) {
-        let all = Limit { rows: usize::MAX, bytes: usize::MAX };
-        let rows =
-            member.runs.scan(Table::ConversationLists, &[1], &[u8::MAX], Direction::Forward, all, blocks);
-        for (key, value) in unless_quarantined(rows, &damage)?.unwrap_or_default() {
-            // The row is of another kind.
-            let Some((conversation, head)) = head_of(&key, value).map_err(malformed)? else { continue };
+        for (conversation, head) in listed_heads(member, &damage, blocks)? {
             let vnode = match &head.names {
                 Some([lower, higher]) => work.count.of_direct(lower, higher),
                 None => work.count.of_group(conversation),
@@ -104,6 +99,25 @@ fn join_seqs(
         }
     }
     Ok(())
+}
+
+/// Returns the conversations in the lists of a vnode's users, each with a seq that was given out. Runs are read one by one,
+/// so that a damaged block hides only its own rows. Replaced rows are included, because their seqs were given out, too.
+fn listed_heads(
+    member: &RepairVnode,
+    damage: &Damage,
+    blocks: &dyn Blocks,
+) -> Result<Vec<(ConversationId, Head)>, StoreError> {
+    let mut heads = Vec::new();
+    let mut visit = |key: &[u8], value: &[u8]| {
+        if !Table::ConversationLists.is_removed(value) {
+            heads.extend(head_of(key, Bytes::copy_from_slice(value)).transpose());
+        }
+    };
+    for run in member.runs.manifest().runs().iter().filter(|run| run.table == Table::ConversationLists) {
+        visit_readable_rows(*run, &|error| damage.explains(error), &mut visit, blocks).map_err(unreadable)?;
+    }
+    heads.into_iter().collect::<Result<_, _>>().map_err(malformed)
 }
 
 /// Decodes a row of a conversation list into the conversation and its last seq. Returns `None` if the row is of another

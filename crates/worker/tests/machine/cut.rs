@@ -222,3 +222,23 @@ fn direct_conversation_is_repaired_beside_blocks_and_groups() {
     assert_eq!(world.say(&owner, group, "x"), Err(ErrorCode::NotMember));
     assert_eq!(world.stops, []);
 }
+
+#[test]
+fn damaged_block_of_a_list_hides_no_other_conversation_from_the_repair() {
+    let (mut world, owner, member) = three_vnodes();
+    let (lost, kept) = if owner < member { (&owner, &member) } else { (&member, &owner) };
+    // The row about this conversation stays in a run of its own.
+    world.hold = vec!["merge"];
+    world.send(kept, "stranger", "old");
+    world.pass(300);
+    flush_vnode_of(&mut world, kept);
+    let reached = Position(world.statistics(|statistics| statistics.chunks));
+    world.send(lost, kept, "1");
+    world.send(kept, lost, "2");
+    world.pass(300);
+    flush_vnode_of(&mut world, kept);
+    world.damage.texts = vec![b"stranger".to_vec()];
+    cut_at(&mut world, reached);
+    world.damage.texts.clear();
+    assert_eq!(world.send(lost, kept, "3").seq.0, 3);
+}
