@@ -79,7 +79,8 @@ mod tests {
 
     use iris_types::request::{ConnectionId, HistoryFrom, ReadHistory, Registration, RequestId, TokenInfo};
     use iris_types::{
-        ChangeGroup, ConversationId, DeviceId, Epoch, GroupChange, MessageId, Offset, Timestamp, UserId,
+        ChangeGroup, ConversationId, CreateGroup, DeviceId, Epoch, GroupChange, GroupDescription, GroupTitle,
+        MessageId, Offset, Policy, Timestamp, UserId,
     };
 
     use super::*;
@@ -92,6 +93,13 @@ mod tests {
         let request =
             |request| ToCore::Request { session, user: user.clone(), device: device.clone(), id, request };
         let page = || ReadHistory { with: user.clone().into(), from: HistoryFrom::Latest, limit: 1 };
+        let create = || CreateGroup {
+            id: MessageId::from_parts(now, [0; 10]),
+            title: GroupTitle::new("team").unwrap(),
+            description: GroupDescription::new("").unwrap(),
+            policy: Policy::ADMINS_ADD,
+            members: Vec::new(),
+        };
         let change = || ChangeGroup {
             id: MessageId::from_parts(now, [0; 10]),
             group: ConversationId([1; 16]),
@@ -110,11 +118,12 @@ mod tests {
             let messages = [
                 request(Request::ReadHistory(page())),
                 request(Request::ReadSettings),
+                request(Request::CreateGroup(create())),
                 request(Request::ChangeGroup(change())),
                 ToCore::Register { session, registration: registration() },
             ];
-            let expected =
-                [Precedence::Overtakes, Precedence::InOrder, Precedence::Barrier, Precedence::Barrier];
+            let barrier = Precedence::Barrier;
+            let expected = [Precedence::Overtakes, Precedence::InOrder, barrier, barrier, barrier];
             assert_eq!(messages.map(|message| event(message).precedence()), expected);
         }
     }
