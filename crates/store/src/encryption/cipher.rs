@@ -87,15 +87,16 @@ impl Subkeys {
 
     /// Returns the cipher for the log or run with this id. Derives and caches the cipher if it is not in the cache.
     pub(super) fn of(&self, id: [u8; 16]) -> Result<Arc<Subkey>, StoreError> {
-        let mut ready = self.ready.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(subkey) = ready.get(&id) {
+        let lock = || self.ready.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(subkey) = lock().get(&id) {
             return Ok(Arc::clone(subkey));
         }
+        // Not under the lock: all reads would wait for a merge that loses its processor here.
         let subkey = Arc::new(self.keys.subkey(self.kind, &id)?);
-        if ready.len() >= SUBKEYS_MAX {
-            ready.clear();
-        }
+        let mut ready = lock();
+        let evicted = (ready.len() >= SUBKEYS_MAX).then(|| std::mem::take(&mut *ready));
         ready.insert(id, Arc::clone(&subkey));
+        drop((ready, evicted));
         Ok(subkey)
     }
 }
