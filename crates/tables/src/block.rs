@@ -24,6 +24,8 @@ use crate::key::{compare, shared_bytes};
 /// Number of consecutive rows of a block that are prefix-compressed together as a group. The first row of a group has
 /// its whole key. Each other row omits the bytes that its key shares with the previous key.
 const GROUP_ROWS: usize = 16;
+/// Number of groups of rows that a search in a block fetches from memory at the same time.
+const PROBES: usize = 8; // layout
 const GROUP_BYTES: usize = 2;
 const COUNT_BYTES: usize = 2;
 /// Upper bound of the bytes that a row takes in a block besides its key and value: three lengths, and the offset of a
@@ -69,7 +71,8 @@ impl BlockWriter {
         self.length() + ROW_OVERHEAD_BYTES + key.len() + value.len() <= capacity
     }
 
-    pub(crate) fn push(&mut self, key: &[u8], value: &[u8]) {
+    /// Adds a row. Returns the number of bytes of its key that were left out, because the key before has them, too.
+    pub(crate) fn push(&mut self, key: &[u8], value: &[u8]) -> usize {
         let mut shared = 0;
         if self.rows.is_multiple_of(GROUP_ROWS) {
             // Only a block with a single row may be longer than 64 KiB, so the start of each group fits into two bytes.
@@ -86,6 +89,7 @@ impl BlockWriter {
         self.last_key.truncate(shared);
         self.last_key.extend_from_slice(rest);
         self.rows += 1;
+        shared
     }
 
     /// Returns the finished block, and starts an empty one.
@@ -147,8 +151,16 @@ impl Block {
     fn group_of(&self, key: &[u8]) -> Result<usize, Malformed> {
         let (mut low, mut high) = (0, self.groups);
         while high - low > 1 {
-            let middle = low.midpoint(high);
-            if compare(self.first_key(middle)?, key).is_le() { low = middle } else { high = middle }
+            let step = (high - low).div_ceil(PROBES);
+            // A cached block is seldom in the processor's cache. These reads do not depend on each other, so the
+            // processor waits for all of them at once, whereas a binary search would wait at each step.
+            let first_bytes =
+                (low..high).step_by(step).filter_map(|group| self.bytes.get(self.start(group)?));
+            std::hint::black_box(first_bytes.fold(0, |all, byte| all | byte));
+            while high - low > step {
+                let middle = low + (high - low).div_ceil(step) / 2 * step;
+                if compare(self.first_key(middle)?, key).is_le() { low = middle } else { high = middle }
+            }
         }
         Ok(low)
     }
@@ -338,7 +350,7 @@ mod tests {
 
     fn block(count: u32) -> Bytes {
         let mut writer = BlockWriter::default();
-        (0..count).for_each(|n| writer.push(format!("key-{:03}", 2 * n).as_bytes(), &[n as u8; 3]));
+        (0..count).for_each(|n| _ = writer.push(format!("key-{:03}", 2 * n).as_bytes(), &[n as u8; 3]));
         writer.take().into()
     }
 
@@ -380,7 +392,7 @@ mod tests {
         for step in 1..5 {
             let (keys, mut writer): (Vec<_>, _) =
                 (all.iter().skip(1).step_by(step).collect(), BlockWriter::default());
-            keys.iter().for_each(|key| writer.push(key, b"value"));
+            keys.iter().for_each(|key| _ = writer.push(key, b"value"));
             let block = Bytes::from(writer.take());
             for key in &all {
                 let found = |rows: Result<Option<Rows>, Malformed>| rows.unwrap().map(|rows| rows.key);

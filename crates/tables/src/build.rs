@@ -81,6 +81,8 @@ pub(crate) struct PartBuilder {
     rows: BlockWriter,
     separator: Vec<u8>,
     prefixes: Vec<PrefixHash>,
+    /// Number of bytes that a key has to share with the last one to have the same prefix, which is not hashed again.
+    prefix_bytes: usize,
     /// Nodes of the run's index that are being filled. `lower` lists blocks of rows, and `upper` lists finished nodes
     /// of the lower level.
     lower: NodeWriter,
@@ -98,6 +100,7 @@ impl PartBuilder {
             rows: BlockWriter::default(),
             separator: Vec::new(),
             prefixes: Vec::new(),
+            prefix_bytes: usize::MAX,
             lower: NodeWriter::new(bits),
             upper: NodeWriter::new(bits),
             first_key: Vec::new(),
@@ -124,12 +127,18 @@ impl PartBuilder {
             self.separator.clear();
             self.separator.extend(key.iter().take(shared + 1));
         }
-        if let Some(prefix) = prefix_of(self.meta.table, key).map(PrefixHash::of)
-            && self.prefixes.last() != Some(&prefix)
+        // The first key of a block shares nothing, so the filter gets all prefixes of each block.
+        let shared = self.rows.push(key, value);
+        if shared < self.prefix_bytes
+            && let Some(prefix) = prefix_of(self.meta.table, key)
         {
-            self.prefixes.push(prefix);
+            // A key that is all prefix may be the start of a longer prefix.
+            self.prefix_bytes = if prefix.len() < key.len() { prefix.len() } else { usize::MAX };
+            let hash = PrefixHash::of(prefix);
+            if self.prefixes.last() != Some(&hash) {
+                self.prefixes.push(hash);
+            }
         }
-        self.rows.push(key, value);
         self.meta.rows += 1;
     }
 

@@ -1,4 +1,4 @@
-//! Cursors over the rows of a sequence of runs, and merged cursors over several sequences.
+//! Cursors over the rows of a sequence of runs.
 
 use bytes::Bytes;
 use iris_types::BlockRef;
@@ -22,7 +22,8 @@ impl KeyRange<'_> {
     pub(crate) const ALL: Self = Self { from: &[], to: None };
 
     fn contains(&self, key: &[u8]) -> bool {
-        compare(self.from, key).is_le() && self.to.is_none_or(|to| compare(key, to).is_lt())
+        (self.from.is_empty() || compare(self.from, key).is_le())
+            && self.to.is_none_or(|to| compare(key, to).is_lt())
     }
 }
 
@@ -156,64 +157,5 @@ impl<'a> Cursor<'a> {
         let may_have = !is_before && !is_behind && root.may_contain(self.range.prefix);
         self.row_blocks = if may_have { Some(RowBlocks::open(run, self.range, self.blocks)?) } else { None };
         Ok(true)
-    }
-}
-
-/// The rows of several sequences of runs, merged in one direction. If several sequences have a key, only the row of the
-/// newest is returned.
-pub(crate) struct Merged<'a> {
-    /// A cursor for each sequence that has rows in the range, newest first.
-    cursors: Vec<Cursor<'a>>,
-    /// Indexes of the cursors that have rows left. The one whose row comes next is last. Among equal keys, newer
-    /// sequences are closer to the end.
-    order: Vec<usize>,
-    direction: Direction,
-}
-
-impl<'a> Merged<'a> {
-    /// Opens a cursor for each sequence. `sequences` has to return the newest sequence first.
-    pub(crate) fn open(
-        sequences: impl Iterator<Item = Sequence<'a>>,
-        range: Range<'a>,
-        blocks: &'a dyn Blocks,
-    ) -> Result<Self, TableError> {
-        let mut merged = Self { cursors: Vec::new(), order: Vec::new(), direction: range.direction };
-        for sequence in sequences {
-            if let Some(cursor) = Cursor::open(sequence, range, blocks)? {
-                merged.cursors.push(cursor);
-                merged.sort_in(merged.cursors.len() - 1);
-            }
-        }
-        Ok(merged)
-    }
-
-    /// Passes the next row to `visit` and returns the result of `visit`. Returns `None` if there are no more rows.
-    pub(crate) fn next<T>(&mut self, visit: impl FnOnce(&Cursor<'_>) -> T) -> Result<Option<T>, TableError> {
-        let Some(newest) = self.order.pop() else { return Ok(None) };
-        let seen = visit(&self.cursors[newest]);
-        while let Some(older) =
-            self.order.pop_if(|older| compare(self.cursors[*older].key(), self.cursors[newest].key()).is_eq())
-        {
-            self.advance(older)?;
-        }
-        self.advance(newest)?;
-        Ok(Some(seen))
-    }
-
-    /// Moves a cursor that is not in `order` to its next row, and adds it to `order` if it has one.
-    fn advance(&mut self, cursor: usize) -> Result<(), TableError> {
-        if self.cursors[cursor].advance()? {
-            self.sort_in(cursor);
-        }
-        Ok(())
-    }
-
-    fn sort_in(&mut self, cursor: usize) {
-        let key = self.cursors[cursor].key();
-        let is_later = |other: &usize| {
-            self.direction.compare(self.cursors[*other].key(), key).then(other.cmp(&cursor)).is_gt()
-        };
-        let place = self.order.partition_point(is_later);
-        self.order.insert(place, cursor);
     }
 }

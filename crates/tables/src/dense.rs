@@ -4,6 +4,8 @@
 //! written late, for example shortly after midnight, into a run of the day before. Then the numbers of the page have a
 //! hole, and the page is read again from all runs.
 
+use std::iter::{repeat, repeat_n};
+
 use bytes::Bytes;
 use iris_types::limits::{READ_AHEAD_RUNS, RUNS_OPENED_ALONE};
 
@@ -145,14 +147,15 @@ impl RunSet {
         range: Range<'a>,
         blocks: &'a dyn Blocks,
     ) -> impl Iterator<Item = Result<Cursor<'a>, TableError>> {
-        let candidates = move || self.candidates(table, None, &[], range.prefix);
-        candidates().enumerate().filter_map(move |(place, sequence)| {
-            if place % READ_AHEAD_RUNS == RUNS_OPENED_ALONE {
-                let runs = candidates().skip(place).take(READ_AHEAD_RUNS).flat_map(|next| next.parts.first());
-                open_together(runs.filter(|run| !run.is_excluded(range, blocks)), blocks);
-            }
-            Cursor::open(sequence, range, blocks).transpose()
-        })
+        let mut candidates = self.candidates(table, None, &[], range.prefix);
+        let sizes = repeat_n(1, RUNS_OPENED_ALONE).chain(repeat(READ_AHEAD_RUNS));
+        let batches = sizes.map_while(move |size| {
+            let batch: Vec<_> = candidates.by_ref().take(size).collect();
+            let runs = batch.iter().flat_map(|sequence| sequence.parts.first());
+            open_together(runs.filter(|run| !run.is_excluded(range, blocks)), blocks);
+            (!batch.is_empty()).then_some(batch)
+        });
+        batches.flatten().filter_map(move |sequence| Cursor::open(sequence, range, blocks).transpose())
     }
 }
 

@@ -30,6 +30,7 @@ mod key;
 mod manifest;
 mod mem;
 mod merge;
+mod merged;
 mod plan;
 mod prefix;
 mod root;

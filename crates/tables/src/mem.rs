@@ -14,6 +14,7 @@ use crate::arena::{Arena, Place};
 use crate::build::RunBuilder;
 use crate::filter::FilterBits;
 use crate::key::compare;
+use crate::prefix::indexed_part;
 use crate::{BuiltRun, Direction, Table, Window};
 
 /// Estimated memory in bytes that a row takes besides its key and value.
@@ -40,8 +41,9 @@ type KeepRow<'a> = dyn FnMut(Table, &[u8], &[u8]) -> bool + 'a;
 /// The rows of one table in memory.
 #[derive(Debug)]
 struct Rows {
+    table: Table,
     rows: Vec<MemRow>,
-    /// Hash index for lookups by key: it maps a key's hash to the index in `rows` of the first row with that hash.
+    /// Hash index for lookups by key: it maps the hash of a key's [`indexed_part`] to the first row with that hash.
     /// `None` for a table that is usually read in ranges. Without it, `rows` may have several rows with the same key,
     /// of which the last is valid.
     index: Option<Index>,
@@ -93,11 +95,7 @@ impl std::hash::Hasher for IdentityHasher {
 
 impl Default for MemTable {
     fn default() -> Self {
-        Self {
-            tables: Table::ALL.map(|table| Rows::new(table.is_looked_up())),
-            arena: Arena::default(),
-            bytes: 0,
-        }
+        Self { tables: Table::ALL.map(Rows::new), arena: Arena::default(), bytes: 0 }
     }
 }
 
@@ -134,6 +132,24 @@ impl MemTable {
     pub fn get(&self, table: Table, key: &[u8]) -> Option<Cow<'_, [u8]>> {
         let rows = self.rows(table);
         rows.find(&self.arena, key).map(|place| rows.value(&self.arena, place))
+    }
+
+    /// Returns copies of the rows whose keys consist of `prefix` and one more byte, ascending by key. Unlike
+    /// [`Self::range`], it does not sort the table. `prefix` has to name a user in [`Table::Users`], a conversation in
+    /// [`Table::Conversations`], or both in [`Table::ConversationLists`].
+    #[must_use]
+    pub fn state_rows(&self, table: Table, prefix: &[u8]) -> Vec<(Bytes, Bytes)> {
+        debug_assert_eq!(indexed_part(table, &[prefix, &[0]].concat()), prefix);
+        let (rows, arena) = (self.rows(table), &self.arena);
+        let copy = |place| {
+            let key = rows.key(arena, place);
+            let is_wanted = key.split_last().is_some_and(|(_, front)| front == prefix);
+            is_wanted
+                .then(|| (Bytes::copy_from_slice(key), Bytes::copy_from_slice(&rows.value(arena, place))))
+        };
+        let mut found: Vec<_> = rows.indexed_under(prefix).filter_map(copy).collect();
+        found.sort_unstable_by_key(|(key, _)| key.last().copied());
+        found
     }
 
     /// Returns the rows with keys from `range.start` up to `range.end`, excluding `range.end`, in the given direction.
@@ -211,9 +227,9 @@ impl MemTable {
 }
 
 impl Rows {
-    fn new(is_indexed: bool) -> Self {
-        let index = is_indexed.then(Index::default);
-        Self { rows: Vec::new(), index, shared: Vec::new(), order: Mutex::default() }
+    fn new(table: Table) -> Self {
+        let index = table.is_looked_up().then(Index::default);
+        Self { table, rows: Vec::new(), index, shared: Vec::new(), order: Mutex::default() }
     }
 
     /// Inserts a row, or replaces the value of its key. Returns the number of bytes by which the memory table has
@@ -222,7 +238,7 @@ impl Rows {
         let length = |bytes: &[u8]| u32::try_from(bytes.len()).unwrap_or(u32::MAX);
         let place = u32::try_from(self.rows.len()).unwrap_or(NONE);
         if let Some(index) = &mut self.index {
-            let mut last = *index.entry(hash_of(key)).or_insert(place);
+            let mut last = *index.entry(hash_of(indexed_part(self.table, key))).or_insert(place);
             while let Some(former) = self.rows.get_mut(last as usize) {
                 if former.key(arena) == key {
                     let grown = former.value_bytes < length(value);
@@ -253,15 +269,17 @@ impl Rows {
 
     /// Returns the index of the row with this key, or `None` if there is none.
     fn find(&self, arena: &Arena, key: &[u8]) -> Option<u32> {
-        let Some(index) = &self.index else { return self.search(arena, key) };
-        let mut place = *index.get(&hash_of(key))?;
-        loop {
-            let row = self.rows.get(place as usize)?;
-            if row.key(arena) == key {
-                return Some(place);
-            }
-            place = row.next;
+        if self.index.is_none() {
+            return self.search(arena, key);
         }
+        self.indexed_under(indexed_part(self.table, key)).find(|place| self.key(arena, *place) == key)
+    }
+
+    /// Returns the indexes of the rows whose [`indexed_part`] has the same hash as `part`.
+    fn indexed_under(&self, part: &[u8]) -> impl Iterator<Item = u32> + use<'_> {
+        let first = self.index.as_ref().and_then(|index| index.get(&hash_of(part)).copied());
+        let next = |place: &u32| Some(self.rows.get(*place as usize)?.next).filter(|next| *next != NONE);
+        std::iter::successors(first, next)
     }
 
     fn search(&self, arena: &Arena, key: &[u8]) -> Option<u32> {
@@ -295,16 +313,14 @@ impl Rows {
         // A thread that panicked while it sorted did not change `seen`, so its rows are sorted again here.
         let mut order = self.order.lock().unwrap_or_else(PoisonError::into_inner);
         if order.seen < self.rows.len() {
-            let new = order.seen..self.rows.len();
-            order.sorted.extend(new.filter_map(|place| u32::try_from(place).ok()));
-            // The sort is stable, so the newest of several rows with the same key comes last. It is fast because most
-            // rows are sorted already.
-            order.sorted.sort_by(|one, other| compare(self.key(arena, *one), self.key(arena, *other)));
-            order.sorted.dedup_by(|newer, older| {
-                let is_same = compare(self.key(arena, *newer), self.key(arena, *older)).is_eq();
-                *older = if is_same { *newer } else { *older };
-                is_same
-            });
+            let new = (order.seen..self.rows.len()).filter_map(|place| u32::try_from(place).ok());
+            let places = order.sorted.iter().copied().chain(new);
+            let mut keys: Vec<_> = places.map(|place| (self.key(arena, place), place)).collect();
+            // The sort is stable, so the newest of several rows with the same key comes last. It takes little time for
+            // the rows that are sorted already.
+            keys.sort_by(|(one, _), (other, _)| compare(one, other));
+            let same_keys = keys.chunk_by(|(one, _), (other, _)| compare(one, other).is_eq());
+            order.sorted = same_keys.filter_map(<[_]>::last).map(|(_, place)| *place).collect();
             order.seen = self.rows.len();
         }
         order

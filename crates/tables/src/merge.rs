@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use iris_types::RunName;
 
 use crate::build::RunBuilder;
-use crate::cursor::{KeyRange, Merged, Range};
+use crate::cursor::{KeyRange, Range};
 use crate::filter::FilterBits;
+use crate::merged::Merged;
 use crate::{Blocks, BuiltRun, Direction, MergePlan, RunSet, Table, TableError};
 
 /// A merge that is under way. It yields the new runs one at a time, so that a large merge needs little memory.

@@ -38,6 +38,16 @@ fn whole_prefix(table: Table, key: &[u8]) -> Option<&[u8]> {
     key.get(..length)
 }
 
+/// Returns the part of a key under which a memory table indexes its row. The state of a user, a direct conversation or an
+/// item of a list is in rows whose keys differ only in their last byte. That byte is left out, so that one lookup finds all.
+pub(crate) const fn indexed_part(table: Table, key: &[u8]) -> &[u8] {
+    match (table, key) {
+        (Table::Users | Table::ConversationLists, [front @ .., _]) => front,
+        (Table::Conversations, [id @ .., _]) if id.len() == ID_BYTES => id,
+        _ => key,
+    }
+}
+
 /// Returns the length of the user's name at the start of a key, with the zero byte that ends it. `None` if there is no
 /// zero byte.
 fn name_bytes(key: &[u8]) -> Option<usize> {

@@ -12,7 +12,7 @@
 //! ```
 
 use bytes::Bytes;
-use iris_types::limits::{REPLACED_ROOT_FILTER_BYTES_MAX, ROOT_FILTER_BYTES_MAX};
+use iris_types::limits::{REPLACED_ROOT_FILTER_BYTES_MAX, ROOT_FILTER_BYTES_MAX, ROOT_INDEX_BYTES_MAX};
 use iris_types::{BlockRef, FORMAT};
 
 use crate::RunMeta;
@@ -26,7 +26,7 @@ use crate::index::{Node, read_child};
 const LEVELS_MAX: u8 = 2; // layout
 const TOO_SHORT: Malformed = Malformed("a root that is too short");
 
-/// The part of a run's root that stays in memory: the run's key range and, for a small run, its Bloom filter.
+/// The part of a run's root that stays in memory: the run's key range and, for a small run, its Bloom filter and index.
 #[derive(Debug)]
 pub(crate) struct Root {
     pub(crate) first_key: Box<[u8]>,
@@ -35,6 +35,9 @@ pub(crate) struct Root {
     /// Bloom filter over the prefixes of all keys in the run. Only small runs have it here. For other runs it is empty
     /// and excludes no prefix, because their filters are in the nodes of the index.
     pub(crate) filter: KeptFilter,
+    /// Encoded children of the top node of the index, if they are few and the node has no filter besides `filter`. A
+    /// lookup then need not read the run's last block.
+    pub(crate) index: Option<Bytes>,
     /// Offset of the top node of the index in the run's last block.
     pub(crate) node_at: usize,
     /// Nodes of the lower level of the index, each with its separator, so that a lookup goes straight to the one filter
@@ -67,10 +70,12 @@ impl Root {
             if meta.table.is_replaced() { REPLACED_ROOT_FILTER_BYTES_MAX } else { ROOT_FILTER_BYTES_MAX };
         let is_kept = levels < 2 && node.filter.len() <= bytes_max;
         let filter = if is_kept { KeptFilter::copy_of(&node.filter) } else { KeptFilter::default() };
+        let is_small = (is_kept || node.filter.is_empty()) && node.rows.len() <= ROOT_INDEX_BYTES_MAX;
+        let index = (levels > 0 && is_small).then(|| Bytes::copy_from_slice(&node.rows));
         let children =
             if levels == 2 && meta.table.is_replaced() { children(at, &node)? } else { Box::default() };
         let (first_key, last_key) = (first_key.into(), last_key.into());
-        Ok((Self { first_key, last_key, levels, filter, node_at, children }, node))
+        Ok((Self { first_key, last_key, levels, filter, index, node_at, children }, node))
     }
 
     /// Returns the node of the lower level of the index that has all rows of a range. `None` if the range may have rows
@@ -96,7 +101,8 @@ impl Root {
     /// Returns the memory that the root takes, in bytes.
     pub(crate) fn bytes(&self) -> usize {
         let children: usize = self.children.iter().map(|child| size_of_val(child) + child.0.len()).sum();
-        size_of::<Self>() + self.first_key.len() + self.last_key.len() + self.filter.bytes() + children
+        let index = self.index.as_ref().map_or(0, Bytes::len) + children;
+        size_of::<Self>() + self.first_key.len() + self.last_key.len() + self.filter.bytes() + index
     }
 }
 

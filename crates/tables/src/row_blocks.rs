@@ -33,7 +33,7 @@ struct Position {
 
 impl<'a> RowBlocks<'a> {
     pub(crate) fn open(run: &'a Run, range: Range<'a>, blocks: &'a dyn Blocks) -> Result<Self, TableError> {
-        let (root, node) = run.open(blocks)?;
+        let (root, node) = run.top_node(blocks)?;
         let (levels, at) = (root.levels, run.last_block());
         let (path, ready) = (Vec::new(), VecDeque::new());
         let mut found = Self { run, blocks, range, levels, path, ready, reads_ahead: false };

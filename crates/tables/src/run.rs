@@ -93,6 +93,17 @@ impl Run {
         self.decode(&read_block(self.last_block(), BlockKind::Index, blocks)?)
     }
 
+    /// Returns the same as [`Self::open`], but from memory if the root has the index. The node then has no filter, so the
+    /// caller should ask that of the root first.
+    pub(crate) fn top_node(&self, blocks: &dyn Blocks) -> Result<(&Root, Node), TableError> {
+        match self.root.get() {
+            Some(root @ Root { index: Some(rows), .. }) => {
+                Ok((root, Node { filter: Bytes::new(), rows: rows.clone() }))
+            }
+            _ => self.open(blocks),
+        }
+    }
+
     fn decode(&self, block: &Bytes) -> Result<(&Root, Node), TableError> {
         let at = self.last_block();
         if let Some(root) = self.root.get() {
@@ -116,7 +127,7 @@ impl Run {
         if key < &*root.first_key || &*root.last_key < key || !root.may_contain(prefix) {
             return Ok(None);
         }
-        let (mut node, mut at) = (self.open(blocks)?.1, self.last_block());
+        let (mut node, mut at) = (self.top_node(blocks)?.1, self.last_block());
         for level in (0..root.levels).rev() {
             if !node.may_contain(prefix) {
                 return Ok(None);
@@ -186,10 +197,10 @@ impl Run {
 }
 
 /// Reads the last blocks of several runs with one call, because a disk or a database returns many blocks almost as fast
-/// as one. Afterwards the runs know their roots, and the blocks are in the cache. A run that cannot be read is left as it
-/// is, so that only a lookup that needs it fails.
+/// as one. Afterwards the runs know their roots, and their top nodes are in the roots or in the cache. A run that cannot be
+/// read is left as it is, so that only a lookup that needs it fails.
 pub(crate) fn open_together<'a>(runs: impl Iterator<Item = &'a Arc<Run>>, blocks: &dyn Blocks) {
-    let runs: Vec<_> = runs.collect();
+    let runs: Vec<_> = runs.filter(|run| run.known_root().is_none_or(|root| root.index.is_none())).collect();
     if runs.len() > 1 {
         let places: Vec<BlockRef> = runs.iter().map(|run| run.last_block()).collect();
         for (run, block) in runs.into_iter().zip(blocks.read(&places, BlockKind::Index)) {

@@ -73,7 +73,7 @@ impl Walk<'_> {
         }
     }
 
-    /// Drops the error of a lost block, so that the walk goes on behind it.
+    /// Drops the error of a lost block, so that the walk goes on after it.
     fn unless_lost(&self, visited: Result<(), TableError>) -> Result<(), TableError> {
         visited.or_else(|error| if (self.is_lost)(&error) { Ok(()) } else { Err(error) })
     }

@@ -76,6 +76,9 @@ pub fn overlay(
     older: Vec<(Bytes, Bytes)>,
     direction: Direction,
 ) -> Vec<(Bytes, Bytes)> {
+    if newer.is_empty() || older.is_empty() {
+        return if newer.is_empty() { older } else { newer };
+    }
     let mut rows = Vec::with_capacity(newer.len() + older.len());
     let (mut newer, mut older) = (newer.into_iter().peekable(), older.into_iter().peekable());
     loop {

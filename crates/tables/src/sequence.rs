@@ -55,27 +55,28 @@ impl<'a> Sequence<'a> {
 }
 
 /// A copy of those parts of a sequence's roots that exclude it from most lookups. The summaries of a vnode lie side by
-/// side in memory, whereas each root is a miss of the processor's cache. The default excludes nothing.
-#[derive(Debug, Default)]
+/// side in memory, whereas each root is a miss of the processor's cache.
+#[derive(Debug)]
 pub(crate) struct Summary {
     /// Bloom filter of the root, if the sequence is one small run.
     filter: KeptFilter,
     /// [`front`] of the greatest key. Message ids begin with a time, so new ones are greater than those of old runs.
-    last_front: Option<u64>,
+    last_front: u64,
 }
 
 impl Summary {
-    /// Returns the summary of a sequence, or the default if its last root has not been read yet.
-    pub(crate) fn of(parts: &[Arc<Run>]) -> Self {
-        let Some(root) = parts.last().and_then(|run| run.known_root()) else { return Self::default() };
+    /// Returns the summary of a sequence, or `None` if its last root has not been read yet.
+    pub(crate) fn of(parts: &[Arc<Run>]) -> Option<Self> {
+        let root = parts.last()?.known_root()?;
         let filter = if parts.len() == 1 { root.filter.clone() } else { KeptFilter::default() };
-        Self { filter, last_front: Some(front(&root.last_key)) }
+        Some(Self { filter, last_front: front(&root.last_key) })
     }
 
     /// Returns `false` if the sequence certainly has no key with the prefix `prefix` and a [`front`] of at least
     /// `least_front`.
+    #[inline]
     pub(crate) fn may_have(&self, least_front: u64, prefix: Option<PrefixHash>) -> bool {
-        self.last_front.is_none_or(|last| least_front <= last) && self.filter.may_contain(prefix)
+        least_front <= self.last_front && self.filter.may_contain(prefix)
     }
 }
 

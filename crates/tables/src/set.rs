@@ -1,14 +1,15 @@
 //! A snapshot of a vnode's runs, through which rows are read.
 
 use std::collections::HashMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
 use foldhash::fast::FixedState;
 use iris_types::{BlockRef, RunName};
 
-use crate::cursor::{KeyRange, Merged, Range};
+use crate::cursor::{KeyRange, Range};
 use crate::filter::PrefixHash;
+use crate::merged::Merged;
 use crate::prefix::{prefix_of, window_of};
 use crate::root::Root;
 use crate::run::{Run, WrittenRun, open_together};
@@ -41,18 +42,32 @@ struct SequenceEntry {
     table: Table,
     window: Window,
     runs: std::ops::Range<u32>,
-    summary: Summary,
+    /// Empty until a lookup finds the last root of the sequence in memory.
+    summary: OnceLock<Summary>,
+}
+
+impl SequenceEntry {
+    fn parts<'a>(&self, runs: &'a [Arc<Run>]) -> &'a [Arc<Run>] {
+        runs.get(self.runs.start as usize..self.runs.end as usize).unwrap_or_default()
+    }
+
+    #[inline]
+    fn summary(&self, runs: &[Arc<Run>]) -> Option<&Summary> {
+        self.summary
+            .get()
+            .or_else(|| Summary::of(self.parts(runs)).map(|new| self.summary.get_or_init(|| new)))
+    }
 }
 
 /// Groups the runs of a manifest into sequences.
-fn list_sequences(runs: &[Arc<Run>]) -> Vec<SequenceEntry> {
+fn list_sequences(runs: &[RunMeta]) -> Vec<SequenceEntry> {
     let mut end = 0;
-    let entry = |parts: &[Arc<Run>]| {
-        let (start, RunMeta { table, window, .. }) = (end, parts.first()?.meta);
+    let entry = |parts: &[RunMeta]| {
+        let (start, RunMeta { table, window, .. }) = (end, *parts.first()?);
         end += parts.len() as u32;
-        Some(SequenceEntry { table, window, runs: start..end, summary: Summary::of(parts) })
+        Some(SequenceEntry { table, window, runs: start..end, summary: OnceLock::new() })
     };
-    runs.chunk_by(|run, next| continues(&run.meta, &next.meta)).filter_map(entry).collect()
+    runs.chunk_by(continues).filter_map(entry).collect()
 }
 
 impl RunSet {
@@ -66,14 +81,17 @@ impl RunSet {
     /// this snapshot or in `written` are reused instead of being read again.
     #[must_use]
     pub fn change(&self, manifest: Manifest, written: &[WrittenRun]) -> Self {
-        let known = self.inner.runs.iter().chain(written.iter().map(|WrittenRun(run)| run));
-        let known: HashMap<RunName, &Arc<Run>, FixedState> = known.map(|run| (run.meta.name, run)).collect();
+        // Names and properties are taken from the manifest, because a look into each run misses the processor's cache.
+        let known = self.manifest().runs().iter().zip(&self.inner.runs);
+        let known = known.chain(written.iter().map(|WrittenRun(run)| (&run.meta, run)));
+        let known: HashMap<RunName, _, FixedState> =
+            known.map(|(meta, run)| (meta.name, (meta, run))).collect();
         let take = |meta: &RunMeta| match known.get(&meta.name) {
-            Some(run) if run.meta == *meta => Arc::clone(run),
+            Some((known, run)) if *known == meta => Arc::clone(run),
             _ => Arc::new(Run::new(*meta)),
         };
         let runs: Vec<_> = manifest.runs().iter().map(take).collect();
-        let sequences = list_sequences(&runs);
+        let sequences = list_sequences(manifest.runs());
         let table_ends =
             Table::ALL.map(|table| sequences.partition_point(|entry| entry.table <= table) as u32);
         Self { inner: Arc::new(Inner { manifest, runs, sequences, table_ends }) }
@@ -214,8 +232,9 @@ impl RunSet {
         let newest_first = up_to_last.iter().rev();
         newest_first
             .take_while(move |entry| (entry.table, entry.window) >= (table, first))
-            .filter(move |entry| entry.summary.may_have(least_front, prefix))
-            .filter_map(|entry| runs.get(entry.runs.start as usize..entry.runs.end as usize))
-            .map(|parts| Sequence { parts })
+            .filter(move |entry| {
+                entry.summary(runs).is_none_or(|summary| summary.may_have(least_front, prefix))
+            })
+            .map(|entry| Sequence { parts: entry.parts(runs) })
     }
 }

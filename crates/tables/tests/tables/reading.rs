@@ -24,17 +24,17 @@ fn lookup_reads_few_blocks_and_usually_no_rows_for_an_absent_key() {
     let rows = numbered(20_000, 60);
     let (store, set) = opened(&rows, Table::Users);
     assert_eq!(set.get(Table::Users, &rows[0].0, &store), Ok(Some(rows[0].1.clone())));
-    assert_eq!(store.reads.take(), 4, "the root for its keys, then from the root down to the row");
+    assert_eq!(store.reads.take(), 3, "the root, which stays in memory, a node of the index, and the rows");
     for (key, value) in &rows {
         assert_eq!(set.get(Table::Users, key, &store), Ok(Some(value.clone())));
     }
-    assert_eq!(store.reads.take(), 60_000);
+    assert_eq!(store.reads.take(), 40_000);
     for n in 0..20_000 {
         let absent = format!("user-{n:06}x");
         assert_eq!(set.get(Table::Users, absent.as_bytes(), &store), Ok(None));
     }
     let reads = store.reads.take();
-    assert!(reads < 40_500, "{} useless reads of rows in 20,000", reads - 40_000);
+    assert!(reads < 20_500, "{} useless reads of rows in 20,000", reads - 20_000);
     assert_eq!(set.get(Table::Users, b"user", &store), Ok(None));
     assert_eq!(set.get(Table::Users, b"zzz", &store), Ok(None));
     assert_eq!(set.get(Table::Messages, b"user-000001", &store), Ok(None));
@@ -86,10 +86,10 @@ fn short_page_reads_one_block_of_rows() {
     store.reads.set(0);
     let page = set.scan(Table::Messages, b"user-000450", b"z", Direction::Forward, limit, &store).unwrap();
     assert_eq!((page.len(), page[0].0.as_ref()), (20, b"user-000450".as_slice()));
-    assert_eq!(store.reads.take(), 2, "index and rows");
+    assert_eq!(store.reads.take(), 1, "the index is in memory");
     let page = set.scan(Table::Messages, b"", b"user-000450", Direction::Backward, limit, &store).unwrap();
     assert_eq!((page.len(), page[0].0.as_ref()), (20, b"user-000449".as_slice()));
-    assert_eq!(store.reads.take(), 2);
+    assert_eq!(store.reads.take(), 1);
     let none = Limit { rows: 0, bytes: 0 };
     assert_eq!(set.scan(Table::Messages, b"", b"z", Direction::Forward, none, &store), Ok(vec![]));
     assert_eq!(set.scan(Table::Messages, b"b", b"a", Direction::Backward, ALL, &store), Ok(vec![]));
@@ -107,9 +107,9 @@ fn long_scan_reads_several_blocks_at_once() {
         store.reads.set(0);
         store.calls.set(0);
         assert_eq!(set.scan(Table::Messages, b"", b"z", direction, ALL, &store).unwrap().len(), 2_000);
-        let (index, blocks) = (1, 16);
-        assert_eq!(store.reads.get(), index + blocks);
-        assert_eq!(store.calls.get(), index + 1 + (blocks - 1).div_ceil(READ_AHEAD_BLOCKS as u32));
+        let blocks = 16;
+        assert_eq!(store.reads.get(), blocks);
+        assert_eq!(store.calls.get(), 1 + (blocks - 1).div_ceil(READ_AHEAD_BLOCKS as u32));
     }
 }
 
@@ -198,6 +198,38 @@ fn memory_table_counts_bytes_and_builds_a_run_per_window() {
     let kept =
         mem.build_runs_where(&mut name, 4, &mut |table, key, _| table == Table::Pending && key != b"b");
     assert_eq!(kept.iter().map(|run| run.meta.rows).collect::<Vec<_>>(), [2]);
+}
+
+#[test]
+fn state_rows_are_those_with_one_byte_behind_the_prefix() {
+    let id = "0123456789abcdef";
+    let item = format!("ann\0{id}");
+    for (table, prefix) in
+        [(Table::Users, "ann\0"), (Table::Conversations, id), (Table::ConversationLists, &item)]
+    {
+        let mut mem = MemTable::new();
+        let of = |(end, value): (&str, &str)| row(&format!("{prefix}{end}"), value);
+        let rows = [("3", "old"), ("", "x"), ("1", "a"), ("4bob", "x"), ("2", ""), ("3", "longer")].map(of);
+        rows.iter().for_each(|(key, value)| mem.put(table, Window(0), key, value));
+        assert_eq!(
+            mem.state_rows(table, prefix.as_bytes()),
+            [("1", "a"), ("2", ""), ("3", "longer")].map(of)
+        );
+        assert_eq!(mem.state_rows(table, prefix.replace('a', "b").as_bytes()), []);
+        for (key, value) in &rows[1..] {
+            assert_eq!(mem.get(table, key).as_deref(), Some(&value[..]));
+        }
+    }
+}
+
+#[test]
+fn filter_has_prefixes_that_begin_with_the_key_before() {
+    let keys = ["a", "a\0", "a\0x", "a\0y", "ab", "ab\0x", "abc\0x", "abd\0x"];
+    let rows = keys.map(|key| row(key, "1"));
+    let (store, set) = opened(&rows, Table::Users);
+    for (key, value) in rows {
+        assert_eq!(set.get(Table::Users, &key, &store), Ok(Some(value)), "{key:?}");
+    }
 }
 
 #[test]

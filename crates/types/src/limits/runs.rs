@@ -30,6 +30,8 @@ pub const NEWER_FILTER_BITS_PER_PREFIX: usize = 16;
 pub const ROOT_FILTER_BYTES_MAX: usize = 4 * 1_024;
 /// The same in tables whose rows are overwritten. They have few runs, and a message to a cold conversation asks them all.
 pub const REPLACED_ROOT_FILTER_BYTES_MAX: usize = 8 * 1_024;
+/// Maximum size in bytes of the top node of a run's index that is kept in memory. It lists about 30 blocks.
+pub const ROOT_INDEX_BYTES_MAX: usize = 512;
 /// Bytes after which a run ends and the next run of the sequence begins. All blocks of a new run are in memory until it
 /// is written.
 pub const RUN_BYTES_MAX: u64 = 32 * 1_024 * 1_024;
@@ -46,6 +48,9 @@ pub const OVERDUE_MERGE_RUNS: usize = 16;
 /// Bytes that merges have to read for each byte of new rows, while [`MERGE_RUNS_MAX`] runs wait for one merge. Messages
 /// beyond this rate wait, and are then refused with `busy`.
 pub const MERGED_PER_NEW_BYTE: u64 = 2;
+/// Bytes that merges on files read for each byte that is appended to the log, while clients write and no merge is overdue.
+/// Direct messages need about three. With few writes, a call of merges still follows a second after the last.
+pub const MERGED_PER_LOGGED_BYTE: u64 = 4;
 /// Maximum input in bytes of one merge in a time window that has ended. It bounds the extra disk space that the merge
 /// needs, and the time for which it can delay a shutdown. Sequences of runs above half of this size are not merged any
 /// more.

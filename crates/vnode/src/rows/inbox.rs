@@ -181,17 +181,17 @@ pub fn split_list_key(key: &[u8]) -> Option<(&[u8], ConversationId, ListRowKind)
     Some((user, ConversationId(*conversation), kind))
 }
 
-/// Returns the range of the rows that a conversation has in the conversation list of a user.
+/// Returns the range of the rows that a conversation has in the conversation list of a user. It starts at their prefix.
 #[must_use]
 pub fn list_item_keys(user: &UserId, conversation: ConversationId) -> Range<Bytes> {
-    let key = |kind: u8| {
+    let key = |kind: &[u8]| {
         build(user.as_bytes().len() + 18, |bytes| {
             put_name_key(bytes, user.as_bytes());
             bytes.put_slice(&conversation.0);
-            bytes.put_u8(kind);
+            bytes.put_slice(kind);
         })
     };
-    key(ListRowKind::LastMessage as u8)..key(ListRowKind::UserConversation as u8 + 1)
+    key(&[])..key(&[ListRowKind::UserConversation as u8 + 1])
 }
 
 /// Reads the two rows that a conversation can have in a user's conversation list. Returns the row about the last

@@ -76,8 +76,8 @@ pub fn all_rows_of(user: &UserId) -> Range<Bytes> {
     key(0)..key(1)
 }
 
-/// Returns the range of keys that contains all rows which are read to load a user: those of [`user_keys`]. It ends
-/// before the rows numbered from [`OTHER_PARTS`] on.
+/// Returns the range of keys that contains all rows which are read to load a user: those of [`user_keys`]. It starts at
+/// their prefix, and ends before the rows numbered from [`OTHER_PARTS`] on.
 #[must_use]
 pub fn user_range(user: &UserId) -> Range<Bytes> {
     let key = |part: &[u8]| {

@@ -102,7 +102,8 @@ fn join_seqs(
 }
 
 /// Returns the conversations in the lists of a vnode's users, each with a seq that was given out. Runs are read one by one,
-/// so that a damaged block hides only its own rows. Replaced rows are included, because their seqs were given out, too.
+/// so that a damaged block hides only its own rows. Rows that newer runs replace or remove are included, because their seqs
+/// were given out, too.
 fn listed_heads(
     member: &RepairVnode,
     damage: &Damage,

@@ -111,18 +111,11 @@ fn load_conversation(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
     let range = &keys.start[..]..&keys.end[..];
     let (memory, limit) = match &state.participants {
         Participants::Direct { names, .. } => {
-            let keys = [
-                rows::conversation_key(state.id),
-                rows::direct_members_key(state.id),
-                rows::key_log_key(state.id),
-            ];
-            let mut memory = hosted.rows_in_memory(table, &keys);
+            let mut memory = hosted.state_rows(table, &state.id.0);
             if state.homes.is_some() {
-                let members = names.iter().map(|member| rows::member_home_key(state.id, member));
-                let mut keys: Vec<_> =
-                    std::iter::once(rows::conversation_home_key(state.id)).chain(members).collect();
-                keys.dedup();
-                memory.extend(hosted.rows_in_memory(table, &keys));
+                let keys = names.iter().map(|member| rows::member_home_key(state.id, member));
+                memory.extend(keys.filter_map(|key| hosted.in_memory(table, &key).map(|home| (key, home))));
+                memory.dedup();
             }
             (memory, DIRECT)
         }

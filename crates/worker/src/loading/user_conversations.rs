@@ -6,7 +6,6 @@ use iris_types::limits::{USER_CONVERSATIONS_CACHED_MAX, USER_CONVERSATIONS_WHILE
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{ConversationId, ErrorCode, MembershipStatus, Seq};
 use iris_vnode::page::Row;
-use iris_vnode::rows::ListRowKind;
 use iris_vnode::{ChunkNumber, Event, UserConversation, rows};
 
 use crate::answers::refuse_user_command;
@@ -131,10 +130,8 @@ fn load_user_conversation(
         return false;
     };
     let (table, vnode, runs_version) = (Table::ConversationLists, user.vnode, hosted.runs_version);
-    let kinds = [ListRowKind::LastMessage, ListRowKind::UserConversation];
-    let memory =
-        hosted.rows_in_memory(table, &kinds.map(|kind| rows::list_key(&user.user, conversation, kind)));
     let keys = rows::list_item_keys(&user.user, conversation);
+    let memory = hosted.state_rows(table, &keys.start);
     let stored = hosted.scan_cached(table, &keys.start..&keys.end, ITEM, &cx.block_cache);
     if let Some(stored) = stored
         && vnodes.user_conversation_found(slot, conversation, newest(memory.clone(), stored)).is_ok()

@@ -57,7 +57,8 @@ fn load_user(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     };
     let (table, vnode, runs_version, keys) =
         (Table::Users, *vnode, hosted.runs_version, rows::user_range(user));
-    let memory = hosted.rows_in_memory(table, &rows::user_keys(user));
+    let mut memory = hosted.state_rows(table, &keys.start);
+    memory.retain(|(key, _)| keys.contains(key));
     match hosted.scan_cached(table, &keys.start..&keys.end, USER, &cx.block_cache) {
         Some(stored) => user_found(vnodes, cx, slot, newest(memory, stored)),
         _ => {

@@ -148,10 +148,11 @@ impl Vnode {
         }
     }
 
-    /// Returns the committed rows with these keys that are in a memory table. Unlike [`Self::rows`], it does not sort
-    /// the table.
-    pub(crate) fn rows_in_memory(&self, table: Table, keys: &[Bytes]) -> Vec<Row> {
-        keys.iter().filter_map(|key| Some((key.clone(), self.in_memory(table, key)?))).collect()
+    /// Returns the committed rows in memory tables whose keys consist of `prefix` and one more byte, ascending by key. See
+    /// [`MemTable::state_rows`].
+    pub(crate) fn state_rows(&self, table: Table, prefix: &[u8]) -> Vec<Row> {
+        let frozen = self.frozen.as_ref().map(|frozen| frozen.state_rows(table, prefix));
+        overlay(self.active.state_rows(table, prefix), frozen.unwrap_or_default(), Direction::Forward)
     }
 
     /// Returns at most `count` committed rows of a range from the memory tables.
