@@ -28,6 +28,10 @@ use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
 /// Greatest number of requests that a worker processes in one turn. At the end of each turn its outputs are carried
 /// out: calls to the storage engine, answers and pushes.
 const EVENTS_PER_TURN: usize = 1_024; // layout
+/// Greatest number of requests in one turn while few are waiting.
+const EVENTS_PER_SHORT_TURN: usize = 32; // layout
+/// Number of turns over which the waiting requests are divided.
+const TURNS_PER_BACKLOG: usize = 16; // layout
 /// Number of requests after which an urgent event ends the turn. Until then it waits, so that all requests make progress.
 const EVENTS_PER_TURN_MIN: usize = 16; // layout
 /// Number of waiting requests from which on the driver gives priority to results of calls and other internal events. It
@@ -160,7 +164,7 @@ impl Driver {
             if is_behind {
                 self.carry_out();
             }
-            for handled in 0..EVENTS_PER_TURN {
+            for handled in 0..turn_length(requests.len() + mailbox.waiting()) {
                 let is_interrupted = handled >= EVENTS_PER_TURN_MIN && mailbox.has_urgent();
                 if is_interrupted || self.stopped.is_some() || pause.update(self.must_wait(), mono).is_some()
                 {
@@ -416,6 +420,12 @@ fn notify(shared: &CoreState, work: NotificationWork) {
 
 fn account_answer(session: ConnectionId, answer: AdminAnswer) -> ToEdge {
     ToEdge::Account { session, answer: AccountBytes(answer.of_account_call().encode()) }
+}
+
+/// Returns the greatest number of requests for the next turn. Long turns cost less per request, but nothing interrupts the
+/// commit of their chunks, and their first answers leave late. So turns grow only with the number of `waiting` requests.
+fn turn_length(waiting: usize) -> usize {
+    (waiting / TURNS_PER_BACKLOG).clamp(EVENTS_PER_SHORT_TURN, EVENTS_PER_TURN)
 }
 
 const fn time_left(deadline: Monotonic, now: Monotonic) -> Duration {

@@ -224,6 +224,11 @@ impl<T: Item> Mailbox<T> {
         urgent
     }
 
+    /// Returns the number of requests that wait in order.
+    pub(crate) fn waiting(&self) -> usize {
+        self.lock().request_count
+    }
+
     /// Returns the number of further requests with which the queue would reach `bound`, if they are as large as those
     /// that wait.
     pub(crate) fn room_below(&self, bound: Bound) -> usize {
