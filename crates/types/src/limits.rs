@@ -356,7 +356,7 @@ pub const QUIET_MS: u64 = 2_000;
 /// Bytes of memory tables above which an idle worker flushes, to free memory and shorten the next start.
 pub const QUIET_FLUSH_BYTES: usize = 4 * 1_024 * 1_024;
 /// Maximum size in bytes of all memory tables of a worker. Above this, new work waits until a flush frees memory.
-pub const DIRTY_BYTES_MAX: usize = 112 * 1_024 * 1_024;
+pub const DIRTY_BYTES_MAX: usize = 84 * 1_024 * 1_024;
 /// Divisor that limits the rows of one decision to a quarter of the memory that is still free under
 /// [`DIRTY_BYTES_MAX`]. A decision that needs more, such as a message to a large group, waits for a flush.
 pub const FREE_MEMORY_DIVISOR: usize = 4;
@@ -364,7 +364,7 @@ pub const FREE_MEMORY_DIVISOR: usize = 4;
 /// free memory. Above this, messages are refused with `busy`.
 pub const WAITING_BYTES_MAX: usize = 64 * 1_024 * 1_024;
 /// Default size in bytes of the cache of decoded run blocks.
-pub const BLOCK_CACHE_BYTES: usize = 48 * 1_024 * 1_024;
+pub const BLOCK_CACHE_BYTES: usize = 42 * 1_024 * 1_024;
 /// Bytes of loaded users and conversations that a worker keeps in memory. Above this, unchanged ones are evicted.
 pub const STATE_CACHE_BYTES: usize = 20 * 1_024 * 1_024;
 /// Free bytes on the disk below which the server refuses writes. On a small disk the limit is 5 % of its size.

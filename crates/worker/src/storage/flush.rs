@@ -167,7 +167,7 @@ impl Storage {
             }
             return;
         }
-        let is_pressed = cx.room.is_wanted() || cx.dirty_bytes > cx.config.limits.dirty_bytes_max / 2;
+        let is_pressed = cx.room.is_wanted() || cx.is_short_of_memory();
         let is_quiet = cx.is_quiet();
         let is_due = cx.flush_wanted || is_pressed || is_quiet || self.flush.next_look <= cx.mono;
         if !is_due && !cx.is_draining() {
@@ -235,8 +235,10 @@ impl Storage {
     fn is_flush_due(&self, cx: &Context, hosted: &Vnode, is_pressed: bool) -> bool {
         let limits = &cx.config.limits;
         let interval = limits.flush_interval_ms;
-        // Vnodes that are nearly due are included, because one flush of many vnodes costs less than several.
-        let is_old = hosted.oldest.is_some_and(|at| cx.mono.millis_since(at) >= interval - interval / 4);
+        // The next look would come too late for these rows.
+        let is_old = hosted
+            .oldest
+            .is_some_and(|at| cx.mono.millis_since(at) >= interval.saturating_sub(look_ms(interval)));
         let is_large = hosted.active.bytes() >= limits.flush_bytes / 2;
         let holds_tail = cx.log.bytes - hosted.checkpoint.log_bytes > limits.log_tail_bytes_max / 2;
         let is_free = !self.expiring.holds(hosted.id);
@@ -338,6 +340,12 @@ impl Storage {
 }
 
 impl Context {
+    /// Returns `true` if the memory tables take two thirds of their limit. An earlier flush would write smaller runs. The last
+    /// third takes the rows that are committed during the flush.
+    const fn is_short_of_memory(&self) -> bool {
+        self.dirty_bytes > self.config.limits.dirty_bytes_max / 3 * 2
+    }
+
     /// Returns `true` if the worker is idle and memory holds enough rows to be worth a flush.
     fn is_quiet(&self) -> bool {
         self.log.is_idle()
