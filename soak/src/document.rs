@@ -25,6 +25,8 @@ How to read the figures:
   durable, since the server's start.
 - `server_cpu_us_per_message` is the processor time of the server's process per acknowledged message, its delivery
   and flushing included.
+- In `fill`, `cold_page_ms` is measured by users who only read, on a thread of their own. The figure
+  `cold_page_ms_through_the_busy_generator` includes the wait for the thread that also sends 10,000 messages a second.
 - Floors are measured right after the run: write of 4 KiB and fdatasync on the server's disk, a plain TCP echo at
   the run's rate, AES-256-GCM over one body.
 - Of kernel memory, half is the server's: both ends of every connection are on this machine, with the same objects.

@@ -25,6 +25,7 @@ use serde_json::json;
 
 use crate::filler::{Filler, Recipients};
 use crate::options::Fill;
+use crate::page_reader::{PAGES_PER_SECOND, read_during};
 
 /// Maximum number of unacknowledged messages of all senders together.
 const IN_FLIGHT: usize = 100_000;
@@ -33,9 +34,7 @@ const RATE: f64 = 10_000.0;
 /// Divisor of the rate for the first measurement after the restart. With it, a small machine has time to
 /// spare, so that pages wait for the disk and not for a processor.
 const LIGHT_LOAD_DIVISOR: f64 = 10.0;
-/// Number of history queries per second after the restart.
-const PAGES_PER_SECOND: f64 = 20.0;
-/// Number of users who send messages after the restart.
+/// Number of users who send messages after the restart, unless that is more than half of them. Others read pages.
 const SENDERS_AFTER: usize = 1_000;
 /// Number of equal parts of the messages, for each of which the throughput is reported.
 const PARTS: u64 = 10;
@@ -232,16 +231,21 @@ impl Run {
     fn measure_after_restart(&mut self, load: &Load, report: &mut Report) -> Result<()> {
         self.generator = Generator::new(self.target.access(load, 256)?, self.clock, self.random.u64(..))?;
         self.filler.forget_devices();
-        let senders = self.names.len().min(SENDERS_AFTER);
+        let senders = self.names.len().div_ceil(2).min(SENDERS_AFTER);
+        let [first, second] = self.conversations_to_read(load, senders)?;
         self.log_in(senders)?;
         let (rate, mut cold) = (load.rate.unwrap_or(RATE), self.remembered_of(senders));
         let mut cold_later = cold.split_off(cold.len() / 2);
-        self.mixed_load(load.seconds, rate / LIGHT_LOAD_DIVISOR, senders, &mut cold)?;
+        let at_light_load = read_during(self.target.access(load, 1)?, self.random.u64(..), first, || {
+            self.mixed_load(load.seconds, rate / LIGHT_LOAD_DIVISOR, senders, &mut cold)
+        })?;
         self.wait_for_answers()?;
-        let pages_at_light_load = std::mem::replace(&mut self.filler.pages, Latency::new()?);
-        let from_us = self.clock.micros();
-        self.filler.tally.window = Window::new(from_us, from_us + load.seconds * 1_000_000)?;
-        self.mixed_load(load.seconds, rate, senders, &mut cold_later)?;
+        self.filler.pages = Latency::new()?;
+        let at_full_load = read_during(self.target.access(load, 1)?, self.random.u64(..), second, || {
+            let from_us = self.clock.micros();
+            self.filler.tally.window = Window::new(from_us, from_us + load.seconds * 1_000_000)?;
+            self.mixed_load(load.seconds, rate, senders, &mut cold_later)
+        })?;
         self.wait_for_answers()?;
         let again = self.repeat_remembered(senders)?;
         let window = &self.filler.tally.window;
@@ -252,8 +256,10 @@ impl Run {
                 "connections": senders,
                 "acked_per_second": window.per_second(window.acked),
                 "send_to_ack_ms": window.send_to_ack.json(),
-                "cold_page_ms": self.filler.pages.json(),
-                "cold_page_ms_at_a_tenth_of_the_load": pages_at_light_load.json(),
+                "cold_page_ms": at_full_load.json(),
+                "cold_page_ms_through_the_busy_generator": self.filler.pages.json(),
+                "cold_page_ms_at_a_tenth_of_the_load": at_light_load.json(),
+                "cold_pages": at_full_load.count(),
                 "cold_pages_empty": self.filler.empty_pages,
                 "old_ids_repeated": again,
                 "old_ids_forgotten": self.filler.forgotten,
@@ -261,6 +267,21 @@ impl Run {
             }),
         );
         Ok(())
+    }
+
+    /// Returns old conversations of the users after the first `senders`, for two measurements.
+    fn conversations_to_read(&mut self, load: &Load, senders: usize) -> Result<[Vec<[UserId; 2]>; 2]> {
+        let remembered = self.filler.remembered.iter();
+        let mut conversations: Vec<_> = remembered
+            .filter(|message| message.sender >= senders && message.is_acknowledged())
+            .filter_map(|message| Some([self.names.get(message.sender)?.clone(), message.to.clone()]))
+            .collect();
+        conversations.sort();
+        conversations.dedup();
+        ensure!(conversations.len() >= 2, "no old conversations to read: use more --senders or --messages");
+        self.random.shuffle(&mut conversations);
+        conversations.truncate(usize::try_from(2 * load.seconds * u64::from(PAGES_PER_SECOND))?);
+        Ok([conversations.split_off(conversations.len() / 2), conversations])
     }
 
     /// Sends `rate` messages per second, and reads the conversations of the remembered messages in `cold`.
@@ -273,7 +294,7 @@ impl Run {
     ) -> Result<()> {
         let start_us = self.clock.micros();
         let mut sends = Schedule::new(rate, start_us);
-        let mut pages = Schedule::new(PAGES_PER_SECOND, start_us);
+        let mut pages = Schedule::new(PAGES_PER_SECOND.into(), start_us);
         while self.clock.micros() < start_us + seconds * 1_000_000 {
             let now_us = self.clock.micros();
             while let Some(intended_us) = sends.due(now_us) {

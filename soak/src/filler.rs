@@ -69,6 +69,11 @@ struct Sender {
     synced: bool,
 }
 
+/// Returns the query for the newest messages of the direct conversation with `other`.
+pub(crate) fn newest_page(other: &UserId) -> HistoryQuery {
+    HistoryQuery { with: other.into(), from: HistoryFrom::Latest, limit: PAGE }
+}
+
 impl Remembered {
     /// Returns `true` if the server has acknowledged the message.
     pub(crate) const fn is_acknowledged(&self) -> bool {
@@ -153,7 +158,7 @@ impl Filler {
     /// Reads the newest messages of the conversation to which a remembered message belongs.
     pub(crate) fn read_newest(&mut self, which: usize, core: &mut ClientCore) {
         let Some(Remembered { sender, to, .. }) = self.remembered.get(which) else { return };
-        let question = HistoryQuery { with: to.into(), from: HistoryFrom::Latest, limit: PAGE };
+        let question = newest_page(to);
         let at_us = self.clock.micros();
         if let (Ok(query), Some(sender)) = (core.history(question), self.senders.get_mut(*sender)) {
             sender.pages.insert(query, at_us);

@@ -16,6 +16,7 @@ mod filler;
 mod memory;
 mod moves;
 mod options;
+mod page_reader;
 mod recorded_clients;
 mod recorder;
 mod regions;

@@ -81,7 +81,7 @@ pub(crate) struct Fill {
     #[arg(long, default_value_t = 10_000_000)]
     pub(crate) messages: u64,
     /// Number of times that a tenth of the messages is sent to an empty server and to the full one (only with `--spawn`)
-    #[arg(long, default_value_t = 3)]
+    #[arg(long, default_value_t = 5)]
     pub(crate) pairs: usize,
 }
 

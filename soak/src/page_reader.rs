@@ -1,0 +1,140 @@
+//! Users of `fill` who only open old conversations.
+//!
+//! They have a generator of their own, for a thread of their own. A generator that sends thousands of messages a second serves
+//! its devices one after the other, so a page would wait for it longer than for the server.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use anyhow::{Context, Result, anyhow, ensure};
+use iris_bench::clock::Stopwatch;
+use iris_bench::generator::{Access, Application, Generator};
+use iris_bench::schedule::Schedule;
+use iris_bench::tally::Latency;
+use iris_client_core::{ClientEvent, QueryNumber, Restored};
+use iris_protocol::ServerFrame;
+use iris_types::{DeviceId, UserId};
+
+use crate::filler::newest_page;
+
+/// Number of pages that are read per second.
+pub(crate) const PAGES_PER_SECOND: u32 = 20;
+/// Time in microseconds without an answer after which the scenario fails.
+const WAIT_US_MAX: u64 = 60_000_000;
+
+/// Logs in the first user of each of the direct `conversations`. Then reads the newest page of one after the other, while
+/// `load` runs. Returns the latencies, counted from the time for which each page was scheduled.
+pub(crate) fn read_during(
+    access: Access,
+    seed: u64,
+    conversations: Vec<[UserId; 2]>,
+    load: impl FnOnce() -> Result<()>,
+) -> Result<Latency> {
+    let (logged_in, start) = std::sync::mpsc::sync_channel(1);
+    std::thread::scope(|scope| {
+        let reading = scope.spawn(move || {
+            let reader = PageReader::new(access, seed, conversations)?;
+            logged_in.send(())?;
+            reader.read()
+        });
+        // If a login has failed, the thread returns the error.
+        if start.recv().is_ok() {
+            load()?;
+        }
+        reading.join().map_err(|_| anyhow!("the reader of pages panicked"))?
+    })
+}
+
+/// Devices that read the newest page of each of some conversations once.
+struct PageReader {
+    clock: Stopwatch,
+    generator: Generator,
+    /// Conversations that are not read yet: the index of the reading device, and the other user.
+    unread: Vec<(usize, UserId)>,
+    answers: Answers,
+}
+
+struct Answers {
+    synced: BTreeSet<usize>,
+    /// Time for which each unanswered query was scheduled, by device and number.
+    asked: BTreeMap<(usize, QueryNumber), u64>,
+    latency: Latency,
+    /// Number of refusals, empty pages and lost connections.
+    failures: u64,
+}
+
+impl PageReader {
+    fn new(access: Access, seed: u64, conversations: Vec<[UserId; 2]>) -> Result<Self> {
+        let (clock, device) = (Stopwatch::start(), DeviceId::new("bench")?);
+        let answers = Answers {
+            synced: BTreeSet::new(),
+            asked: BTreeMap::new(),
+            latency: Latency::new()?,
+            failures: 0,
+        };
+        let mut reader =
+            Self { clock, generator: Generator::new(access, clock, seed)?, unread: Vec::new(), answers };
+        let mut devices = BTreeMap::new();
+        for [user, other] in conversations {
+            let index = *devices.entry(user).or_insert_with_key(|user| {
+                let index = reader.generator.add(user.clone(), device.clone());
+                reader.generator.start(index, Restored::default());
+                index
+            });
+            reader.wait_until(|answers| answers.synced.contains(&index))?;
+            reader.unread.push((index, other));
+        }
+        Ok(reader)
+    }
+
+    fn read(mut self) -> Result<Latency> {
+        let mut schedule = Schedule::new(PAGES_PER_SECOND.into(), self.clock.micros());
+        for (index, other) in std::mem::take(&mut self.unread) {
+            let intended_us = loop {
+                let now_us = self.clock.micros();
+                match schedule.due(now_us) {
+                    Some(intended_us) => break intended_us,
+                    None => self.generator.turn(now_us + schedule.wait_us(now_us), &mut self.answers)?,
+                }
+            };
+            let core = self.generator.core(index).context("a reader has no client")?;
+            self.answers.asked.insert((index, core.history(newest_page(&other))?), intended_us);
+            self.generator.touch(index);
+        }
+        self.wait_until(|answers| answers.asked.is_empty())?;
+        Ok(self.answers.latency)
+    }
+
+    fn wait_until(&mut self, is_done: impl Fn(&Answers) -> bool) -> Result<()> {
+        let end_us = self.clock.micros() + WAIT_US_MAX;
+        while !is_done(&self.answers) && self.answers.failures == 0 {
+            ensure!(self.clock.micros() < end_us, "a reader of pages got no answer");
+            self.generator.turn(end_us, &mut self.answers)?;
+        }
+        let failures = self.answers.failures;
+        ensure!(failures == 0, "readers of pages had {failures} refusals, empty pages or lost connections");
+        Ok(())
+    }
+}
+
+impl Application for Answers {
+    const SEES_SENT_FRAMES: bool = false;
+
+    fn arrived(&mut self, _who: usize, _frame: &ServerFrame) {}
+
+    fn event(&mut self, index: usize, event: &ClientEvent, at_us: u64) {
+        match event {
+            ClientEvent::Synced => self.synced.extend([index]),
+            ClientEvent::HistoryEnd { query, count: 1.., .. } => {
+                if let Some(intended_us) = self.asked.remove(&(index, *query)) {
+                    self.latency.record_us(at_us.saturating_sub(intended_us));
+                }
+            }
+            ClientEvent::HistoryEnd { .. }
+            | ClientEvent::QueryFailed { .. }
+            | ClientEvent::Disconnected
+            | ClientEvent::Refused(_)
+            | ClientEvent::Stopped(_) => self.failures += 1,
+            _ => {}
+        }
+    }
+}
