@@ -2,7 +2,8 @@
 //!
 //! A database sends all writes to its standbys in one stream, so a commit of messages waits behind every run that was
 //! written before it. Each commit also costs three servers a sync. So a worker on a database writes runs in small
-//! pieces with pauses between them, and appends larger chunks less often. Files need neither.
+//! pieces with pauses between them, and appends larger chunks less often. Files need neither, but merges at full speed
+//! delay the reads of the same disk. So while clients write, merges on files keep step with the log.
 //!
 //! All vnodes fill at the same rate, so their flushes and merges become due together. Pauses are therefore long at first,
 //! and shrink as the work falls behind. This spreads such a wave over the time until the next one.
@@ -11,7 +12,7 @@ use iris_types::Monotonic;
 use iris_types::limits::{
     DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES, DATABASE_CACHED_RUN_BYTES_MAX,
     DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR, FLUSH_CYCLE_BYTES_MAX,
-    MERGE_BATCH_BYTES, PAUSE_MS_MAX,
+    MERGE_BATCH_BYTES, MERGED_PER_LOGGED_BYTE, PAUSE_MS_MAX,
 };
 
 /// Sizes of a worker's writes to the engine, and the pauses between them.
@@ -29,6 +30,9 @@ pub struct Pacing {
     /// Greatest length of the pause after a flush or a call of merges, as a multiple of the time that it took. An urgent
     /// flush does not wait for the end of a pause.
     pub pause_factor: u64,
+    /// Bytes that merges may read for each byte that is appended to the log meanwhile. They wait for the log for at most
+    /// [`PAUSE_MS_MAX`] after each call. `None` if merges pause by `pause_factor` instead.
+    pub merged_per_logged_byte: Option<u64>,
     /// Size in bytes up to which a new run is put into the block cache, and up to which a merge reads through that cache.
     /// Small runs are merged again soon, and reading each from a database costs a statement.
     pub cached_run_bytes_max: u64,
@@ -56,14 +60,29 @@ impl Backlog {
     }
 }
 
+/// A time, and the number of bytes that were appended to the worker's log until then.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Progress {
+    pub(crate) time: Monotonic,
+    pub(crate) log_bytes: u64,
+}
+
+impl Progress {
+    /// Returns `true` if neither the time nor the log has reached `end`.
+    pub(crate) fn is_before(self, end: Self) -> bool {
+        self.time < end.time && self.log_bytes < end.log_bytes
+    }
+}
+
 impl Pacing {
-    /// Large writes without pauses, because creating and syncing a file costs more than writing it.
+    /// Large writes, because creating and syncing a file costs more than writing it.
     pub const FILES: Self = Self {
         busy_chunk_bytes: usize::MAX,
         append_interval_ms: 0,
         flush_bytes: FLUSH_CYCLE_BYTES_MAX,
         merge_bytes: MERGE_BATCH_BYTES,
         pause_factor: 0,
+        merged_per_logged_byte: Some(MERGED_PER_LOGGED_BYTE),
         cached_run_bytes_max: 0,
     };
 
@@ -74,6 +93,7 @@ impl Pacing {
         flush_bytes: DATABASE_FLUSH_BYTES,
         merge_bytes: DATABASE_MERGE_BYTES,
         pause_factor: DATABASE_PAUSE_FACTOR,
+        merged_per_logged_byte: None,
         cached_run_bytes_max: DATABASE_CACHED_RUN_BYTES_MAX,
     };
 
@@ -81,6 +101,24 @@ impl Pacing {
     pub(crate) fn pause_end(&self, began: Monotonic, now: Monotonic, backlog: Backlog) -> Monotonic {
         let longest_ms = now.millis_since(began).saturating_mul(self.pause_factor).min(PAUSE_MS_MAX);
         now.plus_millis(backlog.shorten(longest_ms))
+    }
+
+    /// Returns the end of the pause after a call of merges that has read `bytes` from `began` until `now`.
+    pub(crate) fn merge_pause_end(
+        &self,
+        bytes: u64,
+        began: Progress,
+        now: Progress,
+        backlog: Backlog,
+    ) -> Progress {
+        match self.merged_per_logged_byte {
+            None => Progress { time: self.pause_end(began.time, now.time, backlog), log_bytes: u64::MAX },
+            Some(_) if backlog.is_overdue() || now.log_bytes == began.log_bytes => now,
+            Some(ratio) => Progress {
+                time: now.time.plus_millis(PAUSE_MS_MAX),
+                log_bytes: began.log_bytes + bytes / ratio.max(1),
+            },
+        }
     }
 
     /// Returns the earliest time for the next append, after a chunk of `bytes` whose append begins `now`.

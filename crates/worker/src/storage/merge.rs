@@ -17,7 +17,7 @@ use crate::context::{CallPurpose, Context};
 use crate::engine::call::{Merge, Merged, Work};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
-use crate::pacing::Backlog;
+use crate::pacing::{Backlog, Progress};
 use crate::storage::Storage;
 use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 
@@ -29,6 +29,9 @@ const RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
 
 /// Number of calls of merges among which one follows the rotation of [`MergeOrder`].
 const CALLS_PER_ROTATION: u64 = 8; // layout
+
+/// A run of users or conversations counts as this many runs in [`MergeOrder`].
+const STATE_RUN_WEIGHT: usize = 3; // layout
 
 #[derive(Debug)]
 pub(crate) struct MergeScheduler {
@@ -44,10 +47,10 @@ pub(crate) struct MergeScheduler {
     /// Time windows with an unreadable run. They are neither merged nor expired, because an operator has to repair the
     /// run first.
     blocked: BTreeSet<(VnodeId, Table, Window)>,
-    /// Time at which the running or last call began.
-    began: Monotonic,
+    /// Start of the running or last call.
+    began: Progress,
     /// End of the pause after the last call. No merge begins earlier.
-    pause_end: Monotonic,
+    pause_end: Progress,
     /// Backlog of merges at the last planning.
     backlog: Backlog,
     order: MergeOrder,
@@ -63,8 +66,8 @@ impl MergeScheduler {
             unpublished: BTreeSet::new(),
             paused: BTreeSet::new(),
             blocked: BTreeSet::new(),
-            began: mono,
-            pause_end: mono,
+            began: Progress { time: mono, log_bytes: 0 },
+            pause_end: Progress { time: mono, log_bytes: 0 },
             backlog: backlog_of(&[]),
             order: MergeOrder::default(),
             retry_at: None,
@@ -132,8 +135,8 @@ impl Storage {
         if !self.merging.running.is_empty() || cx.read_only || cx.is_full {
             return;
         }
-        if cx.mono < self.merging.pause_end {
-            self.merging.next_look = self.merging.next_look.min(self.merging.pause_end);
+        if progress(cx).is_before(self.merging.pause_end) {
+            self.merging.next_look = self.merging.next_look.min(self.merging.pause_end.time);
             return;
         }
         let mut plans = Vec::new();
@@ -166,7 +169,7 @@ impl Storage {
             merges.push(Merge { vnode, runs, plan, names, cached_run_bytes_max, stream_ends, today });
         }
         if !merges.is_empty() {
-            self.merging.began = cx.mono;
+            self.merging.began = progress(cx);
             if self.merging.backlog.size >= MERGE_RUNS_MAX as u64 {
                 let bytes: u64 = merges.iter().map(|merge| merge.plan.bytes).sum();
                 cx.row_allowance = usize::try_from(bytes.max(MERGE_BATCH_BYTES) / MERGED_PER_NEW_BYTE).ok();
@@ -178,8 +181,9 @@ impl Storage {
     pub(crate) fn merged(&mut self, cx: &mut Context, result: Result<Vec<Merged>, StoreError>) {
         let running = std::mem::take(&mut self.merging.running);
         cx.row_allowance = None;
+        let (bytes, began) = (running.iter().map(|(_, plan)| plan.bytes).sum(), self.merging.began);
         self.merging.pause_end =
-            cx.config.limits.pacing.pause_end(self.merging.began, cx.mono, self.merging.backlog);
+            cx.config.limits.pacing.merge_pause_end(bytes, began, progress(cx), self.merging.backlog);
         match result {
             Ok(merged) => {
                 for ((vnode, plan), merged) in running.into_iter().zip(merged) {
@@ -233,6 +237,10 @@ impl Storage {
     }
 }
 
+const fn progress(cx: &Context) -> Progress {
+    Progress { time: cx.mono, log_bytes: cx.log.bytes }
+}
+
 /// Returns the backlog of merges, measured by the most sequences of runs that have piled up for one of `plans`.
 fn backlog_of(plans: &[(VnodeId, MergePlan)]) -> Backlog {
     let runs = plans.iter().map(|(_, plan)| plan.piled_up).max().unwrap_or(0);
@@ -250,7 +258,7 @@ const fn key_of((vnode, plan): &(VnodeId, MergePlan)) -> MergeKey {
 ///
 /// Under full load there is not enough time to merge as soon as possible. The widest merge then comes first, because wide
 /// merges rewrite a row less often, so that the work shrinks to the time that there is for it. A merge without new runs
-/// never becomes wider, so some calls take the merges in a fixed rotation instead.
+/// never becomes wider, so some calls take the merges in a fixed rotation instead. See also [`urgency`].
 #[derive(Debug, Default)]
 struct MergeOrder {
     calls: u64,
@@ -263,7 +271,7 @@ impl MergeOrder {
     fn choose(&mut self, plans: &mut Vec<(VnodeId, MergePlan)>, bytes_max: u64) -> Vec<(VnodeId, MergePlan)> {
         self.calls += u64::from(!plans.is_empty());
         if plans.is_empty() || !self.calls.is_multiple_of(CALLS_PER_ROTATION) {
-            plans.sort_by_key(|(_, plan)| (Reverse(plan.piled_up), plan.bytes));
+            plans.sort_by_key(|(_, plan)| (Reverse(urgency(plan)), plan.bytes));
             return postpone(plans, bytes_max);
         }
         plans.sort_by_key(|plan| (Some(key_of(plan)) < self.next_in_rotation, key_of(plan)));
@@ -271,6 +279,13 @@ impl MergeOrder {
         self.next_in_rotation = postponed.first().map(key_of);
         postponed
     }
+}
+
+/// Returns the rank of a merge, which is the number of runs that have piled up for it. Runs of users and conversations count
+/// more, because a worker asks all of them for each one that it loads. That never puts them before an overdue merge.
+fn urgency(plan: &MergePlan) -> usize {
+    let weight = if matches!(plan.table, Table::Users | Table::Conversations) { STATE_RUN_WEIGHT } else { 1 };
+    (plan.piled_up * weight).min(OVERDUE_MERGE_RUNS - 1).max(plan.piled_up)
 }
 
 /// Removes the merges behind the first `bytes_max` from `plans`, and returns them. At least one stays. Those that stay are
@@ -294,18 +309,15 @@ mod tests {
 
     use super::*;
 
+    fn plan(table: Table, runs: usize, bytes: u64) -> MergePlan {
+        let inputs = vec![RunName([0; 16]); runs];
+        MergePlan { inputs, table, window: Window(0), level: 1, bytes, has_oldest: false, piled_up: runs }
+    }
+
     /// Returns the vnodes whose merges are in the next call. Each merge is given by its number of runs and its bytes, and
     /// its index is its vnode.
     fn next_call(order: &mut MergeOrder, merges: &[(usize, u64)]) -> Vec<u16> {
-        let plan = |(runs, bytes): (usize, u64)| MergePlan {
-            inputs: vec![RunName([0; 16]); runs],
-            table: Table::Users,
-            window: Window(0),
-            level: 1,
-            bytes,
-            has_oldest: false,
-            piled_up: runs,
-        };
+        let plan = |(runs, bytes)| plan(Table::Inbox, runs, bytes);
         let mut plans: Vec<_> = (0..).map(VnodeId).zip(merges.iter().copied().map(plan)).collect();
         assert_eq!(order.choose(&mut plans, MERGE_BATCH_BYTES).len() + plans.len(), merges.len());
         plans.iter().map(|(vnode, _)| vnode.0).collect()
@@ -322,6 +334,18 @@ mod tests {
             "small merges do not starve large ones"
         );
         assert_eq!(staying(&[(2, 4 * half), (2, 3 * half)]), [1], "one merge may be larger than a call");
+    }
+
+    #[test]
+    fn users_come_before_wider_merges_unless_those_are_overdue() {
+        let first = |users, inbox| {
+            let merges = [(Table::Users, users), (Table::Inbox, inbox)];
+            let mut plans = merges.map(|(table, runs)| (VnodeId(0), plan(table, runs, 1))).to_vec();
+            MergeOrder::default().choose(&mut plans, 1);
+            plans[0].1.table
+        };
+        assert_eq!([first(4, 11), first(20, 19)], [Table::Users; 2]);
+        assert_eq!([first(4, 13), first(15, OVERDUE_MERGE_RUNS)], [Table::Inbox; 2]);
     }
 
     #[test]

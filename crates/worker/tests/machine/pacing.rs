@@ -2,7 +2,7 @@
 
 use iris_store::StoreError;
 use iris_store::memory::Operation;
-use iris_types::limits::{MERGE_BATCH_BYTES, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE};
+use iris_types::limits::{MERGE_BATCH_BYTES, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE, PAUSE_MS_MAX};
 use iris_types::{BlockRef, ErrorCode, RunName};
 use iris_worker::{CallQueue, Input, Pacing, WorkerLimits};
 
@@ -130,4 +130,42 @@ fn messages_are_slowed_down_only_while_merges_are_far_behind() {
     assert!((allowed * 9 / 10..=allowed).contains(&accepted), "{accepted}");
     world.release();
     world.send("alice", "bob", "the merges have caught up");
+}
+
+/// Returns a worker on files that has just merged the rows of many users, and has further merges to do. If `is_busy` is `true`, a
+/// short message was sent during that merge.
+fn after_a_large_merge(is_busy: bool) -> World {
+    let mut world = World::unstarted(WorkerLimits {
+        pacing: Pacing { merge_bytes: 1, ..Pacing::FILES },
+        ..WorkerLimits::default()
+    });
+    world.vnodes = 1;
+    world.start(1);
+    world.hold = vec!["merge"];
+    let mut random = fastrand::Rng::with_seed(1);
+    while world.held.is_empty() {
+        for _ in 0..200 {
+            let name: String = (0..30).map(|_| random.lowercase()).collect();
+            world.send("alice", &name, "hello");
+        }
+        world.pass(world.limits.flush_interval_ms);
+    }
+    if is_busy {
+        world.send("alice", "bob", "hello");
+    }
+    world.finish_held(0);
+    world
+}
+
+#[test]
+fn merges_on_files_keep_step_with_the_log_while_clients_write() {
+    assert_eq!(after_a_large_merge(false).held.len(), 1, "an idle worker does not pause");
+    let mut world = after_a_large_merge(true);
+    world.pass(PAUSE_MS_MAX - 1);
+    assert_eq!(world.held.len(), 0);
+    world.pass(1);
+    assert_eq!(world.held.len(), 1, "a pause is limited");
+    let mut world = after_a_large_merge(true);
+    world.send("alice", "bob", &"x".repeat(32_000));
+    assert_eq!(world.held.len(), 1, "the log has caught up");
 }
