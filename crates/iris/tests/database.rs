@@ -202,7 +202,7 @@ fn data_moves_between_files_and_database() {
         alice.wait_for("sent");
     }
     // The log has what was not flushed.
-    old.signal(rustix::process::Signal::KILL);
+    old.kill();
     // The first attempt ends after the runs. No server starts then, and the second attempt goes on. The tables are made by
     // `iris doctor`, which opens the database as a server does.
     let (code, _, error) = run(iris().args(["doctor", "--config"]).arg(new.file("iris.toml")));
@@ -251,7 +251,7 @@ fn restored_database_takes_the_next_generation_and_keeps_its_number_of_vnodes() 
     assert!(code == Some(1) && error.contains("no server has ever started"), "{error}");
     server.start();
     server.chat("alice", "a").ask("send", json!({"to": "bob", "text": "only in the log"}), "sent");
-    server.signal(rustix::process::Signal::KILL);
+    server.kill();
     for (more, generation) in [(&[][..], "generation 1"), (&["--after-generation", "6"], "generation 7")] {
         let (code, said, error) = restore(more);
         assert!(code == Some(0) && said.contains(generation), "{said}{error}");
@@ -259,7 +259,7 @@ fn restored_database_takes_the_next_generation_and_keeps_its_number_of_vnodes() 
     server.start();
     server.wait_for_log("generation 7", 1);
     server.chat("carol", "c").ask("send", json!({"to": "bob", "text": "of generation 7"}), "sent");
-    server.signal(rustix::process::Signal::KILL);
+    server.kill();
     server.start();
     assert_eq!(server.chat("bob", "b").texts(), ["only in the log", "of generation 7"]);
     assert_eq!(server.stop(), Some(0));
@@ -319,7 +319,7 @@ fn exported(directory: &std::path::Path, text: &str) -> Configured {
     export.arg(server.file("iris.toml"));
     let (code, _, error) = run(&mut export);
     assert!(code == Some(1) && error.contains("stop it first"), "{error}");
-    server.signal(rustix::process::Signal::KILL);
+    server.kill();
     let (code, said, error) = run(&mut export);
     assert!(code == Some(0) && said.contains("exported 256 vnodes"), "{said}{error}");
     let (code, _, error) = run(&mut export);

@@ -57,8 +57,7 @@ fn first_start_of_another_version_makes_one_backup_with_everything_from_before()
     let backups = server.file("backups");
     server.start();
     send(&server, "only in the log");
-    server.signal(rustix::process::Signal::KILL);
-    assert_eq!(server.stop(), None);
+    server.kill();
     assert_eq!(names(&backups).len(), 1);
 
     record_earlier_version(&server);

@@ -76,8 +76,7 @@ fn sessions_outlast_a_kill_a_new_certificate_and_an_upgrade_and_end_after_90_unu
     let [regular, away_30, away_89, away_91] =
         ["regular", "away-30", "away-89", "away-91"].map(|user| join(&server, user));
     command(&server, &["backup", "--to", server.file("backups").to_str().unwrap()]);
-    server.signal(Signal::KILL);
-    assert_eq!(server.stop(), None);
+    server.kill();
 
     start_on_day(&mut server, 20);
     check_signed_in(&server, &regular);

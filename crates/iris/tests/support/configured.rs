@@ -164,6 +164,12 @@ impl Configured {
         rustix::process::kill_process(rustix::process::Pid::from_raw(pid).unwrap(), signal).unwrap();
     }
 
+    /// Kills the server, and waits for the end of its process, because it holds its locks until then.
+    pub fn kill(&mut self) {
+        self.signal(rustix::process::Signal::KILL);
+        assert_eq!(wait(self.child.take().unwrap()), None);
+    }
+
     /// Stops the server with SIGTERM. Returns its exit code.
     pub fn stop(&mut self) -> Option<i32> {
         self.signal(rustix::process::Signal::TERM);
