@@ -20,7 +20,7 @@ use iris_bench::tally::{Latency, Window};
 use iris_bench::target::{Target, directory_bytes};
 use iris_bench::{load, machine, process};
 use iris_client_core::Restored;
-use iris_types::{DeviceId, UserId};
+use iris_types::{Cursor, DeviceId, UserId};
 use serde_json::json;
 
 use crate::filler::{Filler, Recipients};
@@ -55,7 +55,7 @@ pub(crate) fn fill(options: &Fill) -> Result<Report> {
         bail!("--senders and --recipients: at least 1");
     }
     let (target, name) = (Target::open(load, "")?, run_name()?);
-    let mut run = Run::new(options, target, name.clone())?;
+    let mut run = Run::new(options, target, name.clone(), &[])?;
     let mut report = Report::new("fill");
     run.fill(options.messages, &mut report)?;
     if load.spawn {
@@ -77,21 +77,32 @@ pub(crate) fn fill(options: &Fill) -> Result<Report> {
     Ok(report)
 }
 
+/// A server that is stopped, and the cursors that the devices of its senders have stored.
+struct StoppedServer {
+    target: Target,
+    cursors: Vec<Cursor>,
+}
+
 /// Sends the same load in turns to a new server and to the stopped server `full`, whose users have `name` in their names.
 /// The speed of a machine can change by a third while a server is filled, so only neighbouring runs are compared. With
 /// an even number of pairs, the median is the lower of the two middle ratios.
-fn compare_with_empty(options: &Fill, mut full: Target, name: &str, report: &mut Report) -> Result<()> {
-    let measure = |target| -> Result<(f64, Target)> {
-        let mut run = Run::new(options, target, name.to_owned())?;
+fn compare_with_empty(
+    options: &Fill,
+    mut full: StoppedServer,
+    name: &str,
+    report: &mut Report,
+) -> Result<()> {
+    let measure = |target, cursors: &[Cursor]| -> Result<(f64, StoppedServer)> {
+        let mut run = Run::new(options, target, name.to_owned(), cursors)?;
         let rate = run.throughput(options.messages / PARTS)?;
         Ok((rate, run.into_stopped_server()?))
     };
     let (mut pairs, mut ratios) = (Vec::new(), Vec::new());
     for _ in 0..options.pairs {
-        let (on_empty, _) = measure(Target::open(&options.load, "")?)?;
-        full.ready = full.own().context("not our own server")?.start()?;
+        let (on_empty, _) = measure(Target::open(&options.load, "")?, &[])?;
+        full.target.ready = full.target.own().context("not our own server")?.start()?;
         let on_full;
-        (on_full, full) = measure(full)?;
+        (on_full, full) = measure(full.target, &full.cursors)?;
         pairs.push(format!("{on_empty:.0}/{on_full:.0}"));
         ratios.push(on_full / on_empty);
     }
@@ -113,8 +124,8 @@ struct Run {
 }
 
 impl Run {
-    /// Logs in all senders. `run` is a part of the names of all users.
-    fn new(options: &Fill, target: Target, run: String) -> Result<Self> {
+    /// Logs in all senders, whose devices continue at `cursors`. `run` is a part of the names of all users.
+    fn new(options: &Fill, target: Target, run: String, cursors: &[Cursor]) -> Result<Self> {
         let load = &options.load;
         let (clock, seed) = (Stopwatch::start(), seed()?);
         let senders = usize::try_from(options.senders)?;
@@ -126,9 +137,10 @@ impl Run {
         let generator = Generator::new(target.access(load, window)?, clock, seed)?;
         let mut filler = Filler::new(clock, seed, recipients, senders, load.body)?;
         filler.window = window;
+        filler.cursors.iter_mut().zip(cursors).for_each(|(stored, cursor)| *stored = *cursor);
         let (progress, random) = (Progress::new(clock), fastrand::Rng::with_seed(seed));
         let mut run = Self { clock, target, generator, filler, progress, names, random };
-        run.log_in(senders)?;
+        run.log_in(senders, cursors)?;
         Ok(run)
     }
 
@@ -191,11 +203,11 @@ impl Run {
     }
 
     /// Closes all connections, and stops the server.
-    fn into_stopped_server(self) -> Result<Target> {
-        let Self { mut target, generator, .. } = self;
+    fn into_stopped_server(self) -> Result<StoppedServer> {
+        let Self { mut target, generator, filler, .. } = self;
         drop(generator);
         target.own().context("not our own server")?.stop()?;
-        Ok(target)
+        Ok(StoppedServer { target, cursors: filler.cursors })
     }
 
     /// Measures how long the server takes to start after a kill at full load, and after a clean stop. The second
@@ -233,7 +245,7 @@ impl Run {
         self.filler.forget_devices();
         let senders = self.names.len().div_ceil(2).min(SENDERS_AFTER);
         let [first, second] = self.conversations_to_read(load, senders)?;
-        self.log_in(senders)?;
+        self.log_in(senders, &[])?;
         let (rate, mut cold) = (load.rate.unwrap_or(RATE), self.remembered_of(senders));
         let mut cold_later = cold.split_off(cold.len() / 2);
         let at_light_load = read_during(self.target.access(load, 1)?, self.random.u64(..), first, || {
@@ -348,14 +360,16 @@ impl Run {
         self.wait_until("waiting for answers", Filler::is_answered, |_| "waiting for answers".to_owned())
     }
 
-    fn log_in(&mut self, senders: usize) -> Result<()> {
+    /// Logs in the first `senders` users. Their devices continue at `cursors`, or have new databases if it is empty.
+    fn log_in(&mut self, senders: usize, cursors: &[Cursor]) -> Result<()> {
         let device = DeviceId::new("bench")?;
         let mut started = 0;
         while self.filler.synced < senders {
             while started < senders && started - self.filler.synced.min(started) < LOGINS_AT_ONCE {
                 let Some(name) = self.names.get(started) else { break };
                 let index = self.generator.add(name.clone(), device.clone());
-                self.generator.start(index, Restored::default());
+                let cursor = cursors.get(index).copied().unwrap_or_default();
+                self.generator.start(index, Restored { cursor, ..Restored::default() });
                 started += 1;
             }
             self.turn(20_000)?;

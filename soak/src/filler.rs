@@ -10,10 +10,11 @@ use iris_bench::message_tag::MessageTag;
 use iris_bench::tally::Tally;
 use iris_client_core::{
     ClientCore, ClientEvent, HistoryQuery, MessageNumber, NewMessage, Now, Outcome, QueryNumber,
+    StoreOperation,
 };
 use iris_protocol::ServerFrame;
 use iris_types::request::HistoryFrom;
-use iris_types::{Body, ConversationId, Durability, MessageId, Seq, UserId};
+use iris_types::{Body, ConversationId, Cursor, Durability, MessageId, Seq, UserId};
 
 /// Interval, in messages, at which a message is remembered. After the server's restart, remembered messages are read
 /// from the history and sent again.
@@ -32,6 +33,8 @@ pub(crate) struct Filler {
     pub(crate) window: usize,
     pub(crate) remembered: Vec<Remembered>,
     pub(crate) synced: usize,
+    /// Cursor of each sender's device. A device that starts without it downloads its whole inbox again.
+    pub(crate) cursors: Vec<Cursor>,
     /// Number of repeated messages that the server did not recognise: they got another place than the first time, or
     /// were refused.
     pub(crate) forgotten: u64,
@@ -101,6 +104,7 @@ impl Filler {
             window: 0,
             remembered: Vec::new(),
             synced: 0,
+            cursors: vec![Cursor::default(); senders],
             forgotten: 0,
             pages: iris_bench::tally::Latency::new()?,
             empty_pages: 0,
@@ -244,6 +248,16 @@ impl Application for Filler {
             ClientEvent::Disconnected => self.tally.disconnects += 1,
             ClientEvent::Refused(_) | ClientEvent::Stopped(_) => self.tally.errors += 1,
             _ => {}
+        }
+    }
+
+    fn store(&mut self, index: usize, operations: Vec<StoreOperation>) {
+        for operation in operations {
+            if let (StoreOperation::SetCursor(cursor), Some(stored)) =
+                (operation, self.cursors.get_mut(index))
+            {
+                *stored = cursor;
+            }
         }
     }
 
