@@ -64,6 +64,29 @@ fn too_many_waiting_messages_are_refused_as_busy() {
 }
 
 #[test]
+fn memory_tables_make_room_for_forwards_that_are_not_confirmed() {
+    let mut world = World::new(2, WorkerLimits { dirty_bytes_max: MIB / 2, ..WorkerLimits::default() });
+    let (count, alice) = (world.count(), user("alice"));
+    let is_with_alice = |vnode| world.worker_with(vnode) == world.worker_with(count.of_user(&alice));
+    let is_far = |name: &String| {
+        is_with_alice(count.of_direct(&alice, &user(name))) && !is_with_alice(count.of_user(&user(name)))
+    };
+    let far = (0..).map(|number| format!("bob{number}")).find(is_far).unwrap();
+    world.hold = vec!["append"];
+    let stalled = world.worker_with(count.of_user(&user(&far)));
+    let refusal = (0..1_000).find_map(|_| {
+        let id = world.id();
+        let send = world.begin("alice", message(id, &far, &"x".repeat(2_000)));
+        world.run();
+        world.finish_held_except(stalled);
+        refused(world.answer(send).unwrap())
+    });
+    assert_eq!(refusal, Some(ErrorCode::Busy));
+    let unflushed = world.statistics(|one| one.dirty_bytes);
+    assert!(unflushed <= MIB as u64 / 16, "refused although a flush would free {unflushed} bytes");
+}
+
+#[test]
 fn turns_do_not_walk_over_all_vnodes() {
     let mut world = World::unstarted(WorkerLimits::default());
     world.vnodes = 256;
