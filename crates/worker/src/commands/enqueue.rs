@@ -124,7 +124,9 @@ pub(crate) fn load_members(
     };
     let (id, key, vnode) = (state.id, state.key, state.vnode);
     let author = pending.caller.user.clone();
-    let is_in_no_list = state.is_in_no_list();
+    // The author's list is read after the conversation, because a new conversation does not need it. The load of the
+    // conversation resumes the queue.
+    let (is_in_no_list, is_list_deferred) = (state.is_in_no_list(), state.may_turn_out_unused());
     let members = match &state.participants {
         Participants::Group { .. } if state.homes.is_some() && pending.caller.is_passed_on() => [None, None],
         Participants::Group { .. } => [Some(author.clone()), None],
@@ -148,6 +150,8 @@ pub(crate) fn load_members(
         if !vnodes.is_user_loaded(user) {
             all = false;
             wait_for_user(vnodes, cx, user, Waiter::Conversation(key));
+        } else if is_list_deferred {
+            all = false;
         } else if *member == author
             && !(is_in_no_list && add_empty_user_conversation(vnodes, cx, user, id))
             && let Some(missing) = missing_user_conversation(vnodes, cx, user, &[id])

@@ -67,6 +67,11 @@ impl CachedConversation {
         self.was_unused && self.conversation.as_ref().is_some_and(|loaded| loaded.last == Seq::ZERO)
     }
 
+    /// Returns `true` while the conversation is being loaded, if [`Self::is_in_no_list`] may be `true` afterwards.
+    pub(crate) const fn may_turn_out_unused(&self) -> bool {
+        self.conversation.is_none() && self.homes.is_none() && matches!(self.key, ConversationKey::Direct(_))
+    }
+
     /// Returns `true` for a loaded group of which this cell knows nothing, and which may be at home in another one.
     pub(crate) fn is_unknown_group(&self) -> bool {
         self.homes.as_ref().is_some_and(|homes| !homes.is_stored)

@@ -37,8 +37,6 @@ fn first_message_of_a_conversation_reads_no_conversation_list() {
     world.restart_without_cache();
     let id = world.id();
     assert_eq!(world.send_as("alice", message(id, "bob", "two")), Err(ErrorCode::DataCorrupt));
-    // The load of a conversation that has to wait for the disk starts that of the list beside it.
-    assert_eq!(world.history("alice", "carol", 1), []);
     world.send("alice", "carol", "first");
     world.damage.texts.clear();
     let summaries: Vec<_> = world.list("alice", 9).iter().map(|one| (one.read.0, one.unread)).collect();
