@@ -153,6 +153,22 @@ fn runs_count_as_piled_up_only_if_an_earlier_merge_was_due() {
 }
 
 #[test]
+fn rewrite_waits_while_flushed_runs_pile_up_until_the_table_has_doubled() {
+    let is_rewritten = |merged_bytes, flushed: u8| {
+        let old = [(9, 100_000), (1, merged_bytes)].into_iter();
+        let runs = (1..).zip(old.chain((0..flushed).map(|_| (0, 1_000))));
+        let runs = runs.map(|(age, (level, bytes))| meta(age, Table::Users, 0, level, age.into(), bytes));
+        plan_merges(&Manifest::default().change(&[], runs)).pop().unwrap().has_oldest
+    };
+    assert!(is_rewritten(60_000, 7));
+    assert!(!is_rewritten(60_000, 8));
+    assert!(is_rewritten(68_000, 0), "after the merge of the flushed runs");
+    assert!(!is_rewritten(91_000, 8));
+    assert!(is_rewritten(92_000, 8));
+    assert!(is_rewritten(1_000, 51), "a merge of the flushed runs would save little");
+}
+
+#[test]
 fn replaced_runs_are_rewritten_once_the_newer_ones_weigh_half() {
     let run = |level, age, kilobytes: u64| (Table::Users, 0, level, age, kilobytes * 1_000);
     check_plan(&[run(0, 1, 9)], None);

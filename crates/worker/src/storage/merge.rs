@@ -27,8 +27,9 @@ const LOOK_MS: u64 = iris_types::limits::EXPIRY_CHECK_INTERVAL_MS;
 /// Milliseconds until a merge or an expiry is repeated that failed because the disk was full or did not answer.
 const RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
 
-/// Number of calls of merges among which one follows the rotation of [`MergeOrder`].
-const CALLS_PER_ROTATION: u64 = 8; // layout
+/// One call of merges in this many follows the rotation of [`MergeOrder`]. Such calls are rare, because under full load a
+/// merge costs less per run if it waits.
+const CALLS_PER_ROTATION: u64 = 32; // layout
 
 /// A run of users or conversations counts as this many runs in [`MergeOrder`].
 const STATE_RUN_WEIGHT: usize = 3; // layout
