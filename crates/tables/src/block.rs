@@ -92,15 +92,15 @@ impl BlockWriter {
         shared
     }
 
-    /// Returns the finished block, and starts an empty one.
-    pub(crate) fn take(&mut self) -> Vec<u8> {
-        let length = self.length();
-        let mut bytes = std::mem::replace(&mut self.bytes, Vec::with_capacity(length));
+    /// Passes the finished block to `store`, and starts an empty one in the same buffer, which is in the processor's cache.
+    pub(crate) fn finish<T>(&mut self, store: impl FnOnce(&[u8]) -> T) -> T {
         let count = (self.groups.len() / GROUP_BYTES) as u16;
-        bytes.append(&mut self.groups);
-        bytes.extend_from_slice(&count.to_be_bytes());
+        self.bytes.append(&mut self.groups);
+        self.bytes.extend_from_slice(&count.to_be_bytes());
+        let stored = store(&self.bytes);
+        self.bytes.clear();
         self.rows = 0;
-        bytes
+        stored
     }
 }
 
@@ -351,7 +351,7 @@ mod tests {
     fn block(count: u32) -> Bytes {
         let mut writer = BlockWriter::default();
         (0..count).for_each(|n| _ = writer.push(format!("key-{:03}", 2 * n).as_bytes(), &[n as u8; 3]));
-        writer.take().into()
+        writer.finish(Bytes::copy_from_slice)
     }
 
     /// Returns the number of the row at this position, counted from 0, in a block made by [`block`]. Checks that its
@@ -393,7 +393,7 @@ mod tests {
             let (keys, mut writer): (Vec<_>, _) =
                 (all.iter().skip(1).step_by(step).collect(), BlockWriter::default());
             keys.iter().for_each(|key| _ = writer.push(key, b"value"));
-            let block = Bytes::from(writer.take());
+            let block = writer.finish(Bytes::copy_from_slice);
             for key in &all {
                 let found = |rows: Result<Option<Rows>, Malformed>| rows.unwrap().map(|rows| rows.key);
                 let (keys, block) = (|| keys.iter().copied().cloned(), || block.clone());

@@ -145,7 +145,7 @@ impl PartBuilder {
     pub(crate) fn finish(mut self) -> BuiltRun {
         let mut node = Vec::new();
         let levels = if self.blocks.is_empty() {
-            put_node(&mut node, &self.prefixes, self.bits, &self.rows.take());
+            self.rows.finish(|rows| put_node(&mut node, &self.prefixes, self.bits, rows));
             0
         } else {
             self.close_rows();
@@ -165,7 +165,7 @@ impl PartBuilder {
     }
 
     fn close_rows(&mut self) {
-        let rows = self.packer.pack(&self.rows.take());
+        let rows = self.rows.finish(|rows| self.packer.pack(rows));
         let block = self.store(rows);
         if !self.lower.is_empty() && !self.lower.has_room(&self.separator, self.prefixes.len()) {
             self.close_lower();

@@ -21,16 +21,17 @@ type BlockId = (RunName, u32);
 pub struct BlockCache {
     capacity: usize,
     bytes: usize,
-    places: HashMap<BlockId, usize, FixedState>,
-    entries: Vec<Option<Entry>>,
-    /// Indexes of the empty slots in `entries`, which new blocks reuse.
+    /// The blocks are in the map itself, because each further step of a lookup would miss the processor's cache.
+    entries: HashMap<BlockId, Entry, FixedState>,
+    /// The blocks in the order in which the hand passes them.
+    clock: Vec<Option<BlockId>>,
+    /// Indexes of the empty slots in `clock`, which new blocks reuse.
     free: Vec<usize>,
     hand: usize,
 }
 
 #[derive(Debug)]
 struct Entry {
-    id: BlockId,
     block: Bytes,
     kind: BlockKind,
     /// Number of passes of the clock algorithm's hand that this block still survives. Each lookup resets it.
@@ -41,20 +42,12 @@ impl BlockCache {
     /// Creates a cache for at most `capacity` bytes. With 0 it keeps nothing.
     #[must_use]
     pub fn new(capacity: usize) -> Self {
-        Self {
-            capacity,
-            bytes: 0,
-            places: HashMap::default(),
-            entries: Vec::new(),
-            free: Vec::new(),
-            hand: 0,
-        }
+        Self { capacity, bytes: 0, entries: HashMap::default(), clock: Vec::new(), free: Vec::new(), hand: 0 }
     }
 
     #[must_use]
     pub fn lookup(&mut self, run: RunName, block: u32) -> Option<&Bytes> {
-        let place = *self.places.get(&(run, block))?;
-        let entry = self.entries.get_mut(place)?.as_mut()?;
+        let entry = self.entries.get_mut(&(run, block))?;
         entry.rounds = 1 + rounds(entry.kind);
         Some(&entry.block)
     }
@@ -63,30 +56,26 @@ impl BlockCache {
     pub fn insert(&mut self, run: RunName, block: u32, kind: BlockKind, bytes: Bytes) {
         let size = bytes.len() + ENTRY_OVERHEAD_BYTES;
         let id = (run, block);
-        if size > self.capacity || self.places.contains_key(&id) {
+        if size > self.capacity || self.entries.contains_key(&id) {
             return;
         }
         while self.bytes + size > self.capacity {
             self.advance_hand();
         }
         // The free place lies right behind the hand, so the hand passes all other blocks before it reaches the new one.
-        let place = self.free.pop().unwrap_or(self.entries.len());
-        let entry = Some(Entry { id, block: bytes, kind, rounds: rounds(kind) });
-        match self.entries.get_mut(place) {
-            Some(free) => *free = entry,
-            None => self.entries.push(entry),
+        match self.free.pop().and_then(|place| self.clock.get_mut(place)) {
+            Some(free) => *free = Some(id),
+            None => self.clock.push(Some(id)),
         }
-        self.places.insert(id, place);
+        self.entries.insert(id, Entry { block: bytes, kind, rounds: rounds(kind) });
         self.bytes += size;
     }
 
     /// Removes the blocks of the runs for which `is_dropped` returns `true`, so that they do not displace useful blocks.
     pub fn remove_runs(&mut self, is_dropped: impl Fn(RunName) -> bool) {
-        for (place, slot) in self.entries.iter_mut().enumerate() {
-            if let Some(entry) = slot.take_if(|entry| is_dropped(entry.id.0)) {
-                self.bytes -= entry.block.len() + ENTRY_OVERHEAD_BYTES;
-                self.places.remove(&entry.id);
-                self.free.push(place);
+        for place in 0..self.clock.len() {
+            if self.clock[place].is_some_and(|(run, _)| is_dropped(run)) {
+                self.evict(place);
             }
         }
     }
@@ -101,15 +90,18 @@ impl BlockCache {
     /// Then moves on to the next position.
     fn advance_hand(&mut self) {
         let place = self.hand;
-        self.hand = if place + 1 < self.entries.len() { place + 1 } else { 0 };
-        // There is always an entry at the hand, because `insert` evicts only while the cache contains blocks.
-        let Some(slot) = self.entries.get_mut(place) else { return };
-        if let Some(entry) = slot.take_if(|entry| entry.rounds == 0) {
+        self.hand = if place + 1 < self.clock.len() { place + 1 } else { 0 };
+        match self.clock.get(place).and_then(|id| self.entries.get_mut(id.as_ref()?)) {
+            Some(entry) if entry.rounds > 0 => entry.rounds -= 1,
+            _ => self.evict(place),
+        }
+    }
+
+    /// Removes the block in a slot of `clock`, unless the slot is empty.
+    fn evict(&mut self, place: usize) {
+        if let Some(entry) = self.clock.get_mut(place).and_then(|id| self.entries.remove(&id.take()?)) {
             self.bytes -= entry.block.len() + ENTRY_OVERHEAD_BYTES;
-            self.places.remove(&entry.id);
             self.free.push(place);
-        } else if let Some(entry) = slot {
-            entry.rounds -= 1;
         }
     }
 }

@@ -152,7 +152,7 @@ impl RunSet {
         let batches = sizes.map_while(move |size| {
             let batch: Vec<_> = candidates.by_ref().take(size).collect();
             let runs = batch.iter().flat_map(|sequence| sequence.parts.first());
-            open_together(runs.filter(|run| !run.is_excluded(range, blocks)), blocks);
+            open_together(runs.filter(|run| size > 1 && !run.is_excluded(range, blocks)), blocks);
             (!batch.is_empty()).then_some(batch)
         });
         batches.flatten().filter_map(move |sequence| Cursor::open(sequence, range, blocks).transpose())

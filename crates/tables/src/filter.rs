@@ -7,7 +7,9 @@
 
 use std::sync::Arc;
 
-use iris_types::limits::{FILTER_BITS_PER_PREFIX, NEWER_FILTER_BITS_PER_PREFIX};
+use iris_types::limits::{
+    CONVERSATION_FILTER_BITS_PER_PREFIX, FILTER_BITS_PER_PREFIX, NEWER_FILTER_BITS_PER_PREFIX,
+};
 
 use crate::Table;
 
@@ -55,6 +57,8 @@ impl FilterBits {
     pub(crate) const fn of(table: Table, is_oldest: bool) -> Self {
         Self(if table.is_replaced() && !is_oldest {
             NEWER_FILTER_BITS_PER_PREFIX
+        } else if matches!(table, Table::Conversations) {
+            CONVERSATION_FILTER_BITS_PER_PREFIX
         } else {
             FILTER_BITS_PER_PREFIX
         })

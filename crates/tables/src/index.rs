@@ -99,7 +99,7 @@ impl NodeWriter {
 
     /// Appends the finished node to `into`, and starts an empty node.
     pub(crate) fn take(&mut self, into: &mut Vec<u8>) {
-        put_node(into, &self.prefixes, self.bits, &self.children.take());
+        self.children.finish(|children| put_node(into, &self.prefixes, self.bits, children));
         self.prefixes.clear();
     }
 }

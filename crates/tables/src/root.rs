@@ -21,6 +21,7 @@ use crate::codec::{Reader, put_prefixed, put_varint};
 use crate::cursor::KeyRange;
 use crate::filter::{KeptFilter, PrefixHash};
 use crate::index::{Node, read_child};
+use crate::key::Head;
 
 /// Maximum number of levels in the index of a run. Two levels are enough for the largest run.
 const LEVELS_MAX: u8 = 2; // layout
@@ -40,7 +41,7 @@ pub(crate) struct Root {
     pub(crate) index: Option<Bytes>,
     /// Offset of the top node of the index in the run's last block.
     pub(crate) node_at: usize,
-    /// Nodes of the lower level of the index, each with its separator, so that a lookup goes straight to the one filter
+    /// Nodes of the lower level of the index, so that a lookup goes straight to the one filter
     /// that it needs. Empty unless the index has two levels and the table has the state of users or conversations.
     children: Box<[Child]>,
 }
@@ -81,10 +82,11 @@ impl Root {
     /// Returns the node of the lower level of the index that has all rows of a range. `None` if the range may have rows
     /// below several nodes, or if the nodes are not listed in memory.
     pub(crate) fn only_child_for(&self, keys: KeyRange<'_>) -> Option<BlockRef> {
-        let after = self.children.partition_point(|(separator, _)| **separator <= *keys.from);
+        // Keys with equal heads may be in any order, so only strict comparisons count.
+        let (from, to) = (Head::of(keys.from), Head::of(keys.to?));
+        let after = self.children.partition_point(|(separator, _)| *separator < from);
         let (_, child) = self.children.get(after.checked_sub(1)?)?;
-        let to = keys.to?;
-        self.children.get(after).is_none_or(|(next, _)| to <= &**next).then_some(*child)
+        self.children.get(after).is_none_or(|(next, _)| to < *next).then_some(*child)
     }
 
     /// Decodes the top node of the run's index from `block`, the last block of the run.
@@ -100,20 +102,19 @@ impl Root {
 
     /// Returns the memory that the root takes, in bytes.
     pub(crate) fn bytes(&self) -> usize {
-        let children: usize = self.children.iter().map(|child| size_of_val(child) + child.0.len()).sum();
-        let index = self.index.as_ref().map_or(0, Bytes::len) + children;
+        let index = self.index.as_ref().map_or(0, Bytes::len) + size_of_val(&*self.children);
         size_of::<Self>() + self.first_key.len() + self.last_key.len() + self.filter.bytes() + index
     }
 }
 
-/// A node of the lower level of an index: its separator, and its position in the run.
-type Child = (Box<[u8]>, BlockRef);
+/// A node of the lower level of an index: the head of its separator, and its position in the run.
+type Child = (Head, BlockRef);
 
 /// Decodes the children of the top node of an index, which is in the block at `at`.
 fn children(at: BlockRef, node: &Node) -> Result<Box<[Child]>, Malformed> {
     let (mut row, mut children) = (Rows::first(node.rows.clone())?, Vec::new());
     loop {
-        children.push((row.key().into(), read_child(at, row.value())?));
+        children.push((Head::of(row.key()), read_child(at, row.value())?));
         if !row.next()? {
             return Ok(children.into());
         }
@@ -130,4 +131,23 @@ pub(crate) fn encode(meta: &RunMeta, first_key: &[u8], last_key: &[u8], levels: 
     put_prefixed(&mut bytes, last_key);
     bytes.push(levels);
     bytes
+}
+
+#[cfg(test)]
+mod tests {
+    use iris_types::RunName;
+
+    use super::*;
+
+    #[test]
+    fn no_child_is_chosen_if_only_the_ends_of_long_keys_decide() {
+        let long = |end: u8| [&[b'm'; 40][..], &[end]].concat();
+        let at = |number| BlockRef { run: RunName([0; 16]), number, offset: 0, length: 0 };
+        let children = Box::new([(Head::of(b""), at(0)), (Head::of(&long(5)), at(1))]);
+        let (first_key, last_key, filter) = Default::default();
+        let root = Root { first_key, last_key, levels: 2, filter, index: None, node_at: 0, children };
+        let child = |from: &[u8], to: &[u8]| root.only_child_for(KeyRange { from, to: Some(to) });
+        assert_eq!([child(b"a", b"b"), child(b"x", b"y")], [Some(at(0)), Some(at(1))]);
+        assert_eq!([child(b"a", &long(7)), child(&long(1), &long(2)), child(&long(6), &long(7))], [None; 3]);
+    }
 }

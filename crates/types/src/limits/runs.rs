@@ -23,8 +23,11 @@ pub const READ_AHEAD_RUNS: usize = 16;
 /// hundred lookups of a user or conversation without rows in the run reads a block in vain.
 pub const FILTER_BITS_PER_PREFIX: usize = 10;
 /// The same for the newer runs of tables whose rows are overwritten: one lookup in a thousand reads a block in vain. Every
-/// lookup asks all of these runs, although together they have at most a third of the rows.
+/// lookup asks all of these runs, although together they have at most half of the rows.
 pub const NEWER_FILTER_BITS_PER_PREFIX: usize = 16;
+/// The same for the oldest runs of conversations: one lookup in five hundred. The first message of every conversation asks
+/// them for rows that they do not have.
+pub const CONVERSATION_FILTER_BITS_PER_PREFIX: usize = 14;
 /// Maximum size in bytes of a run's Bloom filter that is kept in memory. Runs with such small filters are new, and are
 /// read most often.
 pub const ROOT_FILTER_BYTES_MAX: usize = 4 * 1_024;
@@ -57,7 +60,7 @@ pub const MERGED_PER_LOGGED_BYTE: u64 = 4;
 pub const MERGE_BYTES_MAX: u64 = 512 * 1_024 * 1_024;
 /// Size ratio that starts a full merge in tables whose rows are overwritten. The oldest runs are merged with all newer
 /// runs once they are at most this many times as large as the newer runs together. Outdated rows therefore take at most
-/// half as much space as current ones.
+/// half as much space as current ones, or as much while merges are behind.
 pub const REPLACED_MERGE_RATIO_MAX: u64 = 2;
 /// Total input in bytes up to which merges or expiries of several vnodes are combined in one call of a worker. A single
 /// merge may be larger.
