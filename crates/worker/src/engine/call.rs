@@ -9,6 +9,7 @@ use iris_store::{Appended, Change, Compared, Copies, LogEnd, LogInfo, Resolved, 
 use iris_tables::{
     BuiltRun, Direction, Limit, MemTable, MergePlan, RunMeta, RunSet, Table, TableError, Window, WrittenRun,
 };
+use iris_types::limits::PAGE_BYTES_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::{
     ChunkId, ConversationId, Epoch, LogId, MessageId, Offset, Position, RunName, Timestamp, UserId, VnodeId,
@@ -244,6 +245,9 @@ pub(crate) struct RepairVnode {
 pub(crate) struct Read {
     pub(crate) runs: RunSet,
     pub(crate) what: ReadWhat,
+    /// Number of the newest messages to read into the block cache, if `what` is the state of their conversation. The page
+    /// that waits for the state then needs no call of its own. 0 for all other reads.
+    pub(crate) prefetched_messages: usize,
 }
 
 #[derive(Debug)]
@@ -284,10 +288,21 @@ impl ReadWhat {
         direction: Direction,
         limit: Limit,
     ) -> Self {
-        let oldest = if direction == Direction::Forward { memory.first() } else { memory.last() };
-        let to = oldest.map_or(keys.end, |(key, _)| key.clone());
+        let to = end_in_runs(memory, &keys.end, direction).clone();
         Self::Range { table, from: keys.start, to, direction, limit, is_dense: true }
     }
+}
+
+/// Returns the limit for the read of a page of at most `rows` rows.
+pub(crate) const fn page_limit(rows: usize) -> Limit {
+    Limit { rows, bytes: 2 * PAGE_BYTES_MAX }
+}
+
+/// Returns the key before which a range of numbered rows is in runs. The range ends at `end`, and `memory` has its rows from
+/// memory tables, in `direction`.
+pub(crate) fn end_in_runs<'a>(memory: &'a [Row], end: &'a Bytes, direction: Direction) -> &'a Bytes {
+    let oldest = if direction == Direction::Forward { memory.first() } else { memory.last() };
+    oldest.map_or(end, |(key, _)| key)
 }
 
 #[derive(Debug)]

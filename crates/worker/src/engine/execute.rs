@@ -8,7 +8,7 @@ use iris_tables::{
     Blocks, BuiltRun, Direction, Limit, Manifest, MemTable, RunSet, Table, TableError, Window, WrittenRun,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{LogId, MessageId, Offset, RunName, Timestamp, VnodeId};
+use iris_types::{ConversationId, LogId, MessageId, Offset, RunName, Seq, Timestamp, VnodeId};
 use iris_vnode::page::Row;
 use iris_vnode::stream_ends::StreamEnds;
 use iris_vnode::{Map, rows};
@@ -16,7 +16,7 @@ use iris_vnode::{Map, rows};
 use crate::engine::blocks::{EngineBlocks, SharedCache};
 use crate::engine::call::{
     Call, CallResult, Expire, ExpireVnode, Flush, FlushVnode, Loaded, Outcome, PendingRows, Read, ReadResult,
-    ReadWhat, Survey, Trimmed, Work,
+    ReadWhat, Survey, Trimmed, Work, page_limit,
 };
 use crate::engine::{directory, members, merge, ownership, recover, repair};
 
@@ -158,9 +158,26 @@ fn load_all(reads: &[Read], blocks: &dyn Blocks) -> Loaded {
     let mut loaded = Loaded { results: Vec::with_capacity(reads.len()), pages_of_all_runs: 0 };
     for read in reads {
         let result = load(read, blocks, &mut loaded.pages_of_all_runs);
+        if let (1.., Ok(ReadResult::Rows(state))) = (read.prefetched_messages, &result) {
+            prefetch_messages(read, state, blocks);
+        }
         loaded.results.push(result);
     }
     loaded
+}
+
+/// Reads the newest messages of the conversation with the rows `state` into the block cache. Errors are left to the read of
+/// the page, because the conversation can be used without its old messages.
+fn prefetch_messages(read: &Read, state: &[Row], blocks: &dyn Blocks) {
+    if let Some((key, head)) = state.first()
+        && let Some(id) = key.first_chunk().copied().map(ConversationId)
+        && *key == rows::conversation_key(id)
+        && let Ok((last, _)) = rows::read_conversation(head.clone())
+    {
+        let [from, to] = [1, last.0.saturating_add(1)].map(|seq| rows::message_key(id, Seq(seq)));
+        let limit = page_limit(read.prefetched_messages);
+        let _ = read.runs.scan_dense(Table::Messages, &from, &to, Direction::Backward, limit, blocks);
+    }
 }
 
 fn load(read: &Read, blocks: &dyn Blocks, pages_of_all_runs: &mut u64) -> Result<ReadResult, TableError> {

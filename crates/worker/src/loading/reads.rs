@@ -1,6 +1,8 @@
 //! Calls that read rows for all parts of the worker.
 
 use iris_tables::{Direction, TableError, overlay};
+use iris_types::limits::PAGE_ITEMS_MAX;
+use iris_types::request::HistoryFrom;
 use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::page::Row;
 
@@ -40,12 +42,19 @@ pub(crate) fn push_read(
     let Some(runs) = vnodes.get(vnode).map(|hosted| hosted.runs.clone()) else {
         return cx.defect("a read of a vnode that is not on this worker");
     };
-    cx.loading.reads.push((target, Read { runs, what }));
+    cx.loading.reads.push((target, Read { runs, what, prefetched_messages: 0 }));
 }
 
 pub(crate) fn issue_loads(vnodes: &mut Vnodes, cx: &mut Context) {
     let mut reads = std::mem::take(&mut cx.loading.reads);
-    let for_pages = reads.extract_if(.., |(purpose, _)| is_for_page(vnodes, purpose)).collect();
+    let mut for_pages: Vec<_> = reads.extract_if(.., |(purpose, _)| is_for_page(vnodes, purpose)).collect();
+    for (purpose, read) in &mut for_pages {
+        if let Some(ConversationCommand::ReadHistory(page)) = waiting_command(vnodes, purpose)
+            && page.from == HistoryFrom::Latest
+        {
+            read.prefetched_messages = usize::from(page.limit).min(PAGE_ITEMS_MAX);
+        }
+    }
     issue(cx, for_pages, ReadsFor::Pages);
     issue(cx, reads, ReadsFor::Decisions);
     cx.statistics.waiting = cx.loading.waiting as u64;
@@ -62,6 +71,12 @@ fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
     }
 }
 
+/// Returns the first command that waits for the load of a conversation. `None` for reads with another purpose.
+fn waiting_command<'a>(vnodes: &'a Vnodes, purpose: &LoadPurpose) -> Option<&'a ConversationCommand> {
+    let LoadPurpose::Conversation { slot, .. } = purpose else { return None };
+    Some(&vnodes.conversations.get(*slot)?.queue.front()?.command)
+}
+
 /// Returns `true` if the read serves a request for a page: it gets the page's rows, a message to which they refer, or
 /// the conversation whose history or key log is requested. Such reads run on other threads than the reads for
 /// decisions.
@@ -71,15 +86,10 @@ fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
         | LoadPurpose::Message { .. }
         | LoadPurpose::Directory { .. }
         | LoadPurpose::Keys { .. } => true,
-        LoadPurpose::Conversation { slot, .. } => {
-            let next = vnodes.conversations.get(*slot).and_then(|state| state.queue.front());
-            next.is_some_and(|next| {
-                matches!(
-                    next.command,
-                    ConversationCommand::ReadHistory(_) | ConversationCommand::ReadKeyLog(_)
-                )
-            })
-        }
+        LoadPurpose::Conversation { .. } => matches!(
+            waiting_command(vnodes, purpose),
+            Some(ConversationCommand::ReadHistory(_) | ConversationCommand::ReadKeyLog(_))
+        ),
         LoadPurpose::User { .. }
         | LoadPurpose::UserConversation { .. }
         | LoadPurpose::AcknowledgedEntries { .. }

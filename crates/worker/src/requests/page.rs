@@ -4,7 +4,6 @@
 use iris_tables::{Limit, TableError, overlay};
 use iris_types::ErrorCode;
 use iris_types::keys::KeyAnswer;
-use iris_types::limits::PAGE_BYTES_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_vnode::page::Row;
@@ -13,7 +12,7 @@ use iris_vnode::{ChunkNumber, read_history, read_inbox};
 
 use crate::commands::Caller;
 use crate::context::Context;
-use crate::engine::call::{ReadResult, ReadWhat};
+use crate::engine::call::{ReadResult, ReadWhat, end_in_runs, page_limit};
 use crate::loading::reads::{push_read, refusal_of};
 use crate::loading::state::{KeyLogRead, LoadPurpose, Page, PageKind, RowRange};
 use crate::memory::vnodes::Vnodes;
@@ -49,7 +48,7 @@ fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> 
         return None;
     };
     let range = &rows.keys.start[..]..&rows.keys.end[..];
-    let limit = Limit { rows: rows.count, bytes: 2 * PAGE_BYTES_MAX };
+    let limit = page_limit(rows.count);
     if is_planted(Bug::PageReadsRunsFirst) {
         read_runs(vnodes, cx, page, limit);
         return None;
@@ -57,6 +56,14 @@ fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> 
     let memory = hosted.rows(rows.table, range.clone(), rows.direction, rows.count);
     let found = if rows.is_covered_by(&memory) {
         Some(Vec::new())
+    } else if matches!(page.kind, PageKind::History { .. }) {
+        let end = end_in_runs(&memory, &rows.keys.end, rows.direction);
+        let cached =
+            hosted.runs.scan_dense(rows.table, range.start, end, rows.direction, limit, &cx.block_cache);
+        cached.ok().map(|cached| {
+            cx.statistics.pages_of_all_runs += u64::from(cached.has_read_all_runs);
+            cached.rows
+        })
     } else {
         hosted.scan_without_blocks(rows.table, range, rows.direction, limit)
     };

@@ -17,10 +17,11 @@ fn evicted_state_is_loaded_without_a_call_once_its_blocks_are_cached() {
     // A read of the history changes no row, so the conversation can only come from runs.
     assert_eq!(world.history("alice", "bob", 50).len(), 1);
     let cold = loads(&world);
-    assert!(cold > before + 1, "the state is read by calls, and then the page");
+    assert_eq!(cold, before + 1, "one call reads the state and the blocks of the page");
     world.pass(1);
     assert_eq!(world.statistics(|statistics| statistics.state_bytes), 0, "the conversation is evicted again");
     assert_eq!(world.history("alice", "bob", 50).len(), 1);
-    assert_eq!(loads(&world), cold + 1, "only the page itself is read by a call");
+    assert_eq!(loads(&world), cold, "the page comes from the cache, too");
     assert_eq!(world.send("alice", "bob", "two").seq, Seq(2));
+    assert_eq!(world.history("alice", "bob", 50).len(), 2, "from a memory table and a cached run");
 }
