@@ -437,6 +437,11 @@ mod tests {
     use super::*;
 
     #[test]
+    fn turns_grow_only_with_a_backlog() {
+        assert_eq!([0, 500, 1_600, 100_000].map(turn_length), [32, 32, 100, 1_024]);
+    }
+
+    #[test]
     fn intake_pause_ends_when_memory_stays_full() {
         let mut pause = IntakePause::default();
         let (start, end) = (Monotonic(5), Monotonic(5 + INTAKE_PAUSE_MS_MAX));
