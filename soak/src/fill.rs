@@ -25,7 +25,7 @@ use serde_json::json;
 
 use crate::filler::{Filler, Recipients};
 use crate::options::Fill;
-use crate::page_reader::{PAGES_PER_SECOND, read_during};
+use crate::page_reader::{ColdConversation, PAGES_PER_SECOND, read_during};
 
 /// Maximum number of unacknowledged messages of all senders together.
 const IN_FLIGHT: usize = 100_000;
@@ -140,7 +140,7 @@ impl Run {
         filler.cursors.iter_mut().zip(cursors).for_each(|(stored, cursor)| *stored = *cursor);
         let (progress, random) = (Progress::new(clock), fastrand::Rng::with_seed(seed));
         let mut run = Self { clock, target, generator, filler, progress, names, random };
-        run.log_in(senders, cursors)?;
+        run.log_in(senders)?;
         Ok(run)
     }
 
@@ -245,7 +245,7 @@ impl Run {
         self.filler.forget_devices();
         let senders = self.names.len().div_ceil(2).min(SENDERS_AFTER);
         let [first, second] = self.conversations_to_read(load, senders)?;
-        self.log_in(senders, &[])?;
+        self.log_in(senders)?;
         let (rate, mut cold) = (load.rate.unwrap_or(RATE), self.remembered_of(senders));
         let mut cold_later = cold.split_off(cold.len() / 2);
         let at_light_load = read_during(self.target.access(load, 1)?, self.random.u64(..), first, || {
@@ -282,14 +282,19 @@ impl Run {
     }
 
     /// Returns old conversations of the users after the first `senders`, for two measurements.
-    fn conversations_to_read(&mut self, load: &Load, senders: usize) -> Result<[Vec<[UserId; 2]>; 2]> {
+    fn conversations_to_read(&mut self, load: &Load, senders: usize) -> Result<[Vec<ColdConversation>; 2]> {
         let remembered = self.filler.remembered.iter();
         let mut conversations: Vec<_> = remembered
             .filter(|message| message.sender >= senders && message.is_acknowledged())
-            .filter_map(|message| Some([self.names.get(message.sender)?.clone(), message.to.clone()]))
+            .map(|message| (message.sender, message.to.clone()))
             .collect();
         conversations.sort();
         conversations.dedup();
+        let cold = |(sender, other): (usize, UserId)| {
+            let (user, cursor) = (self.names.get(sender)?.clone(), *self.filler.cursors.get(sender)?);
+            Some(ColdConversation { user, cursor, other })
+        };
+        let mut conversations: Vec<_> = conversations.into_iter().filter_map(cold).collect();
         ensure!(conversations.len() >= 2, "no old conversations to read: use more --senders or --messages");
         self.random.shuffle(&mut conversations);
         conversations.truncate(usize::try_from(2 * load.seconds * u64::from(PAGES_PER_SECOND))?);
@@ -360,15 +365,15 @@ impl Run {
         self.wait_until("waiting for answers", Filler::is_answered, |_| "waiting for answers".to_owned())
     }
 
-    /// Logs in the first `senders` users. Their devices continue at `cursors`, or have new databases if it is empty.
-    fn log_in(&mut self, senders: usize, cursors: &[Cursor]) -> Result<()> {
+    /// Logs in the first `senders` users. Their devices continue at their stored cursors.
+    fn log_in(&mut self, senders: usize) -> Result<()> {
         let device = DeviceId::new("bench")?;
         let mut started = 0;
         while self.filler.synced < senders {
             while started < senders && started - self.filler.synced.min(started) < LOGINS_AT_ONCE {
                 let Some(name) = self.names.get(started) else { break };
                 let index = self.generator.add(name.clone(), device.clone());
-                let cursor = cursors.get(index).copied().unwrap_or_default();
+                let cursor = self.filler.cursors.get(index).copied().unwrap_or_default();
                 self.generator.start(index, Restored { cursor, ..Restored::default() });
                 started += 1;
             }

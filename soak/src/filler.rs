@@ -174,7 +174,7 @@ impl Filler {
         self.senders.iter().all(|sender| sender.sends.is_empty() && sender.pages.is_empty())
     }
 
-    /// Removes the state of all devices, because they start again with empty databases.
+    /// Removes the state of all devices except their cursors, because they start again with empty outboxes.
     pub(crate) fn forget_devices(&mut self) {
         self.senders.iter_mut().for_each(|sender| *sender = Sender::default());
         self.synced = 0;

@@ -12,7 +12,7 @@ use iris_bench::schedule::Schedule;
 use iris_bench::tally::Latency;
 use iris_client_core::{ClientEvent, QueryNumber, Restored};
 use iris_protocol::ServerFrame;
-use iris_types::{DeviceId, UserId};
+use iris_types::{Cursor, DeviceId, UserId};
 
 use crate::filler::newest_page;
 
@@ -21,12 +21,19 @@ pub(crate) const PAGES_PER_SECOND: u32 = 20;
 /// Time in microseconds without an answer after which the scenario fails.
 const WAIT_US_MAX: u64 = 60_000_000;
 
-/// Logs in the first user of each of the direct `conversations`. Then reads the newest page of one after the other, while
+/// A direct conversation to read, and the cursor that the device of its reader, `user`, has stored.
+pub(crate) struct ColdConversation {
+    pub(crate) user: UserId,
+    pub(crate) cursor: Cursor,
+    pub(crate) other: UserId,
+}
+
+/// Logs in the reader of each of the `conversations`. Then reads the newest page of one after the other, while
 /// `load` runs. Returns the latencies, counted from the time for which each page was scheduled.
 pub(crate) fn read_during(
     access: Access,
     seed: u64,
-    conversations: Vec<[UserId; 2]>,
+    conversations: Vec<ColdConversation>,
     load: impl FnOnce() -> Result<()>,
 ) -> Result<Latency> {
     let (logged_in, start) = std::sync::mpsc::sync_channel(1);
@@ -63,7 +70,7 @@ struct Answers {
 }
 
 impl PageReader {
-    fn new(access: Access, seed: u64, conversations: Vec<[UserId; 2]>) -> Result<Self> {
+    fn new(access: Access, seed: u64, conversations: Vec<ColdConversation>) -> Result<Self> {
         let (clock, device) = (Stopwatch::start(), DeviceId::new("bench")?);
         let answers = Answers {
             synced: BTreeSet::new(),
@@ -74,10 +81,10 @@ impl PageReader {
         let mut reader =
             Self { clock, generator: Generator::new(access, clock, seed)?, unread: Vec::new(), answers };
         let mut devices = BTreeMap::new();
-        for [user, other] in conversations {
+        for ColdConversation { user, cursor, other } in conversations {
             let index = *devices.entry(user).or_insert_with_key(|user| {
                 let index = reader.generator.add(user.clone(), device.clone());
-                reader.generator.start(index, Restored::default());
+                reader.generator.start(index, Restored { cursor, ..Restored::default() });
                 index
             });
             reader.wait_until(|answers| answers.synced.contains(&index))?;
