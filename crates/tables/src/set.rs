@@ -15,7 +15,7 @@ use crate::root::Root;
 use crate::run::{Run, WrittenRun, open_together};
 use crate::scan::Page;
 use crate::sequence::{Sequence, Summary, continues, front};
-use crate::{Blocks, Direction, Limit, Manifest, RunMeta, Table, TableError, Window};
+use crate::{BlockKind, Blocks, Direction, Limit, Manifest, RunMeta, Table, TableError, Window};
 
 /// A snapshot of the runs in a manifest, from which rows are read. It never changes, and clones are cheap. The root of
 /// each run is read at its first use and stays in memory. The store must not delete the runs while a snapshot is in
@@ -113,6 +113,28 @@ impl RunSet {
     pub fn read_roots(&self, table: Table, blocks: &dyn Blocks) {
         let runs = self.sequences(table, None).flat_map(|sequence| sequence.parts.first());
         open_together(runs.filter(|run| run.known_root().is_none()), blocks);
+    }
+
+    /// Reads the roots of a table, and the blocks directly below them, newest first, so that `blocks` can cache them. Blocks of
+    /// rows are read only if `lowest` is their kind. Stops when the blocks below the roots have used up `budget` bytes, and
+    /// returns the rest of it. Skips what cannot be read.
+    pub fn preload(&self, table: Table, lowest: BlockKind, mut budget: usize, blocks: &dyn Blocks) -> usize {
+        self.read_roots(table, blocks);
+        for run in self.sequences(table, None).flat_map(|sequence| sequence.parts) {
+            let (kind, node) = match (run.top_node(blocks), lowest) {
+                (Ok((Root { levels: 2, .. }, node)), _) => (BlockKind::Index, node),
+                (Ok((Root { levels: 1, .. }, node)), BlockKind::Rows) => (BlockKind::Rows, node),
+                _ => continue,
+            };
+            for at in run.children(run.last_block(), node).unwrap_or_default() {
+                if budget == 0 {
+                    return 0;
+                }
+                let bytes = blocks.read_one(at, kind).map_or(at.length as usize, |block| block.len());
+                budget = budget.saturating_sub(bytes);
+            }
+        }
+        budget
     }
 
     /// Returns the greatest key of a run.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use iris_types::limits::CLOCK_STEP_MS;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Monotonic, RunName, Timestamp};
+use iris_types::{Monotonic, RunName, Timestamp, VnodeId};
 use iris_vnode::{Map, Times};
 
 use crate::admission::state::{Room, SendQuotas};
@@ -64,6 +64,7 @@ pub(crate) enum CallPurpose {
     Trim,
     DropRuns(Vec<RunName>),
     Discard,
+    WarmUp(VnodeId),
 }
 
 /// State that is shared by all parts of the worker. Each function that decides something receives it.
@@ -278,7 +279,7 @@ impl Context {
     pub(crate) fn call(&mut self, work: Work, context: CallPurpose) {
         self.last_call += 1;
         let id = CallId(self.last_call);
-        if matches!(work, Work::Load { .. } | Work::Merge { .. } | Work::Expire(_)) {
+        if matches!(work, Work::Load { .. } | Work::WarmUp { .. } | Work::Merge { .. } | Work::Expire(_)) {
             self.readers.insert(id);
         }
         self.calls.insert(id, context);

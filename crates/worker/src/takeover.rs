@@ -18,6 +18,7 @@ use crate::engine::call::{
 };
 use crate::engine::directory;
 use crate::engine::directory::{Entry, Owner};
+use crate::loading::warm_up::warm_up_next;
 use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
 use crate::output::{Output, StopReason};
@@ -434,6 +435,7 @@ impl Worker {
         }
         self.cx.statistics.index_bytes = self.vnodes.index_bytes();
         self.cx.push_output(Output::Ready);
+        warm_up_next(&self.vnodes, &mut self.cx, None);
         for (log, end) in &takeover.ends {
             if !takeover.foreign.contains(log) {
                 let before = Position(end.last.0.saturating_add(1));

@@ -17,6 +17,7 @@ const CACHE_SHARDS: usize = 16;
 #[derive(Clone, Debug, Default)]
 pub struct SharedCache {
     shards: Arc<[Mutex<BlockCache>]>,
+    capacity: usize,
 }
 
 impl SharedCache {
@@ -24,7 +25,12 @@ impl SharedCache {
     #[must_use]
     pub fn new(bytes_max: usize) -> Self {
         let shard = |_| Mutex::new(BlockCache::new(bytes_max / CACHE_SHARDS));
-        Self { shards: (0..CACHE_SHARDS).map(shard).collect() }
+        Self { shards: (0..CACHE_SHARDS).map(shard).collect(), capacity: bytes_max }
+    }
+
+    /// Returns the greatest size of the cache in bytes.
+    pub(crate) const fn capacity(&self) -> usize {
+        self.capacity
     }
 
     /// Removes the blocks of runs that are deleted.

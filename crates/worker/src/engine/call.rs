@@ -81,7 +81,7 @@ impl Call {
     pub const fn queue(&self) -> CallQueue {
         match &self.0 {
             Work::Append { .. } | Work::Resolve { .. } => CallQueue::Log,
-            Work::Load { .. } => CallQueue::Read,
+            Work::Load { .. } | Work::WarmUp { .. } => CallQueue::Read,
             Work::AwaitCopies { .. } => CallQueue::Copies,
             Work::Heartbeat(_) => CallQueue::Heartbeat,
             Work::Merge { is_overdue: true, .. } => CallQueue::OverdueMerges,
@@ -126,6 +126,7 @@ impl Call {
             Work::Expire(_) => "expire",
             Work::DropRuns(_) => "drop runs",
             Work::Discard(_) => "discard",
+            Work::WarmUp { .. } => "warm up",
         }
     }
 }
@@ -190,6 +191,11 @@ pub(crate) enum Work {
     DropRuns(Vec<RunName>),
     /// Frees memory tables on another thread, because this takes a while for large ones.
     Discard(Vec<Arc<MemTable>>),
+    /// Fills the block cache for one vnode: see [`crate::loading::warm_up`].
+    WarmUp {
+        runs: RunSet,
+        bytes_max: usize,
+    },
 }
 
 /// Input of a call that replays sealed logs: it writes the events after each vnode's checkpoint as runs.

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use iris_store::{Engine, NewRun, RunInfo, StoreError};
 use iris_tables::{
-    Blocks, BuiltRun, Direction, Limit, Manifest, MemTable, RunSet, Table, TableError, Window, WrittenRun,
+    BlockKind, Blocks, BuiltRun, Direction, Limit, Manifest, MemTable, RunSet, Table, TableError, Window,
+    WrittenRun,
 };
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{ConversationId, LogId, MessageId, Offset, RunName, Seq, Timestamp, VnodeId};
@@ -79,6 +80,10 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::Merge { merges, .. } => Outcome::Merged(merge::merge_all(merges, engine, cache)),
         Work::Expire(work) => Outcome::Expired(expire(work, engine, &uncached, &blocks)),
         Work::DropRuns(names) => Outcome::Done(drop_runs(&names, engine, cache)),
+        Work::WarmUp { runs, bytes_max } => {
+            warm_up(&runs, bytes_max, &blocks);
+            Outcome::Done(Ok(()))
+        }
         Work::Discard(tables) => {
             drop(tables);
             Outcome::Done(Ok(()))
@@ -152,6 +157,13 @@ fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, blocks: 
         Some(Ok(false)) | None => {}
     }
     Outcome::Loaded(loaded)
+}
+
+/// Reads the roots that every message asks, and about `bytes_max` bytes of filters and users.
+fn warm_up(runs: &RunSet, bytes_max: usize, blocks: &dyn Blocks) {
+    runs.preload(Table::MessageIds, BlockKind::Index, 0, blocks);
+    let left = runs.preload(Table::Conversations, BlockKind::Index, bytes_max, blocks);
+    runs.preload(Table::Users, BlockKind::Rows, left, blocks);
 }
 
 fn load_all(reads: &[Read], blocks: &dyn Blocks) -> Loaded {

@@ -5,3 +5,4 @@ pub(crate) mod reads;
 pub(crate) mod state;
 pub(crate) mod user_conversations;
 pub(crate) mod users;
+pub(crate) mod warm_up;

@@ -1,7 +1,7 @@
 //! Loads from the block cache, without a call.
 
 use iris_types::Seq;
-use iris_worker::WorkerLimits;
+use iris_worker::{SharedCache, WorkerLimits};
 
 use crate::world::*;
 
@@ -24,4 +24,25 @@ fn evicted_state_is_loaded_without_a_call_once_its_blocks_are_cached() {
     assert_eq!(loads(&world), cold, "the page comes from the cache, too");
     assert_eq!(world.send("alice", "bob", "two").seq, Seq(2));
     assert_eq!(world.history("alice", "bob", 50).len(), 2, "from a memory table and a cached run");
+}
+
+#[test]
+fn start_fills_the_cache_so_that_new_conversations_need_no_reads() {
+    let mut world = World::unstarted(WorkerLimits::default());
+    (world.vnodes, world.cache) = (2, SharedCache::new(16 << 20));
+    world.start(1);
+    let name = |number: usize| format!("user{number}");
+    for number in 0..2_000 {
+        world.send(&name(number), &name(number + 1), "old");
+    }
+    world.settle();
+    (world.hold, world.cache) = (vec!["survey"], SharedCache::new(16 << 20));
+    world.start(1);
+    let worker = world.workers.remove(0).with_block_cache(world.cache.clone());
+    world.workers.push(worker);
+    world.release();
+    for number in (0..2_000).step_by(200) {
+        world.send(&name(number), &name(number + 100), "new");
+    }
+    assert_eq!(world.statistics(|statistics| statistics.loads), 0);
 }

@@ -1,0 +1,31 @@
+//! Fills the block cache after a start, so that the first messages do not each wait for several reads.
+//!
+//! One call runs at a time, for one vnode, while the worker serves. Errors are left to the requests that need the rows.
+
+use iris_tables::Table;
+use iris_types::VnodeId;
+use iris_types::limits::INDEX_BLOCK_BYTES;
+
+use crate::context::{CallPurpose, Context, Phase};
+use crate::engine::call::Work;
+use crate::memory::vnode::Vnode;
+use crate::memory::vnodes::Vnodes;
+
+/// Starts the warm-up of the next vnode after `last` that is worth it. All vnodes together get three quarters of the cache.
+pub(crate) fn warm_up_next(vnodes: &Vnodes, cx: &mut Context, last: Option<VnodeId>) {
+    let bytes_max = cx.block_cache.capacity() / 4 * 3 / cx.config.vnodes.all().count();
+    let later = cx.config.vnodes.all().filter(|vnode| Some(*vnode) > last);
+    if bytes_max > 0
+        && !matches!(cx.phase, Phase::Draining | Phase::Drained)
+        && let Some(hosted) = later.filter_map(|vnode| vnodes.get(vnode)).find(|hosted| is_large(hosted))
+    {
+        cx.call(Work::WarmUp { runs: hosted.runs.clone(), bytes_max }, CallPurpose::WarmUp(hosted.id));
+    }
+}
+
+/// Returns `false` if a vnode has so few users and conversations that its first requests read them all.
+fn is_large(hosted: &Vnode) -> bool {
+    let runs = hosted.runs.manifest().runs().iter();
+    let state = runs.filter(|run| matches!(run.table, Table::Users | Table::Conversations));
+    state.map(|run| run.bytes).sum::<u64>() > INDEX_BLOCK_BYTES as u64
+}
