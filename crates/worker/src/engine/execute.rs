@@ -170,7 +170,9 @@ fn load_all(reads: &[Read], blocks: &dyn Blocks) -> Loaded {
     let mut loaded = Loaded { results: Vec::with_capacity(reads.len()), pages_of_all_runs: 0 };
     for read in reads {
         let result = load(read, blocks, &mut loaded.pages_of_all_runs);
-        if let (1.., Ok(ReadResult::Rows(state))) = (read.prefetched_messages, &result) {
+        if read.prefetched_messages > 0
+            && let Ok(ReadResult::Rows(state)) = &result
+        {
             prefetch_messages(read, state, blocks);
         }
         loaded.results.push(result);

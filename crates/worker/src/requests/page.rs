@@ -1,7 +1,7 @@
 //! Reads pages of inboxes, histories, key logs and conversation lists. A page combines committed rows from memory tables
 //! and from runs. Both sources are captured at the same moment, so that a flush during the read hides no rows.
 
-use iris_tables::{Limit, TableError, overlay};
+use iris_tables::{Direction, Limit, TableError, overlay};
 use iris_types::ErrorCode;
 use iris_types::keys::KeyAnswer;
 use iris_types::planted::{Bug, is_planted};
@@ -56,7 +56,8 @@ fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> 
     let memory = hosted.rows(rows.table, range.clone(), rows.direction, rows.count);
     let found = if rows.is_covered_by(&memory) {
         Some(Vec::new())
-    } else if matches!(page.kind, PageKind::History { .. }) {
+    } else if matches!(page.kind, PageKind::History { .. }) && rows.direction == Direction::Backward {
+        // The block cache may have the page. A forward page would open too many runs for this thread.
         let end = end_in_runs(&memory, &rows.keys.end, rows.direction);
         let cached =
             hosted.runs.scan_dense(rows.table, range.start, end, rows.direction, limit, &cx.block_cache);

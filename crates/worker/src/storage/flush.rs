@@ -343,11 +343,11 @@ impl Context {
     /// Returns `true` if the memory tables take two thirds of their limit. An earlier flush would write smaller runs. The last
     /// third takes the rows that are committed during the flush.
     ///
-    /// Forwards count towards the same limit. If they take that third, smaller tables are flushed, so that messages are not
-    /// refused while a flush would make room for them.
+    /// Forwards count towards the same limit. If it is reached with them, smaller tables are flushed, so that messages wait
+    /// only for that flush. Tables below an eighth of the limit would make tiny runs and free little.
     fn is_short_of_memory(&self) -> bool {
         let max = self.config.limits.dirty_bytes_max;
-        self.dirty_bytes > max / 3 * 2 || self.dirty_bytes > max / 8 && self.held_bytes() >= max
+        self.dirty_bytes > max / 3 * 2 || (self.dirty_bytes > max / 8 && self.held_bytes() >= max)
     }
 
     /// Returns `true` if the worker is idle and memory holds enough rows to be worth a flush.
