@@ -159,7 +159,7 @@ fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, blocks: 
     Outcome::Loaded(loaded)
 }
 
-/// Reads the roots that every message asks, and about `bytes_max` bytes of filters and users.
+/// Reads the roots of message ids, conversations and users, and then about `bytes_max` bytes of filters and users.
 fn warm_up(runs: &RunSet, bytes_max: usize, blocks: &dyn Blocks) {
     runs.preload(Table::MessageIds, BlockKind::Index, 0, blocks);
     let left = runs.preload(Table::Conversations, BlockKind::Index, bytes_max, blocks);

@@ -1,6 +1,6 @@
 //! Fills the block cache after a start, so that the first messages do not each wait for several reads.
 //!
-//! One call runs at a time, for one vnode, while the worker serves. Errors are left to the requests that need the rows.
+//! A worker warms up one vnode at a time, while it serves. Errors are left to the requests that need the rows.
 
 use iris_tables::Table;
 use iris_types::VnodeId;
@@ -11,7 +11,8 @@ use crate::engine::call::Work;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 
-/// Starts the warm-up of the next vnode after `last` that is worth it. All vnodes together get three quarters of the cache.
+/// Starts the warm-up of the next vnode after `last` that is worth it. All vnodes together get three quarters of the cache for
+/// the blocks below their roots.
 pub(crate) fn warm_up_next(vnodes: &Vnodes, cx: &mut Context, last: Option<VnodeId>) {
     let bytes_max = cx.block_cache.capacity() / 4 * 3 / cx.config.vnodes.all().count();
     let later = cx.config.vnodes.all().filter(|vnode| Some(*vnode) > last);
