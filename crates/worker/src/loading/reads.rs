@@ -73,6 +73,7 @@ fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
 
 /// Returns the first command that waits for the load of a conversation. `None` for reads with another purpose.
 fn waiting_command<'a>(vnodes: &'a Vnodes, purpose: &LoadPurpose) -> Option<&'a ConversationCommand> {
+    // Pages also read rows and messages. No queued command waits for those.
     let LoadPurpose::Conversation { slot, .. } = purpose else { return None };
     Some(&vnodes.conversations.get(*slot)?.queue.front()?.command)
 }
