@@ -2,12 +2,15 @@
 
 use std::sync::Arc;
 
-use iris_types::{InboxEntry, Offset, Position, UserId, VnodeId};
+use iris_types::{InboxEntry, InboxItem, Offset, Position, UserId, VnodeId};
 
 use crate::entry_body::{EntryBody, StoredItem, StoredMessage};
 use crate::events::{EntryEvent, GroupEntriesEvent, GroupEntry};
 use crate::forward::Recipient;
 use crate::{ChunkNumber, UserState};
+
+/// Length in bytes from which a body is worth omitting. Shorter ones take less space than the rest of their entry.
+const OMITTED_BODY_BYTES_MIN: usize = 64; // layout
 
 /// A new inbox entry, as it is pushed to the connections of its user.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,7 +49,20 @@ pub fn decide(
     chunk: ChunkNumber,
 ) -> Option<EntryEvent> {
     let offset = next_offset(state, chunk)?;
-    Some(EntryEvent { user: user.clone(), offset, from, item })
+    Some(EntryEvent { user: user.clone(), offset, from, item, omits_body: false })
+}
+
+/// Returns `true` if the entry for `item` is better stored without its copy of a body, because the user's only device has sent
+/// the message. Such an entry is read only by a device that is added later or has missed the answer.
+#[must_use]
+pub fn may_omit_body(state: &UserState, item: &StoredItem) -> bool {
+    match (item, state.devices.as_ref().map(|devices| &devices.list[..])) {
+        (InboxItem::Message(message), Some([only])) => {
+            message.origin.as_ref() == Some(&only.name)
+                && message.body.stored_bytes() >= OMITTED_BODY_BYTES_MIN
+        }
+        _ => false,
+    }
 }
 
 /// Reserves and returns the next offset of a user's inbox, for an entry that `chunk` will contain. Returns `None` if

@@ -1,6 +1,6 @@
 //! Bodies of messages in inboxes and forwards. A message is stored once in its conversation, and each recipient has an
 //! inbox entry for it. Entries of a short message contain a copy of its body. Entries of a longer one refer to the
-//! message in its conversation.
+//! message in its conversation. So may the author's own entry: see [`crate::deliver::may_omit_body`].
 //!
 //! Layout of a copy: kind 1, length, bytes. Of a reference: kind 1, 0, length. No body is empty.
 

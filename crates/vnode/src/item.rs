@@ -84,6 +84,16 @@ pub fn put(bytes: &mut Vec<u8>, item: &StoredItem) {
 /// Writes a message for an inbox. In the author's own inbox, `origin` is the device that sent the message. In all
 /// others it is `None`.
 pub(crate) fn put_message(bytes: &mut Vec<u8>, message: &StoredMessage, origin: Option<&DeviceId>) {
+    put_message_without_body(bytes, message, origin);
+    message.body.put(bytes);
+}
+
+/// Writes the same as [`put_message`] up to the body, which the caller appends.
+pub(crate) fn put_message_without_body(
+    bytes: &mut Vec<u8>,
+    message: &StoredMessage,
+    origin: Option<&DeviceId>,
+) {
     bytes.put_u8(if matches!(message.with, ConversationTitle::User(_)) { 1 } else { 2 });
     bytes.put_slice(&message.conversation.0);
     put_varint(bytes, message.seq.0);
@@ -100,7 +110,6 @@ pub(crate) fn put_message(bytes: &mut Vec<u8>, message: &StoredMessage, origin: 
         }
     }
     put_name(bytes, origin.map_or(&[][..], DeviceId::as_bytes));
-    message.body.put(bytes);
 }
 
 /// Decodes an item of the inbox of the user `owner`. The name is needed, because a stored direct message leaves it out.

@@ -115,7 +115,7 @@ fn key_log_events() -> Option<[Event; 3]> {
     Some([
         KeyLogEvent::Piece(KeyEventPiece { conversation, number, hash, index: 1, at, bytes }).into(),
         KeyLogEvent::Appended { conversation, created: page.created, event }.into(),
-        Event::Entry(EntryEvent { user, offset: Offset(3), from: None, item }),
+        Event::Entry(EntryEvent { user, offset: Offset(3), from: None, item, omits_body: false }),
     ])
 }
 
@@ -128,7 +128,15 @@ fn direct_events() -> Option<Vec<Event>> {
         Authorship::Direct { lower: alice.clone(), higher: bob.clone(), side: Side::from_number(0)? };
     let receipt = InboxItem::Receipt(Receipt { conversation, user: bob.clone(), marks, at: message.sent_at });
     let settings = Settings::default();
-    let entry = |item| Event::Entry(EntryEvent { user: alice.clone(), offset: Offset(9), from: None, item });
+    let entry = |item| {
+        Event::Entry(EntryEvent {
+            user: alice.clone(),
+            offset: Offset(9),
+            from: None,
+            item,
+            omits_body: false,
+        })
+    };
     let (source, destination, confirmed) = (VnodeId(5), VnodeId(4), Position(2));
     let forwards = [
         Forward::Entry { version: 0, to: bob.clone(), item: receipt.clone() },

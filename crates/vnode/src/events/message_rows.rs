@@ -5,7 +5,7 @@ use iris_types::{BodyKind, DeviceId, InboxItem, MembershipStatus, Offset, UserId
 
 use super::{Authorship, EntryEvent, GroupEntriesEvent, GroupEntry, MessageEvent, RowWriter};
 use crate::codec::put_varint;
-use crate::entry_body::StoredMessage;
+use crate::entry_body::{BodyReference, EntryBody, StoredMessage};
 use crate::group::LastSent;
 use crate::rows::{self, ConversationListRow, ListRowKind, RowBuffer};
 use crate::{UserConversation, item};
@@ -45,7 +45,18 @@ impl EntryEvent {
             _ => 0,
         });
         if let InboxItem::Message(message) = &self.item {
-            put_message_entry(put, &mut row, (&self.user, self.offset), message, message.origin.as_ref());
+            let body = match &message.body {
+                EntryBody::Copy(body) if self.omits_body => &EntryBody::Reference(BodyReference::to(body)),
+                body => body,
+            };
+            put_message_entry(
+                put,
+                &mut row,
+                (&self.user, self.offset),
+                message,
+                body,
+                message.origin.as_ref(),
+            );
             return put_last_message_row(put, &mut row, &self.user, message, MembershipStatus::Member);
         }
         row.key(|bytes| rows::put_inbox_key(bytes, &self.user, self.offset));
@@ -60,7 +71,14 @@ impl GroupEntriesEvent {
         let mut row = RowBuffer::with_room_for(self.message.body.stored_bytes());
         for GroupEntry { offset, recipient } in &self.entries {
             let origin = recipient.origin.as_ref();
-            put_message_entry(put, &mut row, (&recipient.user, *offset), &self.message, origin);
+            put_message_entry(
+                put,
+                &mut row,
+                (&recipient.user, *offset),
+                &self.message,
+                &self.message.body,
+                origin,
+            );
             put_last_message_row(put, &mut row, &recipient.user, &self.message, recipient.standing);
             if recipient.is_joining {
                 let is_own = recipient.user == self.message.from;
@@ -73,17 +91,21 @@ impl GroupEntriesEvent {
     }
 }
 
-/// Writes the inbox entry for a message. `origin` is the sending device in the author's own inbox, and `None` in all
-/// others.
+/// Writes the inbox entry for a message, with `body` as its body. `origin` is the sending device in the author's own inbox, and
+/// `None` in all others.
 fn put_message_entry(
     put: &mut dyn RowWriter,
     row: &mut RowBuffer,
     (user, offset): (&UserId, Offset),
     message: &StoredMessage,
+    body: &EntryBody,
     origin: Option<&DeviceId>,
 ) {
     row.key(|bytes| rows::put_inbox_key(bytes, user, offset));
-    row.value(|bytes| item::put_message(bytes, message, origin));
+    row.value(|bytes| {
+        item::put_message_without_body(bytes, message, origin);
+        body.put(bytes);
+    });
     row.write_to(put, Table::Inbox, Window::of(message.sent_at));
     put_last_offset(put, row, user, offset);
 }

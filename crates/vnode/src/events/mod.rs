@@ -42,7 +42,8 @@
 //! Most events of a chunk follow from a message. They name the last message of the chunk instead of repeating it:
 //!
 //! 32. inbox entry for a direct message: 0 for the lower member, 1 for the higher one, and 2 more if the entry only
-//!     refers to the body; offset, source, origin device (empty if the user received the message)
+//!     refers to the body, or 4 more for [`EntryEvent::omits_body`]; offset, source,
+//!     origin device (empty if the user received the message)
 //! 33. inbox entries for a group message: 1 if they only refer to the body, otherwise 0; title, source, number of
 //!     entries, each: offset and a recipient
 //! 34. conversation of the author: [`crate::UserConversation`]
@@ -220,6 +221,9 @@ pub struct EntryEvent {
     pub from: Option<(VnodeId, Position)>,
     /// Content of the entry. It is never a group message, because those are stored by a [`GroupEntriesEvent`].
     pub item: StoredItem,
+    /// `true` if the inbox stores only a reference to the message's body, although the conversation list gets a preview of it.
+    /// The log keeps this flag only if the entry follows its message in a chunk.
+    pub omits_body: bool,
 }
 
 /// Event that appends a group message to the inboxes of its recipients in one vnode.
@@ -299,6 +303,7 @@ impl Event {
     pub fn row_bytes(&self) -> usize {
         match self {
             Self::Message(event) => MESSAGE_ROWS_BYTES + event.body.bytes().len(),
+            Self::Entry(EntryEvent { omits_body: true, .. }) => ENTRY_ROWS_BYTES,
             Self::Entry(EntryEvent { item: InboxItem::Message(message), .. }) => {
                 ENTRY_ROWS_BYTES + message.body.stored_bytes()
             }

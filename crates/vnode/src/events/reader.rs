@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use iris_types::{Body, ConversationTitle, Epoch, InboxItem, Position, VnodeId};
 
-use super::writer::{REFERS, VERSION};
+use super::writer::{OMITS_BODY, REFERS, VERSION};
 use super::{
     Authorship, CellEvent, EntryEvent, Event, GroupEntriesEvent, GroupEntry, KeyLogEvent, MessageEvent,
     ParkedEvent, SkippedEvent, UnparkedEvent, kind,
@@ -70,7 +70,7 @@ impl ChunkReader {
             kind::ENTRY => {
                 let (user, offset, from) = (fields.user()?, fields.offset()?, read_source(&mut fields)?);
                 let item = item::decode(fields.rest(), &user)?;
-                Event::Entry(EntryEvent { user, offset, from, item })
+                Event::Entry(EntryEvent { user, offset, from, item, omits_body: false })
             }
             kind::GROUP_ENTRIES => {
                 let (from, entries) = (read_source(&mut fields)?, read_entries(&mut fields)?);
@@ -183,8 +183,9 @@ fn read_entry(mut fields: Reader, event: &MessageEvent) -> Result<EntryEvent, Ma
         return Err(Malformed("an entry of a direct message"));
     };
     let side_and_body = fields.u8()?;
-    let owner = Side::from_number(side_and_body % REFERS).ok_or(Malformed("side"))?;
-    if side_and_body >= 2 * REFERS {
+    let owner = Side::from_number(side_and_body & !(REFERS | OMITS_BODY)).ok_or(Malformed("side"))?;
+    let (refers, omits_body) = (side_and_body & REFERS != 0, side_and_body & OMITS_BODY != 0);
+    if refers && omits_body {
         return Err(Malformed("side"));
     }
     let (offset, from, origin) = (fields.offset()?, read_source(&mut fields)?, fields.optional_device()?);
@@ -195,9 +196,10 @@ fn read_entry(mut fields: Reader, event: &MessageEvent) -> Result<EntryEvent, Ma
     let names = [lower, higher];
     let with = ConversationTitle::User(owner.other().of(names).clone());
     let MessageEvent { conversation, seq, id, sent_at, ref body, .. } = *event;
-    let (author, body) = (side.of(names).clone(), body_of_entry(body, side_and_body >= REFERS));
+    let (author, body) = (side.of(names).clone(), body_of_entry(body, refers));
     let message = StoredMessage { conversation, seq, id, from: author, with, origin, sent_at, body };
-    Ok(EntryEvent { user: owner.of(names).clone(), offset, from, item: InboxItem::Message(message) })
+    let item = InboxItem::Message(message);
+    Ok(EntryEvent { user: owner.of(names).clone(), offset, from, item, omits_body })
 }
 
 fn read_group_entries(mut fields: Reader, event: &MessageEvent) -> Result<GroupEntriesEvent, Malformed> {

@@ -18,6 +18,8 @@ use crate::{item, rows};
 /// Flag in the first byte of an `ENTRY_OF_MESSAGE` event. It says that the inbox entry has a reference to the message's
 /// body instead of a copy. The rest of that byte is the [`Side`] of the inbox's owner.
 pub(super) const REFERS: u8 = 2;
+/// Flag in the same byte for [`EntryEvent::omits_body`]. It is never combined with [`REFERS`].
+pub(super) const OMITS_BODY: u8 = 4;
 /// Version of the layout of chunks.
 pub(super) const VERSION: u8 = 2;
 /// Message bodies of at least this many bytes are written only once in a chunk: the forwards that follow the message
@@ -225,8 +227,12 @@ impl ChunkWriter {
         if let InboxItem::Message(message) = &event.item
             && let Some(side) = self.side_of(event, message)
         {
-            let refers = if matches!(message.body, EntryBody::Reference(_)) { REFERS } else { 0 };
-            self.bytes.put_u8(side.number() + refers);
+            let flag = match message.body {
+                EntryBody::Reference(_) => REFERS,
+                EntryBody::Copy(_) if event.omits_body => OMITS_BODY,
+                EntryBody::Copy(_) => 0,
+            };
+            self.bytes.put_u8(side.number() + flag);
             put_varint(&mut self.bytes, event.offset.0);
             put_source(&mut self.bytes, event.from);
             put_name(&mut self.bytes, message.origin.as_ref().map_or(&[], DeviceId::as_bytes));

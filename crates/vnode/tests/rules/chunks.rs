@@ -79,15 +79,21 @@ fn forward_leaves_out_only_long_equal_bodies() {
 #[test]
 fn entry_of_a_message_does_not_repeat_it_however_long_it_is() {
     let members = Authorship::Direct { lower: user("a"), higher: user("b"), side: Side::Lower };
-    for length in [1, 100, 20_000] {
+    for (length, omits_body) in [(1, false), (100, false), (100, true), (20_000, false)] {
         let message =
             StoredMessage { body: EntryBody::Copy(body(&"x".repeat(length))), ..inbox_message(true) };
         let (first, item) = (message_event(&message, members.clone()), InboxItem::Message(message));
-        let entry = EntryEvent { user: user("a"), offset: Offset(1), from: None, item };
+        let entry = EntryEvent { user: user("a"), offset: Offset(1), from: None, item, omits_body };
         let events = [first, Event::Entry(entry)];
         assert_eq!(read(chunk(&events)), Ok(events.to_vec()));
         // Vnode, kind, length, side, offset, source, and the name of the device.
         assert_eq!(chunk(&events).len() - chunk(&events[..1]).len(), 6 + 1 + "phone".len());
+        let (mut bytes, side_at) = (chunk(&events).to_vec(), chunk(&events[..1]).len() + 3);
+        assert_eq!(bytes[side_at], if omits_body { 4 } else { 0 });
+        for unknown in 6..=u8::MAX {
+            bytes[side_at] = unknown;
+            assert!(read(bytes.clone().into()).is_err(), "{unknown}");
+        }
     }
 }
 

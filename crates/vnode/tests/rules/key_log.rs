@@ -84,7 +84,13 @@ pub(crate) fn sample_events() -> Vec<Event> {
     );
     for (offset, target) in (1..).zip([None, Some(user("b").into()), Some(GROUP.into())]) {
         let item = InboxItem::Keys(KeyNotice { key_event: target.map(|target| (target, number)), at });
-        events.push(Event::Entry(EntryEvent { user: user("a"), offset: Offset(offset), from: None, item }));
+        events.push(Event::Entry(EntryEvent {
+            user: user("a"),
+            offset: Offset(offset),
+            from: None,
+            item,
+            omits_body: false,
+        }));
     }
     events
 }

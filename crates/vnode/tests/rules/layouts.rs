@@ -208,8 +208,9 @@ pub(crate) fn direct_events() -> Vec<Event> {
     let members = Authorship::Direct { lower: user("a"), higher: user("b"), side: Side::Lower };
     let event = message_event(&message, members);
     let from = Some((VnodeId(4), Position(5)));
-    let entry =
-        |offset, from, item| Event::Entry(EntryEvent { user: user("a"), offset: Offset(offset), from, item });
+    let entry = |offset, from, item| {
+        Event::Entry(EntryEvent { user: user("a"), offset: Offset(offset), from, item, omits_body: false })
+    };
     let mut events = vec![
         event,
         entry(1, None, InboxItem::Message(message)),

@@ -8,7 +8,7 @@ use iris_types::{
     Position, Receipt, ReceiptMarkers, Seq, Settings, UserId, VnodeId,
 };
 use iris_vnode::deliver::NewEntry;
-use iris_vnode::events::{GroupEntriesEvent, GroupEntry};
+use iris_vnode::events::{EntryEvent, GroupEntriesEvent, GroupEntry};
 use iris_vnode::{ChunkNumber, Event, Forward, Recipient, StoredItem, StoredMessage, deliver};
 
 use crate::context::Context;
@@ -100,7 +100,10 @@ pub(crate) fn append_entry(
     };
     let decided = user.state.as_mut().filter(|_| !is_missed).and_then(|state| {
         let item = hide_read_receipts(item, state.settings);
-        deliver::decide(state, &name, item, from, chunk)
+        // A reference cannot leave its cell, and the log keeps the flag only for an entry that follows its message.
+        let is_local = from.is_none() && cx.config.cells.count() == 1;
+        let omits_body = is_local && deliver::may_omit_body(state, &item);
+        deliver::decide(state, &name, item, from, chunk).map(|event| EntryEvent { omits_body, ..event })
     });
     let Some(event) = decided else {
         cx.defect("an entry for an inbox that is not loaded or has no offset left");

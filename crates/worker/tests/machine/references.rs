@@ -296,3 +296,31 @@ fn message_lost_with_a_part_of_the_log_is_a_gap() {
     assert_eq!(entries.first(), Some(&(1, "1".to_owned())));
     assert_eq!(entries.last().map(|(_, text)| text.clone()), Some(long("next")));
 }
+
+#[test]
+fn only_an_author_with_one_device_has_a_reference_to_a_short_message() {
+    for (has_tablet, is_replayed) in [(false, false), (false, true), (true, false)] {
+        let mut world = World::new(1, WorkerLimits::default());
+        world.attach("alice");
+        if has_tablet {
+            let login = world.login("alice", "tablet");
+            world.attach_as(session("tablet"), login);
+        }
+        let text = "x".repeat(100);
+        world.send("alice", "bob", &text);
+        if is_replayed {
+            world.restart();
+        }
+        world.settle();
+        world.restart_without_cache();
+        let mut loads_of_inbox = |name| {
+            // The list has a preview, and loads the user.
+            assert_eq!(world.list(name, 9)[0].last.text, text.as_bytes());
+            let before = world.statistics(|statistics| statistics.loads);
+            let request = read_inbox(&mut world, name, 0);
+            assert_eq!(texts(world.answer(request)), Ok(vec![text.clone()]));
+            world.statistics(|statistics| statistics.loads) - before
+        };
+        assert_eq!(loads_of_inbox("alice"), loads_of_inbox("bob") + u64::from(!has_tablet));
+    }
+}

@@ -164,7 +164,7 @@ fn measure_in_group(body: &Body) -> [u64; 2] {
 /// The figures are exact. They may be lowered, and should not grow.
 #[test]
 fn bytes_of_a_message() {
-    let expected = [[509, 402, 428, 373, 199], [456, 545, 554, 352, 195], [294, 210, 281, 141, 206]];
+    let expected = [[509, 401, 426, 373, 199], [456, 540, 549, 352, 195], [294, 210, 281, 141, 206]];
     assert_eq!(figures(&SMALL), expected, "log, at rest, written, after 32 days, runs");
 }
 
