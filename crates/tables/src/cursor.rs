@@ -9,7 +9,7 @@ use crate::key::compare;
 use crate::prefix::prefix_of_range;
 use crate::row_blocks::RowBlocks;
 use crate::sequence::Sequence;
-use crate::{Blocks, Direction, Table, TableError};
+use crate::{Blocks, Direction, Table, TableError, hashed};
 
 /// Keys from `from` up to `to`, excluding `to`. If `to` is `None`, the range has no upper end.
 #[derive(Clone, Copy)]
@@ -63,11 +63,17 @@ impl<'a> Cursor<'a> {
         range: Range<'a>,
         blocks: &'a dyn Blocks,
     ) -> Result<Option<Self>, TableError> {
-        // The filter excludes most runs, and reading it costs less than comparing keys.
-        if let [run] = sequence.parts
-            && run.is_excluded(range, blocks)
-        {
-            return Ok(None);
+        if let [run] = sequence.parts {
+            if let Some(bucket) = hashed::bucket(&run.meta, range.prefix, blocks) {
+                let mut cursor =
+                    Self { sequence, next_part: None, blocks, range, row_blocks: None, at: None };
+                let has_rows = !bucket.is_empty() && cursor.enter(run.last_block(), bucket)?;
+                return Ok((has_rows && range.keys.contains(cursor.key())).then_some(cursor));
+            }
+            // The filter excludes most runs, and reading it costs less than comparing keys.
+            if run.is_excluded(range, blocks) {
+                return Ok(None);
+            }
         }
         let last = sequence.parts.len().checked_sub(1);
         let next_part = match (range.direction, range.keys.to) {
@@ -116,21 +122,26 @@ impl<'a> Cursor<'a> {
     fn enter_next_block(&mut self) -> Result<bool, TableError> {
         loop {
             if let Some((at, block)) = self.row_blocks.as_mut().map_or(Ok(None), RowBlocks::next)? {
-                let KeyRange { from, to } = self.range.keys;
-                let rows = match (self.range.direction, to) {
-                    (Direction::Forward, _) => Rows::at_or_after(block, from),
-                    (Direction::Backward, Some(to)) => Rows::before(block, to),
-                    (Direction::Backward, None) => Rows::last(block).map(Some),
-                };
-                let rows = rows.map_err(|what| TableError::malformed(at, what))?;
-                self.at = rows.map(|rows| (at, rows));
-                if self.at.is_some() {
+                if self.enter(at, block)? {
                     return Ok(true);
                 }
             } else if !self.enter_next_part()? {
                 return Ok(false);
             }
         }
+    }
+
+    /// Moves the cursor to the first row of a block that is not before the range in its direction. Returns `false` if there
+    /// is none. `at` names the block in errors.
+    fn enter(&mut self, at: BlockRef, block: Bytes) -> Result<bool, TableError> {
+        let KeyRange { from, to } = self.range.keys;
+        let rows = match (self.range.direction, to) {
+            (Direction::Forward, _) => Rows::at_or_after(block, from),
+            (Direction::Backward, Some(to)) => Rows::before(block, to),
+            (Direction::Backward, None) => Rows::last(block).map(Some),
+        };
+        self.at = rows.map_err(|what| TableError::malformed(at, what))?.map(|rows| (at, rows));
+        Ok(self.at.is_some())
     }
 
     /// Opens the next run of the sequence in the direction of the range. Returns `false` if there is none, or if it

@@ -6,11 +6,12 @@ use bytes::Bytes;
 use iris_types::BlockRef;
 
 use crate::block::{Malformed, Rows};
-use crate::cursor::Range;
+use crate::cursor::{Cursor, KeyRange, Range};
 use crate::filter::PrefixHash;
 use crate::index::{Node, excludes, read_child};
 use crate::root::Root;
-use crate::{BlockKind, Blocks, BuiltRun, RunMeta, TableError};
+use crate::sequence::Sequence;
+use crate::{BlockKind, Blocks, BuiltRun, Direction, RunMeta, TableError};
 
 /// A run that a manifest lists. Its root, which contains the top of its index, is read at the first use.
 #[derive(Debug)]
@@ -207,6 +208,22 @@ pub(crate) fn open_together<'a>(runs: impl Iterator<Item = &'a Arc<Run>>, blocks
             let _ = block.map(|block| run.decode(&block));
         }
     }
+}
+
+/// Passes the key and value of every row of a run to `visit`, ascending by key.
+pub(crate) fn visit_rows(
+    run: &Arc<Run>,
+    mut visit: impl FnMut(&[u8], &[u8]),
+    blocks: &dyn Blocks,
+) -> Result<(), TableError> {
+    let range = Range::new(run.meta.table, KeyRange::ALL, Direction::Forward);
+    if let Some(mut row) = Cursor::open(Sequence { parts: std::slice::from_ref(run) }, range, blocks)? {
+        visit(row.key(), row.value());
+        while row.advance()? {
+            visit(row.key(), row.value());
+        }
+    }
+    Ok(())
 }
 
 fn read_block(block: BlockRef, kind: BlockKind, blocks: &dyn Blocks) -> Result<Bytes, TableError> {

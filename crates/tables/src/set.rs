@@ -12,7 +12,7 @@ use crate::filter::PrefixHash;
 use crate::merged::Merged;
 use crate::prefix::{prefix_of, window_of};
 use crate::root::Root;
-use crate::run::{Run, WrittenRun, open_together};
+use crate::run::{Run, WrittenRun, open_together, visit_rows};
 use crate::scan::Page;
 use crate::sequence::{Sequence, Summary, continues, front};
 use crate::{BlockKind, Blocks, Direction, Limit, Manifest, RunMeta, Table, TableError, Window};
@@ -117,11 +117,12 @@ impl RunSet {
 
     /// Reads the roots of a table, and the blocks directly below them, newest first, so that `blocks` can cache them. Blocks of
     /// rows are read only if `lowest` is `Rows` and the index has one level. Stops when the blocks below the roots have used up
-    /// `budget` bytes, and returns the rest of it. Skips what cannot be read.
+    /// `budget` bytes, and returns the rest of it. Skips runs with a hashed copy, and what cannot be read.
     pub fn preload(&self, table: Table, lowest: BlockKind, mut budget: usize, blocks: &dyn Blocks) -> usize {
         self.read_roots(table, blocks);
         for run in self.sequences(table, None).flat_map(|sequence| sequence.parts) {
             let (kind, node) = match (run.top_node(blocks), lowest) {
+                _ if blocks.hashed_copy(run.meta.name).is_some() => continue,
                 (Ok((Root { levels: 2, .. }, node)), _) => (BlockKind::Index, node),
                 (Ok((Root { levels: 1, .. }, node)), BlockKind::Rows) => (BlockKind::Rows, node),
                 _ => continue,
@@ -216,12 +217,7 @@ impl RunSet {
         visit: &mut dyn FnMut(&[u8], &[u8]),
         blocks: &dyn Blocks,
     ) -> Result<(), TableError> {
-        let run = self.run(name)?;
-        let range = Range::new(run.meta.table, KeyRange::ALL, Direction::Forward);
-        let sequence = Sequence { parts: std::slice::from_ref(run) };
-        let mut merged = Merged::open(std::iter::once(sequence), range, blocks)?;
-        while merged.next(|row| visit(row.key(), row.value()))?.is_some() {}
-        Ok(())
+        visit_rows(self.run(name)?, visit, blocks)
     }
 
     /// Returns the sequences of runs of a table, newest first. Runs of a later time window are newer than those of an

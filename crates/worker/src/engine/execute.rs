@@ -81,7 +81,7 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::Expire(work) => Outcome::Expired(expire(work, engine, &uncached, &blocks)),
         Work::DropRuns(names) => Outcome::Done(drop_runs(&names, engine, cache)),
         Work::WarmUp { runs, bytes_max } => {
-            warm_up(&runs, bytes_max, &blocks);
+            warm_up(&runs, bytes_max, engine, cache);
             Outcome::Done(Ok(()))
         }
         Work::Discard(tables) => {
@@ -159,11 +159,20 @@ fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, blocks: 
     Outcome::Loaded(loaded)
 }
 
-/// Reads the roots of message ids, conversations and users, and then about `bytes_max` bytes of filters and users.
-fn warm_up(runs: &RunSet, bytes_max: usize, blocks: &dyn Blocks) {
-    runs.preload(Table::MessageIds, BlockKind::Index, 0, blocks);
-    let left = runs.preload(Table::Conversations, BlockKind::Index, bytes_max, blocks);
-    runs.preload(Table::Users, BlockKind::Rows, left, blocks);
+/// Reads the roots of message ids, conversations and users, and about `budget` bytes of users and filters. Hashed copies come
+/// first, because no later read builds them.
+fn warm_up(runs: &RunSet, mut budget: usize, engine: &Engine, cache: &SharedCache) {
+    let [cached, uncached] =
+        [Some(cache), None].map(|cache| EngineBlocks { runs: engine.runs.as_ref(), cache });
+    runs.preload(Table::MessageIds, BlockKind::Index, 0, &cached);
+    runs.read_roots(Table::Users, &uncached);
+    for run in runs.manifest().runs() {
+        if run.bytes <= budget as u64 {
+            budget = budget.saturating_sub(cache.insert_hashed_copy(run, &uncached));
+        }
+    }
+    let budget = runs.preload(Table::Conversations, BlockKind::Index, budget, &cached);
+    runs.preload(Table::Users, BlockKind::Rows, budget, &cached);
 }
 
 fn load_all(reads: &[Read], blocks: &dyn Blocks) -> Loaded {

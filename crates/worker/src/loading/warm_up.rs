@@ -11,10 +11,12 @@ use crate::engine::call::Work;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 
-/// Starts the warm-up of the next vnode after `last` that is worth it. All vnodes together get three quarters of the cache for
-/// the blocks below their roots.
+/// Percentage of the block cache that the warm-up fills with blocks below the roots. The rest is left for roots and requests.
+const CACHE_PERCENT: usize = 75; // layout
+
+/// Starts the warm-up of the next vnode after `last` that is worth it. Each vnode gets the same share of the cache.
 pub(crate) fn warm_up_next(vnodes: &Vnodes, cx: &mut Context, last: Option<VnodeId>) {
-    let bytes_max = cx.block_cache.capacity() / 4 * 3 / cx.config.vnodes.all().count();
+    let bytes_max = cx.block_cache.capacity() / 100 * CACHE_PERCENT / cx.config.vnodes.all().count();
     let later = cx.config.vnodes.all().filter(|vnode| Some(*vnode) > last);
     if bytes_max > 0
         && !matches!(cx.phase, Phase::Draining | Phase::Drained)

@@ -1,7 +1,7 @@
 //! Loads from the block cache, without a call.
 
-use iris_types::Seq;
-use iris_worker::{SharedCache, WorkerLimits};
+use iris_types::{ErrorCode, Seq};
+use iris_worker::{Input, SharedCache, WorkerLimits};
 
 use crate::world::*;
 
@@ -26,23 +26,60 @@ fn evicted_state_is_loaded_without_a_call_once_its_blocks_are_cached() {
     assert_eq!(world.history("alice", "bob", 50).len(), 2, "from a memory table and a cached run");
 }
 
-#[test]
-fn start_fills_the_cache_so_that_new_conversations_need_no_reads() {
+fn name(number: usize) -> String {
+    format!("user{number}")
+}
+
+/// Returns a world with 2,000 old conversations, and a new worker with an empty cache. Its start is held back.
+fn starting_with_cache_of(bytes: usize) -> World {
     let mut world = World::unstarted(WorkerLimits::default());
-    (world.vnodes, world.cache) = (2, SharedCache::new(16 << 20));
+    world.vnodes = 2;
     world.start(1);
-    let name = |number: usize| format!("user{number}");
     for number in 0..2_000 {
         world.send(&name(number), &name(number + 1), "old");
     }
     world.settle();
-    (world.hold, world.cache) = (vec!["survey"], SharedCache::new(16 << 20));
+    (world.hold, world.cache) = (vec!["survey"], SharedCache::new(bytes));
     world.start(1);
     let worker = world.workers.remove(0).with_block_cache(world.cache.clone());
     world.workers.push(worker);
-    world.release();
-    for number in (0..2_000).step_by(200) {
-        world.send(&name(number), &name(number + 100), "new");
+    world
+}
+
+#[test]
+fn start_fills_the_cache_so_that_new_conversations_need_no_reads() {
+    // The second cache is too small for hashed copies of the users, and the third for their blocks.
+    for (bytes, needs_reads) in [(16 << 20, false), (1 << 20, false), (1 << 10, true)] {
+        let mut world = starting_with_cache_of(bytes);
+        world.release();
+        for number in (0..2_000).step_by(200) {
+            world.send(&name(number), &name(number + 100), "new");
+        }
+        assert_eq!(world.statistics(|statistics| statistics.loads) > 0, needs_reads, "{bytes}");
     }
-    assert_eq!(world.statistics(|statistics| statistics.loads), 0);
+}
+
+#[test]
+fn warm_up_leaves_damage_to_the_requests_that_need_the_rows() {
+    let mut world = starting_with_cache_of(16 << 20);
+    world.damage.texts = vec![b"user".to_vec()];
+    world.release();
+    assert_eq!((world.ready, &world.stops[..]), (1, &[][..]));
+    let send = message(world.id(), &name(1), "new");
+    assert_eq!(world.send_as(&name(0), send), Err(ErrorCode::DataCorrupt));
+    world.damage.texts.clear();
+    assert_eq!(world.send(&name(0), &name(1), "new").seq, Seq(2));
+    assert_eq!(world.inbox_entries(&name(1)).len(), 3);
+}
+
+#[test]
+fn drain_ends_the_warm_up() {
+    let mut world = starting_with_cache_of(16 << 20);
+    world.hold = vec!["warm up"];
+    world.finish_held(0);
+    assert_eq!(world.held.len(), 1);
+    let drained = world.drained;
+    world.tell_all(|| Input::Drain);
+    world.finish_held(0);
+    assert_eq!((world.held.len(), world.drained), (0, drained + 1));
 }
