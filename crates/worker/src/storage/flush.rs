@@ -31,6 +31,9 @@ const NO_FLUSH: &str = "a step of a flush while none is running";
 /// Number of times per flush interval that the worker looks for vnodes whose rows are old enough for a flush.
 const LOOKS_PER_INTERVAL: u64 = 16;
 
+/// Divisor of the limit of the memory tables. Tables below this fraction of it would make tiny runs and free little memory.
+const SMALL_FLUSH_DIVISOR: usize = 8; // layout
+
 /// State of flushing: the running flush, the time of the next check for due vnodes, and the time of the next retry.
 #[derive(Debug)]
 pub(crate) struct Flusher {
@@ -344,10 +347,11 @@ impl Context {
     /// third takes the rows that are committed during the flush.
     ///
     /// Forwards count towards the same limit. If it is reached with them, smaller tables are flushed, so that messages wait
-    /// only for that flush. Tables below an eighth of the limit would make tiny runs and free little.
+    /// only for that flush.
     fn is_short_of_memory(&self) -> bool {
         let max = self.config.limits.dirty_bytes_max;
-        self.dirty_bytes > max / 3 * 2 || (self.dirty_bytes > max / 8 && self.held_bytes() >= max)
+        self.dirty_bytes > max / 3 * 2
+            || (self.dirty_bytes > max / SMALL_FLUSH_DIVISOR && self.held_bytes() >= max)
     }
 
     /// Returns `true` if the worker is idle and memory holds enough rows to be worth a flush.
