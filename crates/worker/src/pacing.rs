@@ -10,9 +10,10 @@
 
 use iris_types::Monotonic;
 use iris_types::limits::{
-    DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES, DATABASE_CACHED_RUN_BYTES_MAX,
-    DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR, FLUSH_CYCLE_BYTES_MAX,
-    MERGE_BATCH_BYTES, MERGED_PER_LOGGED_BYTE, PAUSE_MS_MAX,
+    BUSY_LOG_BYTES_PER_SECOND, DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES,
+    DATABASE_CACHED_RUN_BYTES_MAX, DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR,
+    FLUSH_CYCLE_BYTES_MAX, LATE_MERGE_RUNS, MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGED_PER_LOGGED_BYTE,
+    PAUSE_MS_MAX,
 };
 
 /// Sizes of a worker's writes to the engine, and the pauses between them.
@@ -31,7 +32,7 @@ pub struct Pacing {
     /// flush does not wait for the end of a pause.
     pub pause_factor: u64,
     /// Bytes that merges may read for each byte that is appended to the log meanwhile. They wait for the log for at most
-    /// [`PAUSE_MS_MAX`] after each call. `None` if merges pause by `pause_factor` instead.
+    /// [`MERGE_PAUSE_MS_MAX`] after each call. `None` if merges pause by `pause_factor` instead.
     pub merged_per_logged_byte: Option<u64>,
     /// Size in bytes up to which a new run is put into the block cache, and up to which a merge reads through that cache.
     /// Small runs are merged again soon, and reading each from a database costs a statement.
@@ -54,9 +55,9 @@ impl Backlog {
     }
 
     /// Shortens a pause in proportion to how far the backlog has grown from due towards overdue.
-    fn shorten(self, pause_ms: u64) -> u64 {
+    fn shorten(self, pause: u64) -> u64 {
         let span = self.overdue.saturating_sub(self.due).max(1);
-        pause_ms.saturating_mul(self.overdue.saturating_sub(self.size).min(span)) / span
+        pause.saturating_mul(self.overdue.saturating_sub(self.size).min(span)) / span
     }
 }
 
@@ -113,11 +114,17 @@ impl Pacing {
     ) -> Progress {
         match self.merged_per_logged_byte {
             None => Progress { time: self.pause_end(began.time, now.time, backlog), log_bytes: u64::MAX },
-            Some(_) if backlog.is_overdue() || now.log_bytes == began.log_bytes => now,
-            Some(ratio) => Progress {
-                time: now.time.plus_millis(PAUSE_MS_MAX),
-                log_bytes: began.log_bytes + bytes / ratio.max(1),
-            },
+            Some(ratio) => {
+                let backlog = Backlog { due: LATE_MERGE_RUNS as u64, ..backlog };
+                let logged = now.log_bytes.saturating_sub(began.log_bytes);
+                let per_second = logged.saturating_mul(1_000) / now.time.millis_since(began.time).max(1);
+                let longest_ms = MERGE_PAUSE_MS_MAX * per_second.min(BUSY_LOG_BYTES_PER_SECOND)
+                    / BUSY_LOG_BYTES_PER_SECOND;
+                Progress {
+                    time: now.time.plus_millis(longest_ms),
+                    log_bytes: began.log_bytes + backlog.shorten(bytes / ratio.max(1)),
+                }
+            }
         }
     }
 
@@ -139,5 +146,18 @@ mod tests {
             pacing.pause_end(Monotonic(0), now, Backlog { size, due: 8, overdue: 16 }).millis_since(now)
         };
         assert_eq!([0, 8, 10, 12, 15, 16, 99].map(pause_ms), [400, 400, 300, 200, 50, 0, 0]);
+    }
+
+    #[test]
+    fn merges_on_files_pause_less_with_fewer_writes_and_with_a_greater_backlog() {
+        let pause_end = |log_bytes, size| {
+            let began = Progress { time: Monotonic(0), log_bytes: 0 };
+            let now = Progress { time: Monotonic(100), log_bytes };
+            Pacing::FILES.merge_pause_end(16_000_000, began, now, Backlog { size, due: 8, overdue: 16 })
+        };
+        let pause_ms = |log_bytes| pause_end(log_bytes, 8).time.0 - 100;
+        assert_eq!([0, 500, 40_000, 200_000, 900_000].map(pause_ms), [0, 5, 400, 2_000, 2_000]);
+        let megabytes = |size| pause_end(200_000, size).log_bytes / 1_000_000;
+        assert_eq!([0, 12, 13, 15, 16, 32].map(megabytes), [8, 8, 6, 2, 0, 0]);
     }
 }

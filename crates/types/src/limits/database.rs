@@ -33,7 +33,7 @@ pub const DATABASE_MERGE_BYTES: u64 = 512 * 1_024;
 pub const DATABASE_CACHED_RUN_BYTES_MAX: u64 = 2 * 1_024 * 1_024;
 /// Greatest length of the pause after a flush or merge on a database, as a multiple of the time that it took.
 pub const DATABASE_PAUSE_FACTOR: u64 = 16;
-/// Longest pause after a flush or merge, in milliseconds. One that waited for a fail-over causes no long pause.
+/// Longest such pause in milliseconds. A flush or merge that waited for a fail-over causes no long pause.
 pub const PAUSE_MS_MAX: u64 = 1_000;
 /// Milliseconds between two questions about the recovery copy, while packets for other cells wait for it.
 pub const COPY_POLL_MS: u64 = 5;

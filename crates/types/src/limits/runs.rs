@@ -51,9 +51,15 @@ pub const OVERDUE_MERGE_RUNS: usize = 16;
 /// Bytes that merges have to read for each byte of new rows, while [`MERGE_RUNS_MAX`] runs wait for one merge. Messages
 /// beyond this rate wait, and are then refused with `busy`.
 pub const MERGED_PER_NEW_BYTE: u64 = 2;
-/// Bytes that merges on files read for each byte that is appended to the log, while clients write and no merge is overdue.
-/// Direct messages need about three. With few writes, a call of merges still follows a second after the last.
-pub const MERGED_PER_LOGGED_BYTE: u64 = 4;
+/// Bytes that merges on files read for each byte that is appended to the log, while clients write. That is about enough to merge
+/// each new row once.
+pub const MERGED_PER_LOGGED_BYTE: u64 = 2;
+/// Number of runs that wait for one merge, above which merges on files read more than that, so that they do not become overdue.
+pub const LATE_MERGE_RUNS: usize = 12;
+/// Maximum pause in milliseconds after a call of merges on files.
+pub const MERGE_PAUSE_MS_MAX: u64 = 2_000;
+/// Bytes per second by which the log has to grow for that pause. With fewer writes, the pause is shorter in proportion.
+pub const BUSY_LOG_BYTES_PER_SECOND: u64 = 2_000_000;
 /// Maximum input in bytes of one merge in a time window that has ended. It bounds the extra disk space that the merge
 /// needs, and the time for which it can delay a shutdown. Sequences of runs above half of this size are not merged any
 /// more.

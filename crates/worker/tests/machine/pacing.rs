@@ -2,7 +2,7 @@
 
 use iris_store::StoreError;
 use iris_store::memory::Operation;
-use iris_types::limits::{MERGE_BATCH_BYTES, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE, PAUSE_MS_MAX};
+use iris_types::limits::{MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE};
 use iris_types::{BlockRef, ErrorCode, RunName};
 use iris_worker::{CallQueue, Input, Pacing, WorkerLimits};
 
@@ -161,9 +161,9 @@ fn after_a_large_merge(is_busy: bool) -> World {
 fn merges_on_files_keep_step_with_the_log_while_clients_write() {
     assert_eq!(after_a_large_merge(false).held.len(), 1, "an idle worker does not pause");
     let mut world = after_a_large_merge(true);
-    world.pass(PAUSE_MS_MAX - 1);
-    assert_eq!(world.held.len(), 0);
     world.pass(1);
+    assert_eq!(world.held.len(), 0);
+    world.pass(MERGE_PAUSE_MS_MAX - 1);
     assert_eq!(world.held.len(), 1, "a pause is limited");
     let mut world = after_a_large_merge(true);
     world.send("alice", "bob", &"x".repeat(32_000));
