@@ -121,7 +121,7 @@ impl EventLoop {
             self.wait(&mut events)?;
             let turn = Turn::begin(self.context.totals.writes);
             self.turn(&events)?;
-            turn.rest(self.context.totals.writes);
+            turn.rest(self.context.totals.writes, self.inbox.descriptor());
         }
         self.stop();
         Ok(())

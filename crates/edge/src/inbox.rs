@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use iris_cluster::{EdgeLink, EdgeQueue, ToEdge};
 use iris_protocol::http::ApiResponse;
-use iris_types::request::ConnectionId;
+use iris_types::request::{Answer, ConnectionId};
 use rustix::event::{EventfdFlags, eventfd};
 
 /// Queue of messages from the core to one event loop. Its length is limited, see [`EdgeQueue`].
@@ -16,7 +16,7 @@ pub struct EdgeInbox {
     /// Responses of the HTTP API with their connections: at most one for each connection.
     responses: Mutex<Vec<(ConnectionId, ApiResponse)>>,
     /// `true` while the event loop is running and will check the queue before it sleeps again. Senders then skip the
-    /// system call that wakes it.
+    /// system call that wakes it, except for a page of a history.
     awake: AtomicBool,
     wake_up: OwnedFd,
 }
@@ -97,8 +97,11 @@ impl EdgeLink for EdgeInbox {
         if batch.is_empty() {
             return;
         }
+        // A user is waiting for a page, so it also ends the pause of a busy event loop (`pace.rs`).
+        let has_page =
+            batch.iter().any(|item| matches!(item, ToEdge::Answer { answer: Answer::HistoryPage(_), .. }));
         self.lock().add(batch);
-        if !self.awake.swap(true, Ordering::SeqCst) {
+        if !self.awake.swap(true, Ordering::SeqCst) || has_page {
             self.wake();
         }
     }
@@ -110,7 +113,7 @@ mod tests {
 
     use bytes::Bytes;
     use iris_types::limits::LINK_ITEMS_MAX;
-    use iris_types::request::ConnectionId;
+    use iris_types::request::{HistoryPage, RequestId};
     use iris_types::{
         Body, BodyKind, ConversationId, ErrorCode, InboxEntry, InboxItem, InboxMessage, MessageId, Offset,
         Presence, PresenceState, Seq, Timestamp, Typing, UserId,
@@ -206,6 +209,19 @@ mod tests {
             })
             .collect();
         assert_eq!(shown, [(1, "bob", 4), (1, "carol", 2), (2, "bob", 3)]);
+    }
+
+    #[test]
+    fn busy_event_loop_is_woken_only_for_a_page_of_a_history() {
+        let inbox = EdgeInbox::new().unwrap();
+        let is_woken = || rustix::io::read(inbox.descriptor(), &mut [0; 8]).is_ok();
+        inbox.deliver(&mut vec![push(1, 1)]);
+        assert!(!is_woken());
+        let page = HistoryPage { conversation: ConversationId([1; 16]), entries: Vec::new(), more: false };
+        let answer = Answer::HistoryPage(page);
+        inbox
+            .deliver(&mut vec![push(1, 2), ToEdge::Answer { session: session(1), id: RequestId(1), answer }]);
+        assert!(is_woken());
     }
 
     #[test]

@@ -3,12 +3,13 @@
 //! Each write to a socket costs the kernel about 5 µs, whatever its size. Waking a worker and appending to its log has
 //! a fixed cost too, about that of one message. To save these costs by batching, the event loop pauses after a turn
 //! with many writes, and then handles together all that has arrived. The pause is as long as the turn took, clamped
-//! between [`LOOP_REST_MS_MIN`] and [`LOOP_REST_MS_MAX`].
+//! between [`LOOP_REST_MS_MIN`] and [`LOOP_REST_MS_MAX`]. A page of a history or a response of the HTTP API ends it.
 
+use std::os::fd::BorrowedFd;
 use std::time::{Duration, Instant};
 
 use iris_types::limits::{LOOP_REST_MS_MAX, LOOP_REST_MS_MIN};
-use rustix::event::{Timespec, poll};
+use rustix::event::{PollFd, PollFlags, Timespec, poll};
 
 /// Least number of writes to sockets in one turn after which the event loop pauses. During the pause, more output
 /// gathers, which then needs fewer writes.
@@ -28,12 +29,12 @@ impl Turn {
     }
 
     /// Ends the turn, and sleeps briefly if it made many writes to sockets, so that the next turn can batch more work.
-    /// `writes` is the event loop's total of socket writes since it started.
-    pub(crate) fn rest(self, writes: u64) {
+    /// `writes` is the event loop's total of socket writes since it started. The pause ends when `wake_up` is readable.
+    pub(crate) fn rest(self, writes: u64, wake_up: BorrowedFd<'_>) {
         if let Some(rest) = rest_after(self.began.elapsed(), writes - self.writes_before) {
             let timeout = Timespec { tv_sec: 0, tv_nsec: i64::from(rest.subsec_nanos()) };
             // A signal can end the pause early. That does no harm.
-            let _ = poll(&mut [], Some(&timeout));
+            let _ = poll(&mut [PollFd::new(&wake_up, PollFlags::IN)], Some(&timeout));
         }
     }
 }
