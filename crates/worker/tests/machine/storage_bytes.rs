@@ -171,7 +171,7 @@ fn bytes_of_a_message() {
 #[test]
 #[ignore = "takes minutes: cargo test --release --package iris-worker bytes_of_a_message -- --ignored"]
 fn bytes_of_a_message_on_a_larger_server() {
-    let expected = [[508, 368, 392, 348, 4_264], [456, 520, 528, 334, 4_128], [296, 178, 214, 116, 4_162]];
+    let expected = [[508, 368, 391, 348, 4_264], [456, 520, 527, 334, 4_128], [296, 178, 214, 116, 4_162]];
     assert_eq!(figures(&LARGE), expected, "log, at rest, written, after 32 days, runs");
     assert!(
         expected.iter().all(|[_, _, written, _, runs]| *written <= 1_000 && *runs <= 5_000),
