@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use iris_types::{InboxEntry, InboxItem, Offset, Position, UserId, VnodeId};
+use iris_types::{ConversationTitle, InboxEntry, InboxItem, Offset, Position, UserId, VnodeId};
 
 use crate::entry_body::{EntryBody, StoredItem, StoredMessage};
 use crate::events::{EntryEvent, GroupEntriesEvent, GroupEntry};
@@ -53,12 +53,14 @@ pub fn decide(
 }
 
 /// Returns `true` if the entry for `item` is better stored without its copy of a body, because the user's only device has sent
-/// the message. Such an entry is read only by a device that is added later or has missed the answer.
+/// the message. Such an entry is read only by a device that is added later or has missed the answer. A message to oneself keeps
+/// the copy, because no other inbox has one.
 #[must_use]
 pub fn may_omit_body(state: &UserState, item: &StoredItem) -> bool {
     match (item, state.devices.as_ref().map(|devices| &devices.list[..])) {
         (InboxItem::Message(message), Some([only])) => {
             message.origin.as_ref() == Some(&only.name)
+                && !matches!(&message.with, ConversationTitle::User(other) if *other == message.from)
                 && message.body.stored_bytes() >= OMITTED_BODY_BYTES_MIN
         }
         _ => false,

@@ -308,12 +308,14 @@ fn only_an_author_with_one_device_has_a_reference_to_a_short_message() {
         }
         let text = "x".repeat(100);
         world.send("alice", "bob", &text);
+        world.attach("carol");
+        world.send("carol", "carol", &text);
         if is_replayed {
             world.restart();
         }
         world.settle();
         world.restart_without_cache();
-        let mut loads_of_inbox = |name| {
+        let loads_of_inbox = |name| {
             // The list has a preview, and loads the user.
             assert_eq!(world.list(name, 9)[0].last.text, text.as_bytes());
             let before = world.statistics(|statistics| statistics.loads);
@@ -321,6 +323,8 @@ fn only_an_author_with_one_device_has_a_reference_to_a_short_message() {
             assert_eq!(texts(world.answer(request)), Ok(vec![text.clone()]));
             world.statistics(|statistics| statistics.loads) - before
         };
-        assert_eq!(loads_of_inbox("alice"), loads_of_inbox("bob") + u64::from(!has_tablet));
+        let [author, recipient, both] = ["alice", "bob", "carol"].map(loads_of_inbox);
+        assert_eq!(author, recipient + u64::from(!has_tablet));
+        assert_eq!(both, recipient, "a message to oneself keeps its copy");
     }
 }
