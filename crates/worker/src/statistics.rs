@@ -72,7 +72,7 @@ pub struct Statistics {
     /// Requests that wait until rows are read, or until earlier requests of their conversation are decided (gauge).
     pub waiting: u64,
     /// Bytes of memory that the indexes of all runs take (gauge). Each vnode's share is measured only when its set of
-    /// runs changes.
+    /// runs changes, and after its warm-up.
     pub index_bytes: u64,
     /// Bytes of the worker's log after the oldest checkpoint (gauge).
     pub log_tail_bytes: u64,

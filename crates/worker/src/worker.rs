@@ -28,7 +28,7 @@ use crate::engine::isolation::Isolation;
 use crate::homes::departure::continue_moves;
 use crate::input::Input;
 use crate::loading::reads::issue_loads;
-use crate::loading::warm_up::warm_up_next;
+use crate::loading::warm_up::warmed_up;
 use crate::log::commit::{appended, resolved};
 use crate::members::Membership;
 use crate::memory::eviction::evict;
@@ -376,7 +376,7 @@ impl Worker {
             (CallPurpose::Trim, Outcome::Done(Err(StoreError::Poisoned(what)))) => {
                 cx.stop(StopReason::Poisoned(what));
             }
-            (CallPurpose::WarmUp(last), Outcome::Done(_)) => warm_up_next(vnodes, cx, Some(last)),
+            (CallPurpose::WarmUp(last), Outcome::Done(_)) => warmed_up(vnodes, cx, last),
             // After an error the next trim removes these chunks as well.
             (CallPurpose::Trim | CallPurpose::Discard, Outcome::Done(_)) => {}
             (context, _) => {

@@ -26,6 +26,13 @@ pub(crate) fn warm_up_next(vnodes: &Vnodes, cx: &mut Context, last: Option<Vnode
     }
 }
 
+/// Counts the roots that the warm-up of a vnode has read, and goes on with the next vnode.
+pub(crate) fn warmed_up(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
+    vnodes.count_indexes(vnode);
+    cx.statistics.index_bytes = vnodes.index_bytes();
+    warm_up_next(vnodes, cx, Some(vnode));
+}
+
 /// Returns `false` if a vnode has so few users and conversations that its first requests read them all.
 fn is_large(hosted: &Vnode) -> bool {
     let runs = hosted.runs.manifest().runs().iter();

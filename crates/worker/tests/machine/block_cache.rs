@@ -83,3 +83,13 @@ fn drain_ends_the_warm_up() {
     world.finish_held(0);
     assert_eq!((world.held.len(), world.drained), (0, drained + 1));
 }
+
+#[test]
+fn roots_that_the_warm_up_reads_are_counted() {
+    let mut world = starting_with_cache_of(16 << 20);
+    world.hold = vec!["warm up"];
+    world.finish_held(0);
+    let before = world.statistics(|statistics| statistics.index_bytes);
+    world.finish_held(0);
+    assert!(world.statistics(|statistics| statistics.index_bytes) > before);
+}
