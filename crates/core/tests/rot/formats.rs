@@ -86,6 +86,7 @@ fn write(disk: &SimDisk) {
     server.settle();
     server.maintain();
     server.send("alice", "carol", id(6), "only in the log");
+    server.send("bob", "dave", id(10), &"no copy for its author, ".repeat(4));
     sent(server.ask("dave", to_group(7, "I do"))).unwrap();
     example_accounts::write_after_flush(&mut server);
     example_user_keys::write_after_flush(&mut server);
