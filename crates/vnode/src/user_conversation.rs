@@ -47,9 +47,14 @@ impl UserConversation {
 
     /// Records that the member wrote the message `seq`, so that it does not count as unread. If no earlier message is
     /// unread, the read marker moves to `seq`.
+    ///
+    /// After a loss of stored messages, a seq can be given out again. Such a message is only counted, because ranges that
+    /// do not ascend could not be read back.
     pub fn add_own_message(&mut self, seq: Seq) {
         self.messages_written = self.messages_written.saturating_add(1);
         match self.own_ranges.last_mut() {
+            None if seq <= self.read => {}
+            Some((_, last)) if seq <= *last => {}
             Some((_, last)) if last.0.saturating_add(1) == seq.0 => *last = seq,
             _ => self.own_ranges.push((seq, seq)),
         }
@@ -195,6 +200,17 @@ mod tests {
             }
         }
         Ok(())
+    }
+
+    #[test]
+    fn row_stays_readable_if_seqs_repeat_or_go_back() {
+        for (read, own) in (0..100).flat_map(|read| (1..=102).map(move |own| (Seq(read), Seq(own)))) {
+            let mut conversation = UserConversation::default();
+            (2..=100).step_by(2).for_each(|seq| conversation.add_own_message(Seq(seq)));
+            conversation.mark_read(read);
+            conversation.add_own_message(own);
+            assert_eq!(UserConversation::decode(conversation.encode()), Ok(conversation), "{read}, {own}");
+        }
     }
 
     #[test]
