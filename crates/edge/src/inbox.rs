@@ -97,7 +97,7 @@ impl EdgeLink for EdgeInbox {
         if batch.is_empty() {
             return;
         }
-        // A user is waiting for a page, so it also ends the pause of a busy event loop (`pace.rs`).
+        // A user is waiting for a page, so it may also end the pause of a busy event loop (`pace.rs`).
         let has_page =
             batch.iter().any(|item| matches!(item, ToEdge::Answer { answer: Answer::HistoryPage(_), .. }));
         self.lock().add(batch);

@@ -115,9 +115,11 @@ impl Pacing {
         match self.merged_per_logged_byte {
             None => Progress { time: self.pause_end(began.time, now.time, backlog), log_bytes: u64::MAX },
             Some(ratio) => {
+                // Merges get more than their ratio only when they are late, because wide merges cost less for each row.
                 let backlog = Backlog { due: LATE_MERGE_RUNS as u64, ..backlog };
                 let logged = now.log_bytes.saturating_sub(began.log_bytes);
                 let per_second = logged.saturating_mul(1_000) / now.time.millis_since(began.time).max(1);
+                // A server with few writes has time to spare, so its pauses are shorter.
                 let longest_ms = MERGE_PAUSE_MS_MAX * per_second.min(BUSY_LOG_BYTES_PER_SECOND)
                     / BUSY_LOG_BYTES_PER_SECOND;
                 Progress {

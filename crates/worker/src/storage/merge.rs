@@ -24,7 +24,8 @@ use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 /// Interval in milliseconds at which the worker checks for a new day, on which expiry is due.
 const LOOK_MS: u64 = iris_types::limits::EXPIRY_CHECK_INTERVAL_MS;
 
-/// Milliseconds until a merge or an expiry is repeated that failed because the disk was full or did not answer.
+/// Milliseconds until a merge or an expiry is repeated that failed because the disk was full or did not answer. An idle
+/// worker waits up to [`LOOK_MS`] longer.
 const RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
 
 /// One call of merges in this many follows the rotation of [`MergeOrder`]. Such calls are rare, because under full load a
