@@ -239,6 +239,23 @@ fn rewritten_table_takes_little_more_space_than_its_live_rows() {
     assert!(written <= 31 * live * 4, "{written} bytes written to replace {}", 31 * live);
 }
 
+/// Merges are behind: there is time for only one after every eight flushes.
+#[test]
+fn postponed_rewrite_lets_a_table_take_up_to_twice_its_live_rows() {
+    const ROWS: u32 = 600;
+    let (mut random, mut store) = (Rng::with_seed(seed()), Store::default());
+    let mut set = put_rows(&mut store, &RunSet::default(), &mut random, 0..ROWS);
+    let (live, mut most) = (set.manifest().bytes(), 0);
+    for (flush, first) in (1..=240).zip((0..ROWS).step_by(20).cycle()) {
+        set = put_rows(&mut store, &set, &mut random, first..first + 20);
+        if flush % 8 == 0 {
+            set = store.merge_once(&set).unwrap();
+            most = most.max(set.manifest().bytes());
+        }
+    }
+    assert!((live * 16 / 10..=2 * live).contains(&most), "{most} bytes for {live} live ones");
+}
+
 #[test]
 fn large_result_has_several_parts() {
     let rows = (RUN_BYTES_MAX / 4_000) as u32 + 500;
