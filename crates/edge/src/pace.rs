@@ -63,10 +63,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn at_most_every_second_pause_ends_early() {
+    fn at_most_every_second_pause_ends_early() -> rustix::io::Result<()> {
         for (wake_ups, expected) in [(0, [false; 4]), (1, [true, false, true, false])] {
-            let (wake_up, mut pauses) =
-                (eventfd(wake_ups, EventfdFlags::CLOEXEC).unwrap(), Pauses::default());
+            let (wake_up, mut pauses) = (eventfd(wake_ups, EventfdFlags::CLOEXEC)?, Pauses::default());
             let ended_early = std::array::from_fn(|_| {
                 pauses.after(&Turn::begin(0), WRITES_MIN, wake_up.as_fd());
                 // A turn without a pause does not count.
@@ -75,6 +74,7 @@ mod tests {
             });
             assert_eq!(ended_early, expected);
         }
+        Ok(())
     }
 
     #[test]
