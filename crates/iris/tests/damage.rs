@@ -349,12 +349,14 @@ fn file_of_a_newer_version_is_not_taken_for_damage_by_any_command() {
     assert_eq!(verify(&server).0, Some(0));
 }
 
-/// Returns the number of users who can read the message that they have sent to the next one.
-fn with_history(server: &DevServer) -> usize {
+/// Returns the number of users who can read the message with `text` that they have sent to the next one.
+fn with_history(server: &DevServer, text: &str) -> usize {
     let can_read = |n: &usize| {
         let mut chat = server.chat(&format!("person{n}"), "a");
         let with = format!("person{}", (n + 1) % PEOPLE);
-        chat.ask("history", json!({"with": with, "limit": 5}), "history_end")["count"] == 1
+        chat.ask("history", json!({"with": with, "limit": 5}), "history_end");
+        let messages = chat.seen.iter().filter_map(|event| event.get("message"));
+        messages.filter(|message| message.get("history").is_some()).map(|message| &message["text"]).eq([text])
     };
     (0..PEOPLE).filter(can_read).count()
 }
@@ -382,10 +384,10 @@ fn damage_beyond_parity_harms_only_its_conversation_until_the_repair() {
     let (code, advice) = verify(&server);
     assert_eq!(code, Some(1), "{advice}");
     server.restart();
-    let readers = with_history(&server);
-    assert!((PEOPLE - 2..PEOPLE).contains(&readers), "{readers}");
+    // Only the block with the changed byte fails its checksum, even if its page has parts of other blocks.
+    assert_eq!(with_history(&server, &text), PEOPLE - 1);
     assert_eq!(server.stop(), Some(0));
     follow(&advice, "repair", &backups);
     server.restart();
-    assert_eq!(with_history(&server), PEOPLE);
+    assert_eq!(with_history(&server, &text), PEOPLE);
 }
