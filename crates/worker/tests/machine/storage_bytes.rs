@@ -53,12 +53,13 @@ fn begin_encryption(world: &mut World, who: &str, target: &Target) {
     world.answers.clear();
 }
 
+/// Returns a plain text of about 140 bytes.
 fn text(random: &mut Rng) -> Body {
     const WORDS: [&str; 16] = [
         "the", "meeting", "is", "at", "ten", "can", "you", "bring", "a", "list", "of", "rooms", "and", "ask",
         "Maria", "tomorrow",
     ];
-    let words: Vec<&str> = (0..26).map(|_| WORDS[random.usize(0..WORDS.len())]).collect();
+    let words: Vec<&str> = (0..30).map(|_| WORDS[random.usize(0..WORDS.len())]).collect();
     body(&words.join(" "))
 }
 
@@ -164,19 +165,18 @@ fn measure_in_group(body: &Body) -> [u64; 2] {
 /// The figures are exact. They may be lowered, and should not grow.
 #[test]
 fn bytes_of_a_message() {
-    let expected = [[509, 401, 426, 373, 199], [456, 540, 549, 352, 195], [294, 210, 281, 141, 206]];
+    let expected = [[509, 401, 426, 373, 199], [456, 540, 549, 352, 195], [314, 228, 305, 154, 205]];
     assert_eq!(figures(&SMALL), expected, "log, at rest, written, after 32 days, runs");
 }
 
 #[test]
 #[ignore = "takes minutes: cargo test --release --package iris-worker bytes_of_a_message -- --ignored"]
 fn bytes_of_a_message_on_a_larger_server() {
-    let expected = [[508, 368, 391, 348, 4_264], [456, 520, 527, 334, 4_128], [296, 178, 214, 116, 4_162]];
+    let expected = [[508, 368, 391, 348, 4_264], [456, 520, 527, 334, 4_128], [315, 194, 236, 127, 4_159]];
     assert_eq!(figures(&LARGE), expected, "log, at rest, written, after 32 days, runs");
-    assert!(
-        expected.iter().all(|[_, _, written, _, runs]| *written <= 1_000 && *runs <= 5_000),
-        "the budget"
-    );
+    let budget =
+        [[555, 408, 1_000, 374, 5_000], [472, 536, 1_000, 336, 5_000], [330, 279, 1_000, 279, 5_000]];
+    assert!(expected.as_flattened().iter().zip(budget.as_flattened()).all(|(figure, most)| figure <= most));
 }
 
 /// Each member has a reference to the body, which is stored once.
