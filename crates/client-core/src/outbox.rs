@@ -7,6 +7,7 @@
 
 mod encrypted;
 mod lane;
+mod refusals;
 mod taken;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -72,7 +73,8 @@ enum State {
     Accepting,
     /// The message waits in the queue, or for its lane to open.
     Waiting,
-    /// The message's id is being written to the local database. The message is sent only after that.
+    /// The message's id, or a change to an earlier message of its lane, is being written to the local database. The
+    /// message is sent only after that.
     StoringId,
     InFlight,
     /// The server has refused the id as too old. The client searches the conversation's history to find out if an
@@ -217,8 +219,10 @@ impl Outbox {
         let predecessor_stores_id = predecessor.is_some_and(|before| before.state == State::StoringId);
         let previous = predecessor.and_then(|before| before.unsent.id);
         let renames = pending.was_sent && is_planted(Bug::ClientRenamesRetry);
+        // Stores become durable in their order, so storing the message again makes it wait for all earlier ones.
+        let waits_for_store = predecessor_stores_id || !outputs.is_durable(lane.last_failure);
         match pending.unsent.id {
-            Some(_) if predecessor_stores_id && !renames => self.store_again(number, outputs),
+            Some(_) if waits_for_store && !renames => self.store_again(number, outputs),
             Some(id) if !renames => return self.transmit(number, id, previous),
             _ => self.replace_id(number, new_message_id(), outputs),
         }
@@ -232,12 +236,16 @@ impl Outbox {
         outcome: Outcome,
         outputs: &mut TurnOutputs,
     ) -> Option<UnsentMessage> {
-        let unsent = self.remove(number, matches!(outcome, Outcome::Failed(_)))?;
+        let failed = matches!(outcome, Outcome::Failed(_));
+        let unsent = self.remove(number, failed)?;
         let UnsentMessage { to, id, reference, .. } = unsent.clone();
         self.unprocessed.insert(number);
         let settled = SettledMessage { number, to, id, reference, outcome };
         outputs.store(StoreOperation::Settle(settled.clone()));
         outputs.then(AfterStored::Event(ClientEvent::Settled(settled)));
+        if failed && let Some(lane) = self.lanes.get_mut(&unsent.to) {
+            lane.last_failure = outputs.newest_token();
+        }
         Some(unsent)
     }
 
@@ -262,85 +270,6 @@ impl Outbox {
         // An application may use an id for two messages. The inbox entry does not tell which of them it is.
         let is_this = !unsent.id_given && unsent.to.conversation(user) == conversation;
         (is_this && unsent.durability != Durability::Guaranteed).then_some(*number)
-    }
-
-    /// Processes an `OutOfOrder` refusal: the predecessor that the request named is not committed. If the predecessor
-    /// has since been settled or got a new id, resends the message at once. Otherwise closes the lane until a retry.
-    pub(crate) fn refused_order(&mut self, number: MessageNumber, retry: RetryDelay) {
-        let Some(pending) = self.sends.get(&number).filter(|pending| pending.state == State::InFlight) else {
-            return; // The inbox has already shown that the message is committed.
-        };
-        let named = pending.previous;
-        let lane = self.lanes.get(&pending.unsent.to);
-        let before = lane.and_then(|lane| lane.before(number)).and_then(|before| self.sends.get(&before));
-        if named == before.and_then(|before| before.unsent.id) {
-            return self.refused(number, retry);
-        }
-        self.set_state(number, State::Waiting);
-        self.queue.insert(number);
-    }
-
-    /// Processes a refusal after which the message may be sent again later. Closes its lane until that time.
-    pub(crate) fn refused(&mut self, number: MessageNumber, retry: RetryDelay) {
-        if self.state(number) == Some(State::InFlight) {
-            self.set_state(number, State::Waiting);
-            self.close_lane(number, retry);
-        }
-    }
-
-    /// Processes a refusal because the id is dated in the future. This refusal proves that the message was not
-    /// committed, so the message can get `new_id`. No other refusal proves that. Returns `false` if the application has
-    /// chosen the id: then the message keeps it, and has to fail.
-    pub(crate) fn refused_id(
-        &mut self,
-        number: MessageNumber,
-        new_id: MessageId,
-        retry: RetryDelay,
-        outputs: &mut TurnOutputs,
-    ) -> bool {
-        let Some(pending) = self.sends.get(&number) else { return true }; // The inbox has settled the message.
-        if pending.unsent.id_given {
-            return false;
-        }
-        if pending.state == State::InFlight {
-            self.replace_id(number, new_id, outputs);
-            self.close_lane(number, retry);
-        }
-        true
-    }
-
-    /// Processes a refusal because the id is too old for the server to recognise duplicates. Closes the lane. Returns
-    /// the message for which the history has to be searched.
-    pub(crate) fn refused_age(&mut self, number: MessageNumber) -> Option<InDoubt> {
-        let is_refusable = |pending: &&Pending| matches!(pending.state, State::InFlight | State::Queued);
-        let pending = self.sends.get(&number).filter(is_refusable)?;
-        let id = pending.unsent.id?;
-        let (with, body) = (pending.unsent.to.clone(), pending.unsent.body.clone());
-        self.set_state(number, State::LookedUp);
-        self.set_lane_state(&with, LaneState::Closed);
-        Some(InDoubt { number, id, with, body })
-    }
-
-    /// Gives a message a new id, because a search of the history has proved that it was not committed. Returns `false`
-    /// if the application has chosen the id: then the message keeps it, and has to fail.
-    pub(crate) fn not_committed(
-        &mut self,
-        number: MessageNumber,
-        new_id: MessageId,
-        outputs: &mut TurnOutputs,
-    ) -> bool {
-        let Some(pending) = self.sends.get(&number) else { return true }; // The inbox has settled the message.
-        if pending.unsent.id_given {
-            return false;
-        }
-        if pending.state == State::LookedUp {
-            let to = pending.unsent.to.clone();
-            self.replace_id(number, new_id, outputs);
-            if !self.has_lookup(&to) {
-                self.open_lane(&to);
-            }
-        }
-        true
     }
 
     /// Returns the time of the next retry: a lane opens, or a guaranteed message is repeated. `None` if none is planned.

@@ -177,6 +177,26 @@ fn failed_send_opens_its_lane() {
 }
 
 #[test]
+fn order_survives_a_crash_before_a_failure_is_stored() {
+    let (mut world, alice) = connected();
+    world.server.refuse_sends.push_back(Some(ErrorCode::UnknownUser.into()));
+    world.holds_decisions = 1;
+    for number in 0..3 {
+        world.send(alice, message("bob", &number.to_string()));
+    }
+    world.drain();
+    world.devices[alice].holds_stores = true;
+    world.answer_held();
+    world.drain();
+
+    // The device forgets the failure and sends the first message again. This time the server accepts it.
+    world.restart(alice);
+    world.devices[alice].holds_stores = false;
+    world.settle();
+    assert_eq!(texts(&world), ["0", "1", "2"]);
+}
+
+#[test]
 fn only_an_id_in_the_future_is_replaced() {
     let (mut world, alice) = connected();
     world.server.refuse_sends.push_back(Some(ErrorCode::IdInFuture.into()));

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use iris_types::Monotonic;
 
 use super::State;
-use crate::MessageNumber;
+use crate::{MessageNumber, StoreToken};
 
 #[derive(Debug, Default)]
 pub(super) struct Lane {
@@ -16,6 +16,9 @@ pub(super) struct Lane {
     pub(super) refusals: u32,
     /// `true` if a message has left the queue because it could not be encrypted yet.
     pub(super) waits_for_keys: bool,
+    /// The store that records the lane's latest failed message. Nothing is sent until it is durable: after a crash the
+    /// failed message would be sent again, and could be committed behind later ones.
+    pub(super) last_failure: StoreToken,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
