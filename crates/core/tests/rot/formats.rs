@@ -23,6 +23,8 @@ use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
 use crate::{example_accounts, example_key_log, example_user_keys};
 
+/// Newest format that a release has written, `None` before the first release. The directories up to it are frozen.
+const RELEASED_FORMAT: Option<u16> = None;
 const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 /// File with what the users see of a data directory.
 const SEEN: &str = "seen.txt";
@@ -226,8 +228,19 @@ fn load(directory: &Path) -> SimDisk {
 }
 
 #[test]
+fn first_release_freezes_its_format() {
+    let changelog = std::fs::read_to_string(formats().join("../CHANGELOG.md")).unwrap();
+    let has_release = changelog.lines().any(|line| line.starts_with("## ") && line != "## Unreleased");
+    assert_eq!(RELEASED_FORMAT.is_some(), has_release, "a release sets RELEASED_FORMAT to its format");
+}
+
+#[test]
 fn data_of_every_format_is_read_and_continued() {
     if std::env::var_os("UPDATE_FORMATS").is_some() {
+        assert!(
+            RELEASED_FORMAT < Some(FORMAT),
+            "format {FORMAT} is released: see docs/how-to/change-the-format.md"
+        );
         let (disk, directory) = (SimDisk::new(1), formats().join(FORMAT.to_string()));
         write(&disk);
         save(&disk, &directory);
