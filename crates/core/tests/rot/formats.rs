@@ -28,7 +28,7 @@ const RELEASED_FORMAT: Option<u16> = None;
 const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 /// File with what the users see of a data directory.
 const SEEN: &str = "seen.txt";
-const CELL: Cell = Cell {
+pub(crate) const CELL: Cell = Cell {
     region: None,
     cells: 1,
     number: 0,
@@ -38,7 +38,7 @@ const CELL: Cell = Cell {
     created: Timestamp(NOON),
 };
 
-fn id(number: u8) -> MessageId {
+pub(crate) fn id(number: u8) -> MessageId {
     MessageId::from_parts(Timestamp(NOON), [number; 10])
 }
 
@@ -46,14 +46,14 @@ fn group() -> ConversationId {
     ConversationId::group(&user("alice"), id(1))
 }
 
-fn create_group() -> Request {
-    Request::CreateGroup(CreateGroup {
+pub(crate) fn create_group() -> CreateGroup {
+    CreateGroup {
         id: id(1),
         title: GroupTitle::new("Tea 🍵").unwrap(),
         description: GroupDescription::new("at five").unwrap(),
         policy: Policy::ADMINS_ADD,
         members: USERS.map(user).into(),
-    })
+    }
 }
 
 /// Writes data of every kind: most of it in runs, the last messages in the log only.
@@ -66,8 +66,8 @@ fn write(disk: &SimDisk) {
     server.revoke("carol", REVOKED);
     server.send("alice", "bob", id(2), "good morning");
     server.send("bob", "alice", id(3), &"a long message, ".repeat(600));
-    sent(server.ask("alice", create_group())).unwrap();
-    sent(server.ask("bob", to_group(4, "who brings milk?"))).unwrap();
+    sent(server.ask("alice", Request::CreateGroup(create_group()))).unwrap();
+    sent(server.ask("bob", Request::SendMessage(to_group(4, "who brings milk?")))).unwrap();
     let target = Target::Group(group());
     let marks = Request::MarkRead(MarkRead { target: target.clone(), up_to: Seq(2) });
     // The answer comes when the marker is durable.
@@ -89,22 +89,22 @@ fn write(disk: &SimDisk) {
     server.maintain();
     server.send("alice", "carol", id(6), "only in the log");
     server.send("bob", "dave", id(10), &"no copy for its author, ".repeat(4));
-    sent(server.ask("dave", to_group(7, "I do"))).unwrap();
+    sent(server.ask("dave", Request::SendMessage(to_group(7, "I do")))).unwrap();
     example_accounts::write_after_flush(&mut server);
     example_user_keys::write_after_flush(&mut server);
     example_key_log::write_after_flush(&mut server);
     disk.kill();
 }
 
-fn to_group(number: u8, text: &str) -> Request {
+pub(crate) fn to_group(number: u8, text: &str) -> SendMessage {
     let body = Body::new(BodyKind::TEXT, Bytes::copy_from_slice(text.as_bytes())).unwrap();
-    Request::SendMessage(SendMessage {
+    SendMessage {
         id: id(number),
         to: Target::Group(group()),
         previous: None,
         body,
         durability: Durability::Quorum,
-    })
+    }
 }
 
 /// Returns what all users see, in words that do not change with the code.
@@ -190,12 +190,12 @@ fn text(body: &Body) -> String {
     }
 }
 
-fn formats() -> PathBuf {
+pub(crate) fn formats() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../formats")
 }
 
 /// Stores the files of a disk in a directory, which is emptied before.
-fn save(disk: &SimDisk, directory: &Path) {
+pub(crate) fn save(disk: &SimDisk, directory: &Path) {
     if directory.exists() {
         std::fs::remove_dir_all(directory).unwrap();
     }
@@ -209,7 +209,7 @@ fn save(disk: &SimDisk, directory: &Path) {
 }
 
 /// Returns a disk with the files of a directory, except [`SEEN`].
-fn load(directory: &Path) -> SimDisk {
+pub(crate) fn load(directory: &Path) -> SimDisk {
     let disk = SimDisk::new(1);
     let mut waiting = vec![directory.to_owned()];
     while let Some(path) = waiting.pop() {
@@ -227,6 +227,16 @@ fn load(directory: &Path) -> SimDisk {
     disk
 }
 
+/// Returns `true` if the directories of the current format are to be written anew. Panics if they are frozen.
+pub(crate) fn is_update_wanted() -> bool {
+    let is_wanted = std::env::var_os("UPDATE_FORMATS").is_some();
+    assert!(
+        !is_wanted || RELEASED_FORMAT < Some(FORMAT),
+        "format {FORMAT} is released: see docs/how-to/change-the-format.md"
+    );
+    is_wanted
+}
+
 #[test]
 fn first_release_freezes_its_format() {
     let changelog = std::fs::read_to_string(formats().join("../CHANGELOG.md")).unwrap();
@@ -236,11 +246,7 @@ fn first_release_freezes_its_format() {
 
 #[test]
 fn data_of_every_format_is_read_and_continued() {
-    if std::env::var_os("UPDATE_FORMATS").is_some() {
-        assert!(
-            RELEASED_FORMAT < Some(FORMAT),
-            "format {FORMAT} is released: see docs/how-to/change-the-format.md"
-        );
+    if is_update_wanted() {
         let (disk, directory) = (SimDisk::new(1), formats().join(FORMAT.to_string()));
         write(&disk);
         save(&disk, &directory);
