@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_types::LogId;
+use iris_types::limits::RUN_FILES_READ_AHEAD;
 
 use crate::found_log::{Depth, FoundLog};
 use crate::journal::{FoundJournal, REGISTERS};
@@ -148,7 +149,12 @@ impl Inspection {
     }
 
     fn inspect_runs(&mut self, disk: &dyn Disk, numbers: &[u64]) -> Result<(), DiskError> {
+        let mut ahead = numbers.iter().copied();
+        ahead.by_ref().take(RUN_FILES_READ_AHEAD).for_each(|number| run_file::announce_read(disk, number));
         for number in numbers {
+            if let Some(later) = ahead.next() {
+                run_file::announce_read(disk, later);
+            }
             let name = run_file::name(*number);
             match run_file::read(disk, &name)? {
                 Ok(index) if index.store != self.journal.store => {

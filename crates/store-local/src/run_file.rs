@@ -165,6 +165,13 @@ pub(crate) fn encode(
     Some((out, RunIndex { store, registers, bytes, layout, runs: indexed, is_damaged: false }))
 }
 
+/// Asks the disk for the beginning of run file `number`, without waiting for it. Errors are left to [`read`].
+pub(crate) fn announce_read(disk: &dyn Disk, number: u64) {
+    if let Ok(file) = disk.open(&name(number)) {
+        file.will_read(0, FIRST_READ_BYTES);
+    }
+}
+
 /// Reads header and index of a run file. Restores them from parity if they are damaged, and returns a finding if that
 /// is impossible.
 pub(crate) fn read(disk: &dyn Disk, name: &str) -> Result<Result<RunIndex, Finding>, DiskError> {

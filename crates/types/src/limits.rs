@@ -371,6 +371,8 @@ pub const STATE_CACHE_BYTES: usize = 20 * 1_024 * 1_024;
 pub const DISK_RESERVE_BYTES: u64 = 1_024 * 1_024 * 1_024;
 /// Size in bytes of the first read of each run file at a start. It covers the header and index of most files.
 pub const RUN_FILE_FIRST_READ_BYTES: u64 = 16 * 1_024;
+/// Number of run files that a start requests from the disk before it needs them, so that their reads overlap.
+pub const RUN_FILES_READ_AHEAD: usize = 64;
 /// Maximum size in bytes of a run file's index, which lists the file's runs. It is far more than a flush needs.
 pub const RUN_FILE_INDEX_BYTES_MAX: usize = 16 * 1_024 * 1_024;
 /// Maximum number of run files that are kept open, so that later reads need not open them again.
