@@ -3,17 +3,18 @@
 //! Each worker's log has its own thread, because every commit waits for an append. All workers share the other threads.
 //! Reads and writes have different threads, so that no read waits for a long write. Pages have threads of their own, so
 //! that they do not wait behind the reads of many messages. Merges run at a lower priority, because nobody waits for them,
-//! unless they have fallen behind.
+//! unless they have fallen behind. See also [`crate::idle_priority`].
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Condvar, Mutex};
 use std::thread::JoinHandle;
 
 use iris_store::Engine;
-use iris_worker::{Call, CallId, CallQueue, WorkerIndex, execute};
-use rustix::process::setpriority_process;
+use iris_worker::{Call, CallId, CallQueue, Pacing, WorkerIndex, execute};
+use rustix::process::nice;
 
 use crate::event::Event;
+use crate::idle_priority::{IdlePriority, WatchedThread};
 use crate::mailbox::Mailbox;
 use crate::{CoreState, EventHandler, lock, spawn};
 
@@ -25,7 +26,7 @@ const READERS_PER_PROCESSOR: usize = 2; // layout
 const READERS_MIN: usize = 4; // layout
 /// Number of threads that write the runs of flushes, and that change registers.
 const WRITERS: usize = 2; // layout
-/// Niceness of the thread that merges runs. It gets about a third of the processor time of a thread with niceness 0.
+/// Additional niceness of the thread that merges runs. It gets about a third of the processor time of another thread.
 const BACKGROUND_NICENESS: i32 = 5; // layout
 
 /// A call to the storage engine, and the worker that gets its result.
@@ -46,6 +47,8 @@ pub(crate) struct CallQueues {
     copies: Arc<JobQueue>,
     background: Arc<JobQueue>,
     overdue_merges: Arc<JobQueue>,
+    /// Priorities of the writers, and of the background thread after them.
+    pub(crate) idle_priority: IdlePriority<{ WRITERS + 1 }>,
 }
 
 /// Queue of calls for one or more threads.
@@ -72,6 +75,7 @@ impl CallQueues {
             copies: Arc::default(),
             background: Arc::default(),
             overdue_merges: Arc::default(),
+            idle_priority: IdlePriority::new(),
         }
     }
 
@@ -97,6 +101,7 @@ impl CallQueues {
     }
 
     pub(crate) fn close(&self) {
+        self.idle_priority.close();
         self.all().for_each(|queue| queue.close());
     }
 
@@ -158,45 +163,58 @@ impl JobQueue {
 pub(crate) fn start(
     shared: &Arc<CoreState>,
     engine: &Engine,
+    pacing: Pacing,
     report: &EventHandler,
 ) -> std::io::Result<Vec<JoinHandle<()>>> {
     let mut threads = Vec::new();
-    let mut start = |name: String, queue: &Arc<JobQueue>, niceness: i32| {
+    let mut start = |name: String, queue: &Arc<JobQueue>, niceness: i32, watched: Option<usize>| {
         let (queue, shared) = (Arc::clone(queue), Arc::clone(shared));
         let engine = engine.clone();
         threads.push(spawn(name, report, move || {
             // On Linux, this changes only the calling thread (setpriority(2), "C library/kernel differences"). If it
             // fails, the thread keeps its normal priority.
-            let _ = setpriority_process(None, niceness);
+            let _ = nice(niceness);
+            let watched = watched.and_then(|number| shared.call_queues.idle_priority.register(number));
             while let Some(job) = queue.take() {
-                carry_out(job, &shared, &engine);
+                carry_out(job, &shared, &engine, watched);
             }
         })?);
         Ok::<_, std::io::Error>(())
     };
     let queues = &shared.call_queues;
     for (worker, log) in queues.logs.iter().enumerate() {
-        start(format!("log-{worker}"), log, 0)?;
+        start(format!("log-{worker}"), log, 0, None)?;
     }
     let processors = std::thread::available_parallelism().map_or(1, usize::from);
     for number in 0..READERS_MIN.max(processors * READERS_PER_PROCESSOR) {
-        start(format!("read-{number}"), &queues.reads, 0)?;
-        start(format!("page-{number}"), &queues.pages, 0)?;
+        start(format!("read-{number}"), &queues.reads, 0, None)?;
+        start(format!("page-{number}"), &queues.pages, 0, None)?;
     }
     for number in 0..WRITERS {
-        start(format!("write-{number}"), &queues.writes, 0)?;
+        start(format!("write-{number}"), &queues.writes, 0, Some(number))?;
     }
-    start("heartbeat".to_owned(), &queues.heartbeats, 0)?;
-    start("copies".to_owned(), &queues.copies, 0)?;
-    start("background".to_owned(), &queues.background, BACKGROUND_NICENESS)?;
-    // A thread of its own, because only a privileged process may lower the niceness of a thread again.
-    start("overdue-merges".to_owned(), &queues.overdue_merges, 0)?;
+    start("heartbeat".to_owned(), &queues.heartbeats, 0, None)?;
+    start("copies".to_owned(), &queues.copies, 0, None)?;
+    start("background".to_owned(), &queues.background, BACKGROUND_NICENESS, Some(WRITERS))?;
+    // A thread of its own, because not every process may lower the niceness of a thread again.
+    start("overdue-merges".to_owned(), &queues.overdue_merges, 0, None)?;
+    // On a database, pauses are a multiple of the time that a flush or merge took, so they would multiply its delay.
+    if pacing.pause_factor == 0 {
+        let shared = Arc::clone(shared);
+        threads
+            .push(spawn("priorities".to_owned(), report, move || shared.call_queues.idle_priority.watch())?);
+    }
     Ok(threads)
 }
 
-fn carry_out(job: Job, shared: &CoreState, engine: &Engine) {
+fn carry_out(job: Job, shared: &CoreState, engine: &Engine, thread: Option<&WatchedThread>) {
     let (queue, is_for_pages) = (job.call.queue(), job.call.reads_for_pages());
-    let result = execute(job.call, engine, &shared.block_cache);
+    let thread = thread.filter(|_| job.call.is_deferrable());
+    let call = || execute(job.call, engine, &shared.block_cache);
+    let result = match thread {
+        Some(thread) => shared.call_queues.idle_priority.run(thread, call),
+        None => call(),
+    };
     if let Some(mailbox) = shared.mailbox(job.worker) {
         // The mailbox is closed once the core has stopped. Then nobody needs the result.
         let push = if is_for_pages { Mailbox::push_urgent } else { Mailbox::push_internal };

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use iris_cluster::{AccountBytes, RestartedVnodes, Routed, ToCore, ToEdge};
-use iris_types::limits::INTAKE_PAUSE_MS_MAX;
+use iris_types::limits::{BEHIND_REQUESTS, INTAKE_PAUSE_MS_MAX};
 use iris_types::request::ConnectionId;
 use iris_types::{ErrorCode, Monotonic, Timestamp, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall};
@@ -164,7 +164,8 @@ impl Driver {
             if is_behind {
                 self.carry_out();
             }
-            for handled in 0..turn_length(requests.len() + mailbox.waiting()) {
+            let waiting = requests.len() + mailbox.waiting();
+            for handled in 0..turn_length(waiting) {
                 let is_interrupted = handled >= EVENTS_PER_TURN_MIN && mailbox.has_urgent();
                 if is_interrupted || self.stopped.is_some() || pause.update(self.must_wait(), mono).is_some()
                 {
@@ -178,6 +179,9 @@ impl Driver {
                 self.handle(Input::Tick, now, mono);
             }
             self.carry_out();
+            if waiting >= BEHIND_REQUESTS || self.worker.has_urgent_storage_work() {
+                self.shared.call_queues.idle_priority.keep_normal();
+            }
             self.restart();
             self.publish();
         }

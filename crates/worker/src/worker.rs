@@ -322,6 +322,16 @@ impl Worker {
         self.cx.is_overloaded()
     }
 
+    /// Returns `true` if flushes and merges must not wait for spare processor time: the worker is starting or stopping, has
+    /// used seven eighths of its memory for changes, or holds back messages until a flush or merge has ended.
+    #[must_use]
+    pub fn has_urgent_storage_work(&self) -> bool {
+        let cx = &self.cx;
+        let is_nearly_full = cx.held_bytes() >= cx.config.limits.dirty_bytes_max / 8 * 7;
+        let holds_back = !cx.room.waiting.is_empty() || cx.row_allowance.is_some();
+        !matches!(cx.phase, Phase::Serving) || is_nearly_full || holds_back
+    }
+
     /// Returns `true` during the takeover. Requests are refused with `unavailable` until [`Output::Ready`].
     #[must_use]
     pub const fn is_starting(&self) -> bool {

@@ -32,7 +32,7 @@ fn directory(format: u16, cell: u16) -> PathBuf {
     formats().join(format!("{format}-cells/{cell}"))
 }
 
-/// Returns the names of the users. Only the second one has the first home in cell 1.
+/// Returns the names of the users. Only the second one starts in cell 1.
 fn names() -> [String; 4] {
     [("anna", 0), ("bert", 1), ("cora", 0), ("dora", 0)].map(|(prefix, cell)| {
         let mut names = (0..).map(|number| format!("{prefix}{number}"));
@@ -61,7 +61,7 @@ fn to_all(number: u8, text: &str) -> Request {
     Request::SendMessage(SendMessage { to, ..to_group(number, text) })
 }
 
-/// Returns the texts in the inbox of a user, each behind its number in the conversation.
+/// Returns the texts in the inbox of a user, each prefixed with its number in the conversation.
 fn texts(home: &mut Server, name: &str) -> Vec<String> {
     let read = Request::ReadInbox { after: Offset::ZERO, check: CursorCheck::PreviousPage };
     let Answer::InboxPage(page) = home.ask(name, read) else { panic!("no inbox of {name}") };

@@ -28,6 +28,7 @@ fn large_group_messages_wait_for_room_without_delaying_others() {
     world.run();
     let answered = |world: &World| sends.iter().filter(|id| world.answer(**id).is_some()).count();
     assert!((5..15).contains(&answered(&world)), "{} are answered", answered(&world));
+    assert!(world.workers[0].has_urgent_storage_work());
     for _ in 0..50 {
         world.send("somebody", "else", "hello");
     }
