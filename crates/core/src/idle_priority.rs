@@ -180,6 +180,7 @@ impl Priority {
 
     /// Takes the next sample, or `None` if the thread has to have its normal priority.
     fn update(&mut self, sample: Option<Sample>) {
+        // At normal priority there is no interval to check.
         let (Some(since), Some(now)) = (self.idle_since, sample) else {
             self.idle_since = sample.filter(|now| now.at >= self.normal_until);
             return;
