@@ -1,5 +1,4 @@
 //! System calls for the scheduling of threads that neither std nor rustix has. See sched(7) and `ioprio_set(2)`.
-#![expect(unsafe_code, reason = "system calls without a safe wrapper")]
 
 use rustix::process::{Pid, getpriority_process, nice};
 
@@ -19,6 +18,7 @@ pub(crate) enum Policy {
 impl Policy {
     /// Returns the policy of a thread. `None` if it has another one, or has ended.
     pub(crate) fn of(thread: Pid) -> Option<Self> {
+        #[expect(unsafe_code, reason = "no safe wrapper")]
         // SAFETY: The call takes no pointer.
         let number = unsafe { libc::sched_getscheduler(thread.as_raw_pid()) };
         [Self::Normal, Self::Idle].into_iter().find(|policy| *policy as i32 == number)
@@ -26,8 +26,11 @@ impl Policy {
 
     /// Gives a thread this policy, and keeps its niceness. Returns `false` if the system refuses.
     pub(crate) fn apply_to(self, thread: Pid) -> bool {
+        #[expect(unsafe_code, reason = "no safe wrapper")]
         // SAFETY: `sched_param` consists of integers, for which zeros are valid. The call only reads it.
-        unsafe { libc::sched_setscheduler(thread.as_raw_pid(), self as i32, &std::mem::zeroed()) == 0 }
+        unsafe {
+            libc::sched_setscheduler(thread.as_raw_pid(), self as i32, &std::mem::zeroed()) == 0
+        }
     }
 }
 
@@ -48,14 +51,20 @@ pub(crate) fn pin_io_priority() -> bool {
         }
         _ => return false,
     };
+    #[expect(unsafe_code, reason = "no safe wrapper")]
     // SAFETY: The call takes no pointer.
-    unsafe { libc::syscall(libc::SYS_ioprio_set, IOPRIO_WHO_PROCESS, CALLING_THREAD, priority) == 0 }
+    unsafe {
+        libc::syscall(libc::SYS_ioprio_set, IOPRIO_WHO_PROCESS, CALLING_THREAD, priority) == 0
+    }
 }
 
 /// Returns the I/O class and level of the calling thread, or -1.
 fn io_priority() -> libc::c_long {
+    #[expect(unsafe_code, reason = "no safe wrapper")]
     // SAFETY: The call takes no pointer.
-    unsafe { libc::syscall(libc::SYS_ioprio_get, IOPRIO_WHO_PROCESS, CALLING_THREAD) }
+    unsafe {
+        libc::syscall(libc::SYS_ioprio_get, IOPRIO_WHO_PROCESS, CALLING_THREAD)
+    }
 }
 
 #[cfg(test)]
