@@ -11,11 +11,14 @@ pub mod regions;
 pub mod watch;
 
 use std::io::{BufRead, BufReader, Write};
+use std::net::SocketAddrV4;
+use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 
+use rustix::net::{self, AddressFamily, SocketFlags, SocketType, sockopt};
 use serde_json::{Value, json};
 
 /// Maximum time to wait for a single event.
@@ -43,12 +46,23 @@ pub fn iris() -> Command {
     Command::new(env!("CARGO_BIN_EXE_iris"))
 }
 
+/// Binds a socket beside a running server without listening, so that the system gives the port to no other test while that
+/// server restarts. Returns `None` if the server does not share its port.
+fn reserve(address: SocketAddrV4) -> Option<OwnedFd> {
+    let socket =
+        net::socket_with(AddressFamily::INET, SocketType::STREAM, SocketFlags::CLOEXEC, None).unwrap();
+    sockopt::set_socket_reuseaddr(&socket, true).unwrap();
+    sockopt::set_socket_reuseport(&socket, true).unwrap();
+    net::bind(&socket, &address).ok().map(|()| socket)
+}
+
 /// A process that runs `iris dev` in its own directory. It is killed when this value is dropped.
 pub struct DevServer {
     directory: PathBuf,
     child: Option<Child>,
     lines: Option<Receiver<String>>,
     address: String,
+    reservation: Option<OwnedFd>,
     prefix: Vec<String>,
     arguments: Vec<String>,
     overrides: Option<PathBuf>,
@@ -70,6 +84,7 @@ impl DevServer {
             child: None,
             lines: None,
             address: "127.0.0.1:0".to_owned(),
+            reservation: None,
             prefix: Vec::new(),
             arguments: Vec::new(),
             overrides: None,
@@ -141,6 +156,7 @@ impl DevServer {
         self.launch();
         self.wait_until_ready();
         self.address = self.ready()["address"].as_str().unwrap().to_owned();
+        self.reservation = self.address.parse().ok().and_then(reserve);
     }
 
     pub fn wait_until_ready(&mut self) {
