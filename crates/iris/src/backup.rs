@@ -232,14 +232,14 @@ fn repeat(server: &ServerSelection, job: &Job, every: Duration) -> ! {
     loop {
         let began = clock.now().monotonic;
         let done = give_job(server, job);
-        let pause = if let Ok(None) = done { every.min(LOOK_FOR_SERVER) } else { every };
+        let was_waiting = std::mem::replace(&mut is_waiting, matches!(done, Ok(None)));
+        let pause = if is_waiting { every.min(LOOK_FOR_SERVER) } else { every };
         match done {
             Ok(Some(text)) => print_line!("{text}"),
-            Ok(None) if is_waiting => {}
+            Ok(None) if was_waiting => {}
             Ok(None) => print_error!("iris: no server runs; the next backup is made when one does"),
             Err(error) => print_error!("iris: {error:#}"),
         }
-        is_waiting = pause != every;
         let next = began.plus_millis(pause.as_millis() as u64);
         while let left @ 1.. = next.millis_since(clock.now().monotonic) {
             std::thread::park_timeout(Duration::from_millis(left));
