@@ -24,10 +24,10 @@ pub(crate) struct Listeners {
 pub(crate) fn listen(address: SocketAddr, count: usize) -> io::Result<Listeners> {
     let mut listeners = Listeners { sockets: Vec::with_capacity(count), address };
     // This socket is opened without SO_REUSEPORT, so it fails if another process uses the port. Otherwise two servers
-    // of the same system user would share the port without notice.
+    // of the same system user would share the port without notice. It stays open until the others are bound, so that
+    // the system gives the port to nobody else in between.
     let probe = bound(address, false)?;
     listeners.address = address_of(&probe)?;
-    drop(probe);
     for _ in 0..count {
         let socket = bound(listeners.address, true)?;
         net::listen(&socket, BACKLOG)?;

@@ -1,6 +1,7 @@
 //! Runs `iris serve` with the configuration that it prints, on other ports.
 
 use std::net::{Ipv4Addr, SocketAddr};
+use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 use std::sync::mpsc::Receiver;
@@ -9,7 +10,7 @@ use std::time::{Duration, SystemTime};
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair, SanType};
 
 use super::watch::Watch;
-use super::{Chat, PATIENCE, iris, lines_of, run, wait, write_private};
+use super::{Chat, PATIENCE, iris, lines_of, reserve, run, wait, write_private};
 
 const DAY: Duration = Duration::from_secs(86_400);
 
@@ -26,6 +27,8 @@ pub struct Configured {
     lines: Option<Receiver<String>>,
     /// Addresses for clients, for browsers and for operators. They are known when the server is ready.
     pub addresses: [SocketAddr; 3],
+    /// Sockets that keep other tests off the ports that `iris doctor` checks after a stop.
+    reservations: [Option<OwnedFd>; 2],
     /// Loopback address that a proxy uses to connect to this server. No other test uses it.
     pub proxy: Ipv4Addr,
 }
@@ -57,6 +60,7 @@ impl Configured {
             child: None,
             lines: None,
             addresses: [nowhere; 3],
+            reservations: [None, None],
             proxy: own_address(),
         };
         server.renew_secret("0123456789abcdefghijklmnopqrstuv");
@@ -141,6 +145,7 @@ impl Configured {
         self.addresses = words.collect::<Vec<_>>().try_into().unwrap_or_else(|_| panic!("{line}"));
         self.lines = Some(lines);
         let [clients, browsers, _] = self.addresses;
+        self.reservations = [clients, browsers].map(reserve);
         let listen = |address: SocketAddr| format!("listen = \"{address}\"");
         let text = self.configuration.replacen(&listen("127.0.0.1:0".parse().unwrap()), &listen(clients), 1);
         self.write_configuration(&text.replace("# listen = \"0.0.0.0:8443\"", &listen(browsers)));

@@ -11,7 +11,7 @@ pub mod regions;
 pub mod watch;
 
 use std::io::{BufRead, BufReader, Write};
-use std::net::SocketAddrV4;
+use std::net::SocketAddr;
 use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
@@ -48,7 +48,7 @@ pub fn iris() -> Command {
 
 /// Binds a socket beside a running server without listening, so that the system gives the port to no other test while that
 /// server restarts. Returns `None` if the server does not share its port.
-fn reserve(address: SocketAddrV4) -> Option<OwnedFd> {
+fn reserve(address: SocketAddr) -> Option<OwnedFd> {
     let socket =
         net::socket_with(AddressFamily::INET, SocketType::STREAM, SocketFlags::CLOEXEC, None).unwrap();
     sockopt::set_socket_reuseaddr(&socket, true).unwrap();
