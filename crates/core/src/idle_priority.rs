@@ -10,8 +10,8 @@
 
 use std::fs::File;
 use std::os::unix::fs::FileExt as _;
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Once, OnceLock};
 use std::thread::Thread;
 use std::time::{Duration, Instant};
 
@@ -39,6 +39,9 @@ pub(crate) struct WatchedThread {
     /// The thread's file `schedstat`, which begins with its processor time in nanoseconds.
     statistics: File,
     has_deferrable_call: AtomicBool,
+    /// `true` once the system has refused to change the policy. The thread logs that itself, because logging takes a lock.
+    is_refused: AtomicBool,
+    warning: Once,
 }
 
 impl<const THREADS: usize> IdlePriority<THREADS> {
@@ -59,9 +62,20 @@ impl<const THREADS: usize> IdlePriority<THREADS> {
     /// Registers the calling thread under a `number` below `THREADS` that no other thread has. Returns `None` if the
     /// system does not report its processor time or refuses to pin its I/O priority. It is then never lowered.
     pub(crate) fn register(&self, number: usize) -> Option<&WatchedThread> {
-        let statistics = File::open("/proc/thread-self/schedstat").ok().filter(|_| pin_io_priority())?;
-        let (id, has_deferrable_call) = (rustix::thread::gettid(), AtomicBool::new(false));
-        Some(self.threads.get(number)?.get_or_init(|| WatchedThread { id, statistics, has_deferrable_call }))
+        let Some(statistics) = File::open("/proc/thread-self/schedstat").ok().filter(|_| pin_io_priority())
+        else {
+            tracing::debug!(
+                "a thread gets no idle priority, because schedstat or ioprio_set is not available"
+            );
+            return None;
+        };
+        Some(self.threads.get(number)?.get_or_init(|| WatchedThread {
+            id: rustix::thread::gettid(),
+            statistics,
+            has_deferrable_call: AtomicBool::new(false),
+            is_refused: AtomicBool::new(false),
+            warning: Once::new(),
+        }))
     }
 
     /// Runs `call` on the calling `thread`, which may get idle priority for it.
@@ -71,6 +85,11 @@ impl<const THREADS: usize> IdlePriority<THREADS> {
         let result = call();
         thread.has_deferrable_call.store(false, Ordering::SeqCst);
         self.wake_watchdog();
+        if thread.is_refused.load(Ordering::SeqCst) {
+            thread.warning.call_once(|| {
+                tracing::warn!("the system refused to change the priority of a flush or merge; allow sched_setscheduler and an RLIMIT_NICE of 20");
+            });
+        }
         result
     }
 
@@ -137,7 +156,7 @@ impl WatchedThread {
         let wanted = if priority.is_idle() { Policy::Idle } else { Policy::Normal };
         if Policy::of(self.id).is_some_and(|policy| policy != wanted) {
             // If the system refuses, the next check tries again.
-            wanted.apply_to(self.id);
+            self.is_refused.fetch_or(!wanted.apply_to(self.id), Ordering::SeqCst);
         }
         has_call
             .then(|| priority.idle_since.map_or(now, |since| since.at).plus_millis(STARVATION_INTERVAL_MS))
@@ -273,6 +292,26 @@ mod tests {
             });
             assert_eq!(adjust(900_110), (Policy::Normal, None), "the call has ended");
         });
+    }
+
+    #[test]
+    fn refusal_to_raise_a_thread_is_logged() {
+        use rustix::thread::{CapabilitySet, capabilities, set_capabilities};
+        let check = || {
+            let shared = IdlePriority::<1>::new();
+            let thread = shared.register(0).unwrap();
+            // This changes only the calling thread.
+            let mut sets = capabilities(None).unwrap();
+            sets.effective.remove(CapabilitySet::SYS_NICE);
+            set_capabilities(None, sets).unwrap();
+            let (may_leave, mut priority) = (may_leave_idle_policy(), Priority::NORMAL);
+            let has_warned = [true, false].map(|is_allowed| {
+                shared.run(thread, || thread.adjust(&mut priority, is_allowed, Monotonic::ZERO));
+                thread.warning.is_completed()
+            });
+            assert_eq!(has_warned, [false, !may_leave]);
+        };
+        std::thread::scope(|scope| drop(scope.spawn(check)));
     }
 
     #[test]
