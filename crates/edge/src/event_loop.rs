@@ -1,11 +1,13 @@
 //! An event loop. Each turn processes sockets that are ready, messages from the core, and deadlines.
 
+mod accepting;
+
 use std::io;
-use std::os::fd::{AsFd as _, OwnedFd};
+use std::os::fd::OwnedFd;
 use std::sync::Arc;
 
 use iris_cluster::{CoreLink, RestartedVnodes, ToCore, ToEdge};
-use iris_types::limits::{HANDSHAKES_IN_FLIGHT_MAX, LINK_ITEMS_MAX};
+use iris_types::limits::LINK_ITEMS_MAX;
 use iris_types::request::ConnectionId;
 use iris_types::{CellId, ErrorCode, Monotonic};
 use rustix::event::Timespec;
@@ -32,8 +34,6 @@ use crate::web::Service;
 
 /// Greatest number of sockets that one turn processes.
 const EVENTS_PER_TURN: usize = 1_024;
-/// Greatest number of connections that one turn accepts, so that many new connections do not delay the others.
-const ACCEPTS_PER_TURN: usize = 64;
 /// Milliseconds until the event loop tries again to pass on messages for which the core had no room.
 const CORE_RETRY_MS: u64 = iris_types::limits::CORE_RETRY_MS;
 
@@ -222,62 +222,6 @@ impl EventLoop {
 
     fn core_has_room(&self) -> bool {
         self.context.core_batch.to_core.len() < self.core_room
-    }
-
-    fn accept(&mut self, index: usize) {
-        for _ in 0..ACCEPTS_PER_TURN {
-            if !self.has_room() {
-                return;
-            }
-            let now = self.context.now.monotonic;
-            let Some(acceptor) = self.acceptors.get_mut(index) else { return }; // The server is stopping.
-            let Some(socket) = acceptor.accept(now) else { return }; // No more clients wait.
-            let service = acceptor.service().clone();
-            self.context.totals.accepted += 1;
-            // The address has too many connections. The refusal is already counted.
-            let Some(place) = self.context.receive_connection(socket.as_fd(), &service) else { continue };
-            self.make_room();
-            let (epoll, context) = (&self.epoll, &mut self.context);
-            let key = self.slab.insert(|key| {
-                let token = EventData::new_u64(key.to_u64());
-                // If epoll is out of memory, the socket is closed, and the client connects again.
-                epoll::add(epoll, &socket, token, EventFlags::IN).ok()?;
-                Connection::new(socket, key, service, place, context)
-            });
-            if let Some(key) = key {
-                self.handshake_queue.add(key, now, &mut self.slab);
-            }
-        }
-    }
-
-    /// Returns `true` if the loop can accept another connection. It must be below its limit of connections. It must
-    /// also be below its limit of concurrent TLS handshakes, or have a stalled handshake that [`Self::make_room`] can
-    /// close.
-    fn has_room(&mut self) -> bool {
-        self.slab.len() < self.connections_max && (self.has_free_place() || self.next_to_close().is_some())
-    }
-
-    fn has_free_place(&self) -> bool {
-        self.context.totals.handshakes_in_flight < HANDSHAKES_IN_FLIGHT_MAX as u64
-    }
-
-    fn next_to_close(&mut self) -> Option<Key> {
-        self.handshake_queue.next_to_close(self.context.now.monotonic, &mut self.slab)
-    }
-
-    fn make_room(&mut self) {
-        if !self.has_free_place()
-            && let Some(key) = self.next_to_close()
-            && let Some(connection) = self.slab.at(key)
-        {
-            connection.end(&mut self.context);
-            self.schedule_flush(key);
-        }
-    }
-
-    fn watch_listeners(&mut self) -> io::Result<()> {
-        let (has_room, now) = (self.has_room(), self.context.now.monotonic);
-        self.acceptors.iter_mut().try_for_each(|acceptor| acceptor.watch(has_room, now, &self.epoll))
     }
 
     fn handle_deadlines(&mut self) {
