@@ -87,7 +87,7 @@ impl<const THREADS: usize> IdlePriority<THREADS> {
         self.wake_watchdog();
         if thread.is_refused.load(Ordering::SeqCst) {
             thread.warning.call_once(|| {
-                tracing::warn!("the system refused to change the priority of a flush or merge; allow sched_setscheduler and an RLIMIT_NICE of 20");
+                tracing::warn!("the system refused to change the priority of a flush or merge; allow sched_setscheduler, and set LimitNICE=+0 or ulimit -e 20");
             });
         }
         result
