@@ -12,8 +12,8 @@ use iris_types::Monotonic;
 use iris_types::limits::{
     BUSY_LOG_BYTES_PER_SECOND, DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES,
     DATABASE_CACHED_RUN_BYTES_MAX, DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR,
-    FLUSH_CYCLE_BYTES_MAX, LATE_MERGE_RUNS, MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGED_PER_LOGGED_BYTE,
-    PAUSE_MS_MAX,
+    FLUSH_CYCLE_BYTES_MAX, LARGE_ROWS_PER_CHUNK_BYTES, LATE_MERGE_RUNS, MERGE_BATCH_BYTES,
+    MERGE_PAUSE_MS_MAX, MERGED_PER_LOGGED_BYTE, PAUSE_MS_MAX,
 };
 
 /// Sizes of a worker's writes to the engine, and the pauses between them.
@@ -24,6 +24,9 @@ pub struct Pacing {
     /// Least number of milliseconds from the append of such a chunk to the next append, unless the next chunk is full.
     /// After a smaller chunk nothing waits, so a server with little load answers at once.
     pub append_interval_ms: u64,
+    /// Bytes of rows from large decisions, such as messages to large groups, after which further ones wait for the next chunk.
+    /// `None` for no limit, as in a cluster, where the release of a vnode would wait for all of them.
+    pub large_rows_per_chunk_bytes: Option<usize>,
     /// Bytes of memory tables that one flush writes, unless flushing is urgent. A flush takes at least one vnode.
     pub flush_bytes: usize,
     /// Bytes that the merges of one call read. A call takes at least one merge.
@@ -80,6 +83,7 @@ impl Pacing {
     pub const FILES: Self = Self {
         busy_chunk_bytes: usize::MAX,
         append_interval_ms: 0,
+        large_rows_per_chunk_bytes: Some(LARGE_ROWS_PER_CHUNK_BYTES),
         flush_bytes: FLUSH_CYCLE_BYTES_MAX,
         merge_bytes: MERGE_BATCH_BYTES,
         pause_factor: 0,
@@ -91,6 +95,7 @@ impl Pacing {
     pub const DATABASE: Self = Self {
         busy_chunk_bytes: DATABASE_BUSY_CHUNK_BYTES,
         append_interval_ms: DATABASE_APPEND_INTERVAL_MS,
+        large_rows_per_chunk_bytes: None,
         flush_bytes: DATABASE_FLUSH_BYTES,
         merge_bytes: DATABASE_MERGE_BYTES,
         pause_factor: DATABASE_PAUSE_FACTOR,

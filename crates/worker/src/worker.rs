@@ -14,7 +14,9 @@ use crate::cells::locations::location_answered;
 use crate::cells::queued::refused_undecided;
 use crate::commands::Caller;
 use crate::commands::recipients::recipient_checked;
-use crate::commands::run::{run_commands_that_waited_for_room, run_ready_commands};
+use crate::commands::run::{
+    run_commands_that_waited_for_a_chunk, run_commands_that_waited_for_room, run_ready_commands,
+};
 use crate::config::{MemberConfig, WorkerConfig};
 use crate::context::{CallPurpose, Context, Phase};
 use crate::delivery::arrivals::{apply_ready_forwards, apply_waiting_forwards};
@@ -242,6 +244,7 @@ impl Worker {
             }
         }
         run_commands_that_waited_for_room(vnodes, cx);
+        run_commands_that_waited_for_a_chunk(vnodes, cx);
         run_tasks(vnodes, cx);
         send_frames(vnodes, cx);
         run_tasks(vnodes, cx);

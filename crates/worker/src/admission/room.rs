@@ -1,6 +1,9 @@
 //! Limits the memory that the rows of new messages take. A message to a large group creates rows for each member, so a
 //! few such messages could exhaust a worker's memory. They therefore wait in their conversation's queue until a flush
 //! has freed enough, while other conversations continue.
+//!
+//! Such messages also take long to decide and to apply. So on one machine each chunk takes only a few of them, from one conversation after
+//! the other, and small messages never wait for a whole burst.
 
 use iris_types::limits::{FREE_MEMORY_DIVISOR, WAITING_BYTES_MAX};
 use iris_vnode::EntryBody;
@@ -13,20 +16,38 @@ use crate::key_log::state::UploadId;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 
-/// Size in bytes of a decision's new rows below which the decision never waits for memory.
+/// Size in bytes of a decision's new rows below which the decision never waits for memory or for a later chunk.
 const SMALL_BYTES: usize = 128 * 1_024; // layout
 
-/// Returns `true` if there is memory for the rows that the next command of a conversation creates. If not, the command
-/// waits until a flush has freed enough.
+/// Returns `true` if the memory tables and the open chunk have room for the rows that the next command of a conversation
+/// creates. If not, the command waits for a flush or for a later chunk.
 pub(crate) fn has_room(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> bool {
     let bytes = row_bytes_of_next(vnodes, cx, slot);
     if cx.has_room_for(bytes) {
-        return true;
+        return bytes < SMALL_BYTES || admit_to_chunk(vnodes, cx, slot, bytes);
     }
     if let Some(state) = vnodes.conversations.get_mut(slot)
         && !std::mem::replace(&mut state.awaits_room, true)
     {
         cx.room.waiting.push_back(state.key);
+    }
+    false
+}
+
+/// Admits a large command with `bytes` of rows to the open chunk. Returns `false`, and queues its conversation instead, if
+/// the chunk has enough of them or if it is the turn of others.
+fn admit_to_chunk(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, bytes: usize) -> bool {
+    let Some(state) = vnodes.conversations.get_mut(slot) else {
+        cx.defect("a large decision without its conversation");
+        return false;
+    };
+    let has_turn = cx.room.awaiting_chunk.is_empty() || cx.room.resumed == Some(state.key);
+    if has_turn && cx.chunk_takes_large_decisions() {
+        cx.room.admitted_bytes = bytes;
+        return true;
+    }
+    if !std::mem::replace(&mut state.awaits_chunk, true) {
+        cx.room.awaiting_chunk.push_back(state.key);
     }
     false
 }
@@ -53,14 +74,39 @@ pub(crate) fn row_bytes_of_next(vnodes: &mut Vnodes, cx: &mut Context, slot: Con
 }
 
 /// Returns `true` if another command may be queued for a conversation. Returns `false` only if the conversation waits
-/// for room in the memory tables, and the bodies in all queues take at least half of their limit in bytes. This keeps
+/// for room, and all queues together have reached half of their limit of requests or of bytes. This keeps
 /// the other half for conversations that can make progress.
 pub(crate) fn may_queue(vnodes: &Vnodes, cx: &Context, slot: ConversationRef) -> bool {
-    let awaits_room = vnodes.conversations.get(slot).is_some_and(|state| state.awaits_room);
-    !awaits_room || cx.loading.waiting_bytes < WAITING_BYTES_MAX / 2
+    let awaits_room =
+        vnodes.conversations.get(slot).is_some_and(|state| state.awaits_room || state.awaits_chunk);
+    !awaits_room
+        || (cx.loading.waiting_bytes < WAITING_BYTES_MAX / 2
+            && cx.loading.waiting < cx.config.limits.waiting_max / 2)
 }
 
 impl Context {
+    /// Returns `false` if large decisions have to wait for a later chunk. An append is then due, and its result begins the turn
+    /// that resumes them.
+    pub(crate) fn chunk_takes_large_decisions(&self) -> bool {
+        // A waiting message would hold up a whole stream from another cell, and on a full disk the reads of its conversation.
+        let may_wait = self.config.cells.count() == 1 && !self.is_full && self.log.has_next();
+        let limit = self.config.limits.pacing.large_rows_per_chunk_bytes.filter(|_| may_wait);
+        limit.is_none_or(|limit| self.large_row_bytes() < limit)
+    }
+
+    /// Counts a large decision with `bytes` of rows for the open chunk.
+    pub(crate) fn count_large_decision(&mut self, bytes: usize) {
+        self.room.decided = (self.log.open_chunk_number(), self.large_row_bytes() + bytes);
+    }
+
+    /// Returns the estimated bytes of the rows of large decisions that wait for their append. Full chunks count, too, because
+    /// key events fill one before they reach the limit.
+    fn large_row_bytes(&self) -> usize {
+        let (chunk, bytes) = self.room.decided;
+        let last_appended = self.log.in_flight.as_ref().map_or(self.log.committed, |chunk| chunk.number);
+        if chunk > last_appended { bytes } else { 0 }
+    }
+
     /// Returns `true` if the memory tables have room for a decision that creates `bytes` of rows. Small decisions
     /// always pass. Larger ones need a multiple of their size to be free, so that the largest wait first. The required
     /// amount is capped, so that even the largest decision passes after a flush.

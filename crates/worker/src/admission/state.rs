@@ -1,18 +1,26 @@
-//! State of admission: commands that wait for memory, and permits from other workers.
+//! State of admission: commands that wait for memory or for a chunk, and permits from other workers.
 
 use std::collections::VecDeque;
 
 use iris_types::limits::SEND_QUOTA_RETRY_MS;
 use iris_types::{Monotonic, UserId};
-use iris_vnode::Map;
+use iris_vnode::{ChunkNumber, Map};
 
 use crate::memory::refs::ConversationKey;
 
-/// Conversations whose next command waits, because there is no memory for the rows that it creates. The one that has
-/// waited longest is first.
+/// Conversations whose next command creates many rows, and has to wait. In each queue, the one that has waited longest is first.
 #[derive(Debug, Default)]
 pub(crate) struct Room {
+    /// Conversations that wait for a flush, because there is no memory for the rows.
     pub(crate) waiting: VecDeque<ConversationKey>,
+    /// Conversations that wait for a chunk that takes further large decisions.
+    pub(crate) awaiting_chunk: VecDeque<ConversationKey>,
+    /// The conversation from `awaiting_chunk` whose commands are being decided.
+    pub(crate) resumed: Option<ConversationKey>,
+    /// Estimated bytes of the rows of a large command that has just been admitted. They count only if it makes an event.
+    pub(crate) admitted_bytes: usize,
+    /// The last chunk with large decisions, and the estimated bytes of their rows, with those of full chunks before it.
+    pub(super) decided: (ChunkNumber, usize),
 }
 
 impl Room {

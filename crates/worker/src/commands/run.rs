@@ -91,29 +91,45 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
             }
             _ => Readiness::Ready(DedupLookup::default()),
         };
+        let large_bytes = std::mem::take(&mut cx.room.admitted_bytes);
         if matches!(readiness, Readiness::Waiting) {
             return vnodes.pin_needed_users(slot);
         }
         let Some(pending) = take_front(vnodes, cx, slot) else {
             return cx.defect("a decision about a command that is not queued");
         };
-        // Key events have a quota of their own.
-        let has_asked = pending.recipients.is_some()
-            || pending.location.is_some() && matches!(readiness, Readiness::Ready(_));
-        let counts = has_asked && pending.command.needs_author();
-        let checked = counts.then(|| (pending.caller.user.clone(), vnodes.last_seq(slot)));
-        match readiness {
-            Readiness::Ready(lookups) => run_conversation_command(vnodes, cx, slot, pending, lookups),
-            Readiness::Remote(home) => pass_to_home(vnodes, cx, slot, home, pending),
-            Readiness::Refused(refusal) => refuse(vnodes, cx, &pending, refusal),
-            Readiness::Waiting => return,
+        let rows_before = cx.log.row_bytes;
+        finish_command(vnodes, cx, slot, pending, readiness);
+        if large_bytes > 0 && cx.log.row_bytes > rows_before {
+            cx.count_large_decision(large_bytes);
         }
-        // Questions about users load them and hold up the queue, so they count even if no message comes of them.
-        if let Some((caller, last)) = checked
-            && vnodes.last_seq(slot) == last
-        {
-            consume_quota(vnodes, cx, &caller, 0);
-        }
+    }
+}
+
+/// Decides, passes on or refuses a command that has left its queue.
+fn finish_command(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    pending: QueuedCommand,
+    readiness: Readiness,
+) {
+    // Key events have a quota of their own.
+    let has_asked = pending.recipients.is_some()
+        || pending.location.is_some() && matches!(readiness, Readiness::Ready(_));
+    let counts = has_asked && pending.command.needs_author();
+    let checked = counts.then(|| (pending.caller.user.clone(), vnodes.last_seq(slot)));
+    match readiness {
+        Readiness::Ready(lookups) => run_conversation_command(vnodes, cx, slot, pending, lookups),
+        Readiness::Remote(home) => pass_to_home(vnodes, cx, slot, home, pending),
+        Readiness::Refused(refusal) => refuse(vnodes, cx, &pending, refusal),
+        Readiness::Waiting => return cx.defect("a waiting command outside its queue"),
+    }
+    // Questions about users load them and hold up the queue, so they count even if no message comes of them.
+    if let Some((caller, last)) = checked
+        && vnodes.last_seq(slot) == last
+    {
+        consume_quota(vnodes, cx, &caller, 0);
     }
 }
 
@@ -389,6 +405,23 @@ pub(crate) fn run_commands_that_waited_for_room(vnodes: &mut Vnodes, cx: &mut Co
                 state.awaits_room = false;
             }
             run_ready_commands(vnodes, cx, slot);
+        }
+    }
+}
+
+/// Resumes the conversations that waited for a chunk, longest waiting first, until the open chunk has enough large decisions.
+pub(crate) fn run_commands_that_waited_for_a_chunk(vnodes: &mut Vnodes, cx: &mut Context) {
+    while let Some(key) = cx.room.awaiting_chunk.front().copied()
+        && cx.chunk_takes_large_decisions()
+    {
+        cx.room.awaiting_chunk.pop_front();
+        if let Some(slot) = vnodes.conversation_index.get(&key).copied()
+            && let Some(state) = vnodes.conversations.get_mut(slot)
+        {
+            state.awaits_chunk = false;
+            cx.room.resumed = Some(key);
+            run_ready_commands(vnodes, cx, slot);
+            cx.room.resumed = None;
         }
     }
 }

@@ -95,6 +95,7 @@ fn ensure_conversation(
         streams: Vec::new(),
         has_receipts_scheduled: false,
         awaits_room: false,
+        awaits_chunk: false,
         roster_bytes: 0,
         used: true,
     };

@@ -199,7 +199,8 @@ impl CommitLog {
         self.since.get_or_insert(mono);
     }
 
-    pub(super) fn has_next(&self) -> bool {
+    /// Returns `true` if a chunk waits to be appended.
+    pub(crate) fn has_next(&self) -> bool {
         self.forced
             || !self.queued.is_empty()
             || !self.open.writer.is_empty()

@@ -45,6 +45,8 @@ pub(crate) struct CachedConversation {
     /// `true` if the first queued command waits for a flush, because the memory tables have no room for the rows that
     /// it will create.
     pub(crate) awaits_room: bool,
+    /// `true` if the first queued command creates many rows, and waits for its turn in a later chunk.
+    pub(crate) awaits_chunk: bool,
     /// Bytes of memory that the group's roster takes, as last counted towards the limit of the cache. 0 for a direct
     /// conversation, which has no roster.
     pub(crate) roster_bytes: usize,

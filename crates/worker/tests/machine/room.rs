@@ -1,7 +1,8 @@
 //! Space that messages take: memory while they wait for a flush, and bytes on disk.
 
 use iris_store::Runs;
-use iris_types::{ErrorCode, Policy};
+use iris_types::request::RequestId;
+use iris_types::{ConversationId, ErrorCode, Policy};
 use iris_worker::WorkerLimits;
 
 use crate::groups::{names, refs};
@@ -41,6 +42,89 @@ fn large_group_messages_wait_for_room_without_delaying_others() {
         let entries = world.inbox(name, 0).1;
         assert!(entries.len() == 31 && entries[1..].iter().all(|(_, found)| *found == text), "{name}");
     }
+}
+
+/// Returns a world with two groups of 500 members and their admin, in which all users are loaded.
+fn world_with_large_groups(limits: WorkerLimits) -> (World, String, [ConversationId; 2]) {
+    let (mut world, names) = (World::new(1, limits), names(500));
+    let groups = [(); 2].map(|()| world.group(&names[0], Policy::ADMINS_ADD, &refs(&names[1..])));
+    world.send("somebody", "else", "hello");
+    (world, names[0].clone(), groups)
+}
+
+fn burst(world: &mut World, from: &str, group: ConversationId, count: usize) -> Vec<RequestId> {
+    let begin = |_| {
+        let id = world.id();
+        world.begin(from, to_group(id, group, "x"))
+    };
+    (0..count).map(begin).collect()
+}
+
+fn count_answers(world: &World, requests: &[RequestId]) -> usize {
+    requests.iter().filter(|id| world.answer(**id).is_some()).count()
+}
+
+#[test]
+fn direct_message_does_not_wait_for_a_burst_to_a_large_group() {
+    let (mut world, admin, [group, _]) = world_with_large_groups(WorkerLimits::default());
+    world.hold = vec!["append"];
+    let sends = burst(&mut world, &admin, group, 40);
+    let id = world.id();
+    let direct = world.begin("somebody", message(id, "else", "hello"));
+    world.run();
+    assert!(!world.workers[0].has_urgent_storage_work(), "no flush would help");
+    world.finish_held(0);
+    sent(world.answer(direct).unwrap()).unwrap();
+    assert_eq!(count_answers(&world, &sends), 11);
+    world.release();
+    let seqs: Vec<u64> = sends.iter().map(|id| sent(world.answer(*id).unwrap()).unwrap().seq.0).collect();
+    assert_eq!(seqs, (2..42).collect::<Vec<_>>());
+}
+
+#[test]
+fn large_groups_take_turns_while_one_keeps_sending() {
+    let (mut world, admin, [busy, quiet]) = world_with_large_groups(WorkerLimits::default());
+    world.hold = vec!["append"];
+    burst(&mut world, &admin, busy, 12);
+    let single = burst(&mut world, &admin, quiet, 1);
+    world.end_turn(0);
+    let mut answers = Vec::new();
+    for _ in 0..3 {
+        // These arrive at an empty chunk, before a turn has resumed anybody.
+        burst(&mut world, &admin, busy, 12);
+        let (worker, id, call) = world.held.remove(0);
+        world.finish(worker, id, call);
+        world.end_turn(0);
+        answers.push(count_answers(&world, &single));
+    }
+    assert_eq!(answers, [0, 0, 1]);
+}
+
+#[test]
+fn refused_messages_take_no_room_in_a_chunk() {
+    let (mut world, admin, [group, _]) = world_with_large_groups(WorkerLimits::default());
+    world.say("somebody", group, "x").unwrap_err();
+    world.hold = vec!["append"];
+    burst(&mut world, &admin, group, 1);
+    burst(&mut world, "somebody", group, 30);
+    let last = burst(&mut world, &admin, group, 1);
+    world.run();
+    world.finish_held(0);
+    assert_eq!(count_answers(&world, &last), 1);
+}
+
+#[test]
+fn burst_to_a_large_group_leaves_half_of_the_waiting_places_to_others() {
+    let (mut world, admin, [group, _]) =
+        world_with_large_groups(WorkerLimits { waiting_max: 2_000, ..WorkerLimits::default() });
+    world.hold = vec!["append"];
+    let sends = burst(&mut world, &admin, group, 2_100);
+    let id = world.id();
+    let direct = world.begin("somebody", message(id, "else", "hello"));
+    world.run();
+    assert_eq!(world.answer(sends[1_100]).and_then(refused), Some(ErrorCode::Busy));
+    world.finish_held(0);
+    sent(world.answer(direct).unwrap()).unwrap();
 }
 
 /// The number of waiting messages is limited, too. Beyond it the client has to try again.
