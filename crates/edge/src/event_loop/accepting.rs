@@ -21,7 +21,8 @@ impl EventLoop {
             }
             let now = self.context.now.monotonic;
             let Some(acceptor) = self.acceptors.get_mut(index) else { return }; // The server is stopping.
-            let Some(socket) = acceptor.accept(now) else { return }; // No more clients wait.
+            // No more clients wait, or the listener pauses after an error and tries again later.
+            let Some(socket) = acceptor.accept(now) else { return };
             let service = acceptor.service().clone();
             self.context.totals.accepted += 1;
             // The address has too many connections. The refusal is already counted.

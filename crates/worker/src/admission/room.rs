@@ -2,8 +2,8 @@
 //! few such messages could exhaust a worker's memory. They therefore wait in their conversation's queue until a flush
 //! has freed enough, while other conversations continue.
 //!
-//! Such messages also take long to decide and to apply. So on one machine each chunk takes only a few of them, from one conversation after
-//! the other, and small messages never wait for a whole burst.
+//! Such messages also take long to decide and to apply. So in a single cell on files, each chunk takes only a few of them,
+//! from one conversation after the other. Small messages of other conversations then do not wait for a whole burst.
 
 use iris_types::limits::{FREE_MEMORY_DIVISOR, WAITING_BYTES_MAX};
 use iris_vnode::EntryBody;
