@@ -386,6 +386,9 @@ pub enum Observation {
     Idle { what: u32, value: u64, baseline: u64 },
     /// Number of stored objects of one kind, and what has become of them.
     Audit(Account),
+    /// The server's clock was set ahead by this many milliseconds, or back if the number is negative. It need not be recorded
+    /// while no connection is open.
+    ClockSet { by_ms: i64 },
     /// Faults have ended. All messages must be delivered within this time in milliseconds.
     Healed { bound_ms: u64 },
     /// All outboxes are empty, and all devices have received all messages.

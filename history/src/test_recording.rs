@@ -124,7 +124,12 @@ impl TestRecording {
     }
 
     pub(crate) fn login_end(self, device: &str, nonce: u64) -> Self {
-        let (claimed_at, server_time) = (self.t, self.t);
+        let claimed_at = self.t;
+        self.dated_login_end(device, nonce, claimed_at)
+    }
+
+    pub(crate) fn dated_login_end(self, device: &str, nonce: u64, claimed_at: u64) -> Self {
+        let server_time = self.t;
         let ok = LoginFact::Ok { nonce, claimed_at, issued_at: 0, cursor: 0, last: 0, server_time };
         self.put(device, Fact::Login(ok))
     }

@@ -1,6 +1,6 @@
 //! Simulated faults: what fails at which time, and how it recovers.
 
-use iris_history::Fact;
+use iris_history::{Fact, Observation};
 use iris_store_local::simulated::Call;
 
 use crate::device::user_name;
@@ -152,7 +152,7 @@ impl World {
         } else if self.storage.is_faulty {
             self.crash_server(false);
         }
-        self.server.skew_ms = 0;
+        self.set_server_clock(0);
         self.server.cut_until.clear();
         for process in &mut self.devices {
             process.skew_ms = 0;
@@ -229,7 +229,15 @@ impl World {
         match self.devices.get_mut(index) {
             // Some clocks of devices are wrong by hours. This is allowed, because only the first login depends on them.
             Some(process) => process.skew_ms = skew_ms * if skew_ms % 5 == 0 { 1_000 } else { 1 },
-            None => self.server.skew_ms = skew_ms,
+            None => self.set_server_clock(skew_ms),
+        }
+    }
+
+    /// Makes the server's clock wrong by `skew_ms`, and records the change for the checker of logins.
+    fn set_server_clock(&mut self, skew_ms: i64) {
+        let by_ms = skew_ms - std::mem::replace(&mut self.server.skew_ms, skew_ms);
+        if by_ms != 0 {
+            self.recorder.observe(Observation::ClockSet { by_ms });
         }
     }
 }
