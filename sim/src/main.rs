@@ -178,19 +178,19 @@ fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bo
 }
 
 fn planted(arguments: &Arguments) -> bool {
-    let mut missed = 0;
+    let mut missed = Vec::new();
     let bugs = if arguments.regions { campaign::CELL_BUGS } else { campaign::BUGS };
     for bug in bugs {
         match campaign::catch(*bug, PLANTED_SEEDS_MAX, arguments.threads) {
             Some((seed, problem)) => println!("{bug:?}: caught by seed {seed}: {problem}"),
             None => {
-                missed += 1;
+                missed.push(bug);
                 println!("{bug:?}: NOT caught within {PLANTED_SEEDS_MAX} seeds");
             }
         }
     }
-    println!("{} planted bugs caught, {missed} missed", bugs.len() - missed);
-    missed == 0 && (arguments.regions || campaign::SURVIVED.iter().all(|bug| survived(*bug, arguments)))
+    println!("{} planted bugs caught, missed: {missed:?}", bugs.len() - missed.len());
+    missed.is_empty() && (arguments.regions || campaign::SURVIVED.iter().all(|bug| survived(*bug, arguments)))
 }
 
 fn survived(bug: iris_types::planted::Bug, arguments: &Arguments) -> bool {

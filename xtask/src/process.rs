@@ -1,6 +1,6 @@
 //! Runs commands. Prints their output, counts the tests in it, and limits their time.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::fs;
 use std::io::{BufRead, BufReader, PipeReader, pipe};
 use std::path::{Path, PathBuf};
@@ -15,6 +15,8 @@ use crate::outcome::{Outcome, counted};
 
 /// Maximum number of output lines that wait to be printed.
 const LINES_WAITING_MAX: usize = 1_024;
+/// Number of a failed command's last lines that are kept.
+const FAILURE_LINES_MAX: usize = 30;
 
 /// Time at which all commands have to be finished. The test command sets it once.
 static DEADLINE: OnceLock<Instant> = OnceLock::new();
@@ -23,6 +25,13 @@ thread_local! {
     /// Name of the step that this thread runs. It is printed before each line of output, because several steps run at
     /// the same time.
     static LABEL: Cell<Option<&'static str>> = const { Cell::new(None) };
+    /// The last command of this thread that has failed, with the end of its output.
+    static FAILURE: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Returns and forgets the last command of this thread that has failed, with the end of its output.
+pub(crate) fn take_failure() -> Option<String> {
+    FAILURE.take()
 }
 
 /// Ends all commands that are still running after `limit`.
@@ -59,17 +68,24 @@ pub(crate) fn run(mut command: Command, limit: Duration) -> Result<Outcome> {
     let mut child = command.spawn().with_context(|| format!("cannot start {shown}"))?;
     // `command` keeps the writing end of the pipe open until it is dropped.
     drop(command);
-    let output = match show(&lines_of(reader), limit) {
-        Ok(output) => output,
+    let mut output = String::new();
+    let outcome = match show(&lines_of(reader), limit, &mut output) {
+        Ok(()) => judge(counted(&output), child.wait()?.success()),
         Err(TooLong) => {
             end_with_descendants(&child);
             let _ = child.wait();
-            print_labelled(&format!("ended because it took too long: {shown}"));
-            return Ok(Outcome::FAILED);
+            let reason = format!("ended because it took too long: {shown}");
+            print_labelled(&reason);
+            output.push_str(&reason);
+            Outcome::FAILED
         }
     };
-    let status = child.wait()?;
-    Ok(judge(counted(&output), status.success()))
+    if outcome.is_failed() {
+        let lines: Vec<&str> = output.lines().collect();
+        let end = lines[lines.len().saturating_sub(FAILURE_LINES_MAX)..].join("\n");
+        FAILURE.set(Some(format!("$ {shown}\n{end}")));
+    }
+    Ok(outcome)
 }
 
 /// Removes the environment variables that describe this package. `cargo run` has set them (The Cargo Book, "Environment
@@ -124,10 +140,9 @@ fn lines_of(reader: PipeReader) -> Receiver<String> {
 }
 
 #[allow(clippy::disallowed_methods, reason = "a tool: steps are bounded in time")]
-fn show(lines: &Receiver<String>, limit: Duration) -> Result<String, TooLong> {
+fn show(lines: &Receiver<String>, limit: Duration, output: &mut String) -> Result<(), TooLong> {
     let own_end = Instant::now() + limit;
     let end = DEADLINE.get().map_or(own_end, |all| own_end.min(*all));
-    let mut output = String::new();
     loop {
         match lines.recv_timeout(end.saturating_duration_since(Instant::now())) {
             Ok(line) => {
@@ -135,7 +150,7 @@ fn show(lines: &Receiver<String>, limit: Duration) -> Result<String, TooLong> {
                 output.push_str(&line);
                 output.push('\n');
             }
-            Err(RecvTimeoutError::Disconnected) => return Ok(output),
+            Err(RecvTimeoutError::Disconnected) => return Ok(()),
             Err(RecvTimeoutError::Timeout) => return Err(TooLong),
         }
     }
@@ -189,6 +204,19 @@ mod tests {
         let mut command = Command::new("sh");
         command.args(["-c", "test -z \"$CARGO_PKG_NAME\""]);
         assert_eq!(run(command, Duration::from_secs(20))?, Outcome::PASSED);
+        Ok(())
+    }
+
+    #[test]
+    fn end_of_the_output_is_kept_only_after_a_failure() -> Result<()> {
+        let failure = |script| {
+            let mut command = Command::new("sh");
+            command.args(["-c", script]);
+            run(command, Duration::from_secs(20)).map(|_| take_failure())
+        };
+        let kept = failure("seq 40; false")?.context("no failure")?;
+        assert!(kept.starts_with("$ sh -c seq 40; false\n11\n") && kept.ends_with("\n40"), "{kept}");
+        assert_eq!(failure("seq 40")?, None);
         Ok(())
     }
 

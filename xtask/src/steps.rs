@@ -98,8 +98,14 @@ const ALL_LIMIT: Duration = Duration::from_secs(3_600);
 /// Number of steps that are named at the end because they took longest.
 const SLOWEST: usize = 5;
 
-/// Name of a step, its result, and its duration.
-type Line = (&'static str, Outcome, Duration);
+/// A step that has run.
+struct Finished {
+    name: &'static str,
+    outcome: Outcome,
+    taken: Duration,
+    /// The error, or the failed command with the end of its output. `None` if the step has not failed in either way.
+    failure: Option<String>,
+}
 
 /// Returns the names of all steps. A check compares them with the names in documents.
 pub(crate) fn names() -> impl Iterator<Item = &'static str> {
@@ -112,7 +118,7 @@ pub(crate) fn test(root: &Path, quick: bool) -> Outcome {
     let start = Instant::now();
     process::end_all_after(ALL_LIMIT);
     let unwanted = if quick { Full } else { Quick };
-    let run_all = |steps: &'static [Step]| -> Vec<Line> {
+    let run_all = |steps: &'static [Step]| -> Vec<Finished> {
         steps.iter().filter(|step| step.when != unwanted).map(|step| run(step, root)).collect()
     };
     let mut report = run_all(FIRST);
@@ -126,32 +132,41 @@ pub(crate) fn test(root: &Path, quick: bool) -> Outcome {
         (run_all(WAITING), computing.join())
     });
     report.extend(waiting);
-    report.extend(
-        computing.unwrap_or_else(|_| vec![("simulator and fuzzing", Outcome::FAILED, Duration::ZERO)]),
-    );
+    report.extend(computing.unwrap_or_else(|_| {
+        vec![Finished {
+            name: "simulator and fuzzing",
+            outcome: Outcome::FAILED,
+            taken: Duration::ZERO,
+            failure: None,
+        }]
+    }));
+    print_failures(&report);
     print_table(&report, start.elapsed());
-    total(report.into_iter().map(|(_, outcome, _)| outcome))
+    total(report.into_iter().map(|step| step.outcome))
 }
 
 /// Runs a single step, for example again after it has failed.
 pub(crate) fn test_one(root: &Path, name: &str) -> Result<Outcome> {
     let mut steps = [FIRST, WAITING, COMPUTING].into_iter().flatten();
     let step = steps.find(|step| step.name == name).with_context(|| format!("no step is called {name}"))?;
-    let (_, outcome, _) = run(step, root);
-    Ok(total(std::iter::once(outcome)))
+    Ok(total(std::iter::once(run(step, root).outcome)))
 }
 
 #[allow(clippy::disallowed_methods, reason = "a tool: each step is timed")]
-fn run(step: &Step, root: &Path) -> Line {
+fn run(step: &Step, root: &Path) -> Finished {
     println!("\n=== {} ===", step.name);
     process::label_lines((!FIRST.iter().any(|first| first.name == step.name)).then_some(step.name));
     let start = Instant::now();
-    let outcome = work(step, root).unwrap_or_else(|error| {
-        eprintln!("{}: error: {error:#}", step.name);
-        Outcome::FAILED
-    });
+    let (outcome, failure) = match (work(step, root), process::take_failure()) {
+        (Ok(outcome), failure) if outcome.is_failed() => (outcome, failure),
+        (Ok(outcome), _) => (outcome, None),
+        (Err(error), failure) => {
+            eprintln!("{}: error: {error:#}", step.name);
+            (Outcome::FAILED, Some(format!("error: {error:#}\n{}", failure.unwrap_or_default())))
+        }
+    };
     println!("=== {}: {} in {:.1} s", step.name, word(&outcome), start.elapsed().as_secs_f64());
-    (step.name, outcome, start.elapsed())
+    Finished { name: step.name, outcome, taken: start.elapsed(), failure }
 }
 
 fn work(step: &Step, root: &Path) -> Result<Outcome> {
@@ -173,17 +188,26 @@ fn word(outcome: &Outcome) -> String {
     }
 }
 
-fn print_table(report: &[Line], all: Duration) {
+/// Repeats why steps have failed, because thousands of lines from other steps may have followed.
+fn print_failures(report: &[Finished]) {
+    for step in report {
+        if let Some(failure) = &step.failure {
+            println!("\n=== {} failed ===\n{failure}", step.name);
+        }
+    }
+}
+
+fn print_table(report: &[Finished], all: Duration) {
     println!("\n{:<28} {:>8}  result", "step", "seconds");
-    for (name, outcome, taken) in report {
+    for Finished { name, outcome, taken, .. } in report {
         println!("{name:<28} {:>8.1}  {}", taken.as_secs_f64(), word(outcome));
     }
-    let mut slowest: Vec<&Line> = report.iter().collect();
-    slowest.sort_by_key(|(_, _, taken)| std::cmp::Reverse(*taken));
+    let mut slowest: Vec<&Finished> = report.iter().collect();
+    slowest.sort_by_key(|step| std::cmp::Reverse(step.taken));
     let named: Vec<String> = slowest
         .iter()
         .take(SLOWEST)
-        .map(|(name, _, taken)| format!("{name} {:.0} s", taken.as_secs_f64()))
+        .map(|Finished { name, taken, .. }| format!("{name} {:.0} s", taken.as_secs_f64()))
         .collect();
     println!("\n{:.1} minutes; slowest: {}", all.as_secs_f64() / 60.0, named.join(", "));
 }
