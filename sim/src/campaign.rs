@@ -49,6 +49,7 @@ pub const BUGS: &[Bug] = &[
     Bug::OwnMessagesCountedAsUnread,
     Bug::BlockNotStored,
     Bug::LeaseNotRenewed,
+    Bug::BurstResumedOnce,
     Bug::ClientAcksBeforeStore,
     Bug::ClientRenamesRetry,
     Bug::ClientShowsTwice,

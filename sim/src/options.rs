@@ -114,6 +114,8 @@ pub struct Options {
     pub critical_directs: bool,
     /// `true` if a first message, or an addition to a group, is refused until its recipient has logged in.
     pub refuses_unknown: bool,
+    /// `true` if a single server treats small groups as large ones, so that their messages wait for later chunks.
+    pub large_groups: bool,
 }
 
 impl Options {
@@ -184,6 +186,7 @@ impl Options {
             durabilities: apart.u8(..3) == 0,
             critical_directs: apart.u8(..5) == 0,
             refuses_unknown: apart.u8(..3) == 0,
+            large_groups: apart.u8(..3) == 0,
         };
         options.spread(seed, &mut random)
     }

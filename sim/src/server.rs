@@ -50,6 +50,9 @@ const SMALL_PACING: Pacing = Pacing {
     cached_run_bytes_max: 1_000,
     ..Pacing::DATABASE
 };
+/// Pacing of a single server in which a chunk takes only one or two key events or messages to groups.
+const LARGE_GROUP_PACING: Pacing =
+    Pacing { large_decision_bytes: 800, large_rows_per_chunk_bytes: Some(1_200), ..Pacing::FILES };
 /// Lifetime of a token in milliseconds.
 const TOKEN_LIFE_MS: u64 = 24 * 3_600_000;
 
@@ -126,7 +129,13 @@ impl Server {
             expiry_caution_ms: EXPIRY_CAUTION_MS,
             critical_direct_conversations: options.critical_directs,
             refuses_unknown_users: options.refuses_unknown,
-            pacing: if options.is_cluster() { SMALL_PACING } else { Pacing::FILES },
+            pacing: if options.is_cluster() {
+                SMALL_PACING
+            } else if options.large_groups {
+                LARGE_GROUP_PACING
+            } else {
+                Pacing::FILES
+            },
             ..WorkerLimits::default()
         };
         Self {

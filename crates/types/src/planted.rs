@@ -84,6 +84,8 @@ pub enum Bug {
     BlockNotStored,
     /// Planted bug: the server does not renew the watches of users' presence, so they end after a limited time.
     LeaseNotRenewed,
+    /// Planted bug: a group whose messages wait for a later chunk is resumed only the first time.
+    BurstResumedOnce,
     /// Planted bug: a message for another cell is answered with Queued before it is committed.
     QueuedBeforeCommit,
     /// Planted bug: the sender of a queued message is not told that its conversation has refused it.

@@ -12,8 +12,8 @@ use iris_types::Monotonic;
 use iris_types::limits::{
     BUSY_LOG_BYTES_PER_SECOND, DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES,
     DATABASE_CACHED_RUN_BYTES_MAX, DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR,
-    FLUSH_CYCLE_BYTES_MAX, LARGE_ROWS_PER_CHUNK_BYTES, LATE_MERGE_RUNS, MERGE_BATCH_BYTES,
-    MERGE_PAUSE_MS_MAX, MERGED_PER_LOGGED_BYTE, PAUSE_MS_MAX,
+    FLUSH_CYCLE_BYTES_MAX, LARGE_DECISION_BYTES, LARGE_ROWS_PER_CHUNK_BYTES, LATE_MERGE_RUNS,
+    MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGED_PER_LOGGED_BYTE, PAUSE_MS_MAX,
 };
 
 /// Sizes of a worker's writes to the engine, and the pauses between them.
@@ -24,6 +24,8 @@ pub struct Pacing {
     /// Least number of milliseconds from the append of such a chunk to the next append, unless the next chunk is full.
     /// After a smaller chunk nothing waits, so a server with little load answers at once.
     pub append_interval_ms: u64,
+    /// A decision is large if its new rows take at least this many bytes. It may then wait for memory or for a later chunk.
+    pub large_decision_bytes: usize,
     /// Bytes of rows from large decisions, such as messages to large groups, after which further ones wait for the next chunk.
     /// `None` for no limit, as in a cluster, where the release of a vnode would wait for all of them.
     pub large_rows_per_chunk_bytes: Option<usize>,
@@ -83,6 +85,7 @@ impl Pacing {
     pub const FILES: Self = Self {
         busy_chunk_bytes: usize::MAX,
         append_interval_ms: 0,
+        large_decision_bytes: LARGE_DECISION_BYTES,
         large_rows_per_chunk_bytes: Some(LARGE_ROWS_PER_CHUNK_BYTES),
         flush_bytes: FLUSH_CYCLE_BYTES_MAX,
         merge_bytes: MERGE_BATCH_BYTES,
@@ -95,6 +98,7 @@ impl Pacing {
     pub const DATABASE: Self = Self {
         busy_chunk_bytes: DATABASE_BUSY_CHUNK_BYTES,
         append_interval_ms: DATABASE_APPEND_INTERVAL_MS,
+        large_decision_bytes: LARGE_DECISION_BYTES,
         large_rows_per_chunk_bytes: None,
         flush_bytes: DATABASE_FLUSH_BYTES,
         merge_bytes: DATABASE_MERGE_BYTES,

@@ -7,6 +7,8 @@ pub const ALL_OUTPUT_BYTES_MAX: usize = 128 * 1_024 * 1_024;
 /// number of its recipients, so a large one counts as several. At 100 messages a minute, a user can cause about 64 MiB
 /// of output a minute.
 pub const SEND_QUOTA_UNIT_BYTES: usize = 640 * 1_024;
+/// A decision is large if its new rows take at least this many bytes. Smaller ones never wait for memory or for a later chunk.
+pub const LARGE_DECISION_BYTES: usize = 128 * 1_024;
 /// Bytes of rows from large decisions after which a chunk on files takes no further ones. That is about ten messages to 500
 /// members. Every other message waits until the chunks before it and its own are applied.
 pub const LARGE_ROWS_PER_CHUNK_BYTES: usize = 2 * 1_024 * 1_024;

@@ -16,15 +16,12 @@ use crate::key_log::state::UploadId;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 
-/// Size in bytes of a decision's new rows below which the decision never waits for memory or for a later chunk.
-const SMALL_BYTES: usize = 128 * 1_024; // layout
-
 /// Returns `true` if the memory tables and the open chunk have room for the rows that the next command of a conversation
 /// creates. If not, the command waits for a flush or for a later chunk.
 pub(crate) fn has_room(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> bool {
     let bytes = row_bytes_of_next(vnodes, cx, slot);
     if cx.has_room_for(bytes) {
-        return bytes < SMALL_BYTES || admit_to_chunk(vnodes, cx, slot, bytes);
+        return cx.is_small_decision(bytes) || admit_to_chunk(vnodes, cx, slot, bytes);
     }
     if let Some(state) = vnodes.conversations.get_mut(slot)
         && !std::mem::replace(&mut state.awaits_room, true)
@@ -85,10 +82,15 @@ pub(crate) fn may_queue(vnodes: &Vnodes, cx: &Context, slot: ConversationRef) ->
 }
 
 impl Context {
+    fn is_small_decision(&self, bytes: usize) -> bool {
+        bytes < self.config.limits.pacing.large_decision_bytes
+    }
+
     /// Returns `false` if large decisions have to wait for a later chunk. An append is then due, and its result begins the turn
     /// that resumes them.
     pub(crate) fn chunk_takes_large_decisions(&self) -> bool {
-        // A waiting message would hold up a whole stream from another cell, and on a full disk the reads of its conversation.
+        // A waiting message would hold up a whole stream from another cell. On a full disk, it would hold up the reads of
+        // its conversation.
         let may_wait = self.config.cells.count() == 1 && !self.is_full && self.log.has_next();
         let limit = self.config.limits.pacing.large_rows_per_chunk_bytes.filter(|_| may_wait);
         limit.is_none_or(|limit| self.large_row_bytes() < limit)
@@ -113,6 +115,7 @@ impl Context {
     pub(crate) fn has_room_for(&self, bytes: usize) -> bool {
         let max = self.config.limits.dirty_bytes_max;
         let free = max.saturating_sub(self.held_bytes());
-        bytes < SMALL_BYTES || bytes.min(max / (2 * FREE_MEMORY_DIVISOR)) <= free / FREE_MEMORY_DIVISOR
+        self.is_small_decision(bytes)
+            || bytes.min(max / (2 * FREE_MEMORY_DIVISOR)) <= free / FREE_MEMORY_DIVISOR
     }
 }

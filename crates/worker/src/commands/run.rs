@@ -2,6 +2,7 @@
 
 use iris_tables::TableError;
 use iris_types::limits::CRITICAL_READS_MAX;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{CellId, ErrorCode, Refusal, Seq, Timestamp, UserId};
 use iris_vnode::ChunkNumber;
 use iris_vnode::send_message::DedupLookup;
@@ -418,7 +419,7 @@ pub(crate) fn run_commands_that_waited_for_a_chunk(vnodes: &mut Vnodes, cx: &mut
         if let Some(slot) = vnodes.conversation_index.get(&key).copied()
             && let Some(state) = vnodes.conversations.get_mut(slot)
         {
-            state.awaits_chunk = false;
+            state.awaits_chunk = is_planted(Bug::BurstResumedOnce);
             cx.room.resumed = Some(key);
             run_ready_commands(vnodes, cx, slot);
             cx.room.resumed = None;
