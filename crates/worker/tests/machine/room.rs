@@ -1,9 +1,10 @@
 //! Space that messages take: memory while they wait for a flush, and bytes on disk.
 
-use iris_store::Runs;
+use iris_store::memory::DoubtOutcome;
+use iris_store::{Doubt, Runs};
 use iris_types::request::RequestId;
 use iris_types::{ConversationId, ErrorCode, Policy};
-use iris_worker::WorkerLimits;
+use iris_worker::{Input, WorkerLimits};
 
 use crate::groups::{names, refs};
 use crate::world::*;
@@ -98,6 +99,27 @@ fn large_groups_take_turns_while_one_keeps_sending() {
         answers.push(count_answers(&world, &single));
     }
     assert_eq!(answers, [0, 0, 1]);
+}
+
+#[test]
+fn drain_answers_the_messages_that_wait_for_a_chunk() {
+    let (mut world, admin, [group, _]) = world_with_large_groups(WorkerLimits::default());
+    world.hold = vec!["append"];
+    let sends = burst(&mut world, &admin, group, 30);
+    world.tell_all(|| Input::Drain);
+    assert_eq!((count_answers(&world, &sends), world.drained), (0, 0));
+    world.release();
+    assert_eq!((count_answers(&world, &sends), world.drained), (30, 1));
+}
+
+#[test]
+fn large_group_can_be_read_if_the_disk_fills_during_a_burst() {
+    let (mut world, admin, [group, _]) = world_with_large_groups(WorkerLimits::default());
+    world.engine.doubt_next_append(DoubtOutcome::NotWritten, Doubt::NoSpace);
+    let sends = burst(&mut world, &admin, group, 40);
+    world.run();
+    assert_eq!(world.answer(sends[0]), None);
+    assert_eq!(world.history_of(&admin, group.into(), 50).len(), 1, "only the creation is committed");
 }
 
 #[test]
