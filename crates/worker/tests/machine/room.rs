@@ -113,13 +113,16 @@ fn drain_answers_the_messages_that_wait_for_a_chunk() {
 }
 
 #[test]
-fn large_group_can_be_read_if_the_disk_fills_during_a_burst() {
+fn burst_that_meets_a_full_disk_is_committed_in_order_once_there_is_space() {
     let (mut world, admin, [group, _]) = world_with_large_groups(WorkerLimits::default());
     world.engine.doubt_next_append(DoubtOutcome::NotWritten, Doubt::NoSpace);
     let sends = burst(&mut world, &admin, group, 40);
     world.run();
-    assert_eq!(world.answer(sends[0]), None);
-    assert_eq!(world.history_of(&admin, group.into(), 50).len(), 1, "only the creation is committed");
+    assert_eq!(count_answers(&world, &sends), 0);
+    assert_eq!(world.history("somebody", "else", 50).len(), 1);
+    world.tell_all(|| Input::ReadOnly(false));
+    let seqs: Vec<u64> = sends.iter().map(|id| sent(world.answer(*id).unwrap()).unwrap().seq.0).collect();
+    assert_eq!(seqs, (2..42).collect::<Vec<_>>());
 }
 
 #[test]
