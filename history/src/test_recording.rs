@@ -105,7 +105,8 @@ impl TestRecording {
     /// Logs a device in. `times` contains the dates of the login and of the token. `offsets` contains the cursor and
     /// the end of the inbox.
     pub(crate) fn login_with(self, device: &str, nonce: u64, times: (u64, u64), offsets: (u64, u64)) -> Self {
-        let ((claimed_at, issued_at), (cursor, last), server_time) = (times, offsets, self.t);
+        // The answer is recorded a millisecond after the request.
+        let ((claimed_at, issued_at), (cursor, last), server_time) = (times, offsets, self.t + 1);
         let ok = LoginFact::Ok { nonce, claimed_at, issued_at, cursor, last, server_time };
         self.put(device, Fact::Login(LoginFact::Invoke { nonce, claimed_at })).put(device, Fact::Login(ok))
     }

@@ -84,8 +84,8 @@ mod tests {
     #[test]
     fn violations_are_found() {
         TestRecording::new().login("alice/a", 1, 0, 0).login("alice/b", 1, 0, 0).must_fail(Nonce);
-        TestRecording::new().wait(60_002).login_with("alice/a", 1, (0, 0), (0, 0)).must_fail(Nonce);
-        TestRecording::new().login_with("alice/a", 1, (60_001, 0), (0, 0)).must_fail(Nonce);
+        TestRecording::new().wait(60_001).login_with("alice/a", 1, (0, 0), (0, 0)).must_fail(Nonce);
+        TestRecording::new().dated_login_end("alice/a", 1, 60_001).must_fail(Nonce);
     }
 
     #[test]
