@@ -50,10 +50,8 @@ pub(crate) fn determinism(root: &Path) -> Result<Outcome> {
 
 /// Runs worlds whose devices encrypt: with an honest and with a hostile server, with planted bugs, and twice.
 pub(crate) fn encryption(root: &Path) -> Result<Outcome> {
-    let runs: [&[&str]; 5] = [
+    let runs: [&[&str]; 4] = [
         &["--seeds", "120"],
-        // A removed member's roster is refused while its inbox waits for the key log.
-        &["--from", "17983297426774", "--seeds", "1"],
         &["--regions", "--seeds", "60"],
         &["--hostile", "--seeds", "40"],
         &["--determinism", "--seeds", "5"],

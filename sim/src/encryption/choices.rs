@@ -70,8 +70,6 @@ impl Choices {
             uncommitted_bytes_max: 2 * usual.uncommitted_bytes_max,
             days_every_ms: if has_changes && random.bool() { 2 * usual.days_every_ms } else { 0 },
             revoke_device_every_ms: 0,
-            // Only odd seeds have them, because the even seed that `xtask/src/seeds.rs` repeats depends on its timing.
-            large_groups: usual.large_groups && !seed.is_multiple_of(2),
             ..usual
         };
         if choices.is_harsh {

@@ -121,6 +121,28 @@ fn remover_that_restarts_keeps_the_members_whom_the_removed_one_had_added() {
     assert_carol_reads(&mut world, ALICE, group);
 }
 
+/// A query for the state of encryption reads the key log, and then the roster. Meanwhile, a message of a new key epoch makes
+/// the inbox wait for another read of the key log, which the refusal of the roster must not end.
+#[test]
+fn member_who_is_removed_while_reading_the_roster_decrypts_earlier_messages() {
+    for steps in 0..4 {
+        let mut world = world_of(&["alice", "bob", "carol"]);
+        let (group, target) = create_group(&mut world, BOB, Policy::ADMINS_ADD, &["alice", "carol"]);
+        say(&mut world, BOB, &target, "first");
+        world.devices[ALICE].core.ask(EncryptionQuery::Conversation { with: target.clone() }).unwrap();
+        (0..steps).for_each(|_| _ = world.step());
+        world.while_suspended(ALICE, |world| {
+            change(world, BOB, group, GroupChange::Remove(user("carol")));
+            say(world, BOB, &target, "second");
+            change(world, BOB, group, GroupChange::Remove(user("alice")));
+        });
+        world.calm();
+        let shown = world.devices[ALICE].shown();
+        assert!(shown.contains(&"bob: second".to_owned()), "after {steps} steps: {shown:?}");
+        assert_quiet(&world);
+    }
+}
+
 #[test]
 fn two_devices_that_reset_the_identity_at_once_do_so_once_each() {
     for steps in 0..12 {

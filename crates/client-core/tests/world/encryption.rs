@@ -29,6 +29,13 @@ impl World {
         self.devices[at].is_off = true;
     }
 
+    /// Runs `others` while a device takes no steps. The device keeps its state and its connection.
+    pub(crate) fn while_suspended(&mut self, at: usize, others: impl FnOnce(&mut Self)) {
+        self.devices[at].is_off = true;
+        others(self);
+        self.devices[at].is_off = false;
+    }
+
     /// Runs until a query is answered, and returns the answer.
     pub(crate) fn ask(&mut self, at: usize, query: impl Into<Query>) -> ClientEvent {
         let seen = self.devices[at].events.len();
