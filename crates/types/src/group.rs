@@ -262,6 +262,7 @@ pub struct GroupSummary {
     pub invited: u32,
     /// Role that the user who asked has in the group. `None` if that user is only invited.
     pub role: Option<Role>,
+    /// Seq of the last committed message.
     pub last_seq: Seq,
 }
 

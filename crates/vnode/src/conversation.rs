@@ -3,7 +3,9 @@
 use std::collections::VecDeque;
 
 use iris_types::keys::KeyEventKind;
-use iris_types::{ConversationId, ErrorCode, KeyEventNumber, MessageId, ReceiptMarkers, Seq, UserId};
+use iris_types::{
+    BodyKind, ConversationId, ErrorCode, KeyEventNumber, MessageId, ReceiptMarkers, Seq, UserId,
+};
 
 use crate::codec::{Malformed, Reader, put_varint};
 use crate::events::Authorship;
@@ -274,6 +276,20 @@ impl Conversation {
     #[must_use]
     pub fn uncommitted_send(&self, id: MessageId) -> Option<&UncommittedSend> {
         self.uncommitted.iter().rev().find(|send| send.accepted.message.id == id)
+    }
+
+    /// Returns the message about the last change of a group's members or settings, if it still waits for its commit. The
+    /// creation is such a change.
+    pub(crate) fn uncommitted_group_change(&self) -> Option<&UncommittedSend> {
+        self.group()?;
+        self.uncommitted.iter().rfind(|send| send.accepted.message.body.kind() == BodyKind::CHANGE)
+    }
+
+    /// Returns the chunk that commits a group's current members and settings. Answers that depend on them wait for it.
+    /// Unlike [`Self::last_change`], it ignores ordinary messages, key events and receipts.
+    #[must_use]
+    pub fn group_change_chunk(&self) -> ChunkNumber {
+        self.uncommitted_group_change().map_or_else(ChunkNumber::default, |change| change.chunk)
     }
 
     /// Records that `chunk` is committed, and with it all messages up to `seq`. Removes the messages of `chunk` and of

@@ -5,8 +5,8 @@ use iris_types::{ErrorCode, GroupSummary, UserId};
 use crate::Conversation;
 use crate::group::Membership;
 
-/// Returns the title, settings and size of a group, as the answer for `user`. The answer may be sent only after chunk
-/// [`Conversation::last_change`] is committed.
+/// Returns the title, settings and size of a group, as the answer for `user`. The answer may be sent only after
+/// [`Conversation::group_change_chunk`] is committed. Its last seq is that of a message that is committed by then.
 ///
 /// # Errors
 /// [`ErrorCode::NotMember`].
@@ -26,6 +26,8 @@ pub fn summary(conversation: &Conversation, user: &UserId) -> Result<GroupSummar
         members: u32::try_from(group.joined).unwrap_or(u32::MAX),
         invited: u32::try_from(group.invited).unwrap_or(u32::MAX),
         role,
-        last_seq: conversation.last,
+        last_seq: conversation
+            .uncommitted_group_change()
+            .map_or(conversation.committed, |change| change.accepted.seq),
     })
 }

@@ -9,8 +9,8 @@ use iris_types::{ErrorCode, RosterItem, RosterPage, UserId};
 use crate::Conversation;
 use crate::group::{Member, Membership};
 
-/// Returns a page of a group's members and invited users. It may be sent only after chunk [`Conversation::last_change`]
-/// is committed.
+/// Returns a page of a group's members and invited users. It may be sent only after
+/// [`Conversation::group_change_chunk`] is committed.
 ///
 /// # Errors
 /// [`ErrorCode::NotMember`] if the user is neither a member nor invited.

@@ -89,8 +89,7 @@ impl Context {
     /// Returns `false` if large decisions have to wait for a later chunk. An append is then due, and its result begins the turn
     /// that resumes them.
     pub(crate) fn chunk_takes_large_decisions(&self) -> bool {
-        // A waiting message would hold up a whole stream from another cell. On a full disk, a waiting key event would hold up
-        // the reads of a direct conversation. Those of a group wait for its last change in any case.
+        // A waiting command would hold up a whole stream from another cell or, on a full disk, the reads of its conversation.
         let may_wait = self.config.cells.count() == 1 && !self.is_full && self.log.has_next();
         let limit = self.config.limits.pacing.large_rows_per_chunk_bytes.filter(|_| may_wait);
         limit.is_none_or(|limit| self.large_row_bytes() < limit)

@@ -66,8 +66,7 @@ fn read_heads(
         Err(code) => return cx.refuse_by_state(&caller, code, loaded.last_change),
     };
     // The key events are committed. The permission to read those of a group has to be committed, too.
-    let may_read = loaded.group().map(|_| loaded.last_change).unwrap_or_default();
-    let (conversation, may_read) = (loaded.id, cx.chunk_for_read(loaded, may_read));
+    let (conversation, may_read) = (loaded.id, cx.chunk_for_read(loaded, loaded.group_change_chunk()));
     if plan.count == 0
         && let Ok(page) = plan.page(Vec::new())
     {

@@ -23,7 +23,7 @@ pub(crate) fn run_read_group(vnodes: &mut Vnodes, cx: &mut Context, slot: Conver
     else {
         return cx.refuse(caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
     };
-    let seen = cx.chunk_for_read(conversation, conversation.last_change);
+    let seen = cx.chunk_for_read(conversation, conversation.group_change_chunk());
     match read_group::summary(conversation, &caller.user) {
         Ok(summary) => cx.answer(caller, Answer::Group(summary), seen),
         Err(code) => cx.refuse_by_state(caller, code, seen),
@@ -47,5 +47,5 @@ pub(crate) fn run_overview(
     };
     let Some(id) = cx.run_for(reply_to) else { return }; // The answer to the same command waits for a commit.
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Group(GroupOverview::of(group, after))));
-    cx.after_commit(conversation.last_change, Effect::Admin { id, answer });
+    cx.after_commit(conversation.group_change_chunk(), Effect::Admin { id, answer });
 }

@@ -3,7 +3,7 @@
 use iris_tables::{Direction, Table};
 use iris_types::Seq;
 use iris_types::request::{Answer, HistoryPage, ReadHistory};
-use iris_vnode::{ChunkNumber, read_history, rows};
+use iris_vnode::{read_history, rows};
 
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
@@ -34,8 +34,7 @@ pub(crate) fn run_history(
     };
     let (id, vnode, seen) = (state.id, state.vnode, conversation.last_change);
     // Pages have committed messages only. The permission to read those of a group has to be committed, too.
-    let may_read = if conversation.group().is_some() { seen } else { ChunkNumber::default() };
-    let may_read = cx.chunk_for_read(conversation, may_read);
+    let may_read = cx.chunk_for_read(conversation, conversation.group_change_chunk());
     let plan = match read_history::plan(conversation, &caller.user, read) {
         Ok(Some(plan)) => plan,
         Ok(None) => {

@@ -26,7 +26,7 @@ pub(crate) fn run_read_roster(
     else {
         return cx.refuse(caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
     };
-    let seen = cx.chunk_for_read(conversation, conversation.last_change);
+    let seen = cx.chunk_for_read(conversation, conversation.group_change_chunk());
     match read_roster::page(conversation, &caller.user, read) {
         Ok(page) => cx.answer(caller, Answer::Roster(page), seen),
         Err(code) => cx.refuse_by_state(caller, code, seen),

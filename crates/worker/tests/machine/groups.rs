@@ -344,6 +344,8 @@ fn requests_about_an_uncommitted_change_are_answered_after_its_commit() {
     let (id, change) = (world.id(), change_of("add n"));
     let added = world.begin_any("o", Request::ChangeGroup(iris_types::ChangeGroup { id, group, change }));
     world.run();
+    let later = world.id();
+    world.begin("o", to_group(later, group, "not counted"));
     let history = || {
         let (with, from) = (Target::Group(group), iris_types::request::HistoryFrom::Latest);
         Request::ReadHistory(iris_types::request::ReadHistory { with, from, limit: 9 })
@@ -358,10 +360,26 @@ fn requests_about_an_uncommitted_change_are_answered_after_its_commit() {
     assert!(asked.iter().chain([&added]).all(|id| world.answer(*id).is_none()));
     world.release();
     let answers = asked.map(|id| world.answer(id).unwrap());
-    assert!(matches!(&answers[0], Answer::Group(one) if one.members == 3));
+    assert!(matches!(&answers[0], Answer::Group(one) if one.members == 3 && one.last_seq.0 == 3));
     assert!(matches!(&answers[1], Answer::Roster(page) if page.items.len() == 3));
     assert!(matches!(&answers[2], Answer::HistoryPage(page) if page.entries.len() == 2));
     assert!(matches!(&answers[3], Answer::HistoryPage(page) if page.entries.is_empty()));
+}
+
+#[test]
+fn reads_of_a_group_neither_wait_for_an_uncommitted_message_nor_show_it() {
+    let mut world = World::new(1, WorkerLimits::default());
+    let group = world.group("o", ADDS, &["m"]);
+    world.hold = vec!["append"];
+    let id = world.id();
+    let send = world.begin("o", to_group(id, group, "x"));
+    world.run();
+    assert_eq!(world.history_of("m", group.into(), 9).len(), 1);
+    assert_eq!(roster(&mut world, "m", group, 9).len(), 2);
+    assert!(
+        matches!(world.ask("m", Request::ReadGroup { group }), Answer::Group(one) if one.last_seq.0 == 1)
+    );
+    assert_eq!(world.answer(send), None);
 }
 
 #[test]

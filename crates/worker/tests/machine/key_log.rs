@@ -232,6 +232,28 @@ fn key_event_is_neither_read_nor_confirmed_before_its_commit() {
 }
 
 #[test]
+fn key_log_of_a_group_waits_for_the_commit_of_a_new_member_but_not_of_a_message() {
+    let mut world = World::new(1, WorkerLimits::default());
+    let group = world.group("a", Policy::ADMINS_ADD, &["b"]);
+    let (target, from) = (Target::Group(group), KeyLogFrom::After(KeyEventNumber::ZERO));
+    put(&mut world, "a", &target, 0, CREATED, b"one").unwrap();
+    world.hold = vec!["append"];
+    let send = encrypted(&mut world, &target, 1);
+    world.begin("a", send);
+    assert_eq!(page(&mut world, "b", &target, from).unwrap().events.len(), 1);
+    let addition = ChangeGroup { id: world.id(), group, change: change_of("add c") };
+    world.begin_any("a", Request::ChangeGroup(addition));
+    let read = world.begin_any("c", KeyRequest::ReadKeyLog(ReadKeyLog { target, from, limit: 9 }).into());
+    world.run();
+    world.finish_held(0);
+    assert_eq!(world.answer(read), None);
+    world.release();
+    assert!(
+        matches!(world.answer(read), Some(Answer::Keys(KeyAnswer::KeyLog(page))) if page.events.len() == 1)
+    );
+}
+
+#[test]
 fn largest_key_event_takes_several_chunks_and_a_crash_between_them_leaves_nothing() {
     let (lost, other) = (noise(KEY_EVENT_BYTES_MAX, 1), noise(3 * KEY_EVENT_PART_BYTES, 2));
     for (next, days) in [(&lost, 0), (&lost, 40), (&other, 40)] {

@@ -37,8 +37,7 @@ fn large_group_messages_wait_for_room_without_delaying_others() {
     let held = world.statistics(|one| one.dirty_bytes);
     assert!(held < 2 * MIB as u64, "{held} bytes");
     world.release();
-    let seqs: Vec<u64> = sends.iter().map(|id| sent(world.answer(*id).unwrap()).unwrap().seq.0).collect();
-    assert_eq!(seqs, (2..32).collect::<Vec<_>>(), "none is refused, and each has its place");
+    assert_eq!(seqs(&world, &sends), (2..32).collect::<Vec<_>>(), "none is refused, and each has its place");
     for name in &names[1..] {
         let entries = world.inbox(name, 0).1;
         assert!(entries.len() == 31 && entries[1..].iter().all(|(_, found)| *found == text), "{name}");
@@ -61,6 +60,10 @@ fn burst(world: &mut World, from: &str, group: ConversationId, count: usize) -> 
     (0..count).map(begin).collect()
 }
 
+fn seqs(world: &World, sends: &[RequestId]) -> Vec<u64> {
+    sends.iter().map(|id| sent(world.answer(*id).unwrap()).unwrap().seq.0).collect()
+}
+
 fn count_answers(world: &World, requests: &[RequestId]) -> usize {
     requests.iter().filter(|id| world.answer(**id).is_some()).count()
 }
@@ -78,8 +81,7 @@ fn direct_message_does_not_wait_for_a_burst_to_a_large_group() {
     sent(world.answer(direct).unwrap()).unwrap();
     assert_eq!(count_answers(&world, &sends), 11);
     world.release();
-    let seqs: Vec<u64> = sends.iter().map(|id| sent(world.answer(*id).unwrap()).unwrap().seq.0).collect();
-    assert_eq!(seqs, (2..42).collect::<Vec<_>>());
+    assert_eq!(seqs(&world, &sends), (2..42).collect::<Vec<_>>());
 }
 
 #[test]
@@ -109,20 +111,20 @@ fn drain_answers_the_messages_that_wait_for_a_chunk() {
     world.tell_all(|| Input::Drain);
     assert_eq!((count_answers(&world, &sends), world.drained), (0, 0));
     world.release();
-    assert_eq!((count_answers(&world, &sends), world.drained), (30, 1));
+    assert_eq!((seqs(&world, &sends), world.drained), ((2..32).collect(), 1));
 }
 
 #[test]
-fn burst_that_meets_a_full_disk_is_committed_in_order_once_there_is_space() {
+fn burst_that_meets_a_full_disk_holds_up_no_read_and_is_committed_in_order_later() {
     let (mut world, admin, [group, _]) = world_with_large_groups(WorkerLimits::default());
     world.engine.doubt_next_append(DoubtOutcome::NotWritten, Doubt::NoSpace);
     let sends = burst(&mut world, &admin, group, 40);
     world.run();
     assert_eq!(count_answers(&world, &sends), 0);
     assert_eq!(world.history("somebody", "else", 50).len(), 1);
+    assert_eq!(world.history_of(&admin, group.into(), 50).len(), 1, "only the creation is committed");
     world.tell_all(|| Input::ReadOnly(false));
-    let seqs: Vec<u64> = sends.iter().map(|id| sent(world.answer(*id).unwrap()).unwrap().seq.0).collect();
-    assert_eq!(seqs, (2..42).collect::<Vec<_>>());
+    assert_eq!(seqs(&world, &sends), (2..42).collect::<Vec<_>>());
 }
 
 #[test]
