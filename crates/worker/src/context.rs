@@ -36,7 +36,7 @@ pub(crate) enum Phase {
     Starting,
     Serving,
     Draining,
-    /// All work is committed and flushed, and [`Output::Drained`] was sent.
+    /// All decisions are committed and flushed, and [`Output::Drained`] was sent.
     Drained,
     Stopped,
 }

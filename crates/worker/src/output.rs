@@ -98,7 +98,8 @@ pub enum Output {
     Cluster(Arc<ClusterStatus>),
     /// Text about a failure of work that the worker will try again. The driver logs it.
     Warning(String),
-    /// [`crate::input::Input::Drain`] is done: everything is committed and flushed.
+    /// [`crate::input::Input::Drain`] is done: all decisions are committed and flushed. A request that was not
+    /// decided may be left without an answer, and its client repeats it.
     Drained,
     /// The worker has stopped and returns no further output. [`crate::worker::Worker::restart`] may start it again. If
     /// that is not possible, the process has to exit, and its next start takes over.
