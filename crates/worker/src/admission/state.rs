@@ -15,7 +15,7 @@ pub(crate) struct Room {
     pub(crate) waiting: VecDeque<ConversationKey>,
     /// Conversations that wait for a chunk that takes further large decisions.
     pub(crate) awaiting_chunk: VecDeque<ConversationKey>,
-    /// The conversation from `awaiting_chunk` whose commands are being decided.
+    /// The conversation from either queue whose commands are being decided.
     pub(crate) resumed: Option<ConversationKey>,
     /// Estimated bytes of the rows of a large command that has just been admitted. They count only if it makes an event.
     pub(crate) admitted_bytes: usize,

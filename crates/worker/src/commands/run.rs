@@ -392,9 +392,12 @@ pub(crate) fn dedup_read(
 }
 
 /// Resumes the conversations whose next command waited for room in the memory tables, longest waiting first. Stops at
-/// the first one for which there is still no room.
+/// the first one for which there is still no room. They come before those that wait for a chunk, which would otherwise use
+/// up the freed memory again.
 pub(crate) fn run_commands_that_waited_for_room(vnodes: &mut Vnodes, cx: &mut Context) {
-    while let Some(key) = cx.room.waiting.front().copied() {
+    while let Some(key) = cx.room.waiting.front().copied()
+        && cx.chunk_takes_large_decisions()
+    {
         let slot = vnodes.conversation_index.get(&key).copied();
         let bytes = slot.map_or(0, |slot| row_bytes_of_next(vnodes, cx, slot));
         if !cx.has_room_for(bytes) {
@@ -405,7 +408,7 @@ pub(crate) fn run_commands_that_waited_for_room(vnodes: &mut Vnodes, cx: &mut Co
             if let Some(state) = vnodes.conversations.get_mut(slot) {
                 state.awaits_room = false;
             }
-            run_ready_commands(vnodes, cx, slot);
+            give_turn(vnodes, cx, key, slot);
         }
     }
 }
@@ -420,11 +423,16 @@ pub(crate) fn run_commands_that_waited_for_a_chunk(vnodes: &mut Vnodes, cx: &mut
             && let Some(state) = vnodes.conversations.get_mut(slot)
         {
             state.awaits_chunk = is_planted(Bug::BurstResumedOnce);
-            cx.room.resumed = Some(key);
-            run_ready_commands(vnodes, cx, slot);
-            cx.room.resumed = None;
+            give_turn(vnodes, cx, key, slot);
         }
     }
+}
+
+/// Decides the commands of a conversation that has waited, ahead of the conversations that still wait for a chunk.
+fn give_turn(vnodes: &mut Vnodes, cx: &mut Context, key: ConversationKey, slot: ConversationRef) {
+    cx.room.resumed = Some(key);
+    run_ready_commands(vnodes, cx, slot);
+    cx.room.resumed = None;
 }
 
 impl Vnodes {

@@ -456,3 +456,33 @@ fn key_event_waits_for_room_only_for_parts_that_have_arrived() {
     world.settle();
     assert_eq!(world.answer(whole), Some(Answer::Done));
 }
+
+#[test]
+fn key_event_that_has_waited_for_memory_does_not_wait_again_behind_later_messages() {
+    let mut limits = WorkerLimits { dirty_bytes_max: 2 << 20, ..WorkerLimits::default() };
+    (limits.pacing.large_decision_bytes, limits.pacing.large_rows_per_chunk_bytes) = (800, Some(1));
+    let mut world = World::new(1, limits);
+    let [group, others @ ..] = [(); 11].map(|()| world.group("a", Policy::ADMINS_ADD, &["b", "c"]));
+    world.hold = vec!["flush"];
+    while world.statistics(|one| one.dirty_bytes) < 3 << 19 {
+        world.send("x", "x", &"x".repeat(16_000));
+    }
+    let mut parts = requests(&Target::Group(group), 0, REKEYED, &noise(400_000, 1), &[]);
+    let last = parts.pop().unwrap();
+    ask_all(&mut world, "b", &parts).unwrap();
+    let key_event = world.begin_any("b", last);
+    world.run();
+    assert_eq!(world.answer(key_event), None);
+    world.hold = vec!["append"];
+    let sends = others.map(|other| {
+        let id = world.id();
+        world.begin("a", to_group(id, other, "x"))
+    });
+    world.run();
+    while world.answer(key_event).is_none() {
+        world.finish_held(0);
+    }
+    assert_eq!(world.answer(key_event), Some(Answer::Done));
+    let earlier = sends.iter().filter(|id| world.answer(**id).is_some()).count();
+    assert_eq!(earlier, 2, "one message was being appended, and one was in the open chunk");
+}
