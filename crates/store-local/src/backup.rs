@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::MutexGuard;
 
 use iris_store::StoreError;
-use sha2::{Digest as _, Sha256};
 
 use crate::block::BLOCK_BYTES;
 use crate::catalog::Catalog;
@@ -26,6 +25,7 @@ use crate::run_file::{self, RUNS};
 use crate::run_repair::{lost_page, open_pages, write_copy};
 use crate::scan::{Scan, Step};
 use crate::segment::{self, LOGS, SegmentHeader};
+use crate::sha256::Sha256;
 use crate::{Disk, DiskError, Finding, Reason};
 
 /// Temporary name of a run file's copy while it is being written.
@@ -265,11 +265,7 @@ impl Shared {
                 after_piece();
             }
             file.forget_cached();
-            Ok(BackupFile {
-                name: part.name.clone(),
-                bytes: bytes.len() as u64,
-                sha256: hash.finalize().into(),
-            })
+            Ok(BackupFile { name: part.name.clone(), bytes: bytes.len() as u64, sha256: hash.finish() })
         };
         report.files.push(write().map_err(BackupError::Target)?);
         Ok(())
@@ -335,7 +331,7 @@ pub(crate) fn write_run_file(
         hash.update(bytes);
         after_piece();
     })?;
-    Ok((hash.finalize().into(), copied.lost))
+    Ok((hash.finish(), copied.lost))
 }
 
 /// Shortens `bytes`, the contents of a segment, to the end of the last frame, so that a backup stores no unused blocks.
@@ -417,5 +413,5 @@ pub(crate) fn read_file(disk: &dyn Disk, name: &str) -> Result<BackupFile, DiskE
         hash.update(part);
         offset += length as u64;
     }
-    Ok(BackupFile { name: name.to_owned(), bytes, sha256: hash.finalize().into() })
+    Ok(BackupFile { name: name.to_owned(), bytes, sha256: hash.finish() })
 }

@@ -49,6 +49,7 @@ mod runs;
 mod scan;
 mod scrub;
 mod segment;
+mod sha256;
 pub mod simulated;
 mod spares;
 mod verify;

@@ -1,7 +1,5 @@
 //! Checks a backup, and writes it to an empty data directory.
 
-use sha2::{Digest as _, Sha256};
-
 use crate::backup::{BackupFile, read_file, write_run_file};
 use crate::durable;
 use crate::journal::{COPY, REGISTERS};
@@ -9,6 +7,7 @@ use crate::mark::MARK;
 use crate::run_file::RUNS;
 use crate::run_repair::open_pages;
 use crate::segment::LOGS;
+use crate::sha256::Sha256;
 use crate::{Disk, DiskError};
 
 /// Number of bytes of a file that a restore reads from the backup and writes with one call.
@@ -118,11 +117,11 @@ fn copy_plain(
         if source.read_at(offset, part).is_err() {
             return Ok(None);
         }
-        hash.update(&*part);
+        hash.update(part);
         target.write_at(offset, part)?;
         offset += length as u64;
     }
     target.sync_data()?;
     target.forget_cached();
-    Ok(Some(hash.finalize().into()))
+    Ok(Some(hash.finish()))
 }
