@@ -93,7 +93,7 @@ pub enum BackupError {
     Busy,
     #[error("it took too long; the next one goes on from here")]
     Stopped,
-    /// The server's disk is nearly full. A backup prevents the server from deleting files, so the backup stops then.
+    /// The server's disk is nearly full. A backup prevents the server from deleting some files, so the backup stops then.
     #[error("the server's disk is nearly full")]
     StoreFull,
     #[error("the server's disk: {0}")]
@@ -150,7 +150,7 @@ impl LocalEngine {
     }
 
     /// Returns the number that identifies the running backup, or `None` if no backup is running. While a backup runs,
-    /// the engine does not remove any segments or run files, because the backup may still need them.
+    /// the engine keeps the segments and run files that it has not copied yet.
     #[must_use]
     pub fn backup_under_way(&self) -> Option<u64> {
         self.shared.active_hold()
@@ -170,7 +170,7 @@ impl LocalEngine {
 impl Shared {
     /// Returns everything that a backup has to copy, as of this moment: the register journal's state, the durable
     /// positions, and the lists of segments and run files. Starts a hold (`hold.rs`), so that none of these files is
-    /// removed during the backup.
+    /// removed before it is copied.
     fn snapshot(&self) -> Result<Snapshot, BackupError> {
         self.health.check()?;
         // While these locks are held, no other thread writes, removes or reuses a file.
@@ -180,10 +180,13 @@ impl Shared {
         let states: Vec<(&Log, MutexGuard<'_, LogState>)> =
             logs.values().map(|log| (&**log, lock(&log.state))).collect();
         let journal = lock(&self.journal);
-        let hold = lock(&self.hold).start().ok_or(BackupError::Busy)?;
-        let segments = states.iter().flat_map(|(log, state)| parts(log, state)).collect();
+        let segments: Vec<SegmentPart> = states.iter().flat_map(|(log, state)| parts(log, state)).collect();
         let unreadable = self.unreadable_files();
         let unreadable = unreadable.iter().filter_map(|finding| run_file::parse_path(&finding.file));
+        let run_files: Vec<u64> = self.runs_ref().files.keys().copied().chain(unreadable).collect();
+        let names = segments.iter().map(|part| part.name.clone());
+        let names = names.chain(run_files.iter().copied().map(run_file::name));
+        let hold = lock(&self.hold).start(names.collect()).ok_or(BackupError::Busy)?;
         Ok(Snapshot {
             hold,
             store: self.store,
@@ -192,7 +195,7 @@ impl Shared {
             catalog: journal.catalog.clone(),
             marked: self.durable_now(),
             segments,
-            run_files: self.runs_ref().files.keys().copied().chain(unreadable).collect(),
+            run_files,
         })
     }
 
@@ -218,6 +221,7 @@ impl Shared {
         for part in &snapshot.segments {
             stop()?;
             self.copy_segment(part, target.own, &after_piece, &mut report)?;
+            lock(&self.hold).record_copied(snapshot.hold, &part.name);
         }
         write_registers(&snapshot, target.own).map_err(BackupError::Target)?;
         for name in [REGISTERS, COPY, MARK] {
@@ -229,6 +233,7 @@ impl Shared {
         for number in &snapshot.run_files {
             stop()?;
             self.copy_run_file(*number, target.shared, &known, &after_piece, &mut report)?;
+            lock(&self.hold).record_copied(snapshot.hold, &run_file::name(*number));
         }
         durable::sync_directory(target.shared, RUNS).map_err(BackupError::Target)?;
         stop()?;

@@ -1,4 +1,7 @@
-//! Holds. While a backup copies files, the engine neither removes nor reuses files that the backup may need.
+//! Holds. While a backup copies files, the engine neither removes nor reuses files that the backup still has to copy.
+//!
+//! Other files are removed and reused as usual. Otherwise a long backup would keep everything that is written meanwhile,
+//! and each new segment would have to be filled with zeros first.
 
 use std::collections::BTreeSet;
 
@@ -20,50 +23,75 @@ pub(crate) struct Hold {
     active: Option<u64>,
     /// Number of the hold that was started last, even if it has ended. The next hold gets the next number.
     last: u64,
-    /// Run files that the engine no longer needs, but keeps until the hold ends: the number of each file, and the names
-    /// of the runs in it.
-    run_files: Vec<(u64, Vec<RunName>)>,
+    /// Names of the segments and run files that the backup has not copied yet.
+    pending: BTreeSet<String>,
+    /// Numbers of the run files that the engine no longer needs, but keeps until the hold ends.
+    run_files: Vec<u64>,
+    /// Names of the runs in these files.
+    runs: BTreeSet<RunName>,
     segments: Vec<(LogId, Segment)>,
 }
 
 impl Hold {
-    /// Starts a hold, so that the engine keeps all files while a backup copies them. Returns the number that identifies
-    /// the hold, or `None` if another backup is running.
-    pub(crate) fn start(&mut self) -> Option<u64> {
+    /// Starts a hold, so that the engine keeps the `files` at least until a backup has copied them. Returns the number that
+    /// identifies the hold, or `None` if another backup is running.
+    pub(crate) fn start(&mut self, files: BTreeSet<String>) -> Option<u64> {
         if self.active.is_some() {
             return None;
         }
         self.last += 1;
         self.active = Some(self.last);
+        self.pending = files;
         self.active
+    }
+
+    /// Records that the backup with the hold `number` has copied `file`. Does nothing if this hold has ended.
+    pub(crate) fn record_copied(&mut self, number: u64, file: &str) {
+        if self.active == Some(number) {
+            self.pending.remove(file);
+        }
+    }
+
+    /// Returns `true` if a kept file contains the run `name`. If that run is dropped, the register journal has to say so
+    /// until the hold ends, even if the file to which the run has moved is removed.
+    pub(crate) fn has_run(&self, name: &RunName) -> bool {
+        self.runs.contains(name)
     }
 }
 
 impl Shared {
-    /// Postpones the removal of run files until the running backup has ended, and returns `true`. `files` has the
-    /// number of each file and the names of its runs. Returns `false` if no backup is running; the caller then has to
-    /// remove the files itself.
-    pub(crate) fn hold_run_files(&self, files: &[(u64, Vec<RunName>)]) -> Result<bool, StoreError> {
-        if lock(&self.hold).active.is_none() {
-            return Ok(false);
-        }
-        // If the process is killed before the hold ends, the next start finds these files. The records prevent that
-        // their dropped runs exist again.
-        let dropped = |name: &&RunName| !self.runs_ref().runs.contains_key(name);
-        let names = files.iter().flat_map(|(_, names)| names).filter(dropped);
-        let records: Vec<Record> = names.copied().map(Record::RunDropped).collect();
+    /// Postpones the removal of those `files` that the running backup has not copied yet until it has ended. `files` has
+    /// the number of each run file and the names of its runs. Returns the numbers of the others, which the caller removes.
+    pub(crate) fn hold_run_files(&self, files: &[(u64, Vec<RunName>)]) -> Result<Vec<u64>, StoreError> {
+        let (mut held, mut others) = (Vec::new(), Vec::new());
+        let records: Vec<Record> = {
+            let (table, mut hold) = (self.runs_ref(), lock(&self.hold));
+            for (number, names) in files {
+                if hold.pending.contains(&run_file::name(*number)) {
+                    hold.runs.extend(names);
+                    held.push(*number);
+                } else {
+                    others.push(*number);
+                }
+            }
+            // If the process is killed before the hold ends, the next start finds the kept files. The records prevent
+            // that their dropped runs exist again.
+            let names = files.iter().flat_map(|(_, names)| names);
+            let dropped = names.filter(|name| hold.has_run(name) && !table.runs.contains_key(name));
+            dropped.copied().map(Record::RunDropped).collect()
+        };
         if !records.is_empty() {
             self.commit(&records)?;
         }
-        lock(&self.hold).run_files.extend_from_slice(files);
-        Ok(true)
+        lock(&self.hold).run_files.extend(held);
+        Ok(others)
     }
 
     /// Postpones the removal of a trimmed segment until the backup that is under way has ended. Returns `false` if no
-    /// backup has a hold, so that the caller has to remove or reuse the segment.
+    /// backup needs it, so that the caller has to remove or reuse the segment.
     pub(crate) fn hold_segment(&self, log: LogId, segment: &Segment) -> bool {
         let mut hold = lock(&self.hold);
-        let is_held = hold.active.is_some();
+        let is_held = hold.pending.contains(&segment::name(log, segment.number));
         if is_held {
             hold.segments.push((log, segment.clone()));
         }
@@ -79,12 +107,12 @@ impl Shared {
     /// Does nothing if this hold has already ended.
     pub(crate) fn end_hold(&self, number: u64) -> Result<(), StoreError> {
         let _writer = lock(&self.runs_writer);
-        let (run_files, segments) = {
+        let Hold { run_files, runs, segments, .. } = {
             let mut hold = lock(&self.hold);
-            if hold.active.take_if(|active| *active == number).is_none() {
+            if hold.active != Some(number) {
                 return Ok(());
             }
-            (std::mem::take(&mut hold.run_files), std::mem::take(&mut hold.segments))
+            std::mem::replace(&mut *hold, Hold { last: number, ..Hold::default() })
         };
         for (log, segment) in segments {
             let removed = durable::remove(&*self.disk, &segment::name(log, segment.number));
@@ -93,7 +121,7 @@ impl Shared {
         if run_files.is_empty() {
             return Ok(());
         }
-        for (number, _) in &run_files {
+        for number in &run_files {
             let removed = durable::remove(&*self.disk, &run_file::name(*number));
             removed.map_err(|error| self.health.store_error(durable::fatal(error)))?;
         }
@@ -101,8 +129,7 @@ impl Shared {
         let mut journal = lock(&self.journal);
         let table = self.runs_ref();
         let kept: BTreeSet<&RunName> = table.files.values().flat_map(|file| &file.names).collect();
-        let removed = run_files.iter().flat_map(|(_, names)| names);
-        for name in removed.filter(|name| !kept.contains(name)) {
+        for name in runs.iter().filter(|name| !kept.contains(name)) {
             journal.catalog.dropped.remove(name);
         }
         Ok(())

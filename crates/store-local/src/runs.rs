@@ -322,8 +322,8 @@ impl Shared {
     }
 
     /// Removes the run files `numbers`, whose runs were all dropped or moved. Also takes their runs off the register
-    /// journal's list of dropped runs, which is needed only while a file contains them. If a backup is running, both
-    /// steps are postponed until it ends.
+    /// journal's list of dropped runs, which is needed only while a file contains them. For a file that a backup needs, both
+    /// steps are postponed until the backup ends.
     pub(crate) fn remove_files(&self, numbers: &[u64]) -> Result<(), StoreError> {
         if numbers.is_empty() {
             return Ok(());
@@ -336,24 +336,23 @@ impl Shared {
         // The system frees the space of a removed file when it is closed. That must not happen under the lock below,
         // for which all reads wait.
         numbers.iter().for_each(|number| self.runs_ref().close(*number));
-        let is_held = self.hold_run_files(&files)?;
-        if !is_held {
-            for (number, _) in &files {
-                let removed = durable::remove(&*self.disk, &run_file::name(*number));
-                removed.map_err(|error| self.health.store_error(durable::fatal(error)))?;
-            }
+        let unneeded = self.hold_run_files(&files)?;
+        for number in &unneeded {
+            let removed = durable::remove(&*self.disk, &run_file::name(*number));
+            removed.map_err(|error| self.health.store_error(durable::fatal(error)))?;
+        }
+        if !unneeded.is_empty() {
             durable::sync_directory(&*self.disk, RUNS).map_err(|error| self.health.store_error(error))?;
         }
         let mut journal = lock(&self.journal);
         let mut table = self.runs_mut();
+        let hold = lock(&self.hold);
         for (number, names) in files {
             table.close(number);
             self.damaged_files.forget(number);
             table.files.remove(&number);
-            if !is_held {
-                for name in &names {
-                    journal.catalog.dropped.remove(name);
-                }
+            for name in names.iter().filter(|name| !hold.has_run(name)) {
+                journal.catalog.dropped.remove(name);
             }
         }
         Ok(())

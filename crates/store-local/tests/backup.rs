@@ -2,6 +2,8 @@
 //! made.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
+#[path = "backup/hold.rs"]
+mod hold;
 #[path = "backup/repair.rs"]
 mod repair;
 mod script;

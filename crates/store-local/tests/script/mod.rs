@@ -136,6 +136,21 @@ pub(crate) fn put(local: &LocalEngine, model: &mut Model, numbers: &[u8]) {
     model.put(&local.engine(), numbers).unwrap();
 }
 
+/// Drops several runs.
+pub(crate) fn drop_runs(local: &LocalEngine, model: &mut Model, numbers: &[u8]) {
+    model.drop_runs(&local.engine(), numbers).unwrap();
+}
+
+/// Writes a run and a log of several segments. Then drops the run and trims the log.
+pub(crate) fn write_and_discard(local: &LocalEngine, model: &mut Model) {
+    let engine = &local.engine();
+    model.put(engine, &[40]).unwrap();
+    model.drop_runs(engine, &[40]).unwrap();
+    model.create(engine, THIRD).unwrap();
+    model.append(engine, THIRD, 1, 8).unwrap();
+    model.trim(engine, THIRD, 8).unwrap();
+}
+
 /// Changes a store so that hardly any of its files remains. The store has to contain the data of [`small_store`] and
 /// [`put_pairs_and_drop_halves`].
 pub(crate) fn replace_everything(local: &LocalEngine, model: &mut Model) {
