@@ -2,8 +2,8 @@
 
 use iris_store::memory::DoubtOutcome;
 use iris_store::{Doubt, Runs};
-use iris_types::request::RequestId;
-use iris_types::{ConversationId, ErrorCode, Policy};
+use iris_types::request::{Answer, Request, RequestId};
+use iris_types::{ChangeGroup, ConversationId, ErrorCode, Policy};
 use iris_worker::{Input, WorkerLimits};
 
 use crate::groups::{names, refs};
@@ -112,6 +112,21 @@ fn drain_answers_the_messages_that_wait_for_a_chunk() {
     assert_eq!((count_answers(&world, &sends), world.drained), (0, 0));
     world.release();
     assert_eq!((seqs(&world, &sends), world.drained), ((2..32).collect(), 1));
+}
+
+#[test]
+fn read_of_a_group_waits_until_a_change_of_its_members_has_found_space() {
+    let mut world = World::new(1, WorkerLimits::default());
+    let group = world.group("owner", Policy::ADMINS_ADD, &["member"]);
+    world.engine.doubt_next_append(DoubtOutcome::NotWritten, Doubt::NoSpace);
+    let addition = ChangeGroup { id: world.id(), group, change: change_of("add new") };
+    world.begin_any("owner", Request::ChangeGroup(addition));
+    world.run();
+    let read = world.begin_any("member", Request::ReadGroup { group });
+    world.run();
+    assert_eq!(world.answer(read), None);
+    world.tell_all(|| Input::ReadOnly(false));
+    assert!(matches!(world.answer(read), Some(Answer::Group(found)) if found.members == 3));
 }
 
 #[test]
