@@ -123,9 +123,7 @@ pub fn seeds(from: u64, count: u64, bug: Option<Bug>, threads: usize, until_fail
 #[must_use]
 pub fn catch(bug: Bug, seeds_max: u64, threads: usize) -> Option<(u64, String)> {
     let from = if CELL_BUGS.contains(&bug) { CELL_SEEDS_FROM } else { 0 };
-    // About one seed in a hundred detects this bug, so its search begins shortly before a seed that is known to.
-    let first = if bug == Bug::QueuedBeforeCommit { 221 } else { 1 };
-    let summary = seeds(from + first, seeds_max, Some(bug), threads, true);
+    let summary = seeds(from + 1, seeds_max, Some(bug), threads, true);
     summary.failures.into_iter().next()
 }
 

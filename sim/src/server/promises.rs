@@ -16,8 +16,8 @@ pub(super) struct Promises {
 
 #[derive(Clone, Copy, Debug)]
 enum Promise {
-    /// The message gets at least this durability.
-    Durability(Durability),
+    /// The message gets at least this durability. It arrived when this number of chunks were durable.
+    Durability(Durability, usize),
     /// The read is answered only when more than this number of chunks are durable.
     CommitAfter(usize),
 }
@@ -32,11 +32,8 @@ impl Promises {
     ) {
         let promise = if let Request::SendMessage(send) = request {
             let is_critical = critical_directs && matches!(send.to, Target::User(_));
-            Promise::Durability(if is_critical {
-                send.durability.max(Durability::Quorum)
-            } else {
-                send.durability
-            })
+            let asked = if is_critical { send.durability.max(Durability::Quorum) } else { send.durability };
+            Promise::Durability(asked, self.durable_chunks)
         } else if critical_directs
             && matches!(request, Request::ReadHistory(ReadHistory { with: Target::User(_), .. }))
         {
@@ -52,9 +49,12 @@ impl Promises {
     pub(super) fn broken_by(&mut self, key: (ConnectionId, RequestId), answer: &Answer) -> Option<String> {
         let promise = self.open.remove(&key)?;
         let is_broken = match (promise, answer) {
-            (Promise::Durability(asked), Answer::Accepted(_)) => asked != Durability::BestEffort,
-            (Promise::Durability(asked), Answer::Queued(_)) => asked == Durability::Guaranteed,
-            (Promise::Durability(asked), Answer::Sent(sent)) => {
+            (Promise::Durability(asked, _), Answer::Accepted(_)) => asked != Durability::BestEffort,
+            // Even a repeated message is committed to the stream again before this answer.
+            (Promise::Durability(asked, chunks), Answer::Queued(_)) => {
+                asked == Durability::Guaranteed || self.durable_chunks == chunks
+            }
+            (Promise::Durability(asked, _), Answer::Sent(sent)) => {
                 sent.durability != asked.max(Durability::Quorum)
             }
             (Promise::CommitAfter(chunks), Answer::HistoryPage(_)) => self.durable_chunks == chunks,
