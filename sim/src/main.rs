@@ -213,8 +213,6 @@ fn traces(arguments: &Arguments) {
 }
 
 fn determinism(arguments: &Arguments) -> anyhow::Result<bool> {
-    let different = campaign::nondeterministic(arguments.from, arguments.seeds);
-    different.iter().for_each(|seed| println!("seed {seed}: two runs in one process differ"));
     let command = || {
         std::process::Command::new(std::env::current_exe()?)
             .args([
@@ -224,9 +222,13 @@ fn determinism(arguments: &Arguments) -> anyhow::Result<bool> {
                 "--from",
                 &arguments.from.to_string(),
             ])
-            .output()
+            .stdout(std::process::Stdio::piped())
+            .spawn()
     };
     let (one, other) = (command()?, command()?);
+    let different = campaign::nondeterministic(arguments.from, arguments.seeds);
+    different.iter().for_each(|seed| println!("seed {seed}: two runs in one process differ"));
+    let (one, other) = (one.wait_with_output()?, other.wait_with_output()?);
     let same = one.status.success() && one.stdout == other.stdout && !one.stdout.is_empty();
     if !same {
         println!("two processes differ");

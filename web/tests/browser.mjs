@@ -2,11 +2,14 @@
 import { existsSync } from 'node:fs';
 import { chromium } from 'playwright-core';
 
-const PLACES = [process.env.CHROMIUM, '/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
+const PLACES = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
+/** Chromium without the browser's own user interface. It takes far less processor time, but has no notifications. */
+const SHELL = '/usr/bin/chromium-headless-shell';
 
-/** Starts Chromium. With `directory` it has one lasting profile there, and is no private window. */
+/** Starts Chromium. With `directory` it is the whole browser with one lasting profile there, and no private window. */
 export function launch(directory) {
-  const executablePath = PLACES.find((place) => place && existsSync(place));
+  const places = [process.env.CHROMIUM, directory === undefined && SHELL, ...PLACES];
+  const executablePath = places.find((place) => place && existsSync(place));
   if (!executablePath) throw new Error('Chromium is missing: sudo apt-get install --yes chromium');
   const options = {
     executablePath,

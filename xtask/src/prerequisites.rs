@@ -23,6 +23,7 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("node", "--version", "nodejs"),
     ("npm", "--version", "npm"),
     ("chromium", "--version", "chromium"),
+    ("ls", "/usr/bin/chromium-headless-shell", "chromium-headless-shell"),
     // Real database servers are started by tests. This program comes with them.
     ("pg_lsclusters", "--help", "postgresql"),
     // A real ACME authority, made for tests.
