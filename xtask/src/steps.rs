@@ -93,8 +93,10 @@ const COMPUTING: &[Step] = &[
 /// fail.
 pub(crate) const COMMANDS: &[&str] = &["figures"];
 
-/// Time limit for all steps together. On a quiet machine with two cores they take at most 20 minutes.
-const ALL_LIMIT: Duration = Duration::from_secs(3_600);
+/// Time that all steps together should take at most on two cores. A longer run ends with a warning.
+const ALL_BUDGET: Duration = Duration::from_secs(60 * 60);
+/// Time after which all steps are ended. It is above the budget, because the speed of a shared machine varies twofold.
+const ALL_LIMIT: Duration = Duration::from_secs(85 * 60);
 /// Number of steps that are named at the end because they took longest.
 const SLOWEST: usize = 5;
 
@@ -210,6 +212,9 @@ fn print_table(report: &[Finished], all: Duration) {
         .map(|Finished { name, taken, .. }| format!("{name} {:.0} s", taken.as_secs_f64()))
         .collect();
     println!("\n{:.1} minutes; slowest: {}", all.as_secs_f64() / 60.0, named.join(", "));
+    if all > ALL_BUDGET {
+        println!("warning: that is more than the budget of {} minutes", ALL_BUDGET.as_secs() / 60);
+    }
 }
 
 /// Combines the results of all steps, and prints the number of passed and failed tests. A skipped step does not change
