@@ -52,6 +52,11 @@ impl Hold {
         }
     }
 
+    /// Returns `true` if run file `number` is on the disk only because of the hold. Repairs treat such a file as removed.
+    pub(crate) fn has_run_file(&self, number: u64) -> bool {
+        self.run_files.contains(&number)
+    }
+
     /// Returns `true` if a kept file contains the run `name`. If that run is dropped, the register journal has to say so
     /// until the hold ends, even if the file to which the run has moved is removed.
     pub(crate) fn has_run(&self, name: &RunName) -> bool {
@@ -133,5 +138,46 @@ impl Shared {
             journal.catalog.dropped.remove(name);
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use std::sync::Arc;
+
+    use iris_store::{NewRun, Runs as _};
+    use iris_types::VnodeId;
+
+    use super::*;
+    use crate::run_repair::Repair;
+    use crate::{Config, LocalEngine, SimDisk};
+
+    /// A repair may have chosen the file before its last run was dropped.
+    #[test]
+    fn repairs_do_not_mistake_a_kept_file_for_an_unreadable_one() {
+        let disk = SimDisk::new(1);
+        let engine = LocalEngine::open(Arc::new(disk.clone()), Config::small([1; 16])).unwrap();
+        let (shared, name) = (&engine.shared, RunName([1; 16]));
+        engine.put(vec![NewRun { vnode: VnodeId(1), name, blocks: vec!["block".into()] }]).unwrap();
+        let number = *shared.runs_ref().files.keys().next().unwrap();
+        lock(&shared.hold).start([run_file::name(number)].into()).unwrap();
+        engine.drop_runs(&[name]).unwrap();
+        let files = disk.files();
+        assert!(matches!(shared.repair(number), Ok(Repair::Gone)));
+        assert_eq!(shared.read_again(number), Ok(false));
+        assert!(shared.runs_ref().files.is_empty());
+        assert_eq!(disk.files(), files);
+    }
+
+    #[test]
+    fn backup_that_was_given_up_releases_no_file_of_the_next_one() {
+        let mut hold = Hold { last: 1, ..Hold::default() };
+        let next = hold.start(["file".to_owned()].into()).unwrap();
+        hold.record_copied(1, "file");
+        assert!(hold.pending.contains("file"));
+        hold.record_copied(next, "file");
+        assert!(hold.pending.is_empty());
     }
 }

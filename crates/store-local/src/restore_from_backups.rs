@@ -66,8 +66,9 @@ impl LocalEngine {
                 None if shared.runs_ref().files.contains_key(&number) => {}
                 // The file was unreadable before. Now the disk can read it again, or it was repaired.
                 None | Some(Repair::Done) => {
-                    shared.read_again(number)?;
-                    report.repaired.push(run_file::name(number));
+                    if shared.read_again(number)? {
+                        report.repaired.push(run_file::name(number));
+                    }
                 }
                 Some(Repair::Lossy(finding)) => report.lost.push(finding),
             }
@@ -297,18 +298,21 @@ impl Shared {
     }
 
     /// Tries again to read the index of run file `number`, which was unreadable before. On success, makes the file's
-    /// runs available and takes the file off the list of unreadable ones.
-    fn read_again(&self, number: u64) -> Result<(), StoreError> {
+    /// runs available and takes the file off the list of unreadable ones. Returns `false` if the file is gone.
+    pub(crate) fn read_again(&self, number: u64) -> Result<bool, StoreError> {
         let name = run_file::name(number);
         let _writer = lock(&self.runs_writer);
         if self.runs_ref().files.contains_key(&number) {
-            return Ok(());
+            return Ok(true);
+        }
+        if self.is_gone(number) {
+            return Ok(false);
         }
         if let Ok(index) = run_file::read(&*self.disk, &name)? {
             let journal = lock(&self.journal);
             self.runs_mut().insert_missing(number, index, &journal.catalog.dropped);
             lock(&self.unreadable).retain(|finding| finding.file != name);
         }
-        Ok(())
+        Ok(true)
     }
 }

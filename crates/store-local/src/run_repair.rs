@@ -223,6 +223,12 @@ impl Shared {
         Ok(number)
     }
 
+    /// Returns `true` if run file `number` was removed, or is kept only for a backup. The caller has locked `runs_writer`.
+    pub(crate) fn is_gone(&self, number: u64) -> bool {
+        matches!(self.disk.open(&run_file::name(number)), Err(DiskError::NotFound))
+            || lock(&self.hold).has_run_file(number)
+    }
+
     /// Replaces the damaged run file `name` by its repaired copy, [`COPY`]. Returns `false` if the damaged file was
     /// removed meanwhile.
     ///
@@ -230,7 +236,7 @@ impl Shared {
     /// that the copy lacks, and the disk may be able to read it later.
     fn rename_copy(&self, number: u64, name: &str) -> Result<bool, DiskError> {
         let _writer = lock(&self.runs_writer);
-        if let Err(DiskError::NotFound) = self.disk.open(name) {
+        if self.is_gone(number) {
             return Ok(false);
         }
         if !self.runs_ref().files.contains_key(&number) {

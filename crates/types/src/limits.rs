@@ -394,7 +394,7 @@ pub const SCRUB_ROUND_MS_MIN: u64 = 24 * 3_600_000;
 pub const REPAIR_INTERVAL_MS: u64 = 1_000;
 /// Milliseconds until a failed repair of a run file is tried again. It can fail because the disk is full.
 pub const REPAIR_RETRY_MS: u64 = 60_000;
-/// Milliseconds that a backup may take. While it runs, files that are no longer needed stay on the disk.
+/// Milliseconds that a backup may take. While it runs, some files that are no longer needed stay on the disk.
 pub const BACKUP_MS_MAX: u64 = 3_600_000;
 /// Milliseconds that a backup gets to stop after it has exceeded its time, or after the server's disk has become nearly
 /// full. Afterwards the server assumes that the backup's disk hangs, and abandons the backup.
