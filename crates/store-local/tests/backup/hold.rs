@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Changes a new store before the backup's file number `step`, and checks the backup. Returns the store's disk as it was
+/// Changes a new store at call number `step` of `should_stop`, and checks the backup. Returns the store's disk as it was
 /// right after the change, and the model of its data. Returns `None` if the backup has fewer steps.
 fn change_at(step: u32, change: fn(&LocalEngine, &mut Model)) -> Option<(SimDisk, Model)> {
     let disk = SimDisk::new(5);
