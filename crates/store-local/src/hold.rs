@@ -11,7 +11,6 @@ use iris_types::{LogId, RunName};
 use crate::durable::{self, lock};
 use crate::engine::Shared;
 use crate::log::Segment;
-use crate::record::Record;
 use crate::run_file::{self, RUNS};
 use crate::segment;
 
@@ -62,36 +61,27 @@ impl Hold {
     pub(crate) fn has_run(&self, name: &RunName) -> bool {
         self.runs.contains(name)
     }
+
+    /// Returns `true` if the running backup has not copied run file `number` yet.
+    pub(crate) fn needs_run_file(&self, number: u64) -> bool {
+        self.pending.contains(&run_file::name(number))
+    }
+
+    /// Postpones the removal of run file `number`, which contains the runs `names`, until the running backup has ended.
+    /// Returns `false` if no backup needs it, so that the caller has to remove the file.
+    ///
+    /// A start after a crash finds the kept file, so the register journal must already list its dropped runs.
+    pub(crate) fn keep_run_file(&mut self, number: u64, names: &[RunName]) -> bool {
+        let is_needed = self.needs_run_file(number);
+        if is_needed {
+            self.runs.extend(names);
+            self.run_files.push(number);
+        }
+        is_needed
+    }
 }
 
 impl Shared {
-    /// Postpones the removal of those `files` that the running backup has not copied yet until it has ended. `files` has
-    /// the number of each run file and the names of its runs. Returns the numbers of the others, which the caller removes.
-    pub(crate) fn hold_run_files(&self, files: &[(u64, Vec<RunName>)]) -> Result<Vec<u64>, StoreError> {
-        let (mut held, mut others) = (Vec::new(), Vec::new());
-        let records: Vec<Record> = {
-            let (table, mut hold) = (self.runs_ref(), lock(&self.hold));
-            for (number, names) in files {
-                if hold.pending.contains(&run_file::name(*number)) {
-                    hold.runs.extend(names);
-                    held.push(*number);
-                } else {
-                    others.push(*number);
-                }
-            }
-            // If the process is killed before the hold ends, the next start finds the kept files. The records prevent
-            // that their dropped runs exist again.
-            let names = files.iter().flat_map(|(_, names)| names);
-            let dropped = names.filter(|name| hold.has_run(name) && !table.runs.contains_key(name));
-            dropped.copied().map(Record::RunDropped).collect()
-        };
-        if !records.is_empty() {
-            self.commit(&records)?;
-        }
-        lock(&self.hold).run_files.extend(held);
-        Ok(others)
-    }
-
     /// Postpones the removal of a trimmed segment until the backup that is under way has ended. Returns `false` if no
     /// backup needs it, so that the caller has to remove or reuse the segment.
     pub(crate) fn hold_segment(&self, log: LogId, segment: &Segment) -> bool {

@@ -9,6 +9,7 @@ use iris_types::{BlockRef, RunName};
 
 use crate::durable::{self, lock};
 use crate::engine::{LocalEngine, Shared};
+use crate::hold::Hold;
 use crate::parity::{Layout, Pages, Writer};
 use crate::record::Record;
 use crate::run_file::{self, CHECKSUM_BYTES, INDEX_ENTRY_BYTES, IndexedRun, NEW, RUNS, RunIndex, StoredRun};
@@ -81,9 +82,10 @@ impl Runs for LocalEngine {
     fn drop_runs(&self, names: &[RunName]) -> Result<(), StoreError> {
         let _writer = lock(&self.shared.runs_writer);
         self.shared.health.check()?;
-        let (shared_file, dead_files) = self.shared.runs_ref().plan_drop(names);
-        if !shared_file.is_empty() {
-            let records: Vec<Record> = shared_file.into_iter().map(Record::RunDropped).collect();
+        let (recorded, dead_files) = self.shared.runs_ref().plan_drop(names, &lock(&self.shared.hold));
+        // Only the commit can fail without poisoning the engine, so it comes before every change.
+        if !recorded.is_empty() {
+            let records: Vec<Record> = recorded.into_iter().map(Record::RunDropped).collect();
             self.shared.commit(&records)?;
         }
         self.shared.runs_mut().drop_runs(names);
@@ -156,9 +158,9 @@ impl RunTable {
     }
 
     /// Determines what dropping the runs `names` requires, without changing anything. Returns two lists. The first has
-    /// the runs that the register journal must record as dropped, because their file is still needed for other runs.
-    /// The second has the numbers of the run files that can be removed.
-    fn plan_drop(&self, names: &[RunName]) -> (Vec<RunName>, Vec<u64>) {
+    /// the runs that the register journal must record as dropped, because a file that contains them is still needed for
+    /// other runs or for a backup. The second has the numbers of the run files that the engine no longer needs.
+    fn plan_drop(&self, names: &[RunName], hold: &Hold) -> (Vec<RunName>, Vec<u64>) {
         let dropped: BTreeSet<RunName> = names.iter().copied().collect();
         let stays = |number: u64| {
             let live = |name: &RunName| self.lives_in(*name, number) && !dropped.contains(name);
@@ -167,9 +169,10 @@ impl RunTable {
         let affected: BTreeSet<u64> =
             dropped.iter().filter_map(|name| self.runs.get(name)).map(|run| run.file).collect();
         let (staying, dead): (Vec<u64>, Vec<u64>) = affected.into_iter().partition(|number| stays(*number));
+        let remains = |number: u64| staying.binary_search(&number).is_ok() || hold.needs_run_file(number);
         let recorded = dropped
             .into_iter()
-            .filter(|name| self.runs.get(name).is_some_and(|run| staying.binary_search(&run.file).is_ok()));
+            .filter(|name| self.runs.get(name).is_some_and(|run| remains(run.file) || hold.has_run(name)));
         (recorded.collect(), dead)
     }
 
@@ -323,7 +326,7 @@ impl Shared {
 
     /// Removes the run files `numbers`, whose runs were all dropped or moved. Also takes their runs off the register
     /// journal's list of dropped runs, which is needed only while a file contains them. For a file that a backup needs, both
-    /// steps are postponed until the backup ends.
+    /// steps are postponed until the backup ends. Every error poisons the engine.
     pub(crate) fn remove_files(&self, numbers: &[u64]) -> Result<(), StoreError> {
         if numbers.is_empty() {
             return Ok(());
@@ -336,8 +339,9 @@ impl Shared {
         // The system frees the space of a removed file when it is closed. That must not happen under the lock below,
         // for which all reads wait.
         numbers.iter().for_each(|number| self.runs_ref().close(*number));
-        let unneeded = self.hold_run_files(&files)?;
-        for number in &unneeded {
+        let unneeded: Vec<_> =
+            files.iter().filter(|(number, names)| !lock(&self.hold).keep_run_file(*number, names)).collect();
+        for (number, _) in &unneeded {
             let removed = durable::remove(&*self.disk, &run_file::name(*number));
             removed.map_err(|error| self.health.store_error(durable::fatal(error)))?;
         }

@@ -136,6 +136,11 @@ pub(crate) fn put(local: &LocalEngine, model: &mut Model, numbers: &[u8]) {
     model.put(&local.engine(), numbers).unwrap();
 }
 
+/// Changes a register in `commits` separate commits.
+pub(crate) fn set_register(local: &LocalEngine, model: &mut Model, commits: usize) {
+    (0..commits).for_each(|_| model.set(&local.engine(), &["vnode/1"]).unwrap());
+}
+
 /// Drops several runs.
 pub(crate) fn drop_runs(local: &LocalEngine, model: &mut Model, numbers: &[u8]) {
     model.drop_runs(&local.engine(), numbers).unwrap();
