@@ -3,8 +3,9 @@
 use bytes::Bytes;
 use iris_history::{Account, Device, Fact, HistoryFact, Observation, SendFact, Violation, check_all};
 use iris_protocol::Versions;
+use iris_types::limits::{PAGE_BYTES_MAX, PAGE_ITEMS_MAX};
 use iris_types::planted::{Bug, plant};
-use iris_types::{Body, BodyKind, DeviceId, MessageId, UserId};
+use iris_types::{Body, BodyKind, DeviceId, MessageId, Target, UserId};
 
 use crate::Options;
 use crate::device::{CANARY, DeviceProcess, user_name};
@@ -166,11 +167,12 @@ impl World {
     }
 
     fn take_inventory(&mut self) {
-        let mut most_repeats = 0;
+        let mut most_requests = 0;
         for user in 0..self.options.users {
             let name = user_name(user.into());
             let repeats = self.repeats_of(&name);
-            most_repeats = most_repeats.max(repeats.len() as u64);
+            let requests = repeats.iter().map(|repeat| 1 + self.pages_searched(&name, &repeat.to));
+            most_requests = most_requests.max(requests.sum());
             let index = self.add_device(name, "fresh", Versions::ALL, true);
             if let Some(process) = self.devices.get_mut(index) {
                 process.inventory = Some(Inventory::new(repeats));
@@ -178,7 +180,7 @@ impl World {
             self.schedule(self.now, Event::DeviceStart { device: index });
         }
         // The time limit grows with the number of messages, because a device sends them again one after the other.
-        let bound_ms = UNTIL_IDLE_MS_MAX + most_repeats * self.options.answer_ms_max();
+        let bound_ms = UNTIL_IDLE_MS_MAX + most_requests * self.options.answer_ms_max();
         self.recorder.observe(Observation::Healed { bound_ms });
         let deadline = self.now + bound_ms;
         while self.can_continue() {
@@ -191,6 +193,19 @@ impl World {
                 return self.record_unfinished();
             }
         }
+    }
+
+    /// Estimates the number of pages of history that a device of `user` searches for a message to `target`, if the
+    /// server refuses its id as too old.
+    fn pages_searched(&self, user: &UserId, target: &Target) -> u64 {
+        if self.options.days_every_ms == 0 {
+            return 0;
+        }
+        let own = Target::from(user);
+        let bodies = self.sent.values().filter(|(to, _)| to == target || *to == own).map(|(_, body)| body);
+        // A page ends at its limit of bytes or of items, so each message counts with its share of both.
+        let bytes: usize = bodies.map(|body| body.bytes().len() + PAGE_BYTES_MAX / PAGE_ITEMS_MAX).sum();
+        bytes.div_ceil(PAGE_BYTES_MAX) as u64
     }
 
     /// Returns all acknowledged messages of a user, which are to be sent again. Some of them appear a second time with
