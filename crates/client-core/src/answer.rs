@@ -317,7 +317,7 @@ impl ClientCore {
                         let retry = self.retry(code.into(), now);
                         self.outbox.queued_refused(number, retry, &mut self.outputs);
                     }
-                    Some((number, _)) if code == ErrorCode::IdTooOld => {
+                    Some((number, _)) if self.outbox.leaves_in_doubt(number, code) => {
                         match self.outbox.queued_refused_age(number, &mut self.outputs) {
                             Some(send) => self.queries.look_up(send),
                             None => self.fail(number, code.into()),

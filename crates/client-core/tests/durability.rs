@@ -270,6 +270,28 @@ fn queued_message_whose_id_is_too_old_is_looked_for_in_the_history() {
 }
 
 #[test]
+fn committed_message_with_a_given_id_is_sent_although_its_second_copy_expires() {
+    let mut device = Device::live();
+    let (id, body) = (MessageId::from_parts(START, [1; 10]), Body::new(BodyKind::TEXT, "hi".into()).unwrap());
+    let message = NewMessage { id: Some(id), ..NewMessage::new(user("bob").into(), body.clone()) };
+    device.core.send(message, device.now).unwrap();
+    device.run();
+    device.hear(&ServerFrame::Entry(queued_sent(1, id)));
+    // The result has overtaken the first answer, so the message is queued twice.
+    for _ in 0..2 {
+        let (request, _) = device.retries().remove(0);
+        device.hear(&ServerFrame::Answer(request, Answer::Queued(id)));
+    }
+    device.hear(&ServerFrame::Entry(queued_refused(2, id, ErrorCode::Expired)));
+    assert_eq!(device.outcomes(), []);
+    let request = device.history.unwrap();
+    let entries = vec![HistoryEntry { seq: Seq(1), id, from: user("alice"), sent_at: START, body }];
+    device.hear(&ServerFrame::HistoryBatch(HistoryBatch { request, entries }));
+    device.hear(&ServerFrame::HistoryEnd(HistoryEnd { request, conversation: conversation(), more: false }));
+    assert_eq!(device.outcomes(), [outcome(1, Durability::Quorum)]);
+}
+
+#[test]
 fn queued_messages_wait_over_a_restart_for_their_entries() {
     let mut device = Device::live();
     let (first, second) = (device.queue(), device.queue());

@@ -1,7 +1,7 @@
 //! Messages that the server has taken without answering Sent: accepted ones, guaranteed ones that lack a copy, and queued
 //! ones. The last two stay in their lanes, but do not close them: later messages are sent, and name them as predecessors.
 
-use iris_types::{Durability, MessageId, Monotonic, Target};
+use iris_types::{Durability, ErrorCode, MessageId, Monotonic, Target};
 
 use super::{InDoubt, Outbox, State};
 use crate::backoff::RetryDelay;
@@ -126,7 +126,15 @@ impl Outbox {
         }
     }
 
-    /// Processes the refusal `id_too_old` of a queued message. Closes its lane. Returns the message for which the history
+    /// Returns `true` if an earlier copy of a queued message may be committed although this one was refused with `code`.
+    /// The result of such a copy comes before `expired`. But if the application has chosen the id, that result settles the
+    /// message only while it is queued, and not while it is being repeated.
+    pub(crate) fn leaves_in_doubt(&self, number: MessageNumber, code: ErrorCode) -> bool {
+        let is_id_given = self.sends.get(&number).is_some_and(|pending| pending.unsent.id_given);
+        code == ErrorCode::IdTooOld || code == ErrorCode::Expired && is_id_given
+    }
+
+    /// Processes a refusal that leaves a queued message in doubt. Closes its lane. Returns the message for which the history
     /// has to be searched.
     pub(crate) fn queued_refused_age(
         &mut self,
