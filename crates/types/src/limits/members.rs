@@ -47,6 +47,8 @@ pub const RELAY_MS_MAX: u64 = 15_000;
 /// Milliseconds after which a request that a worker has passed on to another vnode is sent again, because it or its
 /// answer may be lost.
 pub const RELAY_RESEND_MS: u64 = 2_000;
+/// Number of queued commands at which a conversation gets `busy` if half of its worker's waiting places are taken.
+pub const LONG_QUEUE_COMMANDS: usize = 256;
 /// Size in bytes at which a packet of internal messages for another worker is full. A larger message is split if it
 /// consists of several items.
 pub const WORKER_PACKET_BYTES: usize = 1_024 * 1_024;

@@ -5,11 +5,12 @@
 //! Such messages also take long to decide and to apply. So in a single cell on files, each chunk takes only a few of them,
 //! from one conversation after the other. Small messages of other conversations then do not wait for a whole burst.
 
-use iris_types::limits::{FREE_MEMORY_DIVISOR, WAITING_BYTES_MAX};
+use iris_types::limits::{FREE_MEMORY_DIVISOR, LONG_QUEUE_COMMANDS, WAITING_BYTES_MAX};
 use iris_vnode::EntryBody;
 use iris_vnode::events::ENTRY_ROWS_BYTES;
 
-use crate::commands::ConversationCommand;
+use crate::cells::state::TwinStream;
+use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
 use crate::key_log::state::UploadId;
@@ -70,13 +71,17 @@ pub(crate) fn row_bytes_of_next(vnodes: &mut Vnodes, cx: &mut Context, slot: Con
     body.bytes().len() + members * (ENTRY_ROWS_BYTES + entry.stored_bytes())
 }
 
-/// Returns `true` if another command may be queued for a conversation. Returns `false` only if the conversation waits
-/// for room, and all queues together have reached half of their limit of requests or of bytes. This keeps
+/// Returns `true` if `caller` may queue another command for a conversation. Returns `false` only if the conversation waits
+/// for room or has a long queue, and all queues together have reached half of their limit of requests or of bytes. This keeps
 /// the other half for conversations that can make progress.
-pub(crate) fn may_queue(vnodes: &Vnodes, cx: &Context, slot: ConversationRef) -> bool {
-    let awaits_room =
-        vnodes.conversations.get(slot).is_some_and(|state| state.awaits_room || state.awaits_chunk);
-    !awaits_room
+pub(crate) fn may_queue(vnodes: &Vnodes, cx: &Context, slot: ConversationRef, caller: &Caller) -> bool {
+    let is_slow = vnodes.conversations.get(slot).is_some_and(|state| {
+        // A stream from another cell takes only one place, and must not wait outside the queue without a time limit.
+        let is_long =
+            state.queue.len() >= LONG_QUEUE_COMMANDS && TwinStream::behind(caller.session).is_none();
+        state.awaits_room || state.awaits_chunk || is_long
+    });
+    !is_slow
         || (cx.loading.waiting_bytes < WAITING_BYTES_MAX / 2
             && cx.loading.waiting < cx.config.limits.waiting_max / 2)
 }

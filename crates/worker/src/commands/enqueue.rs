@@ -60,7 +60,7 @@ pub(crate) fn conversation_command(
     let Some(slot) = slot.filter(is_here) else {
         return cx.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default());
     };
-    if !may_queue(vnodes, cx, slot) {
+    if !may_queue(vnodes, cx, slot, &caller) {
         return cx.refuse(&caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
     }
     enqueue(vnodes, cx, slot, caller, author, command);

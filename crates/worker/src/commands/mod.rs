@@ -165,7 +165,7 @@ pub(crate) struct Location {
 }
 
 /// Progress of the questions if the recipients of a command exist and are not suspended.
-#[derive(Debug, Default)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct RecipientCheck {
     /// Number of the command's recipients, in their order, that were asked.
     asked: usize,
@@ -173,6 +173,10 @@ pub(crate) struct RecipientCheck {
     refusal: Option<ErrorCode>,
     /// `true` if the rows of a recipient are damaged, so that nothing is known of that user.
     has_unreadable: bool,
+    /// Number of the first command that arrived after the question was sent. The answer may be too old for it.
+    first_later_command: u64,
+    /// `true` for the copy of an earlier command's answer, until this command needs it.
+    is_unused_copy: bool,
 }
 
 #[derive(Debug)]

@@ -2,13 +2,19 @@
 //!
 //! The command waits at the head of its queue, so the order of messages is kept. Each question is a relay, which is
 //! repeated if it is lost or its vnode moves.
+//!
+//! In a direct conversation, an answer also serves the author's other commands that were queued before the question. If each
+//! took a round trip to another region, a long queue would outlast the time-outs of its senders, and their retries would
+//! keep it full forever.
+
+use std::collections::VecDeque;
 
 use iris_types::limits::RECIPIENT_CHECKS_MAX;
 use iris_types::request::{Answer, RequestId};
 use iris_types::{ChangeGroup, ErrorCode, GroupChange, Refusal, UserId};
 use iris_vnode::{Author, Conversation, Side, recipients};
 
-use crate::commands::{Caller, ConversationCommand, LookupResult, QueuedCommand};
+use crate::commands::{Caller, ConversationCommand, LookupResult, QueuedCommand, RecipientCheck};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::log::commit::commit;
@@ -68,10 +74,12 @@ fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
         return LookupResult::Waiting;
     };
     let mut check = front.recipients.take().unwrap_or_default();
+    check.is_unused_copy = false;
     let users = users_to_check(cx, loaded, front);
     if check.unanswered == 0 && check.refusal.is_none() {
         for user in users.iter().skip(check.asked).take(RECIPIENT_CHECKS_MAX) {
             (check.asked, check.unanswered) = (check.asked + 1, check.unanswered + 1);
+            check.first_later_command = cx.loading.next_pending;
             cx.relay_to_user(Origin::Command { conversation, number: front.number }, user, |reply_to| {
                 Ephemeral::CheckRecipient { reply_to, user: user.clone() }
             });
@@ -132,7 +140,31 @@ pub(crate) fn recipient_checked(
         Err(ErrorCode::DataCorrupt) => check.has_unreadable = true,
         Err(code) => check.refusal = Some(code),
     }
+    let check = **check;
+    if let Some(state) = vnodes.conversations.get_mut(slot) {
+        share_answer(&mut state.queue, check);
+    }
     cx.tasks.push_back(Task::RunCommands(slot));
+}
+
+/// Copies the answered `check` of a queue's first command to the other commands for which it is valid.
+fn share_answer(queue: &mut VecDeque<QueuedCommand>, check: RecipientCheck) {
+    let mut commands = queue.iter_mut().take_while(|command| command.number < check.first_later_command);
+    // The commands of a group ask about different users, so they share only a time-out, after which clients retry.
+    let is_valid = |first: &&mut QueuedCommand| {
+        matches!(first.author, Author::Side(_)) || check.refusal == Some(ErrorCode::Unavailable)
+    };
+    let Some(first) = commands.next().filter(is_valid) else { return }; // Each command asks for itself.
+    for command in commands.filter(|command| command.author == first.author) {
+        command.recipients = Some(Box::new(RecipientCheck { is_unused_copy: true, ..check }));
+    }
+}
+
+impl QueuedCommand {
+    /// Returns the check of recipients on which the decision of this command depends, if there is one.
+    pub(super) fn recipient_check(&self) -> Option<&RecipientCheck> {
+        self.recipients.as_deref().filter(|check| !check.is_unused_copy)
+    }
 }
 
 /// Records in a direct conversation that the caller is suspended.

@@ -116,7 +116,7 @@ fn finish_command(
     readiness: Readiness,
 ) {
     // Key events have a quota of their own.
-    let has_asked = pending.recipients.is_some()
+    let has_asked = pending.recipient_check().is_some()
         || pending.location.is_some() && matches!(readiness, Readiness::Ready(_));
     let counts = has_asked && pending.command.needs_author();
     let checked = counts.then(|| (pending.caller.user.clone(), vnodes.last_seq(slot)));
@@ -135,7 +135,7 @@ fn finish_command(
 }
 
 fn refuse(vnodes: &mut Vnodes, cx: &mut Context, pending: &QueuedCommand, refusal: Refusal) {
-    let is_unanswered = pending.recipients.as_ref().is_some_and(|check| check.refusal.is_some());
+    let is_unanswered = pending.recipient_check().is_some_and(|check| check.refusal.is_some());
     match TwinStream::behind(pending.caller.session).filter(|stream| cx.cell_streams.is_deciding(*stream)) {
         // A stream must not wait for a recipient, whose hand-over may be behind the message in the same stream.
         Some(stream) if is_unanswered => refuse_to_sender(vnodes, cx, stream, ErrorCode::Busy),

@@ -135,10 +135,25 @@ impl Context {
 
     /// Passes the answer of another cell on to the client.
     pub(crate) fn request_answered(&mut self, number: u64, answer: Answer) {
-        match self.relays.waiting.remove(&number).map(|relay| relay.origin) {
-            Some(Origin::Request { session, id, .. }) => self.send_answer(session, id, answer),
-            Some(origin) => self.refuse_relay(origin, ErrorCode::Unavailable.into()),
-            None => {} // The request was sent twice, or refused because it took too long.
+        // The request was sent twice, or refused because it took too long.
+        let Some(relay) = self.relays.waiting.remove(&number) else { return };
+        if matches!(&answer, Answer::Refused { refusal, .. } if refusal.code == ErrorCode::IdInFuture) {
+            self.cancel_copies(&relay);
+        }
+        match relay.origin {
+            Origin::Request { session, id, .. } => self.send_answer(session, id, answer),
+            origin => self.refuse_relay(origin, ErrorCode::Unavailable.into()),
+        }
+    }
+
+    /// Ends the other relays of a message that was `refused` with `id_in_future`. Its sender gives it a new id now, and the home
+    /// would accept a repetition of the old one if its clock were set ahead meanwhile.
+    #[cold]
+    fn cancel_copies(&mut self, refused: &Relay) {
+        let Some(message) = refused.author_and_id() else { return }; // Other changes are not repeated.
+        let copies = self.relays.waiting.extract_if(.., |_, relay| relay.author_and_id() == Some(message));
+        for origin in copies.map(|(_, relay)| relay.origin).collect::<Vec<_>>() {
+            self.refuse_relay(origin, ErrorCode::Unavailable.into());
         }
     }
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_types::limits::CELLS_MAX;
-use iris_types::request::{ConnectionId, RequestId};
-use iris_types::{CellId, Monotonic, VnodeId};
+use iris_types::request::{ConnectionId, Request, RequestId};
+use iris_types::{CellId, MessageId, Monotonic, UserId, VnodeId};
 
 use crate::admin::AdminId;
 use crate::commands::Caller;
@@ -41,6 +41,18 @@ pub(crate) struct Relay {
     pub(super) message: Ephemeral,
     /// Time after which the request or command is refused with `unavailable` if no answer has arrived.
     pub(super) until: Monotonic,
+}
+
+impl Relay {
+    /// Returns the author and the id of the relayed message, or `None` if this relay is no client's message.
+    pub(super) fn author_and_id(&self) -> Option<(&UserId, MessageId)> {
+        match &self.message {
+            Ephemeral::Request { asker, request } if let Request::SendMessage(send) = &**request => {
+                Some((&asker.user, send.id))
+            }
+            _ => None,
+        }
+    }
 }
 
 /// The caller that gets the answer to a relayed request or command: a client's session, an operator, or a conversation.

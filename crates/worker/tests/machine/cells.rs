@@ -1,6 +1,7 @@
 //! Conversations with members in several cells: queued messages, cut links, and requests that are relayed.
 
 mod homes;
+mod recipients;
 mod regions;
 
 use iris_types::limits::{ID_AHEAD_MS_MAX, WATCH_LEASE_MS};
@@ -160,6 +161,22 @@ fn id_in_the_future_is_refused_by_the_home_and_not_accepted_later() {
     regions.queue(&bert, send);
     regions.pass(1_000);
     assert_eq!(regions.texts(&bert), ["<id_too_old>"]);
+}
+
+/// The home does not store the refusal of an id that is so far ahead.
+#[test]
+fn lost_copy_of_an_id_in_the_future_is_not_repeated_after_its_refusal() {
+    let (mut regions, anna, bert) = pair(small());
+    let at = regions.cells[0].now + DAY;
+    let send = message(regions.cells[0].id_at(at), &anna, "early");
+    regions.cut_both_ways(0, 1);
+    regions.home(&bert).begin(&bert, send.clone());
+    regions.pass(100);
+    regions.cut.clear();
+    assert_eq!(refused(regions.ask(&bert, Request::SendMessage(send))), Some(ErrorCode::IdInFuture));
+    regions.cells[0].now += DAY;
+    regions.heal();
+    assert_eq!(regions.texts(&anna), [""; 0]);
 }
 
 #[test]
