@@ -243,7 +243,7 @@ impl Shared {
                 }
             }
         };
-        repair.note(number, &self.damaged_files);
+        self.record_repair(number, &repair);
         Ok(Some(repair))
     }
 

@@ -249,18 +249,21 @@ impl Shared {
         durable::sync_directory(&*self.disk, RUNS)?;
         Ok(true)
     }
-}
 
-impl Repair {
-    /// Updates `files`, the lists of damaged run files, with this result of repairing file `number`. Returns `true` if
-    /// the operator should be told: the file was repaired, or has lost pages for the first time.
-    pub(crate) fn note(&self, number: u64, files: &DamagedFiles) -> bool {
-        match self {
-            Self::Done | Self::Gone => {
-                files.forget(number);
-                matches!(self, Self::Done)
+    /// Updates the lists of damaged run files with the result of repairing file `number`. Returns `true` if the operator
+    /// should be told: the file was repaired, or has lost pages for the first time.
+    pub(crate) fn record_repair(&self, number: u64, repair: &Repair) -> bool {
+        // The file's last run may have been dropped during the repair. Nothing would take it off the lists later.
+        let _writer = lock(&self.runs_writer);
+        let is_listed = self.runs_ref().files.contains_key(&number);
+        match repair {
+            Repair::Lossy(finding) if is_listed || !self.is_gone(number) => {
+                self.damaged_files.add_lossy(number, finding.reason == Reason::Unreadable)
             }
-            Self::Lossy(finding) => files.add_lossy(number, finding.reason == Reason::Unreadable),
+            Repair::Done | Repair::Gone | Repair::Lossy(_) => {
+                self.damaged_files.forget(number);
+                matches!(repair, Repair::Done)
+            }
         }
     }
 }
@@ -291,9 +294,28 @@ pub(crate) fn open_pages(disk: &dyn Disk, name: &str) -> Result<Result<Pages, Fi
 mod tests {
     #![allow(clippy::unwrap_used)]
 
+    use std::sync::Arc;
+
+    use iris_store::{NewRun, Runs as _};
+
     use super::*;
-    use crate::SimDisk;
     use crate::run_file::{HEADER_BYTES, StoredRun};
+    use crate::{Config, LocalEngine, SimDisk};
+
+    #[test]
+    fn file_that_is_dropped_during_its_repair_does_not_count_as_lossy() {
+        let engine = LocalEngine::open(Arc::new(SimDisk::new(1)), Config::small([1; 16])).unwrap();
+        let (shared, name) = (&engine.shared, RunName([1; 16]));
+        engine
+            .put(vec![NewRun { vnode: iris_types::VnodeId(1), name, blocks: vec!["block".into()] }])
+            .unwrap();
+        let number = *shared.runs_ref().files.keys().next().unwrap();
+        let repair = Repair::Lossy(lost_page(&run_file::name(number), 0));
+        let record = || (shared.record_repair(number, &repair), shared.damaged_files.lossy());
+        assert_eq!(record(), (true, 1));
+        engine.drop_runs(&[name]).unwrap();
+        assert_eq!(record(), (false, 0));
+    }
 
     /// Checks that a run file is refused if its header names more bytes than the file has, even with correct checksums.
     #[test]

@@ -339,9 +339,13 @@ impl Shared {
         // The system frees the space of a removed file when it is closed. That must not happen under the lock below,
         // for which all reads wait.
         numbers.iter().for_each(|number| self.runs_ref().close(*number));
-        let unneeded: Vec<_> =
-            files.iter().filter(|(number, names)| !lock(&self.hold).keep_run_file(*number, names)).collect();
-        for (number, _) in &unneeded {
+        let mut unneeded = Vec::new();
+        for (number, names) in &files {
+            if !lock(&self.hold).keep_run_file(*number, names) {
+                unneeded.push(*number);
+            }
+        }
+        for number in &unneeded {
             let removed = durable::remove(&*self.disk, &run_file::name(*number));
             removed.map_err(|error| self.health.store_error(durable::fatal(error)))?;
         }

@@ -111,7 +111,7 @@ impl Scrub {
             shared.damaged_files.add(number);
             return false;
         };
-        let is_new = repair.note(number, &shared.damaged_files);
+        let is_new = shared.record_repair(number, &repair);
         match repair {
             Repair::Done => found.push(self.count_repaired(number)),
             Repair::Lossy(finding) if is_new => found.push(Damage::Lost(finding)),
