@@ -157,6 +157,20 @@ fn former_owner_confirms_no_recipient() {
 }
 
 #[test]
+fn messages_that_share_a_refusal_count_against_the_send_quota() {
+    let messages = Rate { per_minute: 1, burst: 5 };
+    let limits = WorkerLimits { messages, refuses_unknown_users: true, ..WorkerLimits::default() };
+    let mut world = World::new(1, limits);
+    let requests = [(); 10].map(|()| {
+        let send = message(world.id(), "nobody", "text");
+        world.begin("anna", send)
+    });
+    world.run();
+    let expected = [[Some(ErrorCode::UnknownUser); 5], [Some(ErrorCode::RateLimited); 5]];
+    assert_eq!(requests.map(|id| refused(world.answer(id).unwrap())), expected.as_flattened());
+}
+
+#[test]
 fn every_check_counts_once_against_the_send_quota() {
     let messages = Rate { per_minute: 1, burst: 3 };
     let limits = WorkerLimits { messages, refuses_unknown_users: true, ..WorkerLimits::default() };

@@ -2,7 +2,6 @@
 
 use iris_types::limits::{LONG_QUEUE_COMMANDS, RELAY_MS_MAX, RELAY_RESEND_MS};
 use iris_types::request::RequestId;
-use iris_worker::Rate;
 
 use super::*;
 
@@ -63,16 +62,6 @@ fn message_does_not_get_the_answer_about_its_own_author() {
     regions.pass(8 * DELAY_MS);
     assert_eq!(refusals(&mut regions, &anna, &requests), [Some(ErrorCode::UnknownUser); 2]);
     assert_eq!(regions.texts(&anna), ["reply"]);
-}
-
-#[test]
-fn messages_that_share_a_refusal_count_against_the_quota() {
-    let messages = Rate { per_minute: 1, burst: 10 };
-    let (mut regions, anna, bert) = pair(WorkerLimits { messages, ..strict() });
-    let requests = burst(&mut regions, &anna, &bert, 20);
-    regions.pass(5 * DELAY_MS);
-    let expected = [[Some(ErrorCode::UnknownUser); 10], [Some(ErrorCode::RateLimited); 10]];
-    assert_eq!(refusals(&mut regions, &anna, &requests), expected.as_flattened());
 }
 
 #[test]
