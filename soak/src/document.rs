@@ -25,8 +25,10 @@ How to read the figures:
   durable, since the server's start.
 - `server_cpu_us_per_message` is the processor time of the server's process per acknowledged message, its delivery
   and flushing included.
+- Pages of `fill` are slower without the permission for [idle priority](adr/0085-idle-priority.md), which these runs had.
 - In `fill`, `cold_page_ms` is measured by users who only read, on a thread of their own. The figure
   `cold_page_ms_through_the_busy_generator` includes the wait for the thread that also sends 10,000 messages a second.
+  `cached_page_ms` is for the same pages a second later, from the server's memory: the floor of a cold page under that load.
 - Floors are measured right after the run: write of 4 KiB and fdatasync on the server's disk, a plain TCP echo at
   the run's rate, AES-256-GCM over one body.
 - Of kernel memory, half is the server's: both ends of every connection are on this machine, with the same objects.

@@ -156,6 +156,7 @@ impl Run {
         #[allow(clippy::cast_precision_loss)] // far below 2^52
         let cpu_us = (process::cpu_us(self.target.pid())? - cpu_before_us) as f64;
         let statistics = self.target.statistics()?;
+        let run_bytes = statistics.pointer("/worker/run_bytes").and_then(serde_json::Value::as_f64);
         report
             .put("seconds", seconds)
             .put("connections", self.names.len())
@@ -167,6 +168,7 @@ impl Run {
             )
             .put("last_tenth_to_first", rates.last().zip(rates.first()).map(|(last, first)| last / first))
             .put("server_cpu_us_per_message", cpu_us / acked.max(1.0))
+            .put("run_bytes_written_per_message", run_bytes.map(|bytes| bytes / acked.max(1.0)))
             .put("lost", messages - self.filler.tally.acked)
             .put("filled", self.disk_and_memory()?)
             .put("server", statistics.clone());
@@ -268,10 +270,12 @@ impl Run {
                 "connections": senders,
                 "acked_per_second": window.per_second(window.acked),
                 "send_to_ack_ms": window.send_to_ack.json(),
-                "cold_page_ms": at_full_load.json(),
+                "cached_page_ms": at_full_load.cached.json(),
+                "cached_page_ms_at_a_tenth_of_the_load": at_light_load.cached.json(),
+                "cold_page_ms": at_full_load.cold.json(),
                 "cold_page_ms_through_the_busy_generator": self.filler.pages.json(),
-                "cold_page_ms_at_a_tenth_of_the_load": at_light_load.json(),
-                "cold_pages": at_full_load.count(),
+                "cold_page_ms_at_a_tenth_of_the_load": at_light_load.cold.json(),
+                "cold_pages": at_full_load.cold.count(),
                 "cold_pages_empty": self.filler.empty_pages,
                 "old_ids_repeated": again,
                 "old_ids_forgotten": self.filler.forgotten,

@@ -2,6 +2,9 @@
 //!
 //! They have a generator of their own, for a thread of their own. A generator that sends thousands of messages a second serves
 //! its devices one after the other, so a page would wait for it longer than for the server.
+//!
+//! Each page is read twice. The second time it comes from the server's memory, under the same load. So its latency shows the
+//! part of the first that no change of the storage can remove.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +19,7 @@ use iris_types::{Cursor, DeviceId, UserId};
 
 use crate::filler::newest_page;
 
-/// Number of pages that are read per second.
+/// Number of cold pages that are read per second.
 pub(crate) const PAGES_PER_SECOND: u32 = 20;
 /// Time in microseconds without an answer after which the scenario fails.
 const WAIT_US_MAX: u64 = 60_000_000;
@@ -28,14 +31,27 @@ pub(crate) struct ColdConversation {
     pub(crate) other: UserId,
 }
 
+/// Latencies of pages, counted from the time for which each was scheduled.
+pub(crate) struct PageLatencies {
+    pub(crate) cold: Latency,
+    /// Pages that were read for the first time a second earlier.
+    pub(crate) cached: Latency,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum PageKind {
+    Cold,
+    Cached,
+}
+
 /// Logs in the reader of each of the `conversations`. Then reads the newest page of one after the other, while
-/// `load` runs. Returns the latencies, counted from the time for which each page was scheduled.
+/// `load` runs.
 pub(crate) fn read_during(
     access: Access,
     seed: u64,
     conversations: Vec<ColdConversation>,
     load: impl FnOnce() -> Result<()>,
-) -> Result<Latency> {
+) -> Result<PageLatencies> {
     let (logged_in, start) = std::sync::mpsc::sync_channel(1);
     std::thread::scope(|scope| {
         let reading = scope.spawn(move || {
@@ -51,7 +67,7 @@ pub(crate) fn read_during(
     })
 }
 
-/// Devices that read the newest page of each of some conversations once.
+/// Devices that read the newest page of each of some conversations.
 struct PageReader {
     clock: Stopwatch,
     generator: Generator,
@@ -62,9 +78,9 @@ struct PageReader {
 
 struct Answers {
     synced: BTreeSet<usize>,
-    /// Time for which each unanswered query was scheduled, by device and number.
-    asked: BTreeMap<(usize, QueryNumber), u64>,
-    latency: Latency,
+    /// Kind of each unanswered query and the time for which it was scheduled, by device and number.
+    asked: BTreeMap<(usize, QueryNumber), (PageKind, u64)>,
+    latencies: PageLatencies,
     /// Number of refusals, empty pages and lost connections.
     failures: u64,
 }
@@ -75,7 +91,7 @@ impl PageReader {
         let answers = Answers {
             synced: BTreeSet::new(),
             asked: BTreeMap::new(),
-            latency: Latency::new()?,
+            latencies: PageLatencies { cold: Latency::new()?, cached: Latency::new()? },
             failures: 0,
         };
         let mut reader =
@@ -93,9 +109,9 @@ impl PageReader {
         Ok(reader)
     }
 
-    fn read(mut self) -> Result<Latency> {
-        let mut schedule = Schedule::new(PAGES_PER_SECOND.into(), self.clock.micros());
-        for (index, other) in std::mem::take(&mut self.unread) {
+    fn read(mut self) -> Result<PageLatencies> {
+        let mut schedule = Schedule::new((2 * PAGES_PER_SECOND).into(), self.clock.micros());
+        for (kind, (index, other)) in reading_order(&std::mem::take(&mut self.unread)) {
             let intended_us = loop {
                 let now_us = self.clock.micros();
                 match schedule.due(now_us) {
@@ -103,12 +119,12 @@ impl PageReader {
                     None => self.generator.turn(now_us + schedule.wait_us(now_us), &mut self.answers)?,
                 }
             };
-            let core = self.generator.core(index).context("a reader has no client")?;
-            self.answers.asked.insert((index, core.history(newest_page(&other))?), intended_us);
-            self.generator.touch(index);
+            let core = self.generator.core(*index).context("a reader has no client")?;
+            self.answers.asked.insert((*index, core.history(newest_page(other))?), (kind, intended_us));
+            self.generator.touch(*index);
         }
         self.wait_until(|answers| answers.asked.is_empty())?;
-        Ok(self.answers.latency)
+        Ok(self.answers.latencies)
     }
 
     fn wait_until(&mut self, is_done: impl Fn(&Answers) -> bool) -> Result<()> {
@@ -123,6 +139,14 @@ impl PageReader {
     }
 }
 
+/// Returns each of the `conversations` for a cold page, followed by the one of a second earlier for a cached page. During the
+/// first second, that is the first conversation.
+fn reading_order<T>(conversations: &[T]) -> impl Iterator<Item = (PageKind, &T)> {
+    let first = conversations.first().into_iter().cycle().take(PAGES_PER_SECOND as usize);
+    let pairs = conversations.iter().zip(first.chain(conversations));
+    pairs.flat_map(|(cold, earlier)| [(PageKind::Cold, cold), (PageKind::Cached, earlier)])
+}
+
 impl Application for Answers {
     const SEES_SENT_FRAMES: bool = false;
 
@@ -132,8 +156,12 @@ impl Application for Answers {
         match event {
             ClientEvent::Synced => self.synced.extend([index]),
             ClientEvent::HistoryEnd { query, count: 1.., .. } => {
-                if let Some(intended_us) = self.asked.remove(&(index, *query)) {
-                    self.latency.record_us(at_us.saturating_sub(intended_us));
+                if let Some((kind, intended_us)) = self.asked.remove(&(index, *query)) {
+                    let latency = match kind {
+                        PageKind::Cold => &mut self.latencies.cold,
+                        PageKind::Cached => &mut self.latencies.cached,
+                    };
+                    latency.record_us(at_us.saturating_sub(intended_us));
                 }
             }
             ClientEvent::HistoryEnd { .. }
@@ -143,5 +171,20 @@ impl Application for Answers {
             | ClientEvent::Stopped(_) => self.failures += 1,
             _ => {}
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_conversation_is_cold_once_and_cached_a_second_later() {
+        let conversations: Vec<u32> = (0..3 * PAGES_PER_SECOND).collect();
+        let order: Vec<_> = reading_order(&conversations).map(|(kind, number)| (kind, *number)).collect();
+        let pair = |number: &u32| {
+            [(PageKind::Cold, *number), (PageKind::Cached, number.saturating_sub(PAGES_PER_SECOND))]
+        };
+        assert_eq!(order, conversations.iter().flat_map(pair).collect::<Vec<_>>());
     }
 }
