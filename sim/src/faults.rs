@@ -9,7 +9,7 @@ use crate::world::{Event, World};
 
 /// Maximum error of a clock in milliseconds.
 const SKEW_MS_MAX: i64 = 30_000;
-const DAY_MS: u64 = 24 * 3_600_000;
+pub(crate) const DAY_MS: u64 = 24 * 3_600_000;
 
 /// Kind of a simulated fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

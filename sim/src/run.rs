@@ -3,12 +3,13 @@
 use bytes::Bytes;
 use iris_history::{Account, Device, Fact, HistoryFact, Observation, SendFact, Violation, check_all};
 use iris_protocol::Versions;
-use iris_types::limits::{PAGE_BYTES_MAX, PAGE_ITEMS_MAX};
+use iris_types::limits::{DEDUP_WINDOW_MS, PAGE_BYTES_MAX, PAGE_ITEMS_MAX};
 use iris_types::planted::{Bug, plant};
 use iris_types::{Body, BodyKind, DeviceId, MessageId, Target, UserId};
 
 use crate::Options;
 use crate::device::{CANARY, DeviceProcess, user_name};
+use crate::faults::DAY_MS;
 use crate::inventory::{Inventory, Repeat};
 use crate::server::ServerCounters;
 use crate::world::{Event, World};
@@ -171,7 +172,7 @@ impl World {
         for user in 0..self.options.users {
             let name = user_name(user.into());
             let repeats = self.repeats_of(&name);
-            let requests = repeats.iter().map(|repeat| 1 + self.pages_searched(&name, &repeat.to));
+            let requests = repeats.iter().map(|repeat| 1 + self.pages_searched(&name, repeat));
             most_requests = most_requests.max(requests.sum());
             let index = self.add_device(name, "fresh", Versions::ALL, true);
             if let Some(process) = self.devices.get_mut(index) {
@@ -195,14 +196,16 @@ impl World {
         }
     }
 
-    /// Estimates the number of pages of history that a device of `user` searches for a message to `target`, if the
-    /// server refuses its id as too old.
-    fn pages_searched(&self, user: &UserId, target: &Target) -> u64 {
-        if self.options.days_every_ms == 0 {
+    /// Estimates the number of pages of history that a device of `user` searches for the message `repeat`. It searches only if
+    /// the server refuses the id as too old. A day is left for the skew of clocks and for the time that the inventory takes.
+    fn pages_searched(&self, user: &UserId, repeat: &Repeat) -> u64 {
+        if repeat.id.timestamp() > self.wall(0).minus_millis(DEDUP_WINDOW_MS - DAY_MS) {
             return 0;
         }
-        let own = Target::from(user);
-        let bodies = self.sent.values().filter(|(to, _)| to == target || *to == own).map(|(_, body)| body);
+        // The authors of messages are not known here, so all direct ones to either of the two users count.
+        let own = matches!(repeat.to, Target::User(_)).then(|| Target::from(user));
+        let is_searched = |to: &Target| *to == repeat.to || Some(to) == own.as_ref();
+        let bodies = self.sent.values().filter(|(to, _)| is_searched(to)).map(|(_, body)| body);
         // A page ends at its limit of bytes or of items, so each message counts with its share of both.
         let bytes: usize = bodies.map(|body| body.bytes().len() + PAGE_BYTES_MAX / PAGE_ITEMS_MAX).sum();
         bytes.div_ceil(PAGE_BYTES_MAX) as u64
