@@ -208,7 +208,7 @@ impl Shared {
             Err(DiskError::NotFound) => return Ok(Some(Repair::Gone)),
             pages => pages?,
         };
-        let repair = match &pages {
+        let mut repair = match &pages {
             Ok(pages) if lost_pages(pages).next().is_none() => return Ok(None),
             Ok(pages) if pages.has_checksums() => {
                 let files: Vec<Pages> =
@@ -243,7 +243,7 @@ impl Shared {
                 }
             }
         };
-        self.record_repair(number, &repair);
+        self.record_repair(number, &mut repair);
         Ok(Some(repair))
     }
 

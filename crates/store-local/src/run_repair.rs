@@ -252,15 +252,20 @@ impl Shared {
 
     /// Updates the lists of damaged run files with the result of repairing file `number`. Returns `true` if the operator
     /// should be told: the file was repaired, or has lost pages for the first time.
-    pub(crate) fn record_repair(&self, number: u64, repair: &Repair) -> bool {
-        // The file's last run may have been dropped during the repair. Nothing would take it off the lists later.
+    ///
+    /// Changes a lossy result to `Gone` if the file's last run was dropped during the repair. Nothing is lost then, and nothing
+    /// would take the file off the lists later.
+    pub(crate) fn record_repair(&self, number: u64, repair: &mut Repair) -> bool {
         let _writer = lock(&self.runs_writer);
         let is_listed = self.runs_ref().files.contains_key(&number);
+        if matches!(repair, Repair::Lossy(_)) && !is_listed && self.is_gone(number) {
+            *repair = Repair::Gone;
+        }
         match repair {
-            Repair::Lossy(finding) if is_listed || !self.is_gone(number) => {
+            Repair::Lossy(finding) => {
                 self.damaged_files.add_lossy(number, finding.reason == Reason::Unreadable)
             }
-            Repair::Done | Repair::Gone | Repair::Lossy(_) => {
+            Repair::Done | Repair::Gone => {
                 self.damaged_files.forget(number);
                 matches!(repair, Repair::Done)
             }
@@ -310,11 +315,14 @@ mod tests {
             .put(vec![NewRun { vnode: iris_types::VnodeId(1), name, blocks: vec!["block".into()] }])
             .unwrap();
         let number = *shared.runs_ref().files.keys().next().unwrap();
-        let repair = Repair::Lossy(lost_page(&run_file::name(number), 0));
-        let record = || (shared.record_repair(number, &repair), shared.damaged_files.lossy());
-        assert_eq!(record(), (true, 1));
+        let mut repair = Repair::Lossy(lost_page(&run_file::name(number), 0));
+        let mut record = || {
+            let is_reported = shared.record_repair(number, &mut repair);
+            (is_reported, shared.damaged_files.lossy(), matches!(repair, Repair::Gone))
+        };
+        assert_eq!(record(), (true, 1, false));
         engine.drop_runs(&[name]).unwrap();
-        assert_eq!(record(), (false, 0));
+        assert_eq!(record(), (false, 0, true));
     }
 
     /// Checks that a run file is refused if its header names more bytes than the file has, even with correct checksums.

@@ -107,11 +107,11 @@ impl Scrub {
     fn repair(&self, found: &mut Vec<Damage>) -> bool {
         let shared = &self.engine.shared;
         let Some(number) = shared.damaged_files.take() else { return true };
-        let Ok(repair) = shared.repair(number) else {
+        let Ok(mut repair) = shared.repair(number) else {
             shared.damaged_files.add(number);
             return false;
         };
-        let is_new = shared.record_repair(number, &repair);
+        let is_new = shared.record_repair(number, &mut repair);
         match repair {
             Repair::Done => found.push(self.count_repaired(number)),
             Repair::Lossy(finding) if is_new => found.push(Damage::Lost(finding)),
