@@ -150,7 +150,7 @@ impl Context {
     /// would accept a repetition of the old one if its clock were set ahead meanwhile.
     #[cold]
     fn cancel_copies(&mut self, refused: &Relay) {
-        let Some(message) = refused.author_and_id() else { return }; // Other changes are not repeated.
+        let Some(message) = refused.author_and_id() else { return }; // Only messages get a new id.
         let copies = self.relays.waiting.extract_if(.., |_, relay| relay.author_and_id() == Some(message));
         for origin in copies.map(|(_, relay)| relay.origin).collect::<Vec<_>>() {
             self.refuse_relay(origin, ErrorCode::Unavailable.into());
