@@ -13,10 +13,10 @@ use crate::{build, chaos, dependencies, fuzz, package, process, python, seeds, s
 
 /// Work that a step of the tests does.
 enum Work {
-    /// A function of this tool.
+    /// A function of this tool. It limits the time of each command that it runs.
     Own(fn(&Path) -> Result<Outcome>),
-    /// A command of cargo, with its arguments and the selection of packages.
-    Cargo(&'static [&'static str], &'static [&'static str]),
+    /// A command of cargo, with its time limit in minutes, its arguments and the selection of packages.
+    Cargo(u64, &'static [&'static str], &'static [&'static str]),
 }
 
 /// Says if a step runs with `--quick`.
@@ -32,7 +32,6 @@ enum When {
 struct Step {
     name: &'static str,
     when: When,
-    minutes_max: u64,
     work: Work,
 }
 
@@ -47,46 +46,46 @@ use Work::{Cargo, Own};
 /// Checks and builds, which run one after the other. Those that fail quickly come first.
 #[rustfmt::skip]
 const FIRST: &[Step] = &[
-    Step { name: "prerequisites", when: Always, minutes_max: 10, work: Own(prerequisites::install) },
-    Step { name: "format", when: Always, minutes_max: 2, work: Cargo(&["fmt", "--all", "--check"], &[]) },
-    Step { name: "tidy", when: Always, minutes_max: 2, work: Own(tidy::run) },
-    Step { name: "dependencies", when: Always, minutes_max: 25, work: Own(dependencies::check) },
-    Step { name: "clippy", when: Always, minutes_max: 20, work: Cargo(&["clippy", "--workspace", "--all-targets", "--locked", "--quiet", "--", "-D", "warnings"], &[]) },
-    Step { name: "build", when: Always, minutes_max: 20, work: Own(build::product) },
-    Step { name: "tests without processes", when: Quick, minutes_max: 15, work: Cargo(&["nextest", "run", "--no-fail-fast", "--status-level", "slow", "--filterset", WITHOUT_PROCESSES], &PRODUCT) },
-    Step { name: "client rules for browsers", when: Quick, minutes_max: 5, work: Cargo(&["check", "--package", "iris-client-core", "--target", WASM_TARGET, "--locked", "--quiet"], &[]) },
-    Step { name: "packages of the web client", when: Full, minutes_max: 5, work: Own(web::packages) },
+    Step { name: "prerequisites", when: Always, work: Own(prerequisites::install) },
+    Step { name: "format", when: Always, work: Cargo(2, &["fmt", "--all", "--check"], &[]) },
+    Step { name: "tidy", when: Always, work: Own(tidy::run) },
+    Step { name: "dependencies", when: Always, work: Own(dependencies::check) },
+    Step { name: "clippy", when: Always, work: Cargo(20, &["clippy", "--workspace", "--all-targets", "--locked", "--quiet", "--", "-D", "warnings"], &[]) },
+    Step { name: "build", when: Always, work: Own(build::product) },
+    Step { name: "tests without processes", when: Quick, work: Cargo(15, &["nextest", "run", "--no-fail-fast", "--status-level", "slow", "--filterset", WITHOUT_PROCESSES], &PRODUCT) },
+    Step { name: "client rules for browsers", when: Quick, work: Cargo(5, &["check", "--package", "iris-client-core", "--target", WASM_TARGET, "--locked", "--quiet"], &[]) },
+    Step { name: "packages of the web client", when: Full, work: Own(web::packages) },
 ];
 
 /// Steps with programs, servers and browsers, which mostly wait for each other. They run one after the other, at the
 /// same time as [`COMPUTING`].
 #[rustfmt::skip]
 const WAITING: &[Step] = &[
-    Step { name: "tests", when: Full, minutes_max: 20, work: Cargo(&["nextest", "run", "--no-fail-fast", "--status-level", "slow", "--filterset", BUT_ROT], &PRODUCT) },
-    Step { name: "examples in documentation", when: Full, minutes_max: 10, work: Cargo(&["test", "--doc", "--quiet", "--no-fail-fast"], &PRODUCT) },
-    Step { name: "python client", when: Full, minutes_max: 5, work: Own(python::run) },
-    Step { name: "20 kills under load", when: Full, minutes_max: 5, work: Own(soak::kills) },
-    Step { name: "cuts between regions", when: Full, minutes_max: 10, work: Own(soak::cuts) },
-    Step { name: "moves between regions", when: Full, minutes_max: 10, work: Own(soak::moves) },
-    Step { name: "faults in a cluster", when: Full, minutes_max: 10, work: Own(chaos::briefly) },
-    Step { name: "typescript client", when: Full, minutes_max: 15, work: Own(web::sdk) },
-    Step { name: "browser", when: Full, minutes_max: 15, work: Own(web::browser) },
-    Step { name: "package on a fresh system", when: Full, minutes_max: 15, work: Own(package::try_out) },
+    Step { name: "tests", when: Full, work: Cargo(20, &["nextest", "run", "--no-fail-fast", "--status-level", "slow", "--filterset", BUT_ROT], &PRODUCT) },
+    Step { name: "examples in documentation", when: Full, work: Cargo(10, &["test", "--doc", "--quiet", "--no-fail-fast"], &PRODUCT) },
+    Step { name: "python client", when: Full, work: Own(python::run) },
+    Step { name: "20 kills under load", when: Full, work: Own(soak::kills) },
+    Step { name: "cuts between regions", when: Full, work: Own(soak::cuts) },
+    Step { name: "moves between regions", when: Full, work: Own(soak::moves) },
+    Step { name: "faults in a cluster", when: Full, work: Own(chaos::briefly) },
+    Step { name: "typescript client", when: Full, work: Own(web::sdk) },
+    Step { name: "browser", when: Full, work: Own(web::browser) },
+    Step { name: "package on a fresh system", when: Full, work: Own(package::try_out) },
 ];
 
 /// Steps that only compute. They run at the same time as [`WAITING`], with a lower priority.
 #[rustfmt::skip]
 const COMPUTING: &[Step] = &[
-    Step { name: "web client as committed", when: Full, minutes_max: 20, work: Own(web::check) },
-    Step { name: "fast build", when: Full, minutes_max: 20, work: Own(build::fast) },
-    Step { name: "tests of many worlds", when: Full, minutes_max: 15, work: Cargo(&["test", "--quiet", "--no-fail-fast"], &FAST) },
-    Step { name: "fuzz", when: Full, minutes_max: 10, work: Own(fuzz::briefly) },
-    Step { name: "1,000 seeds", when: Full, minutes_max: 20, work: Own(seeds::fixed) },
-    Step { name: "seeds of this commit", when: Full, minutes_max: 20, work: Own(seeds::of_commit) },
-    Step { name: "planted bugs", when: Full, minutes_max: 20, work: Own(seeds::planted_bugs) },
-    Step { name: "same seed, same trace", when: Full, minutes_max: 10, work: Own(seeds::determinism) },
-    Step { name: "seeds with encryption", when: Full, minutes_max: 10, work: Own(seeds::encryption) },
-    Step { name: "seeds with regions", when: Full, minutes_max: 10, work: Own(seeds::regions) },
+    Step { name: "web client as committed", when: Full, work: Own(web::check) },
+    Step { name: "fast build", when: Full, work: Own(build::fast) },
+    Step { name: "tests of many worlds", when: Full, work: Cargo(15, &["test", "--quiet", "--no-fail-fast"], &FAST) },
+    Step { name: "fuzz", when: Full, work: Own(fuzz::briefly) },
+    Step { name: "1,000 seeds", when: Full, work: Own(seeds::fixed) },
+    Step { name: "seeds of this commit", when: Full, work: Own(seeds::of_commit) },
+    Step { name: "planted bugs", when: Full, work: Own(seeds::planted_bugs) },
+    Step { name: "same seed, same trace", when: Full, work: Own(seeds::determinism) },
+    Step { name: "seeds with encryption", when: Full, work: Own(seeds::encryption) },
+    Step { name: "seeds with regions", when: Full, work: Own(seeds::regions) },
 ];
 
 /// Checks that are separate commands and not steps: benchmarks with limits, because a busy machine must not make the tests
@@ -174,10 +173,10 @@ fn run(step: &Step, root: &Path) -> Finished {
 fn work(step: &Step, root: &Path) -> Result<Outcome> {
     match step.work {
         Own(work) => work(root),
-        Cargo(arguments, packages) => {
+        Cargo(minutes_max, arguments, packages) => {
             let mut command: Command = tools::cargo(root);
             command.args(arguments).args(packages);
-            process::run(command, Duration::from_secs(60 * step.minutes_max))
+            process::run(command, Duration::from_secs(60 * minutes_max))
         }
     }
 }
@@ -247,7 +246,7 @@ mod tests {
     fn only_the_simulator_is_built_with_planted_bugs() {
         assert!(PRODUCT.windows(2).any(|pair| pair == ["--exclude", "iris-sim"]));
         for step in [FIRST, WAITING, COMPUTING].into_iter().flatten() {
-            if let Cargo(arguments, packages) = step.work {
+            if let Cargo(_, arguments, packages) = step.work {
                 let builds = !["fmt", "clippy", "check"].iter().any(|checks| arguments.contains(checks));
                 assert!(!builds || packages == PRODUCT || packages == FAST, "{}", step.name);
             }
