@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::expect_used)]
 
-mod world;
-
 use std::collections::BTreeSet;
 use std::num::NonZeroU64;
 
@@ -12,7 +10,8 @@ use iris_protocol::{DrainHint, Versions};
 use iris_types::limits::{LOGIN_REPEATS_MAX, PING_INTERVAL_MS, PROBE_MS_MAX, QUERIES_MAX, RETRY_BASE_MS};
 use iris_types::request::{HistoryFrom, SendMessage};
 use iris_types::{Durability, ErrorCode, MessageId, Refusal, Seq, Timestamp};
-use world::{START, World, message, text, user};
+
+use crate::world::{START, World, message, text, user};
 
 fn connected() -> (World, usize) {
     let mut world = World::new(Versions::ALL);

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod world;
-
 use std::collections::BTreeSet;
 
 use iris_client_core::{ClientEvent, HandledUpTo};
@@ -11,7 +9,8 @@ use iris_protocol::Versions;
 use iris_types::limits::{ACKNOWLEDGE_DELAY_MS, UNDELIVERED_ENTRIES_MAX};
 use iris_types::request::SendMessage;
 use iris_types::{Durability, MessageId, Offset, Timestamp};
-use world::{Death, START, World, message, seed, text, user};
+
+use crate::world::{Death, START, World, message, seed, text, user};
 
 const VERSIONS: [(Versions, Versions); 3] =
     [(Versions::ALL, Versions::ALL), (Versions::ALL, Versions::ONLY_1), (Versions::ONLY_1, Versions::ALL)];

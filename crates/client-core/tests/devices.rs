@@ -2,13 +2,12 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::expect_used)]
 
-mod world;
-
 use iris_client_core::{ClientEvent, QueryNumber};
 use iris_protocol::Versions;
 use iris_types::request::{RenameDevice, Request, RevokeDevice};
 use iris_types::{DeviceId, DeviceLabel, DeviceSummary, ErrorCode, Refusal, Timestamp};
-use world::{START, World, message};
+
+use crate::world::{START, World, message};
 
 fn device(name: &str) -> DeviceId {
     DeviceId::new(name).unwrap()

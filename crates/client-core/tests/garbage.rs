@@ -3,12 +3,11 @@
 
 #![allow(clippy::unwrap_used)]
 
-mod world;
-
 use iris_client_core::HistoryQuery;
 use iris_protocol::Versions;
 use iris_types::request::HistoryFrom;
-use world::{World, message, seed, user};
+
+use crate::world::{World, message, seed, user};
 
 /// Two devices that send, receive and query.
 fn busy(versions: Versions, prepare: impl FnOnce(&mut World)) -> World {

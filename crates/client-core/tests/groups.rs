@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod world;
-
 use std::collections::BTreeSet;
 use std::num::NonZeroU64;
 
@@ -17,7 +15,8 @@ use iris_types::{
     Change, ConversationId, ConversationTitle, ErrorCode, GroupChange, GroupDescription, GroupTitle, Policy,
     Refusal, Role, Seq, Target, Timestamp,
 };
-use world::{START, World, text, user};
+
+use crate::world::{START, World, text, user};
 
 fn tea(members: &[&str], policy: Policy) -> Query {
     Query::CreateGroup(NewGroup {

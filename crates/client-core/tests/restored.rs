@@ -3,15 +3,14 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod world;
-
 use std::collections::BTreeSet;
 
 use iris_client_core::{ClientEvent, StoreOperation};
 use iris_protocol::Versions;
 use iris_types::request::{MarkRead, Request, SendMessage};
 use iris_types::{Durability, ErrorCode, MessageId, Offset, Seq, Timestamp};
-use world::{Death, START, World, message, text, user};
+
+use crate::world::{Death, START, World, message, text, user};
 
 /// Sends a message to bob. The sender has no device in this world.
 fn write(world: &mut World, line: &str) {

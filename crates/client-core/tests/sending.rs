@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::expect_used)]
 
-mod world;
-
 use bytes::Bytes;
 use iris_client_core::{ClientEvent, MessageNumber, NewMessage, Outcome, SendError};
 use iris_protocol::Versions;
@@ -12,7 +10,8 @@ use iris_types::limits::{
     REFERENCE_BYTES_MAX,
 };
 use iris_types::{Durability, ErrorCode, MessageId, Refusal, Seq, Timestamp};
-use world::{START, World, message, text, user};
+
+use crate::world::{START, World, message, text, user};
 
 const DAY_MS: u64 = 24 * 3_600_000;
 

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod world;
-
 use iris_client_core::{ClientEvent, Query, QueryError, QueryNumber};
 use iris_protocol::Versions;
 use iris_types::limits::{
@@ -14,7 +12,8 @@ use iris_types::{
     Audience, ConversationId, ErrorCode, Flags, Presence, PresenceState, PresenceTarget, Receipt,
     ReceiptMarkers, Refusal, Seq, Settings, SettingsChange, Target, Typing,
 };
-use world::{Death, World, message, user};
+
+use crate::world::{Death, World, message, user};
 
 /// Bob has written `count` messages to alice, who has a laptop and a phone.
 fn written(count: usize) -> (World, [usize; 3]) {

@@ -2,8 +2,6 @@
 //! to wait.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod support;
-
 use std::net::TcpStream;
 
 use iris_edge::AdmissionLimits;
@@ -15,9 +13,9 @@ use iris_types::limits::{
 };
 use iris_types::{ErrorCode, Refusal};
 
-use support::client::{Stream, TlsClient, connect, read_to_close};
-use support::web::{DOORS, Door, WebStream};
-use support::{Client, World};
+use crate::support::client::{Stream, TlsClient, connect, read_to_close};
+use crate::support::web::{DOORS, Door, WebStream};
+use crate::support::{Client, World};
 
 /// Milliseconds after which one more connection, or failed login, is allowed.
 const CONNECTION_MS: u32 = 60_000 / CONNECTIONS_PER_MINUTE;

@@ -1,8 +1,6 @@
 //! Clients that break rules. They are limited, told the reason if TLS has an alert for it, and closed.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod support;
-
 use std::io::Write;
 use std::net::{Shutdown, TcpStream};
 
@@ -16,8 +14,9 @@ use iris_types::limits::{
 };
 use rustls::crypto::aws_lc_rs::default_provider;
 
-use support::client::{Stream as _, TlsClient, connect, read_to_close, tls_config};
-use support::{Client, World};
+use crate::support;
+use crate::support::client::{Stream as _, TlsClient, connect, read_to_close, tls_config};
+use crate::support::{Client, World};
 
 const ALERT: u8 = 21;
 const FATAL: u8 = 2;

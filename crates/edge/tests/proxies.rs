@@ -1,8 +1,6 @@
 //! Connections through proxies that pass TLS through. The limits are those of the clients that the proxies name.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod support;
-
 use std::io::Write;
 use std::net::{IpAddr, Ipv4Addr, TcpStream};
 
@@ -13,8 +11,8 @@ use iris_types::ErrorCode;
 use iris_types::limits::RATE_TRIALS_FACTOR;
 use rustls::crypto::aws_lc_rs;
 
-use support::client::{TlsClient, connect, read_to_close, tls_config};
-use support::{Client, World};
+use crate::support::client::{TlsClient, connect, read_to_close, tls_config};
+use crate::support::{Client, World};
 
 const PROXY: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 

@@ -1,8 +1,6 @@
 //! Whole sessions over real TLS.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod support;
-
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -17,8 +15,8 @@ use iris_types::{ErrorCode, InboxEntry, InboxItem, Offset};
 use rustls::HandshakeKind;
 use rustls::crypto::aws_lc_rs::{cipher_suite, default_provider, kx_group};
 
-use support::client::{Stream, TlsClient, connect, read_to_close, tls_config};
-use support::{Client, PATIENCE, World};
+use crate::support::client::{Stream, TlsClient, connect, read_to_close, tls_config};
+use crate::support::{Client, PATIENCE, World};
 
 /// Sends a message from Alice to Bob, and checks that it arrives.
 fn one_message(alice: &mut Client, bob: &mut Client, number: u32) {

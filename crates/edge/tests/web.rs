@@ -1,8 +1,6 @@
 //! Browsers: files and WebSockets, over TLS, and without TLS on loopback.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod support;
-
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener};
 use std::time::Duration;
@@ -18,9 +16,10 @@ use tungstenite::protocol::CloseFrame;
 use tungstenite::protocol::frame::coding::CloseCode;
 use tungstenite::{Bytes, Message};
 
-use support::client::Stream;
-use support::web::{DOORS, Door, LARGE_BYTES, OTHER_ORIGIN, WebStream, large};
-use support::{Client, PATIENCE, World};
+use crate::support;
+use crate::support::client::Stream;
+use crate::support::web::{DOORS, Door, LARGE_BYTES, OTHER_ORIGIN, WebStream, large};
+use crate::support::{Client, PATIENCE, World};
 
 fn wait_until_empty(world: &World) {
     let statistics = world.wait_for("empty", |statistics| statistics.connections == 0);

@@ -1,17 +1,16 @@
 //! Certificates from a real ACME authority: Pebble, the test server of Let's Encrypt.
 #![allow(clippy::unwrap_used)]
 
-mod support;
-
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Child, Command};
 
 use rustix::process::Signal;
 use serde_json::json;
-use support::configured::Configured;
-use support::findings::{advice, check_ok, shell};
-use support::pages::{metric, page, wait_for_metric};
+
+use crate::support::configured::Configured;
+use crate::support::findings::{advice, check_ok, shell};
+use crate::support::pages::{metric, page, wait_for_metric};
 
 const NEW: &str = "new connections get a new certificate";
 const FAILED: &str = "the server gets no new certificate";

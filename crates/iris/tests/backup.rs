@@ -1,15 +1,15 @@
 //! Tests of backups with a real server. They are made while users chat, then checked, restored, and used for repairs.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Child;
 
 use serde_json::json;
-use support::{Chat, DevServer, iris, run};
+
+use crate::support;
+use crate::support::{Chat, DevServer, iris, run};
 
 /// Runs a command of `iris` for this server. Returns exit code, output and errors.
 fn command(server: &DevServer, arguments: &[&str]) -> (Option<i32>, String, String) {

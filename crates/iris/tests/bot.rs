@@ -1,15 +1,14 @@
 //! Tests the bot in `examples/bot`. It runs as a process and is killed while it answers.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-mod support;
-
 use std::collections::BTreeMap;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use serde_json::{Value, json};
-use support::{Chat, DevServer};
+
+use crate::support::{Chat, DevServer};
 
 /// The bot and its `iris chat`, in a process group of their own.
 struct Bot(Child);

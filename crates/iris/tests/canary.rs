@@ -2,14 +2,13 @@
 //! that each search would find them.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-mod support;
-
 use std::collections::BTreeSet;
 use std::fs;
 
 use serde_json::json;
-use support::DevServer;
-use support::canary::{CONTROL, DIRECT, IN_GROUP, found, memory, stored};
+
+use crate::support::DevServer;
+use crate::support::canary::{CONTROL, DIRECT, IN_GROUP, found, memory, stored};
 
 #[test]
 fn server_has_no_encrypted_text_in_its_memory_its_log_or_its_data() {

@@ -2,8 +2,6 @@
 //! while people chat. The commands are those of `docs/cluster.md`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -11,9 +9,10 @@ use iris_testkit::postgres::query_at;
 use rustix::event::{PollFd, PollFlags, poll};
 use rustix::process::{Pid, PidfdFlags, Signal, kill_process, pidfd_open};
 use serde_json::{Value, json};
-use support::api::Api;
-use support::canary::{CONTROL, DIRECT, IN_GROUP, found, memory, stored};
-use support::{Chat, DevServer, PATIENCE, iris, run};
+
+use crate::support::api::Api;
+use crate::support::canary::{CONTROL, DIRECT, IN_GROUP, found, memory, stored};
+use crate::support::{Chat, DevServer, PATIENCE, iris, run};
 
 const DOCUMENT: &str = include_str!("../../../docs/cluster.md");
 /// With these names, each core has users and conversations.

@@ -2,14 +2,14 @@
 //! doctor` helps.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::collections::BTreeSet;
 use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
-use support::{DevServer, iris, run};
+
+use crate::support;
+use crate::support::{DevServer, iris, run};
 
 const PEOPLE: usize = 6;
 const PAGE_BYTES: usize = 4_096;

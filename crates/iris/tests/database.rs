@@ -1,12 +1,11 @@
 //! Tests of a server that has its data in PostgreSQL. The database is real, and is killed like the server.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use iris_testkit::postgres::PostgresServer;
 use serde_json::json;
-use support::configured::Configured;
-use support::{DevServer, iris, run};
+
+use crate::support::configured::Configured;
+use crate::support::{DevServer, iris, run};
 
 /// Returns the settings for a database on this server.
 fn settings(database: &PostgresServer) -> String {

@@ -1,12 +1,11 @@
 //! Tests of a user's devices, with a real server and `iris chat --json`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-mod support;
-
 use std::path::Path;
 
 use serde_json::{Value, json};
-use support::{Chat, DevServer, iris, run};
+
+use crate::support::{Chat, DevServer, iris, run};
 
 fn devices(chat: &mut Chat) -> Vec<Value> {
     chat.command(&json!({"devices": {}, "ref": "list"}));

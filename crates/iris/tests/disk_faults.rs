@@ -3,13 +3,11 @@
 //! NFR-1, MSG-3: an acknowledgement is sent only after its flush has succeeded, and never after a flush has failed.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use support::DevServer;
+use crate::support::DevServer;
 
 /// strace, attached to all threads of a process. It is detached when this value is dropped.
 struct Strace(Child);

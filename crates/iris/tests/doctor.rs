@@ -2,8 +2,6 @@
 //! Advice about lost data is tested in `damage.rs`, and advice about PostgreSQL in `doctor_database.rs`.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt as _;
@@ -12,10 +10,12 @@ use std::process::{Child, Command, Stdio};
 use std::time::{Duration, SystemTime};
 
 use rustix::process::Signal;
-use support::cluster::Cluster;
-use support::configured::Configured;
-use support::findings::{advice, check_ok, command, findings_with_clock, shell};
-use support::{DevServer, iris, run, write_private};
+
+use crate::support;
+use crate::support::cluster::Cluster;
+use crate::support::configured::Configured;
+use crate::support::findings::{advice, check_ok, command, findings_with_clock, shell};
+use crate::support::{DevServer, iris, run, write_private};
 
 /// Returns the findings of `iris doctor --verify`. `before` is the beginning of the shell's command line.
 fn findings_after(before: &str, server: &Configured) -> String {

@@ -2,15 +2,14 @@
 //! says, and sees the finding gone.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::os::unix::fs::PermissionsExt as _;
 
 use iris_testkit::postgres::PostgresServer;
 use serde_json::json;
-use support::configured::Configured;
-use support::findings::{advice, check_ok, command, findings_with_clock, shell};
-use support::{iris, run, write_private};
+
+use crate::support::configured::Configured;
+use crate::support::findings::{advice, check_ok, command, findings_with_clock, shell};
+use crate::support::{iris, run, write_private};
 
 const SINGLE: &str = "user = \"postgres\"\nsingle_database = true";
 

@@ -1,8 +1,6 @@
 //! Edges and a core in processes of their own: chat, the death of each, and the certificates between them.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::io::{ErrorKind, Read};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::sync::Arc;
@@ -13,8 +11,10 @@ use rcgen::{CertificateParams, DnType, Issuer, KeyPair};
 use rustix::process::Signal;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer};
-use support::cluster::Cluster;
-use support::{Chat, iris, run};
+
+use crate::support;
+use crate::support::cluster::Cluster;
+use crate::support::{Chat, iris, run};
 
 /// Time within which a stranger's connection has to end.
 const REFUSAL: Duration = Duration::from_secs(5);

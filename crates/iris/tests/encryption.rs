@@ -1,15 +1,14 @@
 //! Tests of end-to-end encryption, with a real server and real clients.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-mod support;
-
 use std::io::{BufRead, BufReader, Write};
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
-use support::{Chat, DevServer, PATIENCE, iris, lines_of, run};
+
+use crate::support::{Chat, DevServer, PATIENCE, iris, lines_of, run};
 
 /// Returns the command that runs a client as on a real server. It does not get a recovery key from `iris dev`.
 fn client(server: &DevServer, user: &str, device: &str) -> Command {

@@ -1,10 +1,9 @@
 //! Tests of groups with a real server and `iris chat --json`, in both versions of the protocol.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-mod support;
-
 use serde_json::{Value, json};
-use support::{Chat, DevServer};
+
+use crate::support::{Chat, DevServer};
 
 /// Returns the messages and changes of a group that a device has received, except those in answers to history queries.
 fn told(chat: &Chat, group: &Value) -> Vec<String> {

@@ -1,8 +1,6 @@
 //! An operator lists and lifts what a server refuses after defects.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::sync::Arc;
 
 use iris_store::keys::{DataKey, MasterKey};
@@ -10,8 +8,9 @@ use iris_store_local::{Config, LocalEngine, RealDisk};
 use iris_types::{ConversationId, UserId};
 use iris_worker::Isolation;
 use serde_json::json;
-use support::configured::Configured;
-use support::{iris, run};
+
+use crate::support::configured::Configured;
+use crate::support::{iris, run};
 
 /// Stores an isolation in the data of a stopped server, as an earlier process would have.
 fn isolate(server: &Configured, isolation: Isolation) {

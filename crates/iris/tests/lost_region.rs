@@ -2,17 +2,16 @@
 //! real databases, encrypted chats.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::collections::BTreeSet;
 use std::time::Instant;
 
 use iris_testkit::postgres::PostgresServer;
 use rustix::process::Signal;
 use serde_json::json;
-use support::cluster::Node;
-use support::regions::{Deployment, command, user_in};
-use support::{Chat, iris, run};
+
+use crate::support::cluster::Node;
+use crate::support::regions::{Deployment, command, user_in};
+use crate::support::{Chat, iris, run};
 
 fn send(chat: &mut Chat, to: &str, text: &str, answer: &str) {
     let found = chat.ask("send", json!({"to": to, "text": text}), answer);

@@ -1,15 +1,15 @@
 //! The page `/metrics`, the files in `deploy/` that use it, and the log as JSON.
 #![allow(clippy::unwrap_used)]
 
-mod support;
-
 use std::collections::BTreeSet;
 
 use serde_json::Value;
-use support::cluster::Cluster;
-use support::configured::Configured;
-use support::pages::{metric, page, wait_for_metric};
-use support::{iris, run};
+
+use crate::support;
+use crate::support::cluster::Cluster;
+use crate::support::configured::Configured;
+use crate::support::pages::{metric, page, wait_for_metric};
+use crate::support::{iris, run};
 
 const TEXT: &str = "the salaries are in the drawer";
 

@@ -1,16 +1,16 @@
 //! Tests of an operator's tasks: renewal of certificates and secrets, closed outputs, logs, and backups.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::process::{Command, Stdio};
 
 use rustix::process::Signal;
-use support::configured::Configured;
-use support::watch::wait_for_file;
-use support::{DevServer, PATIENCE, iris, run};
+
+use crate::support;
+use crate::support::configured::Configured;
+use crate::support::watch::wait_for_file;
+use crate::support::{DevServer, PATIENCE, iris, run};
 
 fn readiness(server: &Configured) -> String {
     let mut stream = TcpStream::connect(server.addresses[2]).unwrap();

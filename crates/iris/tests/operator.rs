@@ -1,13 +1,13 @@
 //! Tests of administration: tokens, revocation, health, configuration, and clean stops.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::io::{Read, Write};
 use std::net::TcpStream;
 
 use serde_json::json;
-use support::{DevServer, iris, run};
+
+use crate::support;
+use crate::support::{DevServer, iris, run};
 
 fn get(address: &str, path: &str) -> (u16, String) {
     let mut stream = TcpStream::connect(address).unwrap();

@@ -1,12 +1,11 @@
 //! Tests of presence and typing, with a real server and `iris chat --json`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-mod support;
-
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use support::{Chat, DevServer};
+
+use crate::support::{Chat, DevServer};
 
 /// Maximum time until a presence or typing notification arrives.
 const SOON: Duration = Duration::from_secs(2);

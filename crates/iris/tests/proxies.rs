@@ -2,8 +2,6 @@
 //! must learn the addresses of its clients, so that each has a rate limit of its own.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::io::{Read, Write};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpStream};
 use std::path::Path;
@@ -14,11 +12,12 @@ use rustix::net::{AddressFamily, SocketType};
 use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, ServerName};
-use support::configured::Configured;
-use support::watch::wait_for_file;
-use support::{Chat, PATIENCE};
 use tungstenite::Message;
 use tungstenite::client::IntoClientRequest;
+
+use crate::support::configured::Configured;
+use crate::support::watch::wait_for_file;
+use crate::support::{Chat, PATIENCE};
 
 /// Path of the nginx module for TCP on Debian (`libnginx-mod-stream`).
 const STREAM_MODULE: &str = "/usr/lib/nginx/modules/ngx_stream_module.so";

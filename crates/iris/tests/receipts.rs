@@ -1,10 +1,9 @@
 //! Tests of receipts, read markers, the conversation list and blocking, with a real server and `iris chat --json`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-mod support;
-
 use serde_json::{Value, json};
-use support::{Chat, DevServer};
+
+use crate::support::{Chat, DevServer};
 
 fn say(chat: &mut Chat, to: &Value, text: &str) -> Value {
     let mut fields = to.clone();

@@ -1,13 +1,12 @@
 //! Regions in processes of their own, with delays and cuts between them: `iris dev --regions`, and a region that is added.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::ops::Range;
 
 use iris_testkit::postgres::PostgresServer;
-use support::regions::{Deployment, command, user_in};
-use support::{Chat, DevServer, iris, run};
+
+use crate::support::regions::{Deployment, command, user_in};
+use crate::support::{Chat, DevServer, iris, run};
 
 fn start(folder: &tempfile::TempDir) -> DevServer {
     DevServer::new(&folder.path().join("dev")).with(&["--regions", "2", "--delay", "eu-us=50ms"]).started()

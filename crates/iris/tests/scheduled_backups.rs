@@ -1,15 +1,14 @@
 //! Backups that the server makes and checks by the section `[backup]`.
 #![allow(clippy::unwrap_used)]
 
-mod support;
-
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use support::configured::Configured;
-use support::findings::{advice, check_ok};
-use support::pages::{metric, page, wait_for_metric};
-use support::{iris, run};
+use crate::support;
+use crate::support::configured::Configured;
+use crate::support::findings::{advice, check_ok};
+use crate::support::pages::{metric, page, wait_for_metric};
+use crate::support::{iris, run};
 
 const MADE: &str = "of them new";
 const CHECKED: &str = "a server starts with it";

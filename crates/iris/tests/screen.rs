@@ -1,8 +1,6 @@
 //! Tests of the full-screen mode on a real terminal, with two users.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::fs::File;
 use std::io::{Read, Write};
 use std::os::fd::OwnedFd;
@@ -14,7 +12,8 @@ use rustix::process::{Pid, Signal, kill_process};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{LocalModes, Winsize, tcgetattr, tcsetwinsize};
 use serde_json::json;
-use support::{DevServer, PATIENCE, iris};
+
+use crate::support::{DevServer, PATIENCE, iris};
 
 /// The escape sequence by which the program restores the normal screen.
 const LEFT: &str = "\u{1b}[?1049l";

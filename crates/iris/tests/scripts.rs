@@ -1,14 +1,14 @@
 //! Tests of scripts that use `iris chat`: scripts that crash, input from other operating systems, and closed outputs.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-mod support;
-
 use std::collections::BTreeSet;
 use std::io::{Read, Write};
 use std::process::{Child, ChildStdout, Stdio};
 
 use serde_json::{Value, json};
-use support::{Chat, DevServer, iris, run};
+
+use crate::support;
+use crate::support::{Chat, DevServer, iris, run};
 
 /// A script that reads one byte at a time, so that it never reads more than the current line.
 struct Script {

@@ -1,17 +1,15 @@
 //! `iris setup`, and a server that has only its name: one port, an own authority, and messages to systemd.
 #![allow(clippy::unwrap_used)]
 
-mod support;
-
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::os::unix::net::UnixDatagram;
 use std::path::Path;
 
-use support::configured::Configured;
-use support::findings::{check_ok, shell};
-use support::pages::{page, wait_for_metric};
-use support::{PATIENCE, iris, run};
+use crate::support::configured::Configured;
+use crate::support::findings::{check_ok, shell};
+use crate::support::pages::{page, wait_for_metric};
+use crate::support::{PATIENCE, iris, run};
 
 fn with_own_authority(directory: &Path) -> (Configured, String) {
     let (server, output) = Configured::set_up(directory, "[own_authority]", &["--own-authority"]);

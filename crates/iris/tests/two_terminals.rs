@@ -1,10 +1,10 @@
 //! Tests of two users who chat while the server is killed.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use serde_json::json;
-use support::DevServer;
+
+use crate::support;
+use crate::support::DevServer;
 
 /// MSG-1, MSG-4, MSG-6, NFR-8: the clients continue by themselves. No message is lost, doubled or out of order.
 #[test]

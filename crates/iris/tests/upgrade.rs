@@ -2,13 +2,12 @@
 //! tests write another number into the file in which a server has recorded its own.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::path::Path;
 
 use serde_json::json;
-use support::configured::Configured;
-use support::{iris, run};
+
+use crate::support::configured::Configured;
+use crate::support::{iris, run};
 
 /// Runs a command of `iris` for this server. Returns the exit code, and output and errors together.
 fn command(server: &Configured, arguments: &[&str]) -> (Option<i32>, String) {

@@ -2,9 +2,6 @@
 //! them only over HTTPS.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod accounts;
-mod support;
-
 use std::io::{BufRead as _, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
@@ -19,10 +16,12 @@ use iris_types::{DeviceId, InboxEntry, InboxItem, Monotonic, Offset, Timestamp};
 use rustls::RootCertStore;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
-use support::{DevServer, iris, run};
 use tungstenite::Message;
 use tungstenite::client::IntoClientRequest as _;
 use tungstenite::http::HeaderValue;
+
+use crate::support;
+use crate::support::{DevServer, iris, run};
 
 /// Sends a GET request and returns the whole response. The connection is closed after it.
 fn get(stream: &mut (impl Read + Write), host: &str, path: &str, more: &str) -> String {
@@ -39,7 +38,10 @@ fn plain(address: &str) -> TcpStream {
     stream
 }
 
-fn tls(address: &str, authority: &Path) -> rustls::StreamOwned<rustls::ClientConnection, TcpStream> {
+pub(crate) fn tls(
+    address: &str,
+    authority: &Path,
+) -> rustls::StreamOwned<rustls::ClientConnection, TcpStream> {
     let mut roots = RootCertStore::empty();
     roots.add(CertificateDer::from_pem_file(authority).unwrap()).unwrap();
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod scripted;
-
 use std::sync::Arc;
 
 use iris_protocol::Versions;
@@ -11,7 +9,8 @@ use iris_protocol::client::ClientEvent;
 use iris_protocol::server::ServerConfig;
 use iris_types::request::{Answer, RenameDevice, Request, RequestId, RevokeDevice};
 use iris_types::{DeviceId, DeviceLabel, ErrorCode};
-use scripted::{Pair, answered};
+
+use crate::scripted::{Pair, answered};
 
 fn ready(versions: Versions) -> Pair {
     let mut pair = Pair::new(versions, &Arc::new(ServerConfig::default()));

@@ -4,8 +4,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod scripted;
-
 use std::fmt::Write as _;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -22,7 +20,9 @@ use iris_types::{
     Change, ChangeGroup, ConversationId, CreateGroup, ErrorCode, GroupChange, GroupDescription, GroupReceipt,
     GroupTitle, InboxItem, Offset, Policy, ReceiptMarkers, Role, Seq, Target, Timestamp, Typing,
 };
-use scripted::{Pair, Side, message, message_id, user};
+
+use crate::scripted;
+use crate::scripted::{Pair, Side, message, message_id, user};
 
 fn path(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../docs").join(name)

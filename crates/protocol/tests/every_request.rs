@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod scripted;
-
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -11,7 +9,8 @@ use iris_protocol::server::{ACKNOWLEDGE_REQUEST, ServerConfig, ServerEvent};
 use iris_protocol::{ClientFrame, Versions};
 use iris_types::keys::KeyAnswerKind;
 use iris_types::request::{AnswerKind, Cost, Request, RequestId};
-use scripted::Pair;
+
+use crate::scripted::Pair;
 
 fn document(name: &str) -> String {
     std::fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../docs").join(name)).unwrap()

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod scripted;
-
 use std::sync::Arc;
 
 use iris_protocol::client::{ClientConnection, ClientEvent};
@@ -14,7 +12,9 @@ use iris_types::{
     ConversationId, CreateGroup, GroupDescription, GroupTitle, Monotonic, Policy, Presence, PresenceState,
     PresenceTarget, Seq, Target, Typing,
 };
-use scripted::{Pair, Side, login, message, user};
+
+use crate::scripted;
+use crate::scripted::{Pair, Side, login, message, user};
 
 const NOW: Monotonic = Monotonic(1);
 

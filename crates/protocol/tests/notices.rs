@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod scripted;
-
 use std::sync::Arc;
 
 use iris_protocol::client::ClientEvent;
@@ -15,7 +13,8 @@ use iris_types::limits::{
 };
 use iris_types::request::{Request, RequestId};
 use iris_types::{ConversationId, ErrorCode, Offset, Presence, PresenceState, Target, Timestamp, Typing};
-use scripted::{Pair, message_id, user};
+
+use crate::scripted::{Pair, message_id, user};
 
 fn live(versions: Versions) -> Pair {
     let mut pair = Pair::new(versions, &Arc::new(ServerConfig::default()));

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod scripted;
-
 use std::sync::Arc;
 
 use iris_protocol::client::{ClientEvent, Entry};
@@ -20,7 +18,8 @@ use iris_types::{
     InboxEntry, InboxItem, MembershipStatus, Offset, Policy, PresenceState, PresenceTarget, Preview, Receipt,
     ReceiptMarkers, Role, Seq, Settings, SettingsChange, Target, Timestamp,
 };
-use scripted::{Pair, START, answered, conversation, message, message_id, text, user};
+
+use crate::scripted::{Pair, START, answered, conversation, message, message_id, text, user};
 
 const BOTH: [Versions; 2] = [Versions::ONLY_1, Versions::ONLY_2];
 

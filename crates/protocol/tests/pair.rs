@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-mod scripted;
-
 use std::sync::Arc;
 
 use iris_protocol::client::ClientEvent;
@@ -16,7 +14,9 @@ use iris_types::request::{
     Answer, CursorCheck, HistoryFrom, ListConversations, ReadHistory, Request, RequestId,
 };
 use iris_types::{ErrorCode, Offset, Refusal};
-use scripted::{Pair, conversation, message, text, user};
+
+use crate::scripted;
+use crate::scripted::{Pair, conversation, message, text, user};
 
 const SYNC: RequestId = RequestId(7);
 

@@ -2,11 +2,8 @@
 //! made.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
-#[path = "backup/hold.rs"]
 mod hold;
-#[path = "backup/repair.rs"]
 mod repair;
-mod script;
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -16,7 +13,9 @@ use iris_store_local::{
     Backup, BackupError, BackupFile, BackupReport, BackupTarget, Config, Disk as _, DiskError, LocalEngine,
     RestoreError, SimDisk, verify,
 };
-use script::{Model, STORE};
+
+use crate::script;
+use crate::script::{Model, STORE};
 
 const REGISTERS: &str = "registers";
 

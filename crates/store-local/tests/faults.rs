@@ -4,13 +4,13 @@
 //! opened again. It must contain all acknowledged data, or refuse the start.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
-mod script;
-
 use std::sync::Arc;
 
 use iris_store_local::{Config, Disk as _, DiskError, LocalEngine, OpenError, SimDisk};
 use iris_testkit::seed::seed;
-use script::{Model, STORE, run_script};
+
+use crate::script;
+use crate::script::{Model, STORE, run_script};
 
 fn config() -> Config {
     Config { segment_bytes: 4 * 1_024, journal_bytes: 4 * 1_024, ..Config::small(STORE) }

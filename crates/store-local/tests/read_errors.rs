@@ -2,14 +2,14 @@
 //! readable later.
 #![allow(clippy::unwrap_used)]
 
-mod script;
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use iris_store_local::{Config, Disk as _, LocalEngine, SimDisk, quarantine};
 use iris_types::Position;
-use script::{FIRST, STORE};
+
+use crate::script;
+use crate::script::{FIRST, STORE};
 
 const PAGE_BYTES: u64 = 4_096;
 

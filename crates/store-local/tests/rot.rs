@@ -4,8 +4,6 @@
 //! replay returns an error, but only if it needs the damaged part.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
-mod script;
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -14,7 +12,9 @@ use iris_store_local::{
 };
 use iris_types::LogId;
 use iris_types::limits::LOGS_MAX;
-use script::{FIRST, Model, SECOND, STORE};
+
+use crate::script;
+use crate::script::{FIRST, Model, SECOND, STORE};
 
 fn config() -> Config {
     Config { segment_bytes: 2 * 1_024, journal_bytes: 2 * 1_024, ..Config::small(STORE) }

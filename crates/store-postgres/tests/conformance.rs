@@ -1,15 +1,14 @@
 //! Conformance tests of the engine on PostgreSQL, on a real server.
 #![allow(clippy::unwrap_used)]
 
-mod support;
-
 use std::thread;
 
 use bytes::Bytes;
 use iris_store::{Change, Compared, Engine, Version};
 use iris_testkit::conformance;
 use iris_testkit::postgres::PostgresServer;
-use support::{config, open};
+
+use crate::support::{config, open};
 
 #[test]
 fn engine_on_postgres_conforms() {

@@ -1,13 +1,12 @@
 //! Servers that die, hang and lose what they have acknowledged.
 #![allow(clippy::unwrap_used)]
 
-mod support;
-
 use iris_store::{Appended, Copies, Doubt, Engine, LogEnd, Resolved, StoreError};
 use iris_store_postgres::Config;
 use iris_testkit::postgres::PostgresServer;
 use iris_types::{ChunkId, LogId, Position};
-use support::{config, open};
+
+use crate::support::{config, open};
 
 const LOG: LogId = LogId([1; 16]);
 

@@ -1,8 +1,6 @@
 //! Databases that are refused, with the reason and the way out.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod support;
-
 use std::net::TcpListener;
 use std::sync::Arc;
 
@@ -11,7 +9,8 @@ use iris_testkit::postgres::PostgresServer;
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
 use rustls::RootCertStore;
 use rustls_pki_types::CertificateDer;
-use support::{config, open, wall};
+
+use crate::support::{config, open, wall};
 
 fn problem(config: Config) -> Problem {
     match PostgresEngine::open(config).err() {

@@ -7,7 +7,7 @@ use iris_client_core::{
 };
 use iris_e2ee::{DeviceKey, DeviceList, ListChange, Random, Signer};
 
-use crate::account::{
+use super::account::{
     add, alice_at_each_store, alice_with, assert_in_order, device, device_key, failure, listed, secrets,
 };
 use crate::world::{World, user};
@@ -112,7 +112,7 @@ fn device_whose_storage_was_deleted_needs_approval_and_replaces_its_old_key() {
     world.restart(1);
     world.calm();
     assert_in_order(&world, &[0, 1]);
-    let list = crate::account::list(&world, "alice");
+    let list = super::account::list(&world, "alice");
     assert!(!list.has(old.member()));
     let renewals = list.changes().filter(|(change, _)| matches!(change, ListChange::Renew(_)));
     assert_eq!(renewals.count(), 1);
@@ -151,7 +151,7 @@ fn server_cannot_approve_a_device_in_a_list_of_its_own() {
 fn overwritten_answer_is_made_up_for_by_the_code_or_the_recovery_key() {
     for has_key in [false, true] {
         let mut world = alice_with(&["phone"]);
-        let key = crate::account::create_recovery_key(&mut world, 0, None);
+        let key = super::account::create_recovery_key(&mut world, 0, None);
         let laptop = add(&mut world, "alice", "laptop");
         let code = world.code(laptop);
         world.turn_off(laptop);

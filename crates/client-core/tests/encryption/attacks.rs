@@ -5,12 +5,12 @@ use iris_client_core::{Alarm, EncryptionQuery, EncryptionStatus, RecoveryKey, Tr
 use iris_e2ee::{DeviceKey, DeviceList, KeyBackup, ListChange, Random, Signer};
 use iris_types::limits::FORMER_IDENTITIES_MAX;
 
-use crate::account::{
+use super::account::{
     add, add_without_secrets, alice_with, assert_in_order, create_recovery_key, device, device_key, list,
     secrets, stored,
 };
-use crate::contacts::{compare, contact};
-use crate::removal::lose;
+use super::contacts::{compare, contact};
+use super::removal::lose;
 use crate::world::{World, user};
 
 fn entries(world: &World) -> Vec<Bytes> {

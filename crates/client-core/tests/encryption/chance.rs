@@ -5,7 +5,7 @@ use iris_protocol::Versions;
 use iris_types::limits::BACKUP_SECRETS_WAIT_MS;
 use iris_types::{ErrorCode, Refusal};
 
-use crate::account::{assert_in_order, listed, secrets, with_key};
+use super::account::{assert_in_order, listed, secrets, with_key};
 use crate::world::{Death, World, seed, user};
 
 fn act(world: &mut World, random: &mut fastrand::Rng) {

@@ -12,7 +12,7 @@ use iris_types::{
     Target,
 };
 
-use crate::account::add;
+use super::account::add;
 use crate::world::{World, text, user};
 
 pub(crate) const CREATED: KeyEventKind = KeyEventKind::CREATED;

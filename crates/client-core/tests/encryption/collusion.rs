@@ -8,10 +8,10 @@ use iris_types::{
     KeyEventNumber, Policy, Role, Seq, Target,
 };
 
-use crate::account::{device, device_key, list};
-use crate::chat::*;
-use crate::groups::admitted;
-use crate::hostile::created;
+use super::account::{device, device_key, list};
+use super::chat::*;
+use super::groups::admitted;
+use super::hostile::created;
 use crate::world::{World, user};
 
 const OPEN: Policy = Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY);

@@ -7,7 +7,7 @@ use iris_client_core::{
 };
 use iris_e2ee::{DeviceKey, ListChange, Random, Signer};
 
-use crate::account::{add, alice_with, device, device_key, failure, list};
+use super::account::{add, alice_with, device, device_key, failure, list};
 use crate::world::{World, user};
 
 #[track_caller]

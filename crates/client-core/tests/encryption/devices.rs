@@ -3,8 +3,8 @@
 use iris_client_core::{EncryptionConfig, EncryptionQuery, IdentityChanges, StoreOperation, WaitReason};
 use iris_types::{GroupChange, Policy};
 
-use crate::account::{add, device};
-use crate::chat::*;
+use super::account::{add, device};
+use super::chat::*;
 use crate::world::user;
 
 #[test]

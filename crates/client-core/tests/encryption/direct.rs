@@ -8,8 +8,8 @@ use iris_client_core::{
 use iris_types::limits::{BODY_BYTES_MAX, DEDUP_WINDOW_MS, GENERATIONS_MAX};
 use iris_types::{Body, BodyKind, ErrorCode, MessageId, Seq};
 
-use crate::account::{add, at_each_store, failure};
-use crate::chat::*;
+use super::account::{add, at_each_store, failure};
+use super::chat::*;
 use crate::world::{message, user};
 
 #[test]

@@ -11,11 +11,11 @@ use iris_types::{
     BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, MessageId, Policy, Role, Target,
 };
 
-use crate::account::{add, create_recovery_key, device, device_key, list};
-use crate::attacks::false_identity;
-use crate::chat::*;
-use crate::collusion::force;
-use crate::hostile::prepared;
+use super::account::{add, create_recovery_key, device, device_key, list};
+use super::attacks::false_identity;
+use super::chat::*;
+use super::collusion::force;
+use super::hostile::prepared;
 use crate::world::{World, text, user};
 
 const EVE: usize = 2;

@@ -4,7 +4,7 @@ use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, Encryption
 use iris_protocol::Versions;
 use iris_types::{ErrorCode, Refusal};
 
-use crate::account::{add, alice_at_each_store, alice_with, assert_in_order, list, listed, with_key};
+use super::account::{add, alice_at_each_store, alice_with, assert_in_order, list, listed, with_key};
 use crate::world::{World, user};
 
 #[test]

@@ -5,8 +5,8 @@ use iris_e2ee::{EpochHeader, Slot};
 use iris_types::limits::KEY_EVENT_PART_BYTES;
 use iris_types::{ConversationId, ErrorCode, GroupChange, Policy};
 
-use crate::account::{add, at_each_store};
-use crate::chat::*;
+use super::account::{add, at_each_store};
+use super::chat::*;
 use crate::world::{World, user};
 
 /// Returns the users whom the last `CREATED` or `REKEYED` admits.

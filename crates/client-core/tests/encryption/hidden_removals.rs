@@ -4,10 +4,10 @@ use iris_client_core::{Alarm, EncryptionQuery, Query, RosterQuery};
 use iris_types::keys::KeyEventKind;
 use iris_types::{Change, ConversationId, GroupChange, Policy, Role, Target};
 
-use crate::account::device;
-use crate::chat::*;
-use crate::collusion::force;
-use crate::false_members::{show_change, waits_for};
+use super::account::device;
+use super::chat::*;
+use super::collusion::force;
+use super::false_members::{show_change, waits_for};
 use crate::world::{World, user};
 
 fn group_of_three() -> (World, ConversationId, Target) {

@@ -9,8 +9,8 @@ use iris_types::limits::TRANSCRIPT_MARKS_MAX;
 use iris_types::request::HistoryFrom;
 use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
 
-use crate::account::{device, device_key, list};
-use crate::chat::*;
+use super::account::{device, device_key, list};
+use super::chat::*;
 use crate::world::{World, user};
 
 /// Returns a `CREATED` of the device `by` that admits `users`, and has Welcomes for their devices. It follows the
@@ -85,7 +85,7 @@ fn key_events_of_an_outsider_take_numbers_and_change_nothing() {
 fn new_device_does_not_write_into_a_key_log_that_contradicts_its_key_backup() {
     let mut world = world_of(&["alice", "eve"]);
     let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &[]);
-    let laptop = crate::account::add(&mut world, "alice", "laptop");
+    let laptop = super::account::add(&mut world, "alice", "laptop");
     world.server.key_log(group).is_stalled = true;
     world.approve(0, laptop);
     world.turn_off(0);

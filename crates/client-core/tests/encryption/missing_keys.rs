@@ -3,9 +3,9 @@
 use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, Query};
 use iris_types::{BodyKind, GroupChange, KeyEventNumber, Policy, Role, Target};
 
-use crate::account::{add, add_without_secrets, secrets, stored};
-use crate::chat::*;
-use crate::groups::admitted;
+use super::account::{add, add_without_secrets, secrets, stored};
+use super::chat::*;
+use super::groups::admitted;
 use crate::world::{World, user};
 
 /// Returns the kind with which the history has the last message, and the number of waiting messages afterwards.

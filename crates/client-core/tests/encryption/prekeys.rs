@@ -5,8 +5,8 @@ use iris_client_core::EncryptionEvent;
 use iris_types::Policy;
 use iris_types::limits::{PREKEY_CHECK_MS, SIGNED_PREKEY_KEPT_MS, SIGNED_PREKEY_RENEWAL_MS};
 
-use crate::account::{alice_with, assert_in_order, device, list};
-use crate::chat::*;
+use super::account::{alice_with, assert_in_order, device, list};
+use super::chat::*;
 use crate::world::server::user_keys::Prekeys;
 use crate::world::{World, user};
 

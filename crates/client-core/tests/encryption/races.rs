@@ -8,9 +8,9 @@ use iris_types::{
     QueuedOutcome, QueuedResult, Target,
 };
 
-use crate::account::add;
-use crate::chat::*;
-use crate::groups::admitted;
+use super::account::add;
+use super::chat::*;
+use super::groups::admitted;
 use crate::world::{World, text, user};
 
 const ALICE: usize = 0;

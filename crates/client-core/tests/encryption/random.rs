@@ -3,8 +3,8 @@
 use iris_client_core::{EncryptionQuery, NewMessage, Query};
 use iris_types::{ConversationId, GroupChange, Policy, Target};
 
-use crate::account::add;
-use crate::chat::*;
+use super::account::add;
+use super::chat::*;
 use crate::world::server::Server;
 use crate::world::{Death, World, seed, text, user};
 

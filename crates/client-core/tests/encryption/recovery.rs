@@ -5,7 +5,7 @@ use iris_client_core::{EncryptionFailure, EncryptionQuery, EncryptionStatus, Rec
 use iris_e2ee::{DeviceKey, DeviceList, ListChange, Random, Signer};
 use iris_protocol::Versions;
 
-use crate::account::{
+use super::account::{
     add, alice_at_each_store, alice_with, assert_in_order, create_recovery_key, device, device_key, failure,
     list, listed, secrets, stored, with_key,
 };

@@ -5,7 +5,7 @@ use iris_protocol::Versions;
 use iris_types::ErrorCode;
 use iris_types::request::{Request, RevokeDevice};
 
-use crate::account::{
+use super::account::{
     add, alice_at_each_store, alice_with, assert_in_order, create_recovery_key, device, failure, list,
     listed, removals, secrets, stored, with_key,
 };

@@ -5,7 +5,7 @@ use iris_client_core::{Alarm, EncryptionFailure, EncryptionQuery, EncryptionStat
 use iris_e2ee::{DeviceKey, ListChange, Random, Signer};
 use iris_types::limits::SHARED_VALUES_MAX;
 
-use crate::account::{
+use super::account::{
     add, add_without_secrets, alice_at_each_store, alice_with, assert_in_order, create_recovery_key, device,
     device_key, failure, list, listed, secrets,
 };

@@ -4,9 +4,9 @@ use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionEvent, Encryptio
 use iris_protocol::Versions;
 use iris_types::{ErrorCode, GroupChange, Policy, Refusal, Role, Target};
 
-use crate::account::{at_each_store, copy_of};
-use crate::chat::*;
-use crate::random::seeds;
+use super::account::{at_each_store, copy_of};
+use super::chat::*;
+use super::random::seeds;
 use crate::world::server::Server;
 use crate::world::{Death, World, text, user};
 

@@ -38,7 +38,7 @@ impl Site {
         }
         let (host, body, secret) =
             (self.address.to_string(), body.to_string(), session["secret"].as_str().unwrap_or_default());
-        let (mut stream, mut response) = (crate::tls(&host, &self.authority), String::new());
+        let (mut stream, mut response) = (crate::web::tls(&host, &self.authority), String::new());
         let headers =
             format!("Host: {host}\r\nContent-Type: application/json\r\nAuthorization: Bearer {secret}");
         write!(

@@ -331,7 +331,7 @@ fn configured_server_makes_links_to_its_name_sets_secure_cookies_and_logs_no_sec
     let body = json!({"link": link, "device": "web", "password": PASSWORD}).to_string();
     let headers =
         format!("Origin: https://{host}\r\nContent-Type: application/json\r\nContent-Length: {}", body.len());
-    let (mut stream, mut response) = (crate::tls(host, &server.file("ca.pem")), String::new());
+    let (mut stream, mut response) = (crate::web::tls(host, &server.file("ca.pem")), String::new());
     write!(stream, "POST /api/v1/sign-in/link HTTP/1.0\r\nHost: {host}\r\n{headers}\r\n\r\n{body}").unwrap();
     std::io::Read::read_to_string(&mut stream, &mut response).unwrap();
     let cookie = response.lines().find_map(|line| line.strip_prefix("Set-Cookie: __Host-iris-")).unwrap();

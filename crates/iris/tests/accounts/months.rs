@@ -21,7 +21,7 @@ fn command(server: &Configured, arguments: &[&str]) -> String {
 /// Sends a request over HTTPS, as a client that is not a browser. Returns the body, or the code of the problem.
 fn post(server: &Configured, path: &str, secret: &str, body: &Value) -> Result<Value, String> {
     let (host, body) = (server.addresses[1].to_string(), body.to_string());
-    let (mut stream, mut response) = (crate::tls(&host, &server.file("ca.pem")), String::new());
+    let (mut stream, mut response) = (crate::web::tls(&host, &server.file("ca.pem")), String::new());
     let headers = format!("Host: {host}\r\nContent-Type: application/json\r\nAuthorization: Bearer {secret}");
     write!(
         stream,

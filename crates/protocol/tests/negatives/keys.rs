@@ -8,7 +8,7 @@ use iris_types::limits as l;
 use iris_types::request::{Answer, ListConversations, Request, RequestId};
 use iris_types::{ErrorCode, KeyEventNumber};
 
-use crate::{NOW, State, bytes, check, refuses, request, server_in, told};
+use super::{NOW, State, bytes, check, refuses, request, server_in, told};
 
 fn sized(length: usize) -> Bytes {
     vec![7; length].into()

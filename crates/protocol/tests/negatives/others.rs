@@ -9,8 +9,8 @@ use iris_types::{
     Policy, PresenceTarget, Role, Seq, SettingsChange, Target,
 };
 
+use super::{NOW, State, bytes, check, refuses, request, server_in, told, with_tail};
 use crate::scripted::{message_id, user};
-use crate::{NOW, State, bytes, check, refuses, request, server_in, told, with_tail};
 
 const GROUP: ConversationId = ConversationId([7; 16]);
 

@@ -16,7 +16,7 @@ use iris_types::{
 };
 use serde_json::{Value, json};
 
-use crate::items::{
+use super::items::{
     Fields, hex, send_from_json, send_to_json, target_to_json, with_fingerprint, with_request,
 };
 
@@ -126,7 +126,7 @@ fn request_to_json(request: &Request) -> (&'static str, Value) {
         Request::Watch(users) => ("Watch", json!({"items": watched_to_json(users)})),
         Request::ReadPresence(users) => ("ReadPresence", json!({"items": watched_to_json(users)})),
         Request::Typing { target, on } => ("Typing", json!({"target": target_to_json(target), "on": on})),
-        Request::Keys(request) => crate::key_fields::request_to_json(request),
+        Request::Keys(request) => super::key_fields::request_to_json(request),
     }
 }
 
@@ -225,7 +225,7 @@ fn request_from_json(name: &str, fields: &Fields<'_>) -> Request {
         "Watch" => Request::Watch(watched_from_json(fields)),
         "ReadPresence" => Request::ReadPresence(watched_from_json(fields)),
         "Typing" => Request::Typing { target: fields.target("target"), on: fields.flag("on") },
-        other => Request::Keys(crate::key_fields::request_from_json(other, fields)),
+        other => Request::Keys(super::key_fields::request_from_json(other, fields)),
     }
 }
 

@@ -24,7 +24,7 @@ use iris_types::{
     UserId,
 };
 
-use crate::group_frames;
+use super::group_frames;
 
 /// 2026-01-01 00:00:00 UTC.
 pub(crate) const START: u64 = 1_767_225_600_000;
@@ -240,7 +240,7 @@ pub(crate) fn client() -> Vec<ClientFrame> {
     .into_iter()
     .chain(group_frames::client())
     .chain(sends_with_durability())
-    .chain(crate::key_frames::client())
+    .chain(super::key_frames::client())
     .collect()
 }
 
@@ -395,7 +395,7 @@ pub(crate) fn server() -> Vec<ServerFrame> {
     .into_iter()
     .chain(group_frames::server())
     .chain(other_results_of_sends())
-    .chain(crate::key_frames::server())
+    .chain(super::key_frames::server())
     .collect()
 }
 

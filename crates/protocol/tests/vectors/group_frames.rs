@@ -11,7 +11,7 @@ use iris_types::{
     RosterPage, Seq, Settings, SettingsChange, Target, Timestamp, Typing,
 };
 
-use crate::frames::{START, answer, conversation, group, id, message, request, text, title, user};
+use super::frames::{START, answer, conversation, group, id, message, request, text, title, user};
 
 fn description() -> GroupDescription {
     GroupDescription::new("Every day at five.\nBring a cup.").unwrap()

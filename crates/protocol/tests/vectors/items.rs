@@ -73,7 +73,7 @@ pub(crate) fn entry_to_json(entry: &Entry) -> (&'static str, Value) {
                 fields["at"] = json!(at.0);
                 ("SettingsEntry", fields)
             }
-            InboxItem::Keys(notice) => ("KeyNotice", crate::key_fields::notice_to_json(notice)),
+            InboxItem::Keys(notice) => ("KeyNotice", super::key_fields::notice_to_json(notice)),
             InboxItem::Queued(_) => unreachable!("clients decode results as entries of their own"),
         },
     };
@@ -128,7 +128,7 @@ pub(crate) fn entry_from_json(name: &str, fields: &Fields<'_>) -> Entry {
             at: fields.at_time(),
         }),
         "SettingsEntry" => InboxItem::Settings(fields.settings(), fields.at_time()),
-        "KeyNotice" => InboxItem::Keys(crate::key_fields::notice_from_json(fields)),
+        "KeyNotice" => InboxItem::Keys(super::key_fields::notice_from_json(fields)),
         other => panic!("frame {other}"),
     };
     Entry::Whole(InboxEntry { offset: fields.offset("offset"), item })

@@ -9,7 +9,7 @@ use iris_types::keys::{
 use iris_types::{ConversationId, DeviceId, KeyEventNumber, Seq, Timestamp, UserId};
 use serde_json::{Value, json};
 
-use crate::items::{Fields, hex, target_to_json, unhex};
+use super::items::{Fields, hex, target_to_json, unhex};
 
 pub(crate) fn request_to_json(request: &KeyRequest) -> (&'static str, Value) {
     match request {

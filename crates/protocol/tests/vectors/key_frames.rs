@@ -10,7 +10,7 @@ use iris_types::keys::{
 use iris_types::request::{Answer, Request};
 use iris_types::{DeviceId, InboxEntry, InboxItem, KeyEventNumber, Offset, Timestamp};
 
-use crate::frames::{START, answer, group, request, user};
+use super::frames::{START, answer, group, request, user};
 
 pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
     let from = KeyLogFrom::UpTo(KeyEventNumber(7));

@@ -17,7 +17,7 @@ use iris_types::{
 };
 use serde_json::{Value, json};
 
-use crate::items::{
+use super::items::{
     Fields, entry_from_json, entry_to_json, hex, history_from_json, history_to_json, item_from_json,
     peer_to_json, sent_from_json, sent_to_json, settings_to_json, with_fingerprint, with_request,
 };
@@ -190,7 +190,7 @@ fn answer_to_json(answer: &Answer) -> (&'static str, Value) {
         Answer::Presence(items) => {
             ("Presences", json!({"items": items.iter().map(presence_to_json).collect::<Vec<_>>()}))
         }
-        Answer::Keys(answer) => crate::key_fields::answer_to_json(answer),
+        Answer::Keys(answer) => super::key_fields::answer_to_json(answer),
         Answer::Attached(_) | Answer::InboxPage(_) | Answer::HistoryPage(_) | Answer::Refused { .. } => {
             panic!("{answer:?} is not one frame")
         }
@@ -320,7 +320,7 @@ fn answer_from_json(name: &str, fields: &Fields<'_>) -> Answer {
         }),
         "Settings" => Answer::Settings(fields.settings()),
         "Presences" => Answer::Presence(fields.list("items").map(|item| presence_from_json(&item)).collect()),
-        other => Answer::Keys(crate::key_fields::answer_from_json(other, fields)),
+        other => Answer::Keys(super::key_fields::answer_from_json(other, fields)),
     }
 }
 

@@ -14,6 +14,7 @@ mod lists;
 mod logins;
 mod matrix;
 mod memberships;
+mod streams_model;
 
 mod random_changes;
 mod references;

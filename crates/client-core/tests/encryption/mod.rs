@@ -24,5 +24,3 @@ mod recovery;
 mod removal;
 mod repair;
 mod restores;
-#[path = "../world/mod.rs"]
-mod world;

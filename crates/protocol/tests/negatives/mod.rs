@@ -4,8 +4,6 @@
 
 mod keys;
 mod others;
-#[path = "../scripted/mod.rs"]
-mod scripted;
 
 use std::sync::Arc;
 
@@ -22,7 +20,9 @@ use iris_types::request::{
     CursorCheck, HistoryFrom, ListConversations, ReadHistory, RenameDevice, Request, RequestId, RevokeDevice,
 };
 use iris_types::{DeviceId, DeviceLabel, ErrorCode, Monotonic, Offset, Timestamp};
-use scripted::{login, message, user};
+
+use crate::scripted;
+use crate::scripted::{login, message, user};
 
 const NOW: Monotonic = Monotonic(1_000);
 

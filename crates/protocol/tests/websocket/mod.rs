@@ -4,8 +4,6 @@
 
 mod cases;
 mod client;
-#[path = "../scripted/mod.rs"]
-mod scripted;
 mod stream;
 mod upgrade;
 

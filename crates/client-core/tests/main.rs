@@ -1,0 +1,13 @@
+//! Tests of the client's rules against a scripted server, in one program.
+
+mod connection;
+mod delivery;
+mod devices;
+mod durability;
+mod encryption;
+mod garbage;
+mod groups;
+mod restored;
+mod sending;
+mod standing;
+mod world;

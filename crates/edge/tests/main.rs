@@ -1,0 +1,8 @@
+//! Tests of the edge with real sockets, in one program.
+
+mod admission;
+mod hostile;
+mod proxies;
+mod session;
+mod support;
+mod web;

@@ -1,0 +1,34 @@
+//! Tests of the real binary, in one program.
+
+mod accounts;
+mod acme;
+mod backup;
+mod bot;
+mod canary;
+mod cluster;
+mod damage;
+mod database;
+mod devices;
+mod disk_faults;
+mod doctor;
+mod doctor_database;
+mod edges_apart;
+mod encryption;
+mod groups;
+mod isolation;
+mod lost_region;
+mod metrics;
+mod operation;
+mod operator;
+mod presence;
+mod proxies;
+mod receipts;
+mod regions;
+mod scheduled_backups;
+mod screen;
+mod scripts;
+mod setup;
+mod support;
+mod two_terminals;
+mod upgrade;
+mod web;

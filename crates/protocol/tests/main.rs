@@ -1,0 +1,14 @@
+//! Tests of frames and of both connection machines, in one program.
+
+mod devices;
+mod document;
+mod every_request;
+mod garbage;
+mod http;
+mod negatives;
+mod notices;
+mod others;
+mod pair;
+mod scripted;
+mod vectors;
+mod websocket;

@@ -1,0 +1,10 @@
+//! Tests of the engine on files, in one program.
+
+mod backup;
+mod conformance;
+mod faults;
+mod read_errors;
+mod rot;
+mod script;
+mod scrub;
+mod small_files;

@@ -1,0 +1,6 @@
+//! Tests of the engine on PostgreSQL with real servers, in one program.
+
+mod conformance;
+mod faults;
+mod refusals;
+mod support;
