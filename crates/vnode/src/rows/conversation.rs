@@ -140,6 +140,19 @@ pub fn put_message_id_key(bytes: &mut Vec<u8>, id: MessageId, conversation: Conv
     bytes.put_slice(&conversation.0[..8]);
 }
 
+/// Returns the key of a message id in the table MessageIds for an author who was not the first to use that id.
+///
+/// Of the messages with one id in one conversation, the one with the lowest seq gets [`message_id_key`], and each other
+/// one gets this key. Value and window are the same for both. A row with this key is found only if the first row exists.
+#[must_use]
+pub fn author_id_key(id: MessageId, conversation: ConversationId, author: &Author) -> Bytes {
+    build(48, |bytes| {
+        bytes.put_slice(&id.to_bytes());
+        bytes.put_slice(&conversation.0);
+        put_author(bytes, author);
+    })
+}
+
 /// Returns the message id in a key of the table MessageIds. `None` if the key is malformed.
 #[must_use]
 pub fn split_message_id_key(key: &[u8]) -> Option<MessageId> {
