@@ -113,7 +113,7 @@ impl Driver {
         };
         Self {
             index,
-            worker: worker.with_block_cache(shared.block_cache.clone()),
+            worker: worker.with_format(shared.first_format).with_block_cache(shared.block_cache.clone()),
             peers: member.map(Peers::new),
             cells: CellPackets::new(shared.to_cells.clone()),
             mailbox,
@@ -229,6 +229,7 @@ impl Driver {
             }
             Event::Isolations(stored) => Input::Isolations(stored),
             Event::Limits(messages, group_members_max) => Input::Limits { messages, group_members_max },
+            Event::Format(format) => Input::Format(format),
             Event::ReadOnly(on) => Input::ReadOnly(on),
             Event::Drain => Input::Drain,
         };

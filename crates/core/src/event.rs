@@ -27,6 +27,7 @@ pub(crate) enum Event {
     Isolations(Vec<iris_worker::Isolation>),
     /// New rate of messages, and new greatest size of groups.
     Limits(iris_worker::Rate, usize),
+    Format(iris_types::Format),
     ReadOnly(bool),
     Drain,
 }

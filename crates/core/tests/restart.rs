@@ -102,6 +102,7 @@ impl Server {
         let clock = AtomicU64::new(1);
         let clock = move || (NOW, Monotonic(clock.fetch_add(1, Ordering::SeqCst)));
         let core = Core::start(CoreConfig {
+            format: iris_types::Format::NEWEST,
             cells: iris_types::placement::Cells::SINGLE,
             to_cells: None,
             vnodes: VNODES,

@@ -374,6 +374,7 @@ fn start_core(
     let start = |member: Option<iris_core::Member>| {
         let (name, report) = (member.as_ref().map(|member| member.config.name.clone()), Arc::clone(&report));
         anyhow::Ok(Core::start(CoreConfig {
+            format: cell.format,
             vnodes: cell.vnodes,
             workers: worker.workers,
             cells: config.cells(),

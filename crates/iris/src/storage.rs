@@ -15,6 +15,7 @@ use iris_server_files::{random, read_private};
 use iris_store::Engine;
 use iris_store::keys::{DataKey, MasterKey};
 use iris_store_local::LocalEngine;
+use iris_types::Format;
 use iris_types::placement::VnodeCount;
 use iris_worker::{Cell, ClusterId, Generation};
 
@@ -83,8 +84,17 @@ impl Storage {
         let (cluster, region) =
             (ClusterId(*random::<8>()?), (cells.count() > 1).then(|| config.id_of_cell(cells.own())));
         let (number, generation) = (cells.own().0, Generation(0));
-        let cell =
-            Cell { number, cells: cells.count(), region, generation, cluster, vnodes, created: wall() };
+        let format = Format::NEWEST;
+        let cell = Cell {
+            format,
+            number,
+            cells: cells.count(),
+            region,
+            generation,
+            cluster,
+            vnodes,
+            created: wall(),
+        };
         Ok(cell.read_or_store(&self.engine(), config.is_first_home_of_all())?)
     }
 

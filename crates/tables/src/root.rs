@@ -1,7 +1,7 @@
 //! The root of a run. It is in the run's last block, describes the run, and contains the top node of the index.
 //!
 //! ```text
-//! 2  format, big-endian
+//! 2  version of the layout, big-endian
 //! 1  table
 //! v  window
 //! v  number of rows
@@ -12,8 +12,8 @@
 //! ```
 
 use bytes::Bytes;
+use iris_types::BlockRef;
 use iris_types::limits::{REPLACED_ROOT_FILTER_BYTES_MAX, ROOT_FILTER_BYTES_MAX, ROOT_INDEX_BYTES_MAX};
-use iris_types::{BlockRef, FORMAT};
 
 use crate::RunMeta;
 use crate::block::{Malformed, Rows};
@@ -23,6 +23,8 @@ use crate::filter::{KeptFilter, PrefixHash};
 use crate::index::{Node, read_child};
 use crate::key::Head;
 
+/// Version of the layout of runs. It is the same in all formats so far.
+const LAYOUT: u16 = 1;
 /// Maximum number of levels in the index of a run. Two levels are enough for the largest run.
 const LEVELS_MAX: u8 = 2; // layout
 const TOO_SHORT: Malformed = Malformed("a root that is too short");
@@ -51,7 +53,7 @@ impl Root {
     /// Returns the root and the top node of the run's index.
     pub(crate) fn read(meta: &RunMeta, at: BlockRef, block: &Bytes) -> Result<(Self, Node), Malformed> {
         let mut reader = Reader::new(block);
-        if reader.u16().ok_or(TOO_SHORT)? != FORMAT {
+        if reader.u16().ok_or(TOO_SHORT)? != LAYOUT {
             return Err(Malformed("the run was written by a newer version"));
         }
         let mut read = || {
@@ -123,7 +125,7 @@ fn children(at: BlockRef, node: &Node) -> Result<Box<[Child]>, Malformed> {
 
 /// Encodes the root without the top node of the index, which the caller appends.
 pub(crate) fn encode(meta: &RunMeta, first_key: &[u8], last_key: &[u8], levels: u8) -> Vec<u8> {
-    let mut bytes = FORMAT.to_be_bytes().to_vec();
+    let mut bytes = LAYOUT.to_be_bytes().to_vec();
     bytes.push(meta.table.number());
     put_varint(&mut bytes, meta.window.0.into());
     put_varint(&mut bytes, meta.rows);

@@ -15,6 +15,7 @@ pub mod conversation;
 pub mod counter;
 pub mod durability;
 pub mod error;
+pub mod format;
 pub mod group;
 pub mod inbox;
 pub mod keys;
@@ -33,6 +34,7 @@ pub use conversation::{ConversationId, ConversationTitle, Target};
 pub use counter::{CellId, Epoch, KeyEventNumber, Monotonic, Offset, Position, Seq, Timestamp, VnodeId};
 pub use durability::Durability;
 pub use error::{ErrorCode, Refusal};
+pub use format::Format;
 pub use group::{
     Change, ChangeGroup, CreateGroup, GroupChange, GroupSummary, InvalidChange, Policy, Role, RosterItem,
     RosterPage,
@@ -44,6 +46,6 @@ pub use inbox::{
 pub use message::{Body, BodyKind, MessageId};
 pub use presence::{Audience, Presence, PresenceState, PresenceTarget, Settings, SettingsChange, Typing};
 pub use receipt::{GroupReceipt, Receipt, ReceiptMarkers, ReceiptPage};
-pub use storage::{BlockRef, ChunkId, FORMAT, LogId, RunName};
+pub use storage::{BlockRef, ChunkId, LogId, RunName};
 pub use text::{DeviceLabel, GroupDescription, GroupTitle, InvalidText};
 pub use user::{DeviceId, DeviceSummary, InvalidName, UserId};

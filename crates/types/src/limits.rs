@@ -17,6 +17,7 @@ mod operation;
 mod references;
 mod restores;
 mod runs;
+mod upgrades;
 
 pub use accounts::*;
 pub use cells::*;
@@ -35,6 +36,7 @@ pub use operation::*;
 pub use references::*;
 pub use restores::*;
 pub use runs::*;
+pub use upgrades::*;
 
 // --- names and messages -----------------------------------------------------------------------------------
 

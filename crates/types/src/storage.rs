@@ -36,9 +36,6 @@ name! {
     RunName
 }
 
-/// Version of the format of all data on disk. Runs contain it, so that other versions of Iris can refuse them.
-pub const FORMAT: u16 = 1;
-
 /// Place of a block in a run, not counting the bytes that encryption adds to blocks. See [`BlockRef::with_overhead`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BlockRef {

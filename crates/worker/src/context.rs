@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use iris_types::limits::CLOCK_STEP_MS;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Monotonic, RunName, Timestamp, VnodeId};
+use iris_types::{Format, Monotonic, RunName, Timestamp, VnodeId};
 use iris_vnode::{Map, Times};
 
 use crate::admission::state::{Room, SendQuotas};
@@ -71,6 +71,9 @@ pub(crate) enum CallPurpose {
 #[derive(Debug)]
 pub(crate) struct Context {
     pub(crate) config: WorkerConfig,
+    /// Format that may be stored and sent now. It only rises, and not in all workers at the same moment. So this worker
+    /// may have to read data of a newer format, and code that reads must not look at this field.
+    pub(crate) format: Format,
     pub(crate) now: Timestamp,
     pub(crate) mono: Monotonic,
     /// Time at which this worker started, not counting restarts after defects. Logins that are dated earlier are
@@ -141,6 +144,7 @@ impl Context {
         let mut names = IdGenerator::new(config.seed);
         let log = CommitLog::new(names.log());
         Self {
+            format: Format::NEWEST,
             now,
             mono,
             started: mono,

@@ -1,7 +1,7 @@
 //! Inputs of a worker.
 
 use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId};
-use iris_types::{DeviceId, UserId};
+use iris_types::{DeviceId, Format, UserId};
 
 use crate::admin::{AdminCommand, AdminId};
 use crate::config::WorkerIndex;
@@ -59,6 +59,8 @@ pub enum Input {
         messages: iris_vnode::token_bucket::Rate,
         group_members_max: usize,
     },
+    /// The format of the data has risen to this one, because an upgrade is finished.
+    Format(Format),
     /// The disk is nearly full (`true`), or has room again (`false`).
     ReadOnly(bool),
     /// An order to drain: the worker accepts no new requests, commits and flushes everything, then outputs

@@ -45,6 +45,7 @@ impl Worker {
             (old.vnodes.nonces, old.cx.started, old.cx.set_back);
         self.vnodes.revoked_connections = old.vnodes.revoked_connections;
         (self.cx.read_only, self.cx.drain_requested) = (old.cx.read_only, old.cx.drain_requested);
+        self.cx.format = old.cx.format;
         self.cx.presence_queries = old.cx.presence_queries.emptied();
         self.cx.referring_pages = old.cx.referring_pages.emptied();
         self.cx.statistics = Statistics {

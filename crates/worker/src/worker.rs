@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::vec::Drain;
 
 use iris_store::StoreError;
-use iris_types::{Epoch, Monotonic, Timestamp, VnodeId};
+use iris_types::{Epoch, Format, Monotonic, Timestamp, VnodeId};
 
 use crate::cells::locations::location_answered;
 use crate::cells::queued::refused_undecided;
@@ -97,6 +97,13 @@ impl Worker {
         self
     }
 
+    /// Limits the worker to writing `format` instead of the newest one, until [`Input::Format`] raises it.
+    #[must_use]
+    pub const fn with_format(mut self, format: Format) -> Self {
+        self.cx.format = format;
+        self
+    }
+
     /// Keeps the late answers that other processes have for an earlier one from matching the queries of this one.
     fn number_queries_at_random(&mut self) {
         let (first, cx) = (self.cx.names.first_number(), &mut self.cx);
@@ -129,8 +136,9 @@ impl Worker {
         self.cx.deciding = None;
         let Self { vnodes, membership, cx, .. } = self;
         match input {
-            // A stopped worker keeps these four for its restart and ignores everything else.
+            // A stopped worker keeps these five for its restart and ignores everything else.
             Input::Isolations(stored) => cx.defects.set_stored(stored),
+            Input::Format(format) => cx.format = cx.format.max(format),
             Input::Limits { messages, group_members_max } => {
                 (cx.config.limits.messages, cx.config.limits.group_members_max) =
                     (messages, group_members_max);

@@ -1,20 +1,20 @@
 //! Data directories of each format, in `formats/`. This version opens, reads and continues them.
 //!
-//! Until the first release, formats may change: `UPDATE_FORMATS=1 cargo test -p iris-core --test rot formats` writes the
-//! directory of the current one anew. Afterwards it is never changed, and a new format gets a directory of its own.
+//! A format may change until it is released: `UPDATE_FORMATS=1 cargo test -p iris-core --test rot formats` writes the
+//! directory of the newest one anew. Afterwards it is never changed, and a new format gets a directory of its own.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 use iris_store_local::{Disk as _, SimDisk};
-use iris_types::placement::VnodeCount;
+use iris_types::placement::{VnodeCount, name_hash};
 use iris_types::request::{
     Answer, BlockUser, CursorCheck, HistoryFrom, ListConversations, MarkRead, ReadHistory, ReadReceipts,
     ReadRoster, Request, SendMessage, SetFlags,
 };
 use iris_types::{
-    Body, BodyKind, ConversationId, ConversationTitle, CreateGroup, Durability, FORMAT, Flags,
+    Body, BodyKind, ConversationId, ConversationTitle, CreateGroup, Durability, Flags, Format,
     GroupDescription, GroupTitle, HistoryEntry, InboxItem, MessageId, Offset, Policy, Seq, Target, Timestamp,
 };
 use iris_worker::{Cell, ClusterId, Generation, Isolation};
@@ -23,12 +23,13 @@ use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
 use crate::{example_accounts, example_key_log, example_user_keys};
 
-/// Newest format that a release has written, `None` before the first release. The directories up to it are frozen.
-const RELEASED_FORMAT: Option<u16> = None;
+/// Hash of the examples of each released format.
+const RELEASED: [(Format, u64); 1] = [(Format::FIRST, 2_025_891_254_502_064_576)];
 const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 /// File with what the users see of a data directory.
 const SEEN: &str = "seen.txt";
 pub(crate) const CELL: Cell = Cell {
+    format: Format::NEWEST,
     region: None,
     cells: 1,
     number: 0,
@@ -231,33 +232,47 @@ pub(crate) fn load(directory: &Path) -> SimDisk {
 pub(crate) fn is_update_wanted() -> bool {
     let is_wanted = std::env::var_os("UPDATE_FORMATS").is_some();
     assert!(
-        !is_wanted || RELEASED_FORMAT < Some(FORMAT),
-        "format {FORMAT} is released: see docs/how-to/change-the-format.md"
+        !is_wanted || Format::RELEASED < Format::NEWEST,
+        "the newest format is released: see docs/how-to/change-the-format.md"
     );
     is_wanted
 }
 
+/// Returns the names and contents of all files below `path`, in the order of the names.
+fn contents(path: &Path) -> Vec<u8> {
+    if path.is_file() {
+        return std::fs::read(path).unwrap();
+    }
+    let mut names: Vec<_> =
+        std::fs::read_dir(path).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+    names.sort();
+    names.iter().flat_map(|name| [name.as_encoded_bytes(), &contents(&path.join(name))].concat()).collect()
+}
+
 #[test]
-fn first_release_freezes_its_format() {
-    let changelog = std::fs::read_to_string(formats().join("../CHANGELOG.md")).unwrap();
-    let has_release = changelog.lines().any(|line| line.starts_with("## ") && line != "## Unreleased");
-    assert_eq!(RELEASED_FORMAT.is_some(), has_release, "a release sets RELEASED_FORMAT to its format");
+fn release_freezes_its_format() {
+    let hash = |format: Format| {
+        let examples = [format!("{format}"), format!("{format}-cells")];
+        (format, name_hash(&examples.map(|name| contents(&formats().join(name))).concat()))
+    };
+    let found: Vec<_> = Format::all().filter(|format| *format <= Format::RELEASED).map(hash).collect();
+    assert_eq!(found, RELEASED, "the examples of a released format never change");
 }
 
 #[test]
 fn data_of_every_format_is_read_and_continued() {
     if is_update_wanted() {
-        let (disk, directory) = (SimDisk::new(1), formats().join(FORMAT.to_string()));
+        let (disk, directory) = (SimDisk::new(1), formats().join(Format::NEWEST.to_string()));
         write(&disk);
         save(&disk, &directory);
         let seen = seen(&mut Server::start(&disk, 2).unwrap());
         std::fs::write(directory.join(SEEN), seen).unwrap();
     }
-    for format in 1..=FORMAT {
+    for format in Format::all() {
         let directory = formats().join(format.to_string());
         let disk = load(&directory);
         let mut server = Server::start(&disk, 2).unwrap();
-        assert_eq!(Cell::read(&server.engine), Ok(Some(CELL)));
+        assert_eq!(Cell::read(&server.engine), Ok(Some(Cell { format, ..CELL })));
         assert_eq!(Isolation::read_all(&server.engine), Ok(vec![Isolation::User(user("mallory"))]));
         let expected = std::fs::read_to_string(directory.join(SEEN)).unwrap();
         assert_eq!(seen(&mut server), expected, "format {format}");

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use iris_store_local::SimDisk;
 use iris_types::placement::Cells;
 use iris_types::request::{Answer, CursorCheck, Request, SendMessage};
-use iris_types::{CellId, ConversationId, CreateGroup, FORMAT, InboxItem, Offset, Seq};
+use iris_types::{CellId, ConversationId, CreateGroup, Format, InboxItem, Offset, Seq};
 use iris_worker::{Cell, ClusterId, MoveOrder};
 
 use crate::formats::{CELL, create_group, formats, id, is_update_wanted, load, save, to_group};
@@ -28,7 +28,7 @@ fn register(number: u16) -> Cell {
     Cell { number, cells: 2, region: Some(ClusterId([0xe0 + number as u8; 8])), ..CELL }
 }
 
-fn directory(format: u16, cell: u16) -> PathBuf {
+fn directory(format: Format, cell: u16) -> PathBuf {
     formats().join(format!("{format}-cells/{cell}"))
 }
 
@@ -122,14 +122,14 @@ fn cells_of_every_format_deliver_what_waited_and_finish_a_move() {
     if is_update_wanted() {
         let disks = [1, 2].map(SimDisk::new);
         write(&disks);
-        (0..).zip(&disks).for_each(|(cell, disk)| save(disk, &directory(FORMAT, cell)));
+        (0..).zip(&disks).for_each(|(cell, disk)| save(disk, &directory(Format::NEWEST, cell)));
     }
     let [anna, bert, cora, dora] = &names();
-    for format in 1..=FORMAT {
+    for format in Format::all() {
         let disks = [0, 1].map(|cell| load(&directory(format, cell)));
         let [mut first, mut second] = start(&disks, 2);
-        assert_eq!(Cell::read(&first.engine), Ok(Some(register(0))));
-        assert_eq!(Cell::read(&second.engine), Ok(Some(register(1))));
+        assert_eq!(Cell::read(&first.engine), Ok(Some(Cell { format, ..register(0) })));
+        assert_eq!(Cell::read(&second.engine), Ok(Some(Cell { format, ..register(1) })));
         assert_eq!(texts(&mut second, cora), ["2 before the move"]);
         assert_eq!(first.home(dora, None).moving_to, Some(CellId(1)));
 

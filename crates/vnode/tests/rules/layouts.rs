@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use iris_types::{
     Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, Fingerprint, Flags,
-    GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy, Position,
-    Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timestamp, VnodeId,
+    Format, GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy,
+    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timestamp, VnodeId,
 };
 use iris_vnode::codec::put_tagged;
 use iris_vnode::conversation::{Direct, DirectMember};
@@ -308,46 +308,31 @@ fn audited() -> Event {
     Event::Audited { id, entry: entry.encode() }
 }
 
-/// Data on disk has these layouts, so the bytes must not change after the first release. Until then `UPDATE_LAYOUTS=1`
-/// writes the files anew.
+/// Compares events, and the rows that they become, with the examples in `PREFIXchunk.txt` and `PREFIXrows.txt`. Each case
+/// names the format that has brought it. `UPDATE_LAYOUTS=1` writes the examples of a format that is not released yet.
 #[test]
 fn stored_layouts_are_unchanged() {
     let cases = [
-        (direct_events(), include_str!("rows.txt"), include_str!("chunk.txt"), ("rows.txt", "chunk.txt")),
-        (
-            group_events(),
-            include_str!("group_rows.txt"),
-            include_str!("group_chunk.txt"),
-            ("group_rows.txt", "group_chunk.txt"),
-        ),
-        (
-            crate::key_log::sample_events(),
-            include_str!("key_log_rows.txt"),
-            include_str!("key_log_chunk.txt"),
-            ("key_log_rows.txt", "key_log_chunk.txt"),
-        ),
-        (
-            crate::user_keys::sample_events(),
-            include_str!("user_keys_rows.txt"),
-            include_str!("user_keys_chunk.txt"),
-            ("user_keys_rows.txt", "user_keys_chunk.txt"),
-        ),
+        (Format::FIRST, "", direct_events()),
+        (Format::FIRST, "group_", group_events()),
+        (Format::FIRST, "key_log_", crate::key_log::sample_events()),
+        (Format::FIRST, "user_keys_", crate::user_keys::sample_events()),
     ];
-    for (events, expected_rows, expected_chunk, names) in cases {
-        let mut found = Vec::new();
+    for (format, prefix, events) in cases {
+        let mut rows = Vec::new();
         for event in &events {
             event.replayed_rows(&mut |table, window, key, value| {
-                found.push(format!("{table:?} {} {} {}", window.0, hex(key), hex(value)));
+                rows.push(format!("{table:?} {} {} {}", window.0, hex(key), hex(value)));
             });
         }
-        if std::env::var_os("UPDATE_LAYOUTS").is_some() {
-            let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rules/");
-            std::fs::write(format!("{folder}{}", names.0), found.join("\n") + "\n").unwrap();
-            std::fs::write(format!("{folder}{}", names.1), hex(&chunk(&events)) + "\n").unwrap();
-            continue;
+        for (name, found) in [("rows.txt", rows.join("\n")), ("chunk.txt", hex(&chunk(&events)))] {
+            let file = format!("{}/tests/rules/{prefix}{name}", env!("CARGO_MANIFEST_DIR"));
+            if format > Format::RELEASED && std::env::var_os("UPDATE_LAYOUTS").is_some() {
+                std::fs::write(&file, format!("{found}\n")).unwrap();
+            }
+            let expected = std::fs::read_to_string(&file).unwrap();
+            assert_eq!(found, expected.trim_end(), "{file}: see docs/how-to/change-the-format.md");
         }
-        assert_eq!(found.join("\n"), expected_rows.trim_end(), "the rows in tests/rules/{}", names.0);
-        assert_eq!(hex(&chunk(&events)), expected_chunk.trim_end(), "tests/rules/{}", names.1);
     }
 }
 

@@ -4,16 +4,16 @@
 //! Layout: format 2, cell 2, generation 2, cluster id 8, number of vnodes 4, created 8, tagged fields: 1, the number of
 //! cells 2 and the id of the region 8, if there are several.
 
-use std::cmp::Ordering;
 use std::fmt;
 
 use bytes::{BufMut, Bytes};
 use iris_store::{Change, Compared, Engine, StoreError, Value};
 use iris_types::placement::VnodeCount;
-use iris_types::{Epoch, FORMAT, Timestamp};
+use iris_types::{Epoch, Format, Timestamp};
 use iris_vnode::codec::{Malformed, Reader, put_tagged};
 
 use crate::engine::directory::{self, Entry};
+use crate::engine::members;
 
 const KEY: &str = "cell";
 const CELLS_TAG: u64 = 1;
@@ -21,6 +21,8 @@ const CELLS_TAG: u64 = 1;
 /// Contents of the register `cell`, which identify the data in a store: their cluster, generation and number of vnodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
+    /// Format in which the data are written. It only rises.
+    pub format: Format,
     /// Number of the cell in its cluster. The first one has 0.
     pub number: u16,
     /// Number of cells in the deployment. It only grows.
@@ -46,8 +48,9 @@ pub struct Generation(pub u16);
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CellError {
     #[error(
-        "the data have format {0}, and this version of Iris knows format {FORMAT}: start the newer version that wrote them, \
-         or restore a backup from before the upgrade"
+        "the data have format {0}, and this version of Iris knows format {newest}: start the newer version that wrote them, \
+         or restore a backup from before the upgrade",
+        newest = Format::NEWEST
     )]
     NewerFormat(u16),
     #[error(
@@ -90,7 +93,9 @@ impl Cell {
         cluster: ClusterId,
         now: Timestamp,
     ) -> Result<Self, CellError> {
-        Self { number: 0, cells: 1, region: None, generation: Generation(0), cluster, vnodes, created: now }
+        let format = Format::NEWEST;
+        let generation = Generation(0);
+        Self { format, number: 0, cells: 1, region: None, generation, cluster, vnodes, created: now }
             .read_or_store(engine, true)
     }
 
@@ -143,6 +148,28 @@ impl Cell {
         }
     }
 
+    /// Raises the stored format to [`Format::NEWEST`], unless it is that already. From the same moment on, members that
+    /// do not know this format can neither write heartbeats nor claim vnodes.
+    ///
+    /// # Errors
+    /// As [`Self::read`], and [`CellError::Missing`]. After an error of the engine the format may have risen.
+    pub fn raise_format(engine: &Engine) -> Result<(), CellError> {
+        // A conflict means that another process has raised the format or added a region, so the loop ends.
+        loop {
+            let Value { version, bytes } = engine.registers.read(KEY)?.ok_or(CellError::Missing)?;
+            let cell = Self::decode(bytes)?;
+            if cell.format == Format::NEWEST {
+                return Ok(());
+            }
+            let bytes = Self { format: Format::NEWEST, ..cell }.encode();
+            let raised = Change { key: KEY.to_owned(), expected: Some(version), bytes };
+            let required = members::require_format(engine, Format::NEWEST)?;
+            if engine.registers.compare_and_set(&[raised, required])? == Compared::Set {
+                return Ok(());
+            }
+        }
+    }
+
     /// Returns the generation for a restore: one more than the greater of this cell's generation and `used`. `used` is
     /// the greatest generation that the cluster is known to have had.
     ///
@@ -176,7 +203,7 @@ impl Cell {
 
     fn encode(&self) -> Bytes {
         let mut bytes = Vec::new();
-        bytes.put_u16(FORMAT);
+        bytes.put_u16(self.format.0);
         bytes.put_u16(self.number);
         bytes.put_u16(self.generation.0);
         bytes.put_slice(&self.cluster.0);
@@ -191,15 +218,14 @@ impl Cell {
     fn decode(bytes: Bytes) -> Result<Self, CellError> {
         let mut reader = Reader::new(bytes, "register cell");
         let corrupt = |error: Malformed| CellError::Store(StoreError::Corrupt { what: error.to_string() });
-        let format = reader.u16().map_err(corrupt)?;
-        match format.cmp(&FORMAT) {
-            Ordering::Less => Err(corrupt(reader.malformed())),
-            Ordering::Equal => Self::read_fields(reader).map_err(corrupt),
-            Ordering::Greater => Err(CellError::NewerFormat(format)),
+        match Format(reader.u16().map_err(corrupt)?) {
+            format if format < Format::FIRST => Err(corrupt(reader.malformed())),
+            format if format > Format::NEWEST => Err(CellError::NewerFormat(format.0)),
+            format => Self::read_fields(format, reader).map_err(corrupt),
         }
     }
 
-    fn read_fields(mut reader: Reader) -> Result<Self, Malformed> {
+    fn read_fields(format: Format, mut reader: Reader) -> Result<Self, Malformed> {
         let (number, generation) = (reader.u16()?, Generation(reader.u16()?));
         let cluster = ClusterId(reader.array()?);
         let vnodes = VnodeCount::new(reader.u32()?).ok_or(reader.malformed())?;
@@ -210,7 +236,7 @@ impl Cell {
             None => (1, None),
         };
         tagged.end()?;
-        Ok(Self { number, cells, region, generation, cluster, vnodes, created })
+        Ok(Self { format, number, cells, region, generation, cluster, vnodes, created })
     }
 }
 
@@ -276,7 +302,7 @@ mod tests {
     fn register_has_its_documented_layout() {
         let engine = MemoryEngine::new().engine();
         start(&engine, 256, 7).unwrap();
-        let expected = [&[0, 1, 0, 0, 0, 0][..], &[7; 8], &[0, 0, 1, 0], &[0, 0, 0, 0, 0, 0, 0, 9]].concat();
+        let expected = [&[0, 2, 0, 0, 0, 0][..], &[7; 8], &[0, 0, 1, 0], &[0, 0, 0, 0, 0, 0, 0, 9]].concat();
         assert_eq!(engine.registers.read(KEY).unwrap().unwrap().bytes, expected);
     }
 
@@ -332,11 +358,38 @@ mod tests {
     }
 
     #[test]
+    fn older_format_outlasts_starts_and_restores_until_it_is_raised() {
+        let engine = MemoryEngine::new().engine();
+        let newest = start(&MemoryEngine::new().engine(), 4, 1).unwrap();
+        Cell { format: Format::FIRST, ..newest }.read_or_store(&engine, true).unwrap();
+        let region = Cell { cells: 2, region: Some(ClusterId([2; 8])), ..newest };
+        assert_eq!(region.read_or_store(&engine, true), Ok(Cell { format: Format::FIRST, ..region }));
+        let generation = Cell::take_next_generation(&engine, Generation(0)).unwrap();
+        assert_eq!(Cell::read(&engine), Ok(Some(Cell { format: Format::FIRST, generation, ..region })));
+        for _ in 0..2 {
+            Cell::raise_format(&engine).unwrap();
+            assert_eq!(Cell::read(&engine), Ok(Some(Cell { generation, ..region })));
+        }
+        assert!(members::read_members(&engine).unwrap().records.is_empty());
+    }
+
+    #[test]
+    fn member_that_does_not_know_the_required_format_cannot_read_the_others() {
+        let engine = MemoryEngine::new().engine();
+        let required = members::require_format(&engine, Format(Format::NEWEST.0 + 1)).unwrap();
+        // Release 0.2 takes the register for the record of a member.
+        assert!(members::MemberRecord::read(&mut Reader::new(required.bytes.clone(), "record")).is_err());
+        engine.registers.compare_and_set(&[required]).unwrap();
+        let error = members::read_members(&engine).unwrap_err().to_string();
+        assert!(error.contains("start the newer version"), "{error}");
+    }
+
+    #[test]
     fn newer_format_is_refused_whatever_follows_its_number() {
         let engine = MemoryEngine::new().engine();
-        let bytes = Bytes::copy_from_slice(&(FORMAT + 1).to_be_bytes());
+        let bytes = Bytes::copy_from_slice(&(Format::NEWEST.0 + 1).to_be_bytes());
         engine.registers.compare_and_set(&[Change { key: KEY.to_owned(), expected: None, bytes }]).unwrap();
-        let refused = CellError::NewerFormat(FORMAT + 1);
+        let refused = CellError::NewerFormat(Format::NEWEST.0 + 1);
         assert_eq!(start(&engine, 4, 1), Err(refused.clone()));
         assert_eq!(Cell::take_next_generation(&engine, Generation(0)), Err(refused));
         assert_eq!(engine.registers.read(KEY).unwrap().unwrap().version, Version(1));

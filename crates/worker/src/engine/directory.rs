@@ -1,9 +1,8 @@
 //! Directory entries of vnodes. An entry has the vnode's epoch, the log of its owner, the checkpoint, the positions of
 //! the vnode's streams at the checkpoint, and the runs. It has no names of users.
 //!
-//! Register `vnode/NNNNN`. Layout: format 2, epoch 8, released 1 (0 or 1), log 16, checkpoint 8, dedup horizon 8,
-//! [`StreamEnds`], length and bytes of the manifest ([`Manifest::encode`], which has its own checksum), tagged fields. Each
-//! start writes all entries, so their format is that of the last version that ran.
+//! Register `vnode/NNNNN`. Layout: version 2, epoch 8, released 1 (0 or 1), log 16, checkpoint 8, dedup horizon 8,
+//! [`StreamEnds`], length and bytes of the manifest ([`Manifest::encode`], which has its own checksum), tagged fields.
 
 use std::cmp::Ordering;
 
@@ -12,12 +11,14 @@ use std::collections::BTreeSet;
 use bytes::{BufMut, Bytes, BytesMut};
 use iris_store::{Engine, StoreError};
 use iris_tables::{Manifest, RunMeta};
-use iris_types::{Epoch, FORMAT, LogId, Position, RunName, Timestamp, VnodeId};
+use iris_types::{Epoch, LogId, Position, RunName, Timestamp, VnodeId};
 use iris_vnode::codec::{Malformed, Reader, put_sized};
 use iris_vnode::stream_ends::StreamEnds;
 
 /// Prefix of the keys of all registers that hold directory entries.
 pub(crate) const PREFIX: &str = "vnode/";
+/// Version of the layout of directory entries. It is the same in all formats so far.
+const LAYOUT: u16 = 1;
 
 /// Reason for which a stored directory entry cannot be used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -77,7 +78,7 @@ impl Entry {
 
     pub(crate) fn encode(&self) -> Bytes {
         let mut bytes = BytesMut::new();
-        bytes.put_u16(FORMAT);
+        bytes.put_u16(LAYOUT);
         bytes.put_u64(self.epoch.0);
         bytes.put_u8(u8::from(self.owner.is_released));
         bytes.put_slice(&self.owner.log.0);
@@ -91,7 +92,7 @@ impl Entry {
     pub(crate) fn decode(bytes: Bytes) -> Result<Self, EntryError> {
         let what = "directory entry";
         let mut reader = Reader::new(bytes, what);
-        match reader.u16()?.cmp(&FORMAT) {
+        match reader.u16()?.cmp(&LAYOUT) {
             Ordering::Less => return Err(Malformed("directory entry's format").into()),
             Ordering::Equal => {}
             Ordering::Greater => return Err(EntryError::Newer),

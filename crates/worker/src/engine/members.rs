@@ -3,6 +3,8 @@
 //!
 //! - `member/NNNNN`, a [`MemberRecord`]. Only its member writes it, and each write is a heartbeat.
 //! - `member/plan`, a [`Plan`]. Operators write it.
+//! - `member/65535`, the format (2 bytes) that a member has to know. An upgrade writes it. Each heartbeat and each claim
+//!   reads it, so it also shuts out a process that has checked the register `cell` just before the format rose.
 //!
 //! Readers ignore bytes after the last field that they know, so that members of two versions can work together.
 
@@ -12,14 +14,18 @@ use std::sync::Arc;
 use bytes::{BufMut, Bytes};
 use iris_store::{Change, Compared, Engine, StoreError, Value, Version};
 use iris_types::limits::MEMBERS_MAX;
-use iris_types::{Epoch, LogId, VnodeId};
+use iris_types::{Epoch, Format, LogId, VnodeId};
 use iris_vnode::codec::{Malformed, Reader, put_sized, put_varint};
 
 use crate::config::WorkerIndex;
+use crate::engine::cell::CellError;
 
 /// Prefix of the register keys of the members' records and of the cluster's plan.
 const PREFIX: &str = "member/";
 const PLAN: &str = "member/plan";
+/// Key of the register with the format that members have to know. It looks like the key of a record, because release
+/// 0.2 ignores other keys. That release finds the record malformed, and so cannot take part.
+const REQUIRED_FORMAT: &str = "member/65535";
 
 /// Vnodes that a worker serves, in ascending order, each with its epoch.
 pub type ServedVnodes = Arc<[(VnodeId, Epoch)]>;
@@ -219,12 +225,24 @@ pub fn change_plan(engine: &Engine, change: impl Fn(&mut Plan)) -> Result<(), St
     }
 }
 
-/// Reads the records of all members, and the plan.
+/// Returns the change that shuts out all members that do not know `format`.
+pub(crate) fn require_format(engine: &Engine, format: Format) -> Result<Change, StoreError> {
+    let expected = engine.registers.read(REQUIRED_FORMAT)?.map(|value| value.version);
+    let bytes = Bytes::copy_from_slice(&format.0.to_be_bytes());
+    Ok(Change { key: REQUIRED_FORMAT.to_owned(), expected, bytes })
+}
+
+/// Reads the records of all members, and the plan. Fails if this program does not know the required format.
 pub(crate) fn read_members(engine: &Engine) -> Result<MemberRegisters, StoreError> {
     let mut registers = MemberRegisters::default();
     for (key, Value { version, bytes }) in engine.registers.scan(PREFIX)? {
         if key == PLAN {
             registers.plan = Plan::decode(bytes)?;
+        } else if key == REQUIRED_FORMAT {
+            let format = Reader::new(bytes, "required format").u16().map_err(|error| corrupt(&key, error))?;
+            if Format(format) > Format::NEWEST {
+                return Err(StoreError::Io(CellError::NewerFormat(format).to_string()));
+            }
         } else if let Some(index) = key.strip_prefix(PREFIX).and_then(|number| number.parse().ok()) {
             let record = MemberRecord::read(&mut Reader::new(bytes, "record of a member"));
             let record = record.map_err(|error| corrupt(&key, error))?;

@@ -1,5 +1,5 @@
 use iris_store::{Change, Compared, Logs, Registers, Runs, StoreError};
-use iris_types::{FORMAT, LogId, Position};
+use iris_types::{LogId, Position};
 use iris_worker::{StopReason, WorkerLimits};
 
 use crate::world::*;
@@ -174,7 +174,7 @@ fn start_with_missing_or_damaged_data_is_refused() {
     });
     check_refused("directory entry", |world| overwrite(world, |bytes| bytes[..9].to_vec()));
     check_refused("written by a newer version of Iris", |world| {
-        let newer = (FORMAT + 1).to_be_bytes();
+        let newer = 2_u16.to_be_bytes();
         overwrite(world, |bytes| [&newer, &bytes[2..]].concat());
     });
     check_refused("does not exist", |world| {

@@ -1,0 +1,33 @@
+//! Formats of the stored data.
+
+use std::fmt;
+
+/// Version of all that the nodes of a deployment store and send to each other.
+///
+/// A program reads every format up to [`Self::NEWEST`] at all times. It writes only the format that the register `cell`
+/// names, so that the release before can use the data until the upgrade is finished. The rules for a new format are in
+/// `docs/how-to/change-the-format.md`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Format(pub u16);
+
+impl Format {
+    /// The format of release 0.2.
+    pub const FIRST: Self = Self(1);
+    /// Several authors may use one message id in a conversation.
+    pub const AUTHOR_IDS: Self = Self(2);
+    /// The newest format that this program knows. New data begin with it.
+    pub const NEWEST: Self = Self::AUTHOR_IDS;
+    /// The newest format that a release has written. It and all earlier ones never change.
+    pub const RELEASED: Self = Self::FIRST;
+
+    /// Returns all formats that this program knows, oldest first.
+    pub fn all() -> impl Iterator<Item = Self> {
+        (Self::FIRST.0..=Self::NEWEST.0).map(Self)
+    }
+}
+
+impl fmt::Display for Format {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
