@@ -336,6 +336,7 @@ impl From<&Preview> for Last {
             sent_at: preview.sent_at.0,
             kind: (text.is_none() && change.is_none()).then_some(kind),
             text,
+            doubtful: preview.kind == BodyKind::DOUBTFUL_TEXT,
             change: change.map(|change| change_fields(&preview.from, &change)),
         }
     }

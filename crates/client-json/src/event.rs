@@ -292,6 +292,9 @@ pub struct Last {
     pub from: String,
     pub sent_at: u64,
     pub text: Option<String>,
+    /// `true` if somebody else than `from` may be the author, as in [`Content`].
+    #[serde(skip_serializing_if = "is_false")]
+    pub doubtful: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<u8>,
     #[serde(flatten)]

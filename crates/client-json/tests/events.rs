@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::{ClientEvent, UndeliveredEntry};
 use iris_client_json::{BadCommand, Event, EventCodec, NAMES, settled_send, undelivered_entry};
-use iris_types::{DeviceId, InboxItem, Offset};
+use iris_types::{BodyKind, DeviceId, InboxItem, Offset};
 use serde_json::Value;
 
 use samples::{client_events, items, settled, user};
@@ -63,12 +63,22 @@ fn names_in(value: &Value, found: &mut BTreeSet<String>) {
     }
 }
 
+fn list_with_doubtful_preview() -> ClientEvent {
+    let is_list = |event: &ClientEvent| matches!(event, ClientEvent::Conversations { .. });
+    let mut list = client_events().into_iter().find(is_list).unwrap();
+    if let ClientEvent::Conversations { items, .. } = &mut list {
+        items[0].last.kind = BodyKind::DOUBTFUL_TEXT;
+    }
+    list
+}
+
 #[test]
 fn every_event_has_the_documented_fields() {
     let mut sampled = Fields::default();
     let samples = client_events().into_iter().chain(encryption::client_events());
     let mut events: Vec<Event> = samples.flat_map(|event| codec().events(&event)).collect();
     events.push(Event::Error(BadCommand::NotOneCommand.into()));
+    events.extend(codec().events(&list_with_doubtful_preview()));
     for event in &events {
         let line = serde_json::to_value(event).unwrap();
         let (name, fields) = line.as_object().unwrap().iter().next().unwrap();

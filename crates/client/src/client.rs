@@ -11,15 +11,16 @@ use tokio::sync::{mpsc, oneshot};
 
 use crate::clock::{Clock, random, random_seed};
 use crate::connect::Connector;
-use crate::database::Database;
+use crate::database::{Database, Wish};
 use crate::driver::{Command, Driver};
 use crate::events::EventQueue;
-use crate::{ClientError, ConnectError, Encryption, Events, Options};
+use crate::{ClientError, ConnectError, Encryption, EncryptionMode, Events, Options};
 
 /// A running client: one device of a user. Clones belong to the same client.
 #[derive(Clone, Debug)]
 pub struct Client {
     commands: mpsc::Sender<Command>,
+    mode: EncryptionMode,
 }
 
 /// Result of [`Client::close`].
@@ -39,28 +40,49 @@ impl Client {
     /// [`ClientError::Connect`] if an option is not valid, [`ClientError::Database`] if the local database cannot be
     /// used.
     pub async fn connect(options: Options) -> Result<(Self, Events), ClientError> {
+        Self::open(options, Wish::Default).await
+    }
+
+    /// Starts the client like [`Self::connect`], and ends [`EncryptionMode::KeptPlain`]: the device encrypts from now on,
+    /// for good. Call it when the user has chosen that, because devices that stay in plain text cannot read the
+    /// conversations in which this one then writes. With [`Encryption::PlainText`] it does the same as `connect`.
+    ///
+    /// # Errors
+    /// Those of [`Self::connect`].
+    pub async fn start_encrypting(options: Options) -> Result<(Self, Events), ClientError> {
+        Self::open(options, Wish::OptIn).await
+    }
+
+    /// Returns the protection that this client gives its messages.
+    #[must_use]
+    pub const fn encryption_mode(&self) -> EncryptionMode {
+        self.mode
+    }
+
+    async fn open(options: Options, wish: Wish) -> Result<(Self, Events), ClientError> {
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
             let Options { user, device, versions, encryption, .. } = options;
-            database.claim_encryption(&options.state_dir, matches!(encryption, Encryption::EndToEnd(_)))?;
+            let wish = if matches!(encryption, Encryption::PlainText) { Wish::PlainText } else { wish };
+            let mode = database.claim_encryption(&options.state_dir, wish)?;
             let seed = random_seed().map_err(ConnectError::Tls)?;
             let config = Config { versions, ..Config::new(user, device) };
             let core = match encryption {
-                Encryption::EndToEnd(encryption) => {
+                Encryption::EndToEnd(encryption) if mode == EncryptionMode::EndToEnd => {
                     let keys_seed = random().map_err(ConnectError::Tls)?;
                     ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed)
                 }
-                Encryption::PlainText => ClientCore::new(config, restored, seed),
+                _ => ClientCore::new(config, restored, seed),
             };
-            Ok::<_, ClientError>((connector, database, core))
+            Ok::<_, ClientError>((connector, database, core, mode))
         };
-        let (connector, database, core) = blocking(opening).await??;
+        let (connector, database, core, mode) = blocking(opening).await??;
         let queue = Arc::new(EventQueue::default());
         let (commands, inbox) = mpsc::channel(CLIENT_CALLS_MAX);
         let driver = Driver::new(core, Clock::start(), connector, database, Arc::clone(&queue), inbox);
         start(driver);
-        Ok((Self { commands }, Events::new(queue)))
+        Ok((Self { commands, mode }, Events::new(queue)))
     }
 
     /// Sends a text message. [`Self::send`] describes the details.

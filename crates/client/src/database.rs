@@ -3,27 +3,42 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use iris_client_core::{MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry};
+use iris_client_core::{MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry, is_kept};
 use iris_types::limits::CLIENT_CACHE_BYTES;
-use iris_types::{ConversationId, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, UserId};
+use iris_types::{Body, ConversationId, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, UserId};
 use redb::{Database as Engine, ReadableDatabase, ReadableTable};
 
-use crate::DatabaseError;
-use crate::row::{WaitingRow, decode_message, decode_settled, decode_target, decode_unsent, decode_waiting};
+use crate::row::{
+    WaitingRow, decode_content, decode_message, decode_settled, decode_target, decode_unsent, decode_waiting,
+};
 use crate::tables::{COUNTERS, KEYS, MESSAGES, OWNER, READ_MARKS, SETTLED, TARGETS, Tables, UNSENT, WAITING};
+use crate::{DatabaseError, EncryptionMode, first_layout};
 
-/// Version of the database's layout. A database with another version is refused.
+/// Version of the database's layout. An earlier one is converted, and a later one is refused.
 const LAYOUT: u64 = 3;
 /// Version of a database that has been used with encryption. It has the same tables. Clients that do not encrypt refuse
 /// it, because they would send its outbox as plain text.
 const LAYOUT_WITH_KEYS: u64 = 4;
 const FILE_NAME: &str = "client.redb";
+/// Counter that keeps a device in plain text until its user opts in.
+const STAYS_PLAIN: &str = "stays_plain";
+
+/// Wish of the application about encryption.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Wish {
+    PlainText,
+    /// Encryption, unless the device is older than it.
+    Default,
+    OptIn,
+}
 
 /// Database of a device, in one file. Only one process can open it. A change is durable when its call returns.
 #[derive(Debug)]
 pub(crate) struct Database {
     engine: Engine,
     user: UserId,
+    /// `true` if the database had an earlier layout when it was opened.
+    is_converted: bool,
 }
 
 impl Database {
@@ -42,8 +57,8 @@ impl Database {
                     error => error.into(),
                 },
             )?;
-        let database = Self { engine, user: user.clone() };
-        database.claim(&path, user, device)?;
+        let is_converted = claim(&engine, &path, user, device)?;
+        let database = Self { engine, user: user.clone(), is_converted };
         let restored = database.load()?;
         Ok((database, restored))
     }
@@ -63,48 +78,54 @@ impl Database {
         Ok(recognised)
     }
 
-    /// Records user, device and layout version in a new database. Fails if an existing database has different ones.
-    fn claim(&self, path: &Path, user: &UserId, device: &DeviceId) -> Result<(), DatabaseError> {
-        let transaction = self.engine.begin_write()?;
-        // This creates all tables of a new database.
-        Tables::open(&transaction)?;
-        {
-            let mut counters = transaction.open_table(COUNTERS)?;
-            let mut owner = transaction.open_table(OWNER)?;
-            let found = counters.get("layout")?.map(|layout| layout.value());
-            match found {
-                None => {
-                    counters.insert("layout", LAYOUT)?;
-                    owner.insert("user", user.as_str())?;
-                    owner.insert("device", device.as_str())?;
-                }
-                Some(LAYOUT | LAYOUT_WITH_KEYS) => check_owner(&owner, path, user, device)?,
-                Some(found) => {
-                    return Err(DatabaseError::Layout {
-                        path: path.to_owned(),
-                        found,
-                        known: LAYOUT_WITH_KEYS,
-                    });
-                }
+    /// Decides if the device encrypts, and records that. Fails if plain text is wished on a device that encrypts. Blocks.
+    pub(crate) fn claim_encryption(
+        &self,
+        state_dir: &Path,
+        wish: Wish,
+    ) -> Result<EncryptionMode, DatabaseError> {
+        let has_keys = self.counter("layout")? == Some(LAYOUT_WITH_KEYS);
+        match wish {
+            Wish::PlainText if has_keys => Err(DatabaseError::Encrypts(state_dir.join(FILE_NAME))),
+            Wish::PlainText => Ok(EncryptionMode::PlainText),
+            _ if has_keys => Ok(EncryptionMode::EndToEnd),
+            Wish::Default if self.counter(STAYS_PLAIN)?.is_some() => {
+                Ok(EncryptionMode::KeptPlain { is_first_start: self.is_converted })
+            }
+            Wish::Default | Wish::OptIn => {
+                self.set_layout(LAYOUT_WITH_KEYS).map(|()| EncryptionMode::EndToEnd)
             }
         }
-        transaction.commit()?;
-        Ok(())
     }
 
-    /// Records that the device encrypts, if it does. Fails if it does not, and has done so before. Blocks.
-    pub(crate) fn claim_encryption(&self, state_dir: &Path, encrypts: bool) -> Result<(), DatabaseError> {
-        let layout =
-            self.engine.begin_read()?.open_table(COUNTERS)?.get("layout")?.map(|found| found.value());
-        match (layout == Some(LAYOUT_WITH_KEYS), encrypts) {
-            (true, false) => Err(DatabaseError::Encrypts(state_dir.join(FILE_NAME))),
-            (false, true) => {
-                let transaction = self.engine.begin_write()?;
-                transaction.open_table(COUNTERS)?.insert("layout", LAYOUT_WITH_KEYS)?;
-                Ok(transaction.commit()?)
-            }
-            _ => Ok(()),
+    /// Returns the body of a message by `from`, if this device has decrypted or written it. Blocks.
+    pub(crate) fn decrypted(
+        &self,
+        conversation: ConversationId,
+        seq: Seq,
+        from: &UserId,
+    ) -> Result<Option<Body>, DatabaseError> {
+        let row = self.engine.begin_read()?.open_table(MESSAGES)?.get((&conversation.0, seq.0))?;
+        let Some((_, author, body)) = row.and_then(|row| decode_content(row.value())) else {
+            return Ok(None);
+        };
+        let is_by_author = author.as_ref().unwrap_or(&self.user) == from;
+        Ok((is_by_author && is_kept(body.kind())).then_some(body))
+    }
+
+    fn counter(&self, name: &str) -> Result<Option<u64>, DatabaseError> {
+        Ok(self.engine.begin_read()?.open_table(COUNTERS)?.get(name)?.map(|found| found.value()))
+    }
+
+    /// Records the application's choice between plain text and encryption.
+    fn set_layout(&self, layout: u64) -> Result<(), DatabaseError> {
+        let transaction = self.engine.begin_write()?;
+        {
+            let mut counters = transaction.open_table(COUNTERS)?;
+            counters.insert("layout", layout)?;
+            counters.remove(STAYS_PLAIN)?;
         }
+        Ok(transaction.commit()?)
     }
 
     fn load(&self) -> Result<Restored, DatabaseError> {
@@ -175,6 +196,38 @@ fn prepare(state_dir: &Path, path: &Path) -> Result<(), DatabaseError> {
     fs::DirBuilder::new().recursive(true).mode(0o700).create(state_dir).map_err(failed(state_dir))?;
     let file = fs::OpenOptions::new().create(true).append(true).mode(0o600).open(path);
     file.map(drop).map_err(failed(path))
+}
+
+/// Records user, device and layout version in a new database. Fails if an existing database has different ones. Returns
+/// `true` if it has converted an earlier layout.
+fn claim(engine: &Engine, path: &Path, user: &UserId, device: &DeviceId) -> Result<bool, DatabaseError> {
+    let transaction = engine.begin_write()?;
+    // This creates the tables that are missing.
+    Tables::open(&transaction)?;
+    let found = transaction.open_table(COUNTERS)?.get("layout")?.map(|layout| layout.value());
+    {
+        let mut counters = transaction.open_table(COUNTERS)?;
+        let mut owner = transaction.open_table(OWNER)?;
+        match found {
+            None => {
+                counters.insert("layout", LAYOUT)?;
+                owner.insert("user", user.as_str())?;
+                owner.insert("device", device.as_str())?;
+            }
+            Some(first_layout::LAYOUT) => {
+                check_owner(&owner, path, user, device)?;
+                first_layout::convert(&transaction)?;
+                counters.insert("layout", LAYOUT)?;
+                counters.insert(STAYS_PLAIN, 1)?;
+            }
+            Some(LAYOUT | LAYOUT_WITH_KEYS) => check_owner(&owner, path, user, device)?,
+            Some(found) => {
+                return Err(DatabaseError::Layout { path: path.to_owned(), found, known: LAYOUT_WITH_KEYS });
+            }
+        }
+    }
+    transaction.commit()?;
+    Ok(found == Some(first_layout::LAYOUT))
 }
 
 fn check_owner(

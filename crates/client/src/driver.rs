@@ -22,6 +22,7 @@ use crate::clock::{Clock, random};
 use crate::connect::Connector;
 use crate::database::Database;
 use crate::events::{EventQueue, FinishOnDrop};
+use crate::previews::Previews;
 use crate::transport::{TransferredBytes, Transport};
 use crate::{Closed, ConnectError, DatabaseError, Event};
 
@@ -72,6 +73,7 @@ pub(crate) struct Driver {
     accepting: BTreeMap<MessageNumber, oneshot::Sender<Result<MessageNumber, SendError>>>,
     /// Reasons why messages of the outbox cannot be encrypted yet.
     wait_reasons: BTreeMap<MessageNumber, WaitReason>,
+    previews: Previews,
     entropy_added_at: Monotonic,
     closing: Option<Closing>,
     reported_failure: Option<String>,
@@ -117,6 +119,7 @@ impl Driver {
             storing: None,
             accepting: BTreeMap::new(),
             wait_reasons: BTreeMap::new(),
+            previews: Previews::default(),
             entropy_added_at: Monotonic(0),
             closing: None,
             reported_failure: None,
@@ -127,18 +130,22 @@ impl Driver {
         // This value is dropped last, after the database is closed.
         let _finish = FinishOnDrop(Arc::clone(&self.queue));
         let mut driver = self;
-        while driver.turn().await == TaskState::Running {
-            let event = driver.next().await;
-            if let Err(error) = driver.handle(event) {
-                tracing::error!(%error, "the local database failed; the client stops");
-                driver.queue.push(Event::DatabaseFailed(Arc::new(error)));
-                break;
-            }
+        if let Err(error) = driver.take_turns().await {
+            tracing::error!(%error, "the local database failed; the client stops");
+            driver.queue.push(Event::DatabaseFailed(Arc::new(error)));
         }
         if let Some(storing) = driver.storing.take() {
             // The database is closed only when the running transaction has finished.
             drop(storing.await);
         }
+    }
+
+    async fn take_turns(&mut self) -> Result<(), DatabaseError> {
+        while self.turn().await? == TaskState::Running {
+            let event = self.next().await;
+            self.handle(event)?;
+        }
+        Ok(())
     }
 
     /// Waits for the next event. The call can be cancelled without losing an event.
@@ -159,7 +166,8 @@ impl Driver {
     /// no timer is needed. Long waits are split, because tokio's timers stop while the device sleeps.
     fn wake_at(&self) -> Option<Instant> {
         let look = Clock::instant_after(Duration::from_millis(SLEEP_CHECK_INTERVAL_MS));
-        let core = self.core.deadline().map(|at| self.clock.instant(at).min(look));
+        let due = [self.core.deadline(), self.previews.deadline()].into_iter().flatten().min();
+        let core = due.map(|at| self.clock.instant(at).min(look));
         let close = match &self.closing {
             Some(Closing::Until { deadline, .. }) => Some(*deadline),
             Some(Closing::Closed) => return None,
@@ -238,7 +246,7 @@ impl Driver {
     }
 
     /// Runs a turn of the client core, and carries out its outputs.
-    async fn turn(&mut self) -> TaskState {
+    async fn turn(&mut self) -> Result<TaskState, DatabaseError> {
         let mut outputs = Vec::new();
         self.core.turn(self.clock.now(), &mut outputs);
         for output in outputs {
@@ -250,7 +258,16 @@ impl Driver {
         {
             self.core.transmit(outgoing);
         }
+        self.pass_lists().await?;
         self.finish_closing().await
+    }
+
+    /// Passes the lists of conversations to the application that have waited for their previews.
+    async fn pass_lists(&mut self) -> Result<(), DatabaseError> {
+        for list in self.previews.take_due(&self.database, self.clock.now().monotonic).await? {
+            self.queue.push(Event::Machine(list));
+        }
+        Ok(())
     }
 
     async fn perform(&mut self, output: Output) {
@@ -280,7 +297,9 @@ impl Driver {
                     ClientEvent::Settled(settled) => drop(self.wait_reasons.remove(&settled.number)),
                     _ => {}
                 }
-                self.queue.push(Event::Machine(event));
+                if let Some(event) = self.previews.intercept(event, self.clock.now().monotonic) {
+                    self.queue.push(Event::Machine(event));
+                }
             }
         }
     }
@@ -300,16 +319,19 @@ impl Driver {
     /// Advances the shutdown, if one was requested. Disconnects once the client is idle, has stopped, or the deadline
     /// has passed. Returns `Finished` when, after that, all changes are stored and the application has confirmed all
     /// events.
-    async fn finish_closing(&mut self) -> TaskState {
+    async fn finish_closing(&mut self) -> Result<TaskState, DatabaseError> {
         if let Some(Closing::Until { deadline, reply }) = &mut self.closing {
             let is_over = Clock::is_past(*deadline);
-            if !(self.core.is_idle() || self.core.is_stopped() || is_over) {
-                return TaskState::Running;
+            let is_idle = self.core.is_idle() && self.previews.is_empty();
+            if !(is_idle || self.core.is_stopped() || is_over) {
+                return Ok(TaskState::Running);
             }
             let (reply, unsettled) = (reply.take(), self.core.unsettled());
             self.closing = Some(Closing::Closed);
             self.connecting = None;
             self.disconnect().await;
+            self.previews.stop_waiting();
+            self.pass_lists().await?;
             if let Some(reply) = reply {
                 let mut wait_reasons = Vec::new();
                 for reason in self.wait_reasons.values() {
@@ -322,7 +344,8 @@ impl Driver {
         }
         let is_stored = self.storing.is_none() && self.unstored.is_empty();
         let is_closed = matches!(self.closing, Some(Closing::Closed));
-        if is_closed && is_stored && self.queue.is_done() { TaskState::Finished } else { TaskState::Running }
+        let is_finished = is_closed && is_stored && self.queue.is_done();
+        Ok(if is_finished { TaskState::Finished } else { TaskState::Running })
     }
 
     async fn disconnect(&mut self) {

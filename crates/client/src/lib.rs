@@ -119,7 +119,9 @@ mod database;
 mod driver;
 mod error;
 mod events;
+mod first_layout;
 mod options;
+mod previews;
 mod race;
 mod row;
 mod tables;
@@ -147,5 +149,5 @@ pub use iris_types::{
     ReceiptMarkers, ReceiptPage, Refusal, Role, RosterItem, Seq, Settings, SettingsChange, Target, Timestamp,
     Typing, UserId,
 };
-pub use options::{Encryption, Options, Trust};
+pub use options::{Encryption, EncryptionMode, Options, Trust};
 pub use token::TokenSource;

@@ -31,7 +31,8 @@ pub struct Options {
 /// Protection of the messages from the server. The default is end-to-end encryption.
 #[derive(Clone, Debug)]
 pub enum Encryption {
-    /// The device's keys are in the local database.
+    /// The device's keys are in the local database. A device that Iris 0.1 has set up is the exception: it stays in plain
+    /// text until [`crate::Client::start_encrypting`].
     EndToEnd(EncryptionConfig),
     /// The server can read the messages. The client can neither read nor write in encrypted conversations, and refuses
     /// a local database that was used with encryption.
@@ -42,6 +43,21 @@ impl Default for Encryption {
     fn default() -> Self {
         Self::EndToEnd(EncryptionConfig::default())
     }
+}
+
+/// Protection that a running client gives its messages: see [`crate::Client::encryption_mode`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum EncryptionMode {
+    EndToEnd,
+    /// The options say [`Encryption::PlainText`].
+    PlainText,
+    /// The device is older than encryption, and stays in plain text until [`crate::Client::start_encrypting`].
+    #[non_exhaustive]
+    KeptPlain {
+        /// `true` if this start has converted the local database. An application tells its user then.
+        is_first_start: bool,
+    },
 }
 
 /// Root certificates against which the client verifies the server's TLS certificate.

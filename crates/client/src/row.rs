@@ -33,9 +33,12 @@ mod send;
 mod waiting;
 
 pub(crate) use message::{
-    decode_content, decode_message, decode_target, encode_message, encode_own, encode_target, received_id,
+    decode_content, decode_message, decode_target, encode_message, encode_own, encode_target,
+    kind_position_in_message, received_id,
 };
-pub(crate) use send::{decode_settled, decode_unsent, encode_settled, encode_unsent};
+pub(crate) use send::{
+    decode_settled, decode_unsent, encode_settled, encode_unsent, kind_position_in_unsent,
+};
 pub(crate) use waiting::{WaitingRow, decode_waiting, encode_waiting};
 
 #[cfg(test)]

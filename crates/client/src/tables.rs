@@ -15,6 +15,7 @@ pub(crate) const OWNER: TableDefinition<'_, &str, &str> = TableDefinition::new("
 /// Table of single numbers, by name. `layout` is the format version. `cursor` and `fingerprint` are the device's
 /// cursor; `fingerprint` is missing if unknown. `last_number` is the greatest message number assigned. `base` is added
 /// to the server's offsets to get local ones, and is 0 until the server is restored from a backup.
+/// `stays_plain` exists while the device does not encrypt because it is older than encryption.
 pub(crate) const COUNTERS: TableDefinition<'_, &str, u64> = TableDefinition::new("counters");
 /// Messages in the outbox, by their numbers.
 pub(crate) const UNSENT: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("unsent");

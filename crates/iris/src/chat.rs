@@ -18,8 +18,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_client::{
-    Client, ClientEvent, Closed, Encryption, EncryptionConfig, Event, Events, Options, Refusal, TokenSource,
-    Trust, Versions,
+    Client, ClientEvent, Closed, Encryption, EncryptionConfig, EncryptionMode, Event, Events, Options,
+    Refusal, TokenSource, Trust, Versions,
 };
 use iris_console::print_error;
 use iris_server_files::{DevFiles, Ready};
@@ -77,11 +77,18 @@ pub(crate) fn is_full_screen(arguments: &Chat) -> bool {
 fn converse(arguments: &Chat) -> Result<Ended> {
     let options = options(arguments)?;
     // A session has a device of its own.
-    let arguments = &Chat { device: options.device.clone(), ..arguments.clone() };
+    let device = options.device.clone();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
         let state_dir = options.state_dir.clone();
-        let (client, events) = Client::connect(options).await?;
+        // A recovery key has no use without encryption.
+        let (client, events) = if arguments.encrypt || arguments.recovery_file.is_some() {
+            Client::start_encrypting(options).await?
+        } else {
+            Client::connect(options).await?
+        };
+        let plain = client.encryption_mode() != EncryptionMode::EndToEnd;
+        let arguments = &Chat { device, plain, ..arguments.clone() };
         if arguments.sign_out {
             return sign_out::run(&arguments.device, &state_dir, client, events).await;
         }
@@ -108,6 +115,7 @@ const fn final_refusal(event: &Event) -> Option<Refusal> {
 const fn reason(refusal: Refusal) -> &'static str {
     match refusal.code {
         ErrorCode::UnknownUser => "nobody has this user name, or its account is suspended",
+        ErrorCode::EncryptionRequired => "only encrypted messages are allowed here, so start with --encrypt",
         code => code.name(),
     }
 }

@@ -203,6 +203,9 @@ pub(crate) struct Chat {
     /// Do not encrypt end to end: the server can read your messages, and encrypted conversations are closed to you
     #[arg(long)]
     pub(crate) plain: bool,
+    /// Encrypt end to end from now on, on a device that Iris 0.1 has set up. Other devices do so without this option
+    #[arg(long, conflicts_with = "plain")]
+    pub(crate) encrypt: bool,
     /// File with your recovery key, with which this device approves itself; for bots. A missing file is created. With
     /// `iris dev`, one in its directory is used
     #[arg(long, conflicts_with = "plain")]

@@ -207,12 +207,12 @@ fn database_of_another_layout_is_refused_unchanged() {
 #[test]
 fn database_that_was_used_with_encryption_is_refused_for_plain_text() {
     let dir = tempfile::tempdir().unwrap();
-    let open = |encrypts| {
+    let open = |wish| {
         let (database, _) = Database::open(dir.path(), &user("alice"), &device())?;
-        database.claim_encryption(dir.path(), encrypts)
+        database.claim_encryption(dir.path(), wish).map(drop)
     };
-    [false, false, true, true].into_iter().try_for_each(open).unwrap();
-    assert!(matches!(open(false), Err(DatabaseError::Encrypts(_))));
+    [Wish::PlainText, Wish::PlainText, Wish::Default, Wish::Default].into_iter().try_for_each(open).unwrap();
+    assert!(matches!(open(Wish::PlainText), Err(DatabaseError::Encrypts(_))));
 }
 
 #[test]

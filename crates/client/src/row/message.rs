@@ -50,6 +50,22 @@ pub(crate) fn received_id(row: &[u8]) -> Option<[u8; 16]> {
     rest.first_chunk().copied().filter(|_| *kind == RECEIVED)
 }
 
+/// Returns the position of the body's kind in a row of the table `messages`, `None` if the row is damaged.
+pub(crate) fn kind_position_in_message(row: &[u8]) -> Option<usize> {
+    let mut reader = Reader(row);
+    let is_received = reader.byte()? == RECEIVED;
+    reader.id()?;
+    if is_received {
+        reader.user()?;
+        reader.peer()?;
+        reader.optional(Reader::text)?;
+    } else {
+        reader.target()?;
+    }
+    reader.time()?;
+    Some(row.len() - reader.0.len())
+}
+
 pub(crate) fn encode_own(message: &OwnMessage) -> Vec<u8> {
     let mut row = Vec::with_capacity(64 + message.body.bytes().len());
     row.push(OWN);

@@ -45,6 +45,13 @@ pub(crate) fn decode_unsent(number: MessageNumber, row: &[u8]) -> Option<UnsentM
     Some(UnsentMessage { number, to, id, id_given, reference, durability, is_queued, body: row.body(kind)? })
 }
 
+/// Returns the position of the body's kind in a row of the table `unsent`, `None` if the row is damaged.
+pub(crate) fn kind_position_in_unsent(row: &[u8]) -> Option<usize> {
+    let mut reader = Reader(row);
+    reader.target()?;
+    Some(row.len() - reader.0.len())
+}
+
 pub(crate) fn encode_settled(settled: &SettledMessage) -> Vec<u8> {
     let mut row = Vec::new();
     put_target(&mut row, &settled.to);

@@ -6,4 +6,6 @@ mod words;
 #[cfg(feature = "tui")]
 pub(super) use commands::Command;
 pub(super) use commands::{COMMANDS, parse};
-pub(super) use words::{answer, asks, confirmation, obstacle, remark, status, waits, warning, without_text};
+pub(super) use words::{
+    answer, asks, confirmation, kept_plain, obstacle, remark, status, waits, warning, without_text,
+};

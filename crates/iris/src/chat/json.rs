@@ -13,13 +13,14 @@ use iris_client::{
     PresenceTarget, Query, QueryError, QueryNumber, Refusal, Target, UserId,
 };
 use iris_client_json::{About, BadCommand, Command, Line, Place, reference_bytes};
+use iris_console::print_error;
 use iris_types::limits::QUERIES_MAX;
 use iris_types::request::Request;
 use serde_json::Value;
 
 use self::output::Output;
 use self::writer::Writer;
-use super::{Ended, QUIT_TIME_LIMIT, final_refusal, input};
+use super::{Ended, QUIT_TIME_LIMIT, encryption, final_refusal, input};
 use crate::cli::Chat;
 
 /// Maximum time that `iris chat --json` waits for its script to read the remaining events, before it ends.
@@ -31,6 +32,9 @@ const LAST_EVENTS_TIME: Duration = Duration::from_millis(50);
 /// Runs until the script sends `quit`, closes the input or stops reading the output, or until the server refuses the
 /// device for good.
 pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) -> Result<Ended> {
+    if let Some(news) = encryption::kept_plain(client.encryption_mode()) {
+        print_error!("iris: {news}");
+    }
     let output = Output::new(arguments.confirm);
     let mut script = Script {
         client,

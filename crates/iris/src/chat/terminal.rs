@@ -48,6 +48,9 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
         contact: None,
     };
     screen.welcome();
+    if let Some(news) = encryption::kept_plain(client.encryption_mode()) {
+        print_line!("* {news}");
+    }
     let mut refusal = None;
     let mut lines = input::lines();
     while refusal.is_none() {

@@ -54,6 +54,7 @@ pub(super) async fn run(arguments: &Chat, client: Client, events: Events) -> Res
     let mut app = App::new(arguments.user.clone(), arguments.device.clone(), arguments.to.clone(), calendar);
     app.encryption.is_off = arguments.plain;
     app.encryption.has_recovery_file = super::has_recovery_file(arguments);
+    app.encryption.news = super::encryption::kept_plain(client.encryption_mode());
     let mut screen = Screen { app, client, events, rendered_at: None };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;

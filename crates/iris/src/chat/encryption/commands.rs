@@ -77,7 +77,9 @@ impl Command {
         shown: Option<&Contact>,
     ) -> Result<EncryptionQuery, String> {
         Ok(match (self, open) {
-            _ if !encrypts => return Err("This client was started with --plain, and has no keys.".to_owned()),
+            _ if !encrypts => {
+                return Err("This device does not encrypt. Start it with --encrypt to change that.".to_owned());
+            }
             (Self::Ask(query), _) => query,
             (Self::Compared(is_compared), _) => {
                 let Contact { user, safety_number, .. } =

@@ -2,11 +2,19 @@
 
 use iris_client::{
     Alarm, BodyKind, Contact, ContactTrust, ConversationEncryption, DeviceId, DeviceState, EncryptionEvent,
-    EncryptionStatus, OwnDevice, UserId, WaitReason,
+    EncryptionMode, EncryptionStatus, OwnDevice, UserId, WaitReason,
 };
 
 /// Groups of digits in one line of a safety number.
 const GROUPS_IN_A_LINE: usize = 4; // layout
+
+/// Returns the sentences for the first start of a device that is older than encryption. `None` at all other starts.
+pub(crate) fn kept_plain(mode: EncryptionMode) -> Option<&'static str> {
+    matches!(mode, EncryptionMode::KeptPlain { is_first_start: true, .. }).then_some(
+        "Iris can now encrypt end to end. This device goes on without that, as before. To turn it on for good, start \
+         once with --encrypt, and do the same on your other devices.",
+    )
+}
 
 /// Returns the reason why the device neither sends nor receives until the user acts. `None` if there is none. It leaves out
 /// the approval code, which is a secret, so it may end in a log.
@@ -201,7 +209,9 @@ pub(crate) const fn remark(kind: BodyKind, encrypts: bool) -> &'static str {
 pub(crate) fn without_text(author: &str, kind: BodyKind, encrypts: bool) -> String {
     match kind {
         BodyKind::ENCRYPTED if encrypts => format!("Waiting for this message from {author}"),
-        BodyKind::ENCRYPTED => format!("{author} sent an encrypted message, which --plain cannot read"),
+        BodyKind::ENCRYPTED => {
+            format!("{author} sent an encrypted message, which this device cannot read without --encrypt")
+        }
         BodyKind::NO_KEY => format!("This device has no key for this message from {author}"),
         BodyKind::REJECTED => {
             format!("A message in the name of {author} is forged or not encrypted, and is hidden")

@@ -61,8 +61,18 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &App) -> RenderResult {
 }
 
 fn banner_lines(app: &App, columns: usize) -> Vec<Line<'static>> {
-    let lines = app.banner().into_iter().flat_map(|sentence| wrap(&sentence, columns.saturating_sub(2)));
-    lines.map(|line| Line::from(format!(" {line}"))).collect()
+    let lines_of = |sentence: &str| {
+        wrap(sentence, columns.saturating_sub(2)).into_iter().map(|line| Line::from(format!(" {line}")))
+    };
+    let mut lines: Vec<Line<'static>> = app.banner().iter().flat_map(|sentence| lines_of(sentence)).collect();
+    if let Some(news) = app.encryption.news {
+        // News is no warning, so it does not have the banner's colours.
+        let sentence = format!("{news} (/dismiss hides this)");
+        let calm =
+            |line: Line<'static>| Line::from(format!("{:columns$}", line.to_string())).style(Style::reset());
+        lines.extend(lines_of(&sentence).map(calm));
+    }
+    lines
 }
 
 fn draw_head(frame: &mut Frame<'_>, app: &App, area: Rect) {

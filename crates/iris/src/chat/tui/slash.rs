@@ -41,7 +41,7 @@ const COMMANDS: [(&str, &str, &str); 33] = [
     ("devices", "", "your devices"),
     ("rename", "DEVICE LABEL", "what people see of one of them"),
     ("revoke", "DEVICE", "end one of them, for ever"),
-    ("dismiss", "", "hide the warning at the top"),
+    ("dismiss", "", "hide the warning or news at the top"),
     ("help", "", "this"),
     ("quit", "", "leave; what is not sent yet waits for you"),
 ];

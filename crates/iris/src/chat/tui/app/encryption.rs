@@ -17,8 +17,10 @@ use crate::chat::encryption::{self, Command};
 /// The screen's knowledge about the encryption of this device.
 #[derive(Debug, Default)]
 pub(crate) struct EncryptionState {
-    /// `true` with `--plain`.
+    /// `true` if the device does not encrypt.
     pub(crate) is_off: bool,
+    /// Sentences that are no warning, and stay until the user dismisses them.
+    pub(crate) news: Option<&'static str>,
     pub(crate) has_recovery_file: bool,
     status: Option<EncryptionStatus>,
     /// Devices that ask for approval.
@@ -34,6 +36,13 @@ impl EncryptionState {
     /// Returns `true` once the client has reported that it encrypts, which is its first event.
     pub(crate) const fn is_on(&self) -> bool {
         self.status.is_some()
+    }
+
+    /// Hides the oldest warning, or else the news.
+    pub(super) fn dismiss(&mut self) {
+        if self.warnings.pop_front().is_none() {
+            self.news = None;
+        }
     }
 }
 
