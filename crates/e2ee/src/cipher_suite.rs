@@ -282,4 +282,6 @@ impl HpkeContextR for NoContext {
 }
 
 #[cfg(test)]
+mod published_tests;
+#[cfg(test)]
 pub(crate) mod tests;

@@ -1,46 +1,29 @@
-//! Published vectors through the cipher suite. `tests/vectors/README.md` names their sources.
+//! The primitives of the cipher suite against AWS-LC, which shares no code with them, and against inputs that an attacker
+//! would choose.
 
 #![allow(clippy::unwrap_used)]
 
-use std::convert::Infallible;
-
-use chacha20::rand_core::{TryCryptoRng, TryRng};
-use curve25519_dalek::MontgomeryPoint;
+use aws_lc_rs::signature::{self, Ed25519KeyPair, KeyPair};
+use aws_lc_rs::{aead, agreement, hmac as reference_hmac};
 use curve25519_dalek::constants::EIGHT_TORSION;
-use mls_rs::MlsMessage;
-use mls_rs::identity::basic::BasicIdentityProvider;
+use curve25519_dalek::{EdwardsPoint, MontgomeryPoint, Scalar};
 use mls_rs::mls_rs_codec::MlsEncode;
-use mls_rs_core::key_package::KeyPackageData;
-use serde_json::Value;
 
 use super::*;
 use crate::crypto::XWingKey;
-use crate::mls;
 
-const RFC_9180: &str = include_str!("../../tests/vectors/rfc9180.json");
-const RFC_9420: &str = include_str!("../../tests/vectors/rfc9420.json");
-const WYCHEPROOF: &str = include_str!("../../tests/vectors/wycheproof.json");
+/// Lengths around the block sizes of Poly1305, ChaCha20 and SHA-256, and of their vector instructions.
+const LENGTHS: [usize; 16] = [0, 1, 15, 16, 17, 31, 32, 55, 56, 63, 64, 65, 128, 255, 257, 1_025];
 
-fn cases(file: &str, name: &str) -> Vec<Value> {
-    let cases = serde_json::from_str::<Value>(file).unwrap()[name].as_array().unwrap().clone();
-    assert!(!cases.is_empty());
-    cases
-}
-
-fn hex(value: &Value) -> Vec<u8> {
-    let text = value.as_str().unwrap();
-    (0..text.len()).step_by(2).map(|at| u8::from_str_radix(&text[at..at + 2], 16).unwrap()).collect()
-}
-
-fn suite() -> Suite {
+pub(super) fn suite() -> Suite {
     Suite::new(&mut Random::from_seed(&[1; 32]))
 }
 
-fn vector(bytes: &[u8]) -> Vec<u8> {
+pub(super) fn vector(bytes: &[u8]) -> Vec<u8> {
     bytes.to_vec().mls_encode_to_vec().unwrap()
 }
 
-fn labelled(label: &str, content: &[u8]) -> Vec<u8> {
+pub(super) fn labelled(label: &str, content: &[u8]) -> Vec<u8> {
     [vector(format!("MLS 1.0 {label}").as_bytes()), vector(content)].concat()
 }
 
@@ -55,112 +38,51 @@ pub(crate) fn export(exporter_secret: &[u8], label: &str, context: &[u8]) -> Vec
     expand_with_label(&expand_with_label(exporter_secret, label, &[]), "exported", &sha256(context))
 }
 
-/// A generator that returns the given bytes.
-struct Fixed(Vec<u8>);
-
-impl TryRng for Fixed {
-    type Error = Infallible;
-
-    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
-        panic!("only bytes are drawn")
-    }
-
-    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
-        panic!("only bytes are drawn")
-    }
-
-    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
-        bytes.copy_from_slice(&self.0);
-        Ok(())
-    }
+/// Returns bytes that look random, and depend only on the arguments.
+fn noise(seed: u8, length: usize) -> Vec<u8> {
+    (0..length).map(|at| sha256(&[&[seed][..], &at.to_be_bytes()].concat())[0]).collect()
 }
 
-impl TryCryptoRng for Fixed {}
-
-#[test]
-fn hpke_gives_the_bytes_of_rfc_9180() {
-    for case in cases(RFC_9180, "base") {
-        let [info, aad, plaintext] = ["info", "aad", "pt"].map(|name| hex(&case[name]));
-        let (secret, public) = suite().kem_derive(&hex(&case["ikmR"])).unwrap();
-        assert_eq!(*public, hex(&case["pkRm"]));
-        let encrypted =
-            hpke_encrypt(&public, (&info, &aad), &plaintext, &mut Fixed(hex(&case["ikmE"]))).unwrap();
-        assert_eq!((&encrypted.kem_output, &encrypted.ciphertext), (&hex(&case["enc"]), &hex(&case["ct"])));
-        assert_eq!(*suite().hpke_open(&encrypted, &secret, &public, &info, Some(&aad)).unwrap(), plaintext);
-        assert!(suite().hpke_open(&encrypted, &secret, &public, &info, None).is_err());
-    }
+/// Returns inputs of one length: all bits clear, all bits set, and noise. The first two cause the longest carries.
+fn patterns(length: usize) -> [Vec<u8>; 3] {
+    [vec![0; length], vec![0xff; length], noise(7, length)]
 }
 
-#[test]
-fn labelled_operations_give_the_bytes_of_rfc_9420() {
-    let label = |case: &Value| case["label"].as_str().unwrap().to_owned();
-    for all in cases(RFC_9420, "crypto-basics") {
-        let case = &all["ref_hash"];
-        let input = [vector(label(case).as_bytes()), vector(&hex(&case["value"]))].concat();
-        assert_eq!(suite().hash(&input).unwrap(), hex(&case["out"]));
-
-        let case = &all["expand_with_label"];
-        assert_eq!(
-            expand_with_label(&hex(&case["secret"]), &label(case), &hex(&case["context"])),
-            hex(&case["out"])
-        );
-
-        let case = &all["sign_with_label"];
-        let (content, secret) = (labelled(&label(case), &hex(&case["content"])), hex(&case["priv"]).into());
-        assert_eq!(suite().sign(&secret, &content).unwrap(), hex(&case["signature"]));
-        assert_eq!(*suite().signature_key_derive_public(&secret).unwrap(), hex(&case["pub"]));
-
-        let case = &all["encrypt_with_label"];
-        let encrypted =
-            HpkeCiphertext { kem_output: hex(&case["kem_output"]), ciphertext: hex(&case["ciphertext"]) };
-        let info = labelled(&label(case), &hex(&case["context"]));
-        let plaintext =
-            suite().hpke_open(&encrypted, &hex(&case["priv"]).into(), &hex(&case["pub"]).into(), &info, None);
-        assert_eq!(*plaintext.unwrap(), hex(&case["plaintext"]));
-    }
+/// Returns the bytes once for each bit, with that bit flipped.
+fn flips(bytes: &[u8]) -> impl Iterator<Item = Vec<u8>> {
+    (0..bytes.len() * 8).map(|bit| {
+        let mut flipped = bytes.to_vec();
+        flipped[bit / 8] ^= 1 << (bit % 8);
+        flipped
+    })
 }
 
-#[test]
-fn key_schedule_gives_the_secrets_of_rfc_9420() {
-    for case in cases(RFC_9420, "key-schedule") {
-        let mut init = hex(&case["initial_init_secret"]);
-        for epoch in case["epochs"].as_array().unwrap() {
-            let context = hex(&epoch["group_context"]);
-            let extracted = suite().kdf_extract(&init, &hex(&epoch["commit_secret"])).unwrap();
-            let joiner = expand_with_label(&extracted, "joiner", &context);
-            let extracted = suite().kdf_extract(&joiner, &hex(&epoch["psk_secret"])).unwrap();
-            let secret = expand_with_label(&extracted, "epoch", &context);
-            let (exporter, wanted) = (expand_with_label(&secret, "exporter", &[]), &epoch["exporter"]);
-            assert_eq!(
-                export(&exporter, wanted["label"].as_str().unwrap(), &hex(&wanted["context"])),
-                hex(&wanted["secret"])
-            );
-            init = expand_with_label(&secret, "init", &[]);
-        }
-    }
+/// Adds two little-endian numbers of 256 bits. `None` if the sum is too large.
+fn add(one: [u8; 32], other: [u8; 32]) -> Option<[u8; 32]> {
+    let mut carry = 0;
+    let sum = std::array::from_fn(|at| {
+        let digit = u16::from(one[at]) + u16::from(other[at]) + carry;
+        carry = digit >> 8;
+        digit.to_le_bytes()[0]
+    });
+    (carry == 0).then_some(sum)
 }
 
-#[test]
-fn welcomes_of_rfc_9420_lead_to_their_epoch() {
-    for case in cases(RFC_9420, "passive-client-welcome") {
-        let package = MlsMessage::from_bytes(&hex(&case["key_package"])).unwrap().into_key_package().unwrap();
-        let builder =
-            mls_rs::Client::builder().crypto_provider(suite()).identity_provider(BasicIdentityProvider);
-        let signer = hex(&case["signature_priv"]).into();
-        let client =
-            builder.signing_identity(package.signing_identity().clone(), signer, CIPHER_SUITE).build();
-        let [init, leaf] = ["init_priv", "encryption_priv"].map(|name| hex(&case[name]).into());
-        let secrets = KeyPackageData::new(package.mls_encode_to_vec().unwrap(), init, leaf, u64::MAX);
-        client.key_package_store().insert(package.to_reference(&suite()).unwrap().to_vec(), secrets);
-        let tree =
-            case["ratchet_tree"].is_string().then(|| mls::read_tree(&hex(&case["ratchet_tree"])).unwrap());
-        let welcome = MlsMessage::from_bytes(&hex(&case["welcome"])).unwrap();
-        let (group, _) = client.join_group(tree, &welcome, None).unwrap();
-        assert_eq!(
-            group.epoch_authenticator().unwrap().as_bytes(),
-            hex(&case["initial_epoch_authenticator"])
-        );
-    }
+fn number(value: u8) -> [u8; 32] {
+    Scalar::from(value).to_bytes()
+}
+
+/// Returns 2^255 - 19 + `offset`: the prime of Curve25519, or a number near it.
+fn near_prime(offset: i8) -> [u8; 32] {
+    let mut bytes = [0xff; 32];
+    bytes[0] = 0xed_u8.checked_add_signed(offset).unwrap();
+    bytes[31] = 0x7f;
+    bytes
+}
+
+fn with_highest_bit(mut point: [u8; 32]) -> [u8; 32] {
+    point[31] |= 0x80;
+    point
 }
 
 /// Encrypts by HPKE, given the result of the Diffie-Hellman operation. The suite does not offer that operation by itself.
@@ -190,32 +112,109 @@ fn encrypt_with_shared_secret(shared: &[u8], ephemeral: &[u8], recipient: &[u8])
     }
 }
 
-#[test]
-fn x25519_agrees_with_wycheproof_and_refuses_every_point_of_small_order() {
+/// Tries an X25519 key in each place where the suite takes one. Returns for each place if it is accepted. `shared` is its
+/// secret with the key `secret`.
+fn acceptance(public: [u8; 32], secret: [u8; 32], shared: &[u8]) -> [bool; 4] {
     let x_wing = XWingKey::of(&Secret::new(&[2; 32])).to_bytes();
-    let mut small = 0;
-    for case in cases(WYCHEPROOF, "x25519") {
-        let [public, secret, shared] = ["public", "private", "shared"].map(|name| hex(&case[name]));
-        let is_valid = shared != [0; 32];
-        small += usize::from(!is_valid);
-        let own = MontgomeryPoint::mul_base_clamped(secret.clone().try_into().unwrap()).0.to_vec();
-        let encrypted = encrypt_with_shared_secret(&shared, &public, &own);
-        let accepted = [
-            suite().hpke_open(&encrypted, &secret.into(), &own.into(), &[], None).is_ok(),
-            suite().kem_public_key_validate(&public.clone().into()).is_ok(),
-            suite().hpke_seal(&public.clone().into(), &[], None, b"text").is_ok(),
-            XWingKey::from_bytes(&[&x_wing[..x_wing.len() - 32], &public].concat()).is_some(),
-        ];
-        assert_eq!(accepted, [is_valid; 4], "case {}", case["tcId"]);
-    }
-    assert_eq!(small, 31);
+    let own = MontgomeryPoint::mul_base_clamped(secret).0.to_vec();
+    let encrypted = encrypt_with_shared_secret(shared, &public, &own);
+    [
+        suite().hpke_open(&encrypted, &secret.to_vec().into(), &own.into(), &[], None).is_ok(),
+        suite().kem_public_key_validate(&public.to_vec().into()).is_ok(),
+        suite().hpke_seal(&public.to_vec().into(), &[], None, b"text").is_ok(),
+        XWingKey::from_bytes(&[&x_wing[..x_wing.len() - 32], &public].concat()).is_some(),
+    ]
 }
 
 #[test]
-fn ed25519_agrees_with_wycheproof() {
-    for case in cases(WYCHEPROOF, "ed25519") {
-        let verified = suite().verify(&hex(&case["pk"]).into(), &hex(&case["sig"]), &hex(&case["msg"]));
-        assert_eq!(verified.is_ok(), case["result"] == "valid", "case {}", case["tcId"]);
+fn x25519_agrees_with_aws_lc_on_the_curve_its_twist_and_reducible_encodings() {
+    let small = (2..12).map(number);
+    let large = [-3, -2, 2, 3, 18].map(near_prime);
+    let random = (0..6).map(|seed| noise(seed, 32).try_into().unwrap());
+    let points: Vec<[u8; 32]> = small.chain(large).chain(random).collect();
+    let on_twist = points.iter().filter(|point| MontgomeryPoint(**point).to_edwards(0).is_none()).count();
+    assert!(on_twist > 0 && on_twist < points.len());
+    for public in points.into_iter().flat_map(|point| [point, with_highest_bit(point)]) {
+        for secret in patterns(32) {
+            let own = agreement::PrivateKey::from_private_key(&agreement::X25519, &secret).unwrap();
+            let other = agreement::UnparsedPublicKey::new(&agreement::X25519, public);
+            let shared = agreement::agree(&own, other, (), |shared| Ok(shared.to_vec())).unwrap();
+            assert_eq!(acceptance(public, secret.try_into().unwrap(), &shared), [true; 4], "{public:02x?}");
+        }
+    }
+}
+
+#[test]
+fn x25519_refuses_every_encoding_of_a_point_of_small_order() {
+    // The curve has 0, 1 and two values of order 8. Its twist adds -1. 0 and 1 have a second encoding above the prime.
+    let on_curve = EIGHT_TORSION.map(|point| point.to_montgomery().0);
+    let points = on_curve.into_iter().chain([-1, 0, 1].map(near_prime));
+    let all: std::collections::BTreeSet<_> =
+        points.flat_map(|point| [point, with_highest_bit(point)]).collect();
+    assert_eq!(all.len(), 14);
+    for public in all {
+        assert_eq!(MontgomeryPoint(public).mul_clamped([9; 32]).0, [0; 32]);
+        assert_eq!(acceptance(public, [9; 32], &[0; 32]), [false; 4], "{public:02x?}");
+    }
+}
+
+fn is_signature(key: &[u8], signature: &[u8], message: &[u8]) -> bool {
+    suite().verify(&key.to_vec().into(), signature, message).is_ok()
+}
+
+#[test]
+fn ed25519_agrees_with_aws_lc() {
+    for seed in patterns(32) {
+        let reference = Ed25519KeyPair::from_seed_unchecked(&seed).unwrap();
+        let public = suite().signature_key_derive_public(&seed.clone().into()).unwrap();
+        assert_eq!(*public, reference.public_key().as_ref());
+        for message in LENGTHS.map(|length| noise(1, length)) {
+            let signature = suite().sign(&seed.clone().into(), &message).unwrap();
+            assert_eq!(signature, reference.sign(&message).as_ref());
+            assert!(is_signature(&public, &signature, &message));
+        }
+    }
+}
+
+#[test]
+fn ed25519_refuses_every_other_form_of_a_signature() {
+    let pair = Ed25519KeyPair::from_seed_unchecked(&[3; 32]).unwrap();
+    let key = pair.public_key().as_ref();
+    let good = pair.sign(b"text").as_ref().to_vec();
+    let (point, scalar) = good.split_at(32);
+    let order = add((-Scalar::ONE).to_bytes(), number(1)).unwrap();
+
+    let mut bad: Vec<Vec<u8>> = flips(&good).collect();
+    bad.extend((0..good.len()).map(|length| good[..length].to_vec()));
+    bad.extend([[&good[..], &[0]].concat(), [&[0], &good[..]].concat(), [&good[..], key].concat()]);
+    // These scalars satisfy the equation, too.
+    let congruent = std::iter::successors(add(scalar.try_into().unwrap(), order), |last| add(*last, order));
+    bad.extend(congruent.map(|scalar| [point, &scalar].concat()));
+    let special = [number(0), number(1), order, near_prime(0), near_prime(1), with_highest_bit(number(1))];
+    bad.extend(special.iter().flat_map(|point| special.map(|scalar| [*point, scalar].concat())));
+
+    assert!(is_signature(key, &good, b"text"));
+    for signature in bad {
+        assert!(!is_signature(key, &signature, b"text"), "{signature:02x?}");
+    }
+    assert!(flips(b"text").all(|message| !is_signature(key, &good, &message)));
+    assert!(flips(key).all(|key| !is_signature(&key, &good, b"text")));
+}
+
+#[test]
+fn ed25519_refuses_the_neutral_point_as_commitment() {
+    use sha2::{Digest, Sha512};
+
+    // The owner of a key can satisfy the equation with the nonce 0, in each encoding of the neutral point.
+    let secret = Scalar::from(77_u8);
+    let key = EdwardsPoint::mul_base(&secret).compress().0;
+    for point in [number(1), near_prime(1), with_highest_bit(number(1))] {
+        let challenge =
+            Scalar::from_bytes_mod_order_wide(&Sha512::digest([&point[..], &key, b"text"].concat()).into());
+        let forged = [point, (challenge * secret).to_bytes()].concat();
+        let lax = signature::UnparsedPublicKey::new(&signature::ED25519, key).verify(b"text", &forged);
+        assert_eq!(lax.is_ok(), point == number(1));
+        assert!(!is_signature(&key, &forged, b"text"));
     }
 }
 
@@ -233,34 +232,88 @@ fn no_signature_is_valid_for_a_key_of_small_order() {
 }
 
 #[test]
-fn chacha20_poly1305_agrees_with_wycheproof() {
-    for case in cases(WYCHEPROOF, "chacha20_poly1305") {
-        let [key, nonce, aad, plaintext] = ["key", "iv", "aad", "msg"].map(|name| hex(&case[name]));
-        let (ciphertext, is_valid) =
-            ([hex(&case["ct"]), hex(&case["tag"])].concat(), case["result"] == "valid");
-        let decrypted = suite().aead_open(&key, &ciphertext, Some(&aad), &nonce).ok();
-        assert_eq!(decrypted.as_deref(), is_valid.then_some(&plaintext), "case {}", case["tcId"]);
-        let encrypted = suite().aead_seal(&key, &plaintext, Some(&aad), &nonce).ok();
-        assert_eq!(encrypted == Some(ciphertext), is_valid, "case {}", case["tcId"]);
+fn chacha20_poly1305_agrees_with_aws_lc() {
+    let key = noise(2, 32);
+    let nonce = noise(3, NONCE_BYTES);
+    let reference = aead::LessSafeKey::new(aead::UnboundKey::new(&aead::CHACHA20_POLY1305, &key).unwrap());
+    let reference_seal = |plaintext: &[u8], aad: &[u8]| {
+        let mut sealed = plaintext.to_vec();
+        let nonce = aead::Nonce::try_assume_unique_for_key(&nonce).unwrap();
+        reference.seal_in_place_append_tag(nonce, aead::Aad::from(aad), &mut sealed).unwrap();
+        sealed
+    };
+    for length in LENGTHS {
+        // Poly1305 reads the ciphertext, so that has to have the pattern. Encrypting the pattern gives its plaintext.
+        for pattern in patterns(length) {
+            let plaintext = &reference_seal(&pattern, &[])[..length];
+            for aad in [&[][..], &[0xff; 16], &pattern] {
+                let sealed = suite().aead_seal(&key, plaintext, Some(aad), &nonce).unwrap();
+                assert_eq!(sealed, reference_seal(plaintext, aad));
+                assert_eq!(sealed[..length], pattern);
+                assert_eq!(*suite().aead_open(&key, &sealed, Some(aad), &nonce).unwrap(), plaintext);
+            }
+        }
     }
 }
 
 #[test]
-fn hkdf_and_hmac_agree_with_wycheproof() {
-    for case in cases(WYCHEPROOF, "hkdf_sha256") {
-        let key = suite().kdf_extract(&hex(&case["salt"]), &hex(&case["ikm"])).unwrap();
-        let output =
-            suite().kdf_expand(&key, &hex(&case["info"]), case["size"].as_u64().unwrap() as usize).ok();
-        assert_eq!(
-            output.as_deref(),
-            (case["result"] == "valid").then_some(&hex(&case["okm"])),
-            "case {}",
-            case["tcId"]
-        );
+fn chacha20_poly1305_refuses_any_change_and_any_other_size() {
+    let key = noise(2, 32);
+    let nonce = noise(3, NONCE_BYTES);
+    let sealed = suite().aead_seal(&key, b"text", Some(b"aad"), &nonce).unwrap();
+    let opens = |key: &[u8], sealed: &[u8], aad: &[u8], nonce: &[u8]| {
+        suite().aead_open(key, sealed, Some(aad), nonce).is_ok()
+    };
+    assert!(opens(&key, &sealed, b"aad", &nonce));
+    assert!(flips(&key).all(|key| !opens(&key, &sealed, b"aad", &nonce)));
+    assert!(flips(&sealed).all(|sealed| !opens(&key, &sealed, b"aad", &nonce)));
+    assert!(flips(b"aad").all(|aad| !opens(&key, &sealed, &aad, &nonce)));
+    assert!(flips(&nonce).all(|nonce| !opens(&key, &sealed, b"aad", &nonce)));
+    assert!((0..sealed.len()).all(|length| !opens(&key, &sealed[..length], b"aad", &nonce)));
+    for length in [0, 8, 11, 13, 16, 24] {
+        assert!(suite().aead_seal(&key, b"text", None, &noise(3, length)).is_err());
+        assert!(suite().aead_seal(&noise(2, length), b"text", None, &nonce).is_err());
+        assert!(!opens(&key, &sealed, b"aad", &noise(3, length)));
     }
-    for case in cases(WYCHEPROOF, "hmac_sha256") {
-        let tag = suite().mac(&hex(&case["key"]), &hex(&case["msg"])).unwrap();
-        assert_eq!(tag.starts_with(&hex(&case["tag"])), case["result"] == "valid", "case {}", case["tcId"]);
+}
+
+#[test]
+fn hmac_agrees_with_aws_lc() {
+    for key in LENGTHS.map(|length| noise(4, length)) {
+        let reference = reference_hmac::Key::new(reference_hmac::HMAC_SHA256, &key);
+        for message in LENGTHS.map(|length| noise(5, length)) {
+            assert_eq!(
+                suite().mac(&key, &message).unwrap(),
+                reference_hmac::sign(&reference, &message).as_ref()
+            );
+        }
+    }
+}
+
+#[test]
+fn hkdf_agrees_with_aws_lc_up_to_its_longest_output() {
+    const OUTPUT_BYTES_MAX: usize = 255 * 32;
+
+    struct Length(usize);
+
+    impl aws_lc_rs::hkdf::KeyType for Length {
+        fn len(&self) -> usize {
+            self.0
+        }
+    }
+
+    for length in [0, 1, 32, 64, 65, 80] {
+        let salt = noise(6, length);
+        let input = noise(7, length + 1);
+        let info = noise(8, length);
+        let key = suite().kdf_extract(&salt, &input).unwrap();
+        let reference = aws_lc_rs::hkdf::Salt::new(aws_lc_rs::hkdf::HKDF_SHA256, &salt).extract(&input);
+        for size in [1, 31, 32, 33, 64, OUTPUT_BYTES_MAX] {
+            let mut expected = vec![0; size];
+            reference.expand(&[&info], Length(size)).unwrap().fill(&mut expected).unwrap();
+            assert_eq!(*suite().kdf_expand(&key, &info, size).unwrap(), expected);
+        }
+        assert!(suite().kdf_expand(&key, &info, OUTPUT_BYTES_MAX + 1).is_err());
     }
 }
 
