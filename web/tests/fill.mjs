@@ -1,13 +1,20 @@
-// Fills a conversation fast: the protocol by its own codec, without a client's outbox.
-import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+// Fills a conversation fast: frames as in docs/protocol.md, without a client's outbox.
 import { WebSocket } from 'ws';
 
-const VECTORS = new URL('../../target/web/vectors/', import.meta.url);
 const BATCH = 512;
+const [HELLO, AUTHENTICATE, SEND_BATCH] = [0x01, 0x02, 0x20];
+const [SERVER_HELLO, READY, SENT, ANSWER_BATCH] = [0x81, 0x82, 0x84, 0xa0];
+const TEXT = 1;
 
-function hex(bytes) {
-  return Buffer.from(bytes).toString('hex');
+/** A big-endian number of `size` bytes. */
+function integer(size, value) {
+  return Buffer.from(value.toString(16).padStart(2 * size, '0'), 'hex');
+}
+
+/** A text or bytes behind their length, which has `size` bytes. */
+function sized(size, value) {
+  const bytes = Buffer.from(value);
+  return Buffer.concat([integer(size, bytes.length), bytes]);
 }
 
 /** A UUID of version 7, dated now. */
@@ -17,33 +24,33 @@ function messageId() {
   id.writeUIntBE(Date.now(), 0, 6);
   id[6] = 0x70 | (id[6] & 0x0f);
   id[8] = 0x80 | (id[8] & 0x3f);
-  return hex(id);
+  return id;
 }
 
 /** Sends `count` texts from one user to another, numbered from 1. */
 export async function fill(server, user, to, count, text = (number) => `message ${number}`) {
-  const codec = await import(new URL('iris_client_web.js', VECTORS).href);
-  await codec.default({ module_or_path: readFileSync(new URL('iris_client_web_bg.wasm', VECTORS)) });
   const token = await server.token(user);
   const socket = new WebSocket(server.socket);
-  const send = (frame, fields) => socket.send(codec.vectorBytes('client', frame, JSON.stringify(fields)));
+  const send = (opcode, ...fields) => socket.send(Buffer.concat([integer(1, opcode), sized(2, Buffer.concat(fields))]));
   let sent = 0;
   let answered = 0;
   const more = () => {
     const items = [];
     for (; sent < count && items.length < BATCH; sent += 1) {
-      items.push({ request: (sent % BATCH) + 1, id: messageId(), previous: null, to, body: { kind: 1, text: text(sent + 1) } });
+      const hasPrevious = integer(1, 0);
+      const body = [integer(1, TEXT), sized(2, text(sent + 1))];
+      items.push(Buffer.concat([integer(4, (sent % BATCH) + 1), messageId(), hasPrevious, sized(1, to), ...body]));
     }
-    if (items.length > 0) send('SendBatch', { items });
+    send(SEND_BATCH, integer(2, items.length), ...items);
   };
   await new Promise((resolve, reject) => {
-    const take = (bytes) => {
-      const { frame, fields } = JSON.parse(codec.vectorFields('server', bytes));
-      if (frame === 'Ready') more();
-      else if (frame === 'Batch' || frame === 'Sent') answered += frame === 'Sent' ? 1 : fields.items.length;
-      else if (frame !== 'ServerHello') reject(new Error(`${frame} ${JSON.stringify(fields)}`));
+    const take = (frame) => {
+      if (frame[0] === SERVER_HELLO) return;
+      if (frame[0] === SENT) answered += 1;
+      else if (frame[0] === ANSWER_BATCH) answered += frame.readUInt16BE(3);
+      else if (frame[0] !== READY) reject(new Error(`unexpected frame ${frame.toString('hex')}`));
       if (answered === count) resolve();
-      else if (frame !== 'Ready' && answered === sent && sent > 0) more();
+      else if (answered === sent) more();
     };
     socket.on('message', (data) => {
       for (let at = 0; at < data.length; ) {
@@ -54,11 +61,11 @@ export async function fill(server, user, to, count, text = (number) => `message 
     });
     socket.on('error', reject);
     socket.on('open', () => {
-      send('Hello', { versions: 2, capabilities: 0 });
-      const nonce = hex(crypto.getRandomValues(new Uint8Array(16)));
-      send('Authenticate', { token, device: 'filler', nonce, at: Date.now() });
+      const [versions, capabilities] = [integer(4, 2), integer(4, 0)];
+      send(HELLO, versions, capabilities);
+      const nonce = crypto.getRandomValues(new Uint8Array(16));
+      send(AUTHENTICATE, sized(2, token), sized(1, 'filler'), nonce, integer(8, Date.now()));
     });
   });
-  assert.equal(answered, count);
   socket.close();
 }

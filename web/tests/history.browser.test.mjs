@@ -7,8 +7,7 @@ import { connect } from './sdkclient.mjs';
 import { browser, server } from './world.mjs';
 
 const LIMIT = { timeout: 400_000 };
-const MESSAGES = 100_000;
-const SCROLLED = 10_000;
+const [MESSAGES, SCROLLED] = process.env.IRIS_TEST_TIER === 'full' ? [100_000, 10_000] : [2_000, 1_000];
 
 before(async () => {
   await fill(server, 'long-alice', 'long-bob', MESSAGES, (number) =>
@@ -16,7 +15,7 @@ before(async () => {
   );
 }, LIMIT);
 
-test('100,000 messages are paged to their first', LIMIT, async () => {
+test(`${MESSAGES} messages are paged to their first`, LIMIT, async () => {
   const iris = await connect(server, 'long-alice', 'pager');
   let expected = MESSAGES;
   const begin = performance.now();
@@ -32,13 +31,13 @@ test('100,000 messages are paged to their first', LIMIT, async () => {
   await iris.close();
 });
 
-test('10,000 are scrolled: the page stays small, and what one reads stays where it is', LIMIT, async () => {
+test(`${SCROLLED} are scrolled: the page stays small, and what one reads stays where it is`, LIMIT, async () => {
   const profile = await browser.profile();
   const page = await browser.open(profile, server, 'long-alice');
   await openChat(page, 'long-bob');
   await page.waitForSelector('.timeline [data-seq]');
   await page.click('[aria-label="To the newest message"]', { timeout: 2_000 }).catch(() => undefined);
-  await page.locator('[data-seq="100000"]').waitFor();
+  await page.locator(`[data-seq="${MESSAGES}"]`).waitFor();
   const found = await page.evaluate(async (goal) => {
     const box = document.querySelector('.timeline');
     const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
@@ -46,7 +45,7 @@ test('10,000 are scrolled: the page stays small, and what one reads stays where 
     let [elements, jumps, begin] = [0, 0, performance.now()];
     const frames = [];
     const end = begin + 200_000;
-    while (Number(rows()[0].dataset.seq) > 100_000 - goal && performance.now() < end) {
+    while (Number(rows()[0].dataset.seq) > goal && performance.now() < end) {
       const top = box.getBoundingClientRect().top;
       const seen = rows().find((row) => row.getBoundingClientRect().bottom > top);
       const [seq, before] = [seen.dataset.seq, seen.getBoundingClientRect().top];
@@ -64,14 +63,14 @@ test('10,000 are scrolled: the page stays small, and what one reads stays where 
     frames.sort((one, other) => one - other);
     const at = (share) => Math.round(frames[Math.floor(frames.length * share)]);
     return { first: Number(rows()[0].dataset.seq), elements, jumps, steps: frames.length, ms: Math.round(performance.now() - begin), median: at(0.5), p95: at(0.95) };
-  }, SCROLLED);
+  }, MESSAGES - SCROLLED);
   console.log(`# scrolled: ${JSON.stringify(found)}`);
-  assert.ok(found.first <= 100_000 - SCROLLED, 'it got that far');
+  assert.ok(found.first <= MESSAGES - SCROLLED, 'it got that far');
   assert.ok(found.elements < 3_000, `${found.elements} elements`);
   assert.equal(found.jumps, 0);
   // Far from both ends one gets back with one click.
   await page.click('[aria-label="To the newest message"]');
-  await page.locator('[data-seq="100000"]').waitFor();
+  await page.locator(`[data-seq="${MESSAGES}"]`).waitFor();
   browser.assertNoErrors();
   await profile.close();
 });

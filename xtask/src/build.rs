@@ -1,7 +1,10 @@
 //! Builds that the steps share. Cargo builds libraries again for each other selection of packages, because the packages
 //! decide together which features their libraries need. So all steps use one of these selections.
 
+use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use anyhow::{Result, bail};
@@ -11,24 +14,57 @@ use crate::{process, tools};
 
 /// Arguments of cargo that select all packages except the simulator. Only the simulator has the feature `planted-bugs`.
 pub(crate) const PRODUCT: [&str; 4] = ["--workspace", "--exclude", "iris-sim", "--locked"];
-/// Arguments of cargo that select the packages whose tests compute much. They are built with optimisation, in the
-/// profile `fast`.
-pub(crate) const FAST: [&str; 7] =
-    ["--profile", "fast", "--package", "iris-sim", "--package", "iris-core", "--locked"];
+/// Arguments of cargo that optimise the crates of this repository, and take the libraries from the debug build. They
+/// select all packages and a test program, because only then the libraries have the features of that build.
+pub(crate) const OPTIMISED: [&str; 6] =
+    ["--config", ".config/optimised.toml", "--workspace", "--test", "seeds", "--locked"];
+/// Commit of the latest release. Tests upgrade a cluster of that release to this tree.
+const PREVIOUS_RELEASE: &str = "dea595cf";
 
 const LIMIT: Duration = Duration::from_secs(1_800);
 
+/// Set when [`product`] has succeeded. Asking cargo again would wait for any other build in the same directory.
+static IS_PRODUCT_BUILT: AtomicBool = AtomicBool::new(false);
+
 /// Builds the product, its tests and the tools without optimisation, as developers do.
 pub(crate) fn product(root: &Path) -> Result<Outcome> {
+    if IS_PRODUCT_BUILT.load(Ordering::Relaxed) {
+        return Ok(Outcome::PASSED);
+    }
     let mut command = tools::cargo(root);
     command.args(["build", "--quiet", "--all-targets"]).args(PRODUCT);
+    let outcome = process::run(command, LIMIT)?;
+    IS_PRODUCT_BUILT.store(!outcome.is_failed(), Ordering::Relaxed);
+    Ok(outcome)
+}
+
+/// Builds the simulator with optimisation.
+pub(crate) fn optimised(root: &Path) -> Result<Outcome> {
+    let mut command = tools::cargo(root);
+    command.args(["build", "--quiet", "--bin", "iris-sim"]).args(OPTIMISED);
     process::run(command, LIMIT)
 }
 
-/// Builds the packages of [`FAST`] with their tests.
-pub(crate) fn fast(root: &Path) -> Result<Outcome> {
-    let mut command = tools::cargo(root);
-    command.args(["build", "--quiet", "--all-targets"]).args(FAST);
+/// Builds the binary of the latest release from its commit, with the libraries that it shares with the debug build.
+fn previous(root: &Path) -> Result<Outcome> {
+    let target = process::target_directory(root);
+    let source = target.join("previous/source").join(PREVIOUS_RELEASE);
+    if !source.exists() {
+        let unfinished = source.with_extension("unfinished");
+        fs::create_dir_all(&unfinished)?;
+        let mut unpack = Command::new("bash");
+        unpack.current_dir(root).args(["-o", "pipefail", "-c", r#"git archive "$0" | tar -x -C "$1""#]);
+        unpack.arg(PREVIOUS_RELEASE).arg(&unfinished);
+        if process::run(unpack, LIMIT)?.is_failed() {
+            bail!("this clone lacks the commit {PREVIOUS_RELEASE}: `git fetch --unshallow` brings it");
+        }
+        fs::rename(unfinished, &source)?;
+    }
+    let mut command = Command::new("cargo");
+    command.current_dir(source).env("CARGO_BUILD_BUILD_DIR", &target).env("CARGO_INCREMENTAL", "0");
+    // The test program is small, and gives the libraries the features that they have in the debug build.
+    command.args(["build", "--quiet", "--bin", "iris", "--test", "connections"]).args(PRODUCT);
+    command.arg("--target-dir").arg(target.join("previous"));
     process::run(command, LIMIT)
 }
 
@@ -49,11 +85,11 @@ fn shipped(root: &Path) -> Result<Outcome> {
 }
 
 /// Builds the fuzz targets with libFuzzer. Only the crates of this repository are compiled again with instrumentation.
-/// The libraries are those of [`fast`].
+/// The libraries are those of the debug build.
 fn fuzz_targets(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
     command.env("RUSTC_WORKSPACE_WRAPPER", root.join("fuzz/instrument.sh"));
-    command.args(["build", "--quiet", "--package", "iris-fuzz", "--bin", "iris-fuzz"]).args(FAST);
+    command.args(["build", "--quiet", "--bin", "iris-fuzz"]).args(OPTIMISED);
     command.args(["--features", "iris-fuzz/libfuzzer"]);
     process::run(command, LIMIT)
 }
@@ -65,12 +101,17 @@ pub(crate) fn program(root: &Path, name: &str) -> Result<PathBuf> {
 
 /// Returns the path of the simulator, and builds it if necessary.
 pub(crate) fn simulator(root: &Path) -> Result<PathBuf> {
-    built(root, fast, "fast", "iris-sim")
+    built(root, optimised, "debug", "iris-sim")
 }
 
 /// Returns the path of the program with the fuzz targets, and builds it if necessary.
 pub(crate) fn fuzzer(root: &Path) -> Result<PathBuf> {
-    built(root, fuzz_targets, "fast", "iris-fuzz")
+    built(root, fuzz_targets, "debug", "iris-fuzz")
+}
+
+/// Returns the path of the latest release's binary, and builds it if necessary.
+pub(crate) fn previous_release(root: &Path) -> Result<PathBuf> {
+    built(root, previous, "previous/debug", "iris")
 }
 
 /// Returns the path of a program in its release build, and builds it if necessary.
@@ -83,4 +124,16 @@ fn built(root: &Path, build: fn(&Path) -> Result<Outcome>, folder: &str, name: &
         bail!("{name} does not build");
     }
     Ok(process::target_directory(root).join(folder).join(name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_simulator_is_built_with_planted_bugs() {
+        assert!(PRODUCT.windows(2).any(|pair| pair == ["--exclude", "iris-sim"]));
+        // Without a target of its own this selection would also build the binary, in the place of the product's.
+        assert!(OPTIMISED.windows(2).any(|pair| pair == ["--test", "seeds"]));
+    }
 }

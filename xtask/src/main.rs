@@ -13,17 +13,25 @@ mod dependencies;
 mod differential;
 mod figures;
 mod fuzz;
+mod lints;
 mod outcome;
 mod package;
 mod prerequisites;
 mod process;
+mod processor_time;
 mod python;
+mod report;
+mod rust_tests;
 mod seeds;
 mod soak;
 mod steps;
 mod tidy;
+mod tier;
 mod tools;
+mod vectors;
 mod web;
+mod web_inputs;
+mod web_tests;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
@@ -31,6 +39,7 @@ use std::process::{Command, ExitCode};
 use clap::{Parser, Subcommand};
 
 use outcome::Outcome;
+use tier::Tier;
 
 #[derive(Parser)]
 #[command(name = "cargo xtask", about = "Tasks of the repository")]
@@ -41,13 +50,17 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Task {
-    /// Run all tests and checks. With `--quick`, only a part that takes under three minutes.
+    /// Run the checks and tests that every change has to pass.
     Test {
-        #[arg(long)]
+        /// Run only the checks, and the tests that start no server.
+        #[arg(long, conflicts_with = "full")]
         quick: bool,
-        /// Run only this step. Its name is in the table at the end of the output.
-        #[arg(long, conflicts_with = "quick")]
-        step: Option<String>,
+        /// Run everything, as before a release. Some steps need root.
+        #[arg(long)]
+        full: bool,
+        /// Run only this step, or several. Their names are in the table at the end of the output.
+        #[arg(long)]
+        step: Vec<String>,
     },
     /// Check structure and style: dependencies between crates, limits, sizes of files, links, words, requirements.
     Tidy,
@@ -68,6 +81,11 @@ enum Task {
     Advisories,
     /// Test the crate `iris-e2ee` against OpenMLS, and its known answers against a program in Python.
     Differential,
+    /// Test the crate `iris-e2ee` with the vectors of RFC 9180 and RFC 9420. `docs/e2ee.md` describes the files.
+    Vectors {
+        /// Folder with `rfc9180.json` and `rfc9420.json`.
+        directory: PathBuf,
+    },
     /// Run short benchmarks, and compare the results with the requirements.
     Figures,
     /// Test the client in Python, which was written from `docs/protocol.md`, against a new server.
@@ -115,8 +133,14 @@ fn main() -> ExitCode {
 
 fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
     match task {
-        Task::Test { step: Some(name), .. } => steps::test_one(root, name),
-        Task::Test { quick, .. } => Ok(steps::test(root, *quick)),
+        Task::Test { quick, full, step } => {
+            let tier = match (quick, full) {
+                (true, _) => Tier::Quick,
+                (_, true) => Tier::Full,
+                _ => Tier::Standard,
+            };
+            if step.is_empty() { Ok(steps::test(root, tier)) } else { steps::test_some(root, tier, step) }
+        }
         Task::Tidy => tidy::run(root),
         Task::Sim(passed) => run_program(&build::simulator(root)?, root, &passed.arguments),
         Task::Fuzz(arguments) => fuzz::run(root, arguments),
@@ -125,6 +149,7 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
         Task::Deny => dependencies::check(root),
         Task::Advisories => dependencies::advisories(root),
         Task::Differential => differential::run(root),
+        Task::Vectors { directory } => vectors::run(root, directory),
         Task::Figures => figures::run(root),
         Task::Python => python::run(root),
         Task::Web { check } => web::build(root, *check),

@@ -14,6 +14,8 @@ pub(crate) enum Outcome {
 }
 
 impl Outcome {
+    /// Result without any test, to which others are added.
+    pub(crate) const NOTHING: Self = Self::Ran { passed: 0, failed: 0 };
     pub(crate) const PASSED: Self = Self::Ran { passed: 1, failed: 0 };
     pub(crate) const FAILED: Self = Self::Ran { passed: 0, failed: 1 };
 

@@ -7,25 +7,29 @@ use anyhow::Result;
 
 use crate::outcome::Outcome;
 use crate::process::is_present;
+use crate::tier::Tier;
+use crate::tools;
 
 /// Programs that some step needs. Each has an argument with which it succeeds if it is installed, and the Debian
 /// package that contains it.
 const PROGRAMS: &[(&str, &str, &str)] = &[
     ("make", "--version", "make"),
-    // libFuzzer is compiled with it.
-    ("g++", "--version", "g++"),
     ("strace", "--version", "strace"),
     // `iris doctor` advises this program.
     ("ss", "--version", "iproute2"),
     // This library gives `iris doctor` a wrong clock.
     ("ls", "/usr/share/doc/libfaketime", "libfaketime"),
     ("python3", "--version", "python3"),
+    ("pip3", "--version", "python3-pip"),
+    ("shellcheck", "--version", "shellcheck"),
     ("node", "--version", "nodejs"),
     ("npm", "--version", "npm"),
     ("chromium", "--version", "chromium"),
     ("ls", "/usr/bin/chromium-headless-shell", "chromium-headless-shell"),
     // Real database servers are started by tests. This program comes with them.
     ("pg_lsclusters", "--help", "postgresql"),
+    // A real connection pooler, which Iris has to refuse in transaction mode.
+    ("ls", "/usr/sbin/pgbouncer", "pgbouncer"),
     // A real ACME authority, made for tests.
     ("ls", "/usr/bin/pebble", "pebble"),
     ("curl", "--version", "curl"),
@@ -35,12 +39,16 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("ls", "/usr/lib/nginx/modules/ngx_stream_module.so", "libnginx-mod-stream"),
 ];
 
-/// Compilation target for browsers. A step checks that the client's rules can be compiled for it.
+/// Further programs for `--full`: libFuzzer is compiled with `g++`.
+const FULL_PROGRAMS: &[(&str, &str, &str)] = &[("g++", "--version", "g++")];
+
+/// Compilation target for browsers.
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Installs the missing programs. If that is not allowed, returns the command that installs them.
-pub(crate) fn install(root: &Path) -> Result<Outcome> {
-    Ok(install_programs(PROGRAMS).and(install_wasm_target(root)))
+pub(crate) fn install(root: &Path, tier: Tier) -> Result<Outcome> {
+    let programs = install_programs(&[PROGRAMS, tier.choose(&[], FULL_PROGRAMS)].concat());
+    Ok(programs.and(install_wasm_target(root)).and(tools::install(root)?))
 }
 
 /// Installs those programs of a list like [`PROGRAMS`] that are missing.

@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result};
 
 use crate::outcome::{Outcome, counted};
+use crate::processor_time;
 
 /// Maximum number of output lines that wait to be printed.
 const LINES_WAITING_MAX: usize = 1_024;
@@ -40,9 +41,9 @@ pub(crate) fn end_all_after(limit: Duration) {
     DEADLINE.get_or_init(|| Instant::now() + limit);
 }
 
-/// Sets the name that is printed before each line of output of the commands that this thread runs. `None` removes it.
-pub(crate) fn label_lines(step: Option<&'static str>) {
-    LABEL.set(step);
+/// Sets the name that is printed before each line of output of the commands that this thread runs.
+pub(crate) fn label_lines(step: &'static str) {
+    LABEL.set(Some(step));
 }
 
 /// Gives this thread, and all commands that it starts from now on, a lower priority than everything else.
@@ -70,10 +71,10 @@ pub(crate) fn run(mut command: Command, limit: Duration) -> Result<Outcome> {
     drop(command);
     let mut output = String::new();
     let outcome = match show(&lines_of(reader), limit, &mut output) {
-        Ok(()) => judge(counted(&output), child.wait()?.success()),
+        Ok(()) => judge(counted(&output), processor_time::wait(&mut child)?.success()),
         Err(TooLong) => {
             end_with_descendants(&child);
-            let _ = child.wait();
+            let _ = processor_time::wait(&mut child);
             let reason = format!("ended because it took too long: {shown}");
             print_labelled(&reason);
             output.push_str(&reason);
@@ -90,7 +91,7 @@ pub(crate) fn run(mut command: Command, limit: Duration) -> Result<Outcome> {
 
 /// Removes the environment variables that describe this package. `cargo run` has set them (The Cargo Book, "Environment
 /// Variables"). A subcommand of cargo that finds them would read its arguments wrongly.
-fn forget_own_package(command: &mut Command) {
+pub(crate) fn forget_own_package(command: &mut Command) {
     for (name, _) in std::env::vars_os() {
         if name.to_string_lossy().starts_with("CARGO_PKG_") {
             command.env_remove(name);

@@ -1,4 +1,4 @@
-//! Runs the simulator as a step of the tests. Half of the seeds are always the same. The others depend on the id of the
+//! Runs the simulator as a step of the tests. Some seeds are always the same. The others depend on the id of the
 //! commit: nobody has run them before, and everybody who tests this commit runs the same ones.
 
 use std::path::Path;
@@ -8,6 +8,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use anyhow::{Context, Result};
 
 use crate::outcome::Outcome;
+use crate::tier::Tier;
 use crate::{build, process};
 
 /// Number of simulator seeds that belong to each commit.
@@ -17,7 +18,7 @@ const FIRST: u64 = 1_000_000;
 const LIMIT: Duration = Duration::from_secs(1_200);
 
 /// Runs the seeds that belong to the checked-out commit.
-pub(crate) fn of_commit(root: &Path) -> Result<Outcome> {
+pub(crate) fn of_commit(root: &Path, tier: Tier) -> Result<Outcome> {
     let from = match commit(root) {
         Some(commit) => {
             println!("the seeds of commit {commit}");
@@ -30,45 +31,50 @@ pub(crate) fn of_commit(root: &Path) -> Result<Outcome> {
         }
     };
     println!("base seed {from}");
-    simulate(root, &["--from", &from.to_string(), "--seeds", &SEEDS.to_string()])
+    simulate(root, &["--from", &from.to_string(), "--seeds", &tier.choose(100, SEEDS).to_string()])
 }
 
 /// Runs the seeds that are the same for every commit.
-pub(crate) fn fixed(root: &Path) -> Result<Outcome> {
-    simulate(root, &["--seeds", "1000"])
+pub(crate) fn fixed(root: &Path, tier: Tier) -> Result<Outcome> {
+    simulate(root, &["--seeds", tier.choose("200", "1000")])
 }
 
 /// Plants each bug in turn. The simulator's checkers have to detect all of them.
 pub(crate) fn planted_bugs(root: &Path) -> Result<Outcome> {
-    simulate(root, &["--planted"])
+    simulate_each(root, &[&["--planted"], &["--encryption", "--planted"], &["--regions", "--planted"]])
 }
 
 /// Runs some seeds twice. Both runs must have the same trace.
-pub(crate) fn determinism(root: &Path) -> Result<Outcome> {
-    simulate(root, &["--determinism"])
+pub(crate) fn determinism(root: &Path, tier: Tier) -> Result<Outcome> {
+    simulate_each(
+        root,
+        &[
+            &["--determinism", "--seeds", tier.choose("10", "100")],
+            &["--determinism", "--encryption", "--seeds", tier.choose("1", "5")],
+        ],
+    )
 }
 
-/// Runs worlds whose devices encrypt: with an honest and with a hostile server, with planted bugs, and twice.
-pub(crate) fn encryption(root: &Path) -> Result<Outcome> {
-    let runs: [&[&str]; 4] = [
-        &["--seeds", "120"],
-        &["--regions", "--seeds", "60"],
-        &["--hostile", "--seeds", "40"],
-        &["--determinism", "--seeds", "5"],
-    ];
-    for arguments in runs {
-        let outcome = simulate(root, &[&["--encryption"], arguments].concat())?;
-        if outcome.is_failed() {
-            return Ok(outcome);
-        }
-    }
-    simulate(root, &["--encryption", "--planted"])
+/// Runs worlds whose devices encrypt: with an honest server, with regions, and with a hostile server.
+pub(crate) fn encryption(root: &Path, tier: Tier) -> Result<Outcome> {
+    simulate_each(
+        root,
+        &[
+            &["--encryption", "--seeds", tier.choose("12", "120")],
+            &["--encryption", "--regions", "--seeds", tier.choose("4", "60")],
+            &["--encryption", "--hostile", "--seeds", tier.choose("4", "40")],
+        ],
+    )
 }
 
-/// Runs worlds with several cells: as they are, and with planted bugs.
-pub(crate) fn regions(root: &Path) -> Result<Outcome> {
-    let outcome = simulate(root, &["--regions", "--seeds", "100"])?;
-    if outcome.is_failed() { Ok(outcome) } else { simulate(root, &["--regions", "--planted"]) }
+/// Runs worlds with several cells.
+pub(crate) fn regions(root: &Path, tier: Tier) -> Result<Outcome> {
+    simulate(root, &["--regions", "--seeds", tier.choose("20", "100")])
+}
+
+/// Runs the simulator once with each list of arguments.
+fn simulate_each(root: &Path, runs: &[&[&str]]) -> Result<Outcome> {
+    runs.iter().try_fold(Outcome::NOTHING, |all, arguments| Ok(all.and(simulate(root, arguments)?)))
 }
 
 fn simulate(root: &Path, arguments: &[&str]) -> Result<Outcome> {

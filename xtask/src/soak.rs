@@ -7,6 +7,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use crate::outcome::Outcome;
+use crate::tier::Tier;
 use crate::{build, process};
 
 /// Names of the scenarios that `cargo xtask bench` has in addition to those of `iris bench`.
@@ -15,10 +16,10 @@ pub(crate) const SCENARIOS: [&str; 7] =
 
 const LIMIT: Duration = Duration::from_secs(300);
 
-/// Kills a server 20 times, under load and while it starts, and checks that no message is lost.
-pub(crate) fn kills(root: &Path) -> Result<Outcome> {
+/// Kills a server several times, under load and while it starts, and checks that no message is lost.
+pub(crate) fn kills(root: &Path, tier: Tier) -> Result<Outcome> {
     let mut command = Command::new(build::program(root, "iris-soak")?);
-    command.current_dir(root).args(["crash", "--kills", "20"]);
+    command.current_dir(root).args(["crash", "--kills", tier.choose("5", "20")]);
     process::run(command, LIMIT)
 }
 

@@ -1,5 +1,5 @@
-//! Builds and tests the TypeScript SDK and the web client, compares them with the committed files, and makes the
-//! pictures for the README.
+//! Builds the TypeScript SDK and the web client, compares them with the committed files, and makes the pictures for the
+//! README.
 //!
 //! The built files are committed (`web/sdk/dist`, `web/app/dist`), so that the server can be built without Node and
 //! without the WebAssembly target. The result must be the same on every machine. So the versions of all tools are
@@ -17,26 +17,16 @@ use anyhow::{Context, Result};
 
 use crate::outcome::Outcome;
 use crate::prerequisites::WASM_TARGET;
-use crate::{build as rust, process};
+use crate::{build as rust, process, web_inputs};
 
 /// Directories in `web/` with built files that are committed.
 const BUILT: &[&str] = &["sdk/dist", "app/dist"];
 const MODULE: &str = "iris_client_web.wasm";
 const BUILD_LIMIT: Duration = Duration::from_secs(900);
-const TEST_LIMIT: Duration = Duration::from_secs(900);
-/// Tests that run in Chromium without a window. Their files are in `web/tests/`.
-const BROWSER_TESTS: &[&str] = &[
-    "tabs.browser",
-    "app.browser",
-    "writing.browser",
-    "surroundings.browser",
-    "accessibility.browser",
-    "history.browser",
-    "notifications.browser",
-    "accounts.browser",
-    "console.browser",
-    "encryption.browser",
-];
+/// Folder of the WebAssembly module and its JavaScript, which the sources of the SDK import. It is not committed.
+const MODULE_FOLDER: &str = "web/sdk/src/wasm";
+/// TypeScript projects, whose types are checked.
+const PROJECTS: [&str; 4] = ["web/sdk", "web/app", "web/app/worker", "web/tests"];
 
 /// Builds the SDK and the web client. With `check`, builds them into a temporary directory and compares them with the
 /// committed files.
@@ -45,14 +35,17 @@ pub(crate) fn build(root: &Path, check: bool) -> Result<Outcome> {
         return Ok(missing);
     }
     let out = if check { root.join("target/web/check") } else { root.join("web") };
-    let made = packages(root)?
-        .and(module(root, &[], &root.join("web/sdk/src/wasm"))?)
-        .and(node(root, &["web/build.mjs", &out.to_string_lossy()], BUILD_LIMIT)?)
-        .and(node(root, &[TSC, "--project", "web/app"], BUILD_LIMIT)?)
-        .and(node(root, &[TSC, "--project", "web/app/worker"], BUILD_LIMIT)?)
-        .and(node(root, &[TSC, "--project", "web/tests"], BUILD_LIMIT)?);
-    if !check || made.is_failed() {
+    let made = packages(root)?.and(module(root, &[], &root.join(MODULE_FOLDER))?).and(node(
+        root,
+        &["web/build.mjs", &out.to_string_lossy()],
+        BUILD_LIMIT,
+    )?);
+    if made.is_failed() {
         return Ok(made);
+    }
+    if !check {
+        web_inputs::record(root)?;
+        return Ok(made.and(types(root)?));
     }
     let differences = differences(&root.join("web"), &out)?;
     differences.iter().for_each(|file| println!("not as committed: web/{file} (cargo xtask web builds it)"));
@@ -64,32 +57,26 @@ pub(crate) fn check(root: &Path) -> Result<Outcome> {
     build(root, true)
 }
 
-/// Tests the SDK in Node against a real server.
-pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
+/// Checks the types of the TypeScript sources, against the committed WebAssembly module.
+pub(crate) fn types(root: &Path) -> Result<Outcome> {
     if let Some(missing) = missing() {
         return Ok(missing);
     }
-    let vectors = root.join("target/web/vectors");
-    let prepared = packages(root)?.and(module(root, &["--features", "vectors"], &vectors)?);
-    Ok(prepared.and(tests(
-        root,
-        &["model", "gaps", "sdk", "encryption", "queued", "vectors", "scenarios", "notifications"],
-    )?))
-}
-
-/// Tests the SDK and the web client in Chromium without a window.
-pub(crate) fn browser(root: &Path) -> Result<Outcome> {
-    match missing().or_else(no_browser) {
-        Some(missing) => Ok(missing),
-        None => Ok(packages(root)?.and(tests(root, BROWSER_TESTS)?)),
+    let declarations = "iris_client_web.d.ts";
+    fs::create_dir_all(root.join(MODULE_FOLDER))?;
+    fs::copy(root.join("web/sdk/dist/wasm").join(declarations), root.join(MODULE_FOLDER).join(declarations))?;
+    let mut all = packages(root)?;
+    for project in PROJECTS {
+        all = all.and(node(root, &[TSC, "--noEmit", "--project", project], BUILD_LIMIT)?);
     }
+    Ok(all)
 }
 
 /// Makes the pictures of the web client for the README.
 pub(crate) fn screenshots(root: &Path) -> Result<Outcome> {
     match missing().or_else(no_browser) {
         Some(missing) => Ok(missing),
-        None => Ok(packages(root)?.and(node(root, &["web/tests/screenshots.mjs"], TEST_LIMIT)?)),
+        None => Ok(packages(root)?.and(node(root, &["web/tests/screenshots.mjs"], BUILD_LIMIT)?)),
     }
 }
 
@@ -107,12 +94,12 @@ const TSC: &str = "web/node_modules/typescript/bin/tsc";
 const NODE_PACKAGES: &str = "sudo apt-get install --yes nodejs npm";
 const CHROMIUM: &str = "sudo apt-get install --yes chromium";
 
-fn missing() -> Option<Outcome> {
+pub(crate) fn missing() -> Option<Outcome> {
     let is_there = process::is_present("node", "--version") && process::is_present("npm", "--version");
     (!is_there).then(|| Outcome::Skipped(NODE_PACKAGES.to_owned()))
 }
 
-fn no_browser() -> Option<Outcome> {
+pub(crate) fn no_browser() -> Option<Outcome> {
     let names = ["chromium", "chromium-browser", "google-chrome"];
     let is_there = names.iter().any(|name| process::is_present(name, "--version"));
     (!is_there).then(|| Outcome::Skipped(CHROMIUM.to_owned()))
@@ -134,7 +121,7 @@ pub(crate) fn packages(root: &Path) -> Result<Outcome> {
 static MODULE_IN_USE: Mutex<()> = Mutex::new(());
 
 /// Compiles the client's rules to WebAssembly, and generates the JavaScript around the module.
-fn module(root: &Path, features: &[&str], out: &Path) -> Result<Outcome> {
+pub(crate) fn module(root: &Path, features: &[&str], out: &Path) -> Result<Outcome> {
     let _in_use = MODULE_IN_USE.lock().unwrap_or_else(PoisonError::into_inner);
     let target = root.join("target/web/web");
     let mut compile = Command::new("cargo");
@@ -173,20 +160,10 @@ fn node(root: &Path, arguments: &[&str], limit: Duration) -> Result<Outcome> {
     process::run(node_command(root, arguments), limit)
 }
 
-fn node_command(root: &Path, arguments: &[&str]) -> Command {
+pub(crate) fn node_command(root: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new("node");
     command.current_dir(root).env("NODE_NO_WARNINGS", "1").args(arguments);
     command
-}
-
-fn tests(root: &Path, names: &[&str]) -> Result<Outcome> {
-    let binary = rust::program(root, "iris")?;
-    let files: Vec<String> = names.iter().map(|name| format!("web/tests/{name}.test.mjs")).collect();
-    let mut arguments = vec!["--test", "--test-reporter=tap", "--test-concurrency=1"];
-    arguments.extend(files.iter().map(String::as_str));
-    let mut command = node_command(root, &arguments);
-    command.env("IRIS_BINARY", binary);
-    process::run(command, TEST_LIMIT)
 }
 
 /// Returns the names of the files that differ between the committed and the new build. Compressed files are not

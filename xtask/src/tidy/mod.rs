@@ -19,15 +19,17 @@ mod pure_crates;
 mod queues_and_sleeps;
 mod requirements;
 mod secrets;
+mod test_modules;
 mod tree;
 mod tried_advice;
+mod web_client;
 
 use std::path::Path;
 
 use anyhow::Result;
 
 use crate::outcome::Outcome;
-use tree::Tree;
+pub(crate) use tree::{Tree, is_test_file};
 
 /// A violation that a check has found, with its place.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,6 +70,8 @@ const CHECKS: &[(&str, Check)] = &[
     ("files named in documents exist", named_files::check),
     ("each requirement names a test", requirements::check),
     ("each advice of the doctor names a test", tried_advice::check),
+    ("each test file is part of a program", test_modules::check),
+    ("the committed web client is built from these sources", web_client::check),
     ("no banned words", banned_words::check),
     ("no keys, tokens or machine paths", secrets::check),
 ];

@@ -1,0 +1,92 @@
+//! Runs the tests in `web/tests/` against a real server: those of the SDK in Node, and those of the web client in
+//! Chromium without a window.
+
+use std::fs;
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::Result;
+
+use crate::outcome::Outcome;
+use crate::tier::Tier;
+use crate::{build, process, web};
+
+const FOLDER: &str = "web/tests";
+const TEST: &str = ".test.mjs";
+const BROWSER_TEST: &str = ".browser.test.mjs";
+/// Test in Node that needs a WebAssembly module with the feature `vectors`, as one of the browser tests does. Only a full
+/// run builds that module.
+const VECTORS: &str = "vectors.test.mjs";
+/// Browser tests that run without `--full`: each file with a pattern for the names of its tests.
+const STANDARD: &[(&str, &str)] = &[
+    ("app.browser.test.mjs", "."),
+    ("history.browser.test.mjs", "."),
+    ("accounts.browser.test.mjs", "^an invited person chooses a password"),
+    ("encryption.browser.test.mjs", "^two browsers, a terminal and a bot talk"),
+];
+const LIMIT: Duration = Duration::from_secs(900);
+
+/// Tests the SDK in Node.
+pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
+    if let Some(missing) = web::missing() {
+        return Ok(missing);
+    }
+    let mut files = files_ending(root, TEST)?;
+    files.retain(|file| !file.ends_with(BROWSER_TEST) && file != VECTORS);
+    Ok(web::packages(root)?.and(run(root, Tier::Standard, &files, ".")?))
+}
+
+/// Tests the SDK and the web client in Chromium.
+pub(crate) fn browser(root: &Path, tier: Tier) -> Result<Outcome> {
+    if let Some(missing) = web::missing().or_else(web::no_browser) {
+        return Ok(missing);
+    }
+    let mut all = web::packages(root)?;
+    if tier == Tier::Full {
+        all = all.and(web::module(root, &["--features", "vectors"], &root.join("target/web/vectors"))?);
+        all = all.and(run(root, tier, &[VECTORS.to_owned()], ".")?);
+        return Ok(all.and(run(root, tier, &files_ending(root, BROWSER_TEST)?, ".")?));
+    }
+    for (file, pattern) in STANDARD {
+        all = all.and(run(root, tier, &[(*file).to_owned()], pattern)?);
+    }
+    Ok(all)
+}
+
+/// Returns the sorted names of the files in [`FOLDER`] that have this ending.
+fn files_ending(root: &Path, ending: &str) -> Result<Vec<String>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(root.join(FOLDER))? {
+        names.push(entry?.file_name().to_string_lossy().into_owned());
+    }
+    names.retain(|name| name.ends_with(ending));
+    names.sort();
+    Ok(names)
+}
+
+/// Runs those tests of the files whose names match `pattern`.
+fn run(root: &Path, tier: Tier, files: &[String], pattern: &str) -> Result<Outcome> {
+    let mut command = web::node_command(root, &["--test", "--test-reporter=tap", "--test-concurrency=1"]);
+    command.arg(format!("--test-name-pattern={pattern}"));
+    command.args(files.iter().map(|file| format!("{FOLDER}/{file}")));
+    command.env("IRIS_BINARY", build::program(root, "iris")?);
+    command.env("IRIS_TEST_TIER", tier.choose("standard", "full"));
+    process::run(command, LIMIT)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Node passes when a pattern matches no test.
+    #[test]
+    fn each_pattern_matches_a_test_of_its_file() -> Result<()> {
+        for (file, pattern) in STANDARD {
+            let text = fs::read_to_string(crate::repository_root().join(FOLDER).join(file))?;
+            let beginning =
+                pattern.strip_prefix('^').map_or("test(".to_owned(), |name| format!("test('{name}"));
+            assert!(text.contains(&beginning), "{file} has no {pattern}");
+        }
+        Ok(())
+    }
+}
