@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use iris_e2ee::SecretBytes;
-use iris_types::{Body, ConversationId, Cursor, InboxItem, InboxMessage, MessageId, Offset, Seq, Target};
+use iris_types::{Body, ConversationId, Cursor, InboxItem, InboxMessage, Offset, Seq, Target};
 
 use crate::{
     MessageName, MessageNumber, OwnMessage, Recognised, Restored, SettledMessage, StoreOperation, StoreToken,
@@ -27,11 +27,11 @@ pub struct MemoryDatabase {
     read_marks: BTreeMap<Target, Seq>,
     keys: BTreeMap<String, SecretBytes>,
     messages: BTreeMap<(ConversationId, Seq), Body>,
-    /// Ids of the messages received since the server was last restored from a backup. A restore moves them to `former`.
-    received: BTreeSet<MessageId>,
-    /// Ids of the messages received before the server was restored from a backup. If the server sends one of them
+    /// Names of the messages received since the server was last restored from a backup. A restore moves them to `former`.
+    received: BTreeSet<MessageName>,
+    /// Names of the messages received before the server was restored from a backup. If the server sends one of them
     /// again, the application does not get it a second time.
-    former: BTreeSet<MessageId>,
+    former: BTreeSet<MessageName>,
     /// Names of the messages in `messages` that a restore of the server moves to `kept`.
     names: BTreeMap<(ConversationId, Seq), MessageName>,
     kept: BTreeMap<MessageName, Body>,
@@ -144,10 +144,11 @@ impl MemoryDatabase {
                     let conversation = message.conversation;
                     self.targets.insert(conversation, message.with.target(conversation));
                     self.put_received(message);
-                    if self.former.contains(&message.id) {
+                    let name = MessageName { conversation, id: message.id, from: message.from.clone() };
+                    if self.former.contains(&name) {
                         return Some(Recognised::Repeated(offset));
                     }
-                    self.received.insert(message.id);
+                    self.received.insert(name);
                 }
                 self.undelivered.insert(offset, UndeliveredEntry::Item { offset, item });
             }

@@ -140,8 +140,8 @@ pub enum StoreOperation {
     /// Adds an entry that the application has not processed, under its offset. If it is a message, also adds it to its
     /// conversation, and stores the target of the conversation.
     ///
-    /// A message that the database already had before a [`Self::StartOver`] is a duplicate. It is only added to its
-    /// conversation, and the driver reports it as [`Recognised::Repeated`].
+    /// A message that the database already had before a [`Self::StartOver`], under the same [`MessageName`], is a
+    /// duplicate. It is only added to its conversation, and the driver reports it as [`Recognised::Repeated`].
     PutReceived { offset: Offset, item: InboxItem },
     /// Adds the notice that the entries from `first` to `last` have expired. It has the offset `last`, and stays until
     /// the application has processed it.
@@ -153,7 +153,7 @@ pub enum StoreOperation {
     SetCursor(Cursor),
     /// Adds the notice that the server was restored from a backup. It has the offset `at`, which also becomes
     /// [`Restored::base`]. Removes all messages and read markers, but keeps entries that the application has not
-    /// processed, the ids of received messages, the outbox, results of messages, keys, and the targets of conversations.
+    /// processed, the names of received messages, the outbox, results of messages, keys, and the targets of conversations.
     /// It also keeps the bodies of received and sent messages for which [`is_kept`] holds, by their [`MessageName`].
     StartOver { at: Offset },
     /// Looks for a body that a [`Self::StartOver`] has kept. If there is one, the driver reports it as

@@ -14,6 +14,11 @@ use crate::world::{Death, START, World, message, text, user};
 
 /// Sends a message to bob. The sender has no device in this world.
 fn write(world: &mut World, line: &str) {
+    write_as(world, "carol", line);
+}
+
+/// Sends a message to bob whose id follows from its text.
+fn write_as(world: &mut World, author: &str, line: &str) {
     let mut random = [0; 10];
     // The fingerprint of an entry is the last part of the message id.
     random.iter_mut().rev().zip(line.bytes()).for_each(|(place, byte)| *place = byte);
@@ -25,7 +30,7 @@ fn write(world: &mut World, line: &str) {
         body: text(line),
         durability: Durability::Quorum,
     };
-    let (_, pushes) = world.server.commit(&user("carol"), None, &send);
+    let (_, pushes) = world.server.commit(&user(author), None, &send);
     world.push(&pushes);
 }
 
@@ -89,6 +94,23 @@ fn restored_server_delivers_each_new_message_once() {
             }
         }
     }
+}
+
+#[test]
+fn message_is_not_taken_for_a_lost_one_of_another_author_with_the_same_id() {
+    let mut world = World::new(Versions::ALL);
+    let bob = world.add("bob", "laptop");
+    world.settle();
+    let copy = world.server.clone();
+    write(&mut world, "hello");
+    write(&mut world, "lost");
+    world.settle();
+    world.restore_server(copy);
+    write_as(&mut world, "dave", "hello");
+    write(&mut world, "hello");
+    world.settle();
+    assert_eq!(restores_reported(&world, bob), 1);
+    assert_eq!(world.devices[bob].shown(), ["carol: hello", "carol: lost", "dave: hello"]);
 }
 
 #[test]

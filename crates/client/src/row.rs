@@ -34,7 +34,7 @@ mod waiting;
 
 pub(crate) use message::{
     decode_content, decode_message, decode_target, encode_message, encode_own, encode_target,
-    kind_position_in_message, received_id,
+    kind_position_in_message,
 };
 pub(crate) use send::{
     decode_settled, decode_unsent, encode_settled, encode_unsent, kind_position_in_unsent,

@@ -7,7 +7,7 @@ use redb::{ReadableTable, TableDefinition, WriteTransaction};
 use crate::DatabaseError;
 use crate::row::{
     WaitingRow, decode_content, decode_message, decode_waiting, encode_message, encode_own, encode_settled,
-    encode_target, encode_unsent, encode_waiting, received_id,
+    encode_target, encode_unsent, encode_waiting,
 };
 
 /// User and device to which the database belongs, under the keys `user` and `device`.
@@ -32,13 +32,15 @@ pub(crate) const WAITING: TableDefinition<'_, u64, &[u8]> = TableDefinition::new
 /// State of the encryption, by name. Only the client core knows the content.
 pub(crate) const KEYS: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("keys");
 
-/// Ids of the messages that were received before the server was restored from a backup. If the server sends such a
-/// message again, the application does not get it a second time.
+/// Messages that were received before the server was restored from a backup, by conversation, id and author. If the server
+/// sends such a message again, the application does not get it a second time.
+const FORMER_NAMES: TableDefinition<'_, NameKey<'_>, ()> = TableDefinition::new("former_names");
+/// Ids of such messages, as versions up to 0.2 have stored them. The table is only read.
 pub(crate) const FORMER: TableDefinition<'_, &[u8; 16], ()> = TableDefinition::new("former");
 /// Rows of the table `messages` that were decrypted before such a restore, by conversation, id and author.
-const KEPT: TableDefinition<'_, KeptKey<'_>, &[u8]> = TableDefinition::new("kept");
+const KEPT: TableDefinition<'_, NameKey<'_>, &[u8]> = TableDefinition::new("kept");
 
-type KeptKey<'a> = (&'a [u8; 16], &'a [u8; 16], &'a str);
+type NameKey<'a> = (&'a [u8; 16], &'a [u8; 16], &'a str);
 
 /// Tables of the local database, opened in one transaction.
 pub(crate) struct Tables<'t> {
@@ -51,7 +53,8 @@ pub(crate) struct Tables<'t> {
     waiting: redb::Table<'t, u64, &'static [u8]>,
     keys: redb::Table<'t, &'static str, &'static [u8]>,
     former: redb::Table<'t, &'static [u8; 16], ()>,
-    kept: redb::Table<'t, KeptKey<'static>, &'static [u8]>,
+    former_names: redb::Table<'t, NameKey<'static>, ()>,
+    kept: redb::Table<'t, NameKey<'static>, &'static [u8]>,
 }
 
 impl<'t> Tables<'t> {
@@ -66,6 +69,7 @@ impl<'t> Tables<'t> {
             waiting: transaction.open_table(WAITING)?,
             keys: transaction.open_table(KEYS)?,
             former: transaction.open_table(FORMER)?,
+            former_names: transaction.open_table(FORMER_NAMES)?,
             kept: transaction.open_table(KEPT)?,
         })
     }
@@ -95,7 +99,7 @@ impl<'t> Tables<'t> {
             StoreOperation::PutReceived { offset, item } => {
                 if let InboxItem::Message(message) = item {
                     self.put_message(message)?;
-                    if self.former.get(&message.id.to_bytes())?.is_some() {
+                    if self.is_former(message)? {
                         return Ok(Some(Recognised::Repeated(*offset)));
                     }
                 }
@@ -135,7 +139,7 @@ impl<'t> Tables<'t> {
     }
 
     /// Removes messages and read markers, because the server was restored from a backup and may not have them. Keeps
-    /// unprocessed and decrypted messages, and the ids of received ones. `at` is the offset of the restore notice, and the
+    /// unprocessed and decrypted messages, and the names of received ones. `at` is the offset of the restore notice, and the
     /// new `base`.
     fn start_over(&mut self, at: Offset, user: &UserId) -> Result<(), DatabaseError> {
         let mut unprocessed = Vec::new();
@@ -155,15 +159,15 @@ impl<'t> Tables<'t> {
         }
         for row in self.messages.iter()? {
             let (key, row) = row?;
-            if let Some(id) = received_id(row.value()) {
-                self.former.insert(&id, ())?;
+            let Some((id, from, body)) = decode_content(row.value()) else {
+                continue; // A damaged message is delivered again if the server has it.
+            };
+            let name = (key.value().0, &id.to_bytes(), from.as_ref().unwrap_or(user).as_str());
+            if from.is_some() {
+                self.former_names.insert(name, ())?;
             }
-            if let Some((id, from, _)) = decode_content(row.value()).filter(|(.., body)| is_kept(body.kind()))
-            {
-                self.kept.insert(
-                    (key.value().0, &id.to_bytes(), from.as_ref().unwrap_or(user).as_str()),
-                    row.value(),
-                )?;
+            if is_kept(body.kind()) {
+                self.kept.insert(name, row.value())?;
             }
         }
         self.messages.retain(|_, _| false)?;
@@ -171,6 +175,13 @@ impl<'t> Tables<'t> {
         self.counters.insert("base", at.0)?;
         self.waiting.insert(at.0, encode_waiting(&WaitingRow::ServerRestored).as_slice())?;
         Ok(())
+    }
+
+    /// Returns `true` if the device has received the message before the server was restored from a backup.
+    fn is_former(&self, message: &InboxMessage) -> Result<bool, DatabaseError> {
+        let id = message.id.to_bytes();
+        let name = (&message.conversation.0, &id, message.from.as_str());
+        Ok(self.former_names.get(name)?.is_some() || self.former.get(&id)?.is_some())
     }
 
     fn find_kept(&self, name: &MessageName) -> Result<Option<Recognised>, DatabaseError> {

@@ -37,7 +37,7 @@ export const STORES = [
   'waiting',
   'failed',
   'sends',
-  /** Ids of messages from before the server was restored to an earlier state, and the decrypted ones by `keptKey`. */
+  /** Messages from before the server was restored to an earlier state: all by `formerKey`, and the decrypted ones by `keptKey`. */
   'former',
   /** The machine's keys by their names, encrypted. */
   'keys',
@@ -153,7 +153,7 @@ function startOver(transaction: IDBTransaction, at: number): void {
   };
 }
 
-/** Drops all messages, but keeps their ids and those that can be decrypted ones. */
+/** Drops all messages, but keeps their names and those that can be decrypted ones. */
 function dropMessages(transaction: IDBTransaction): void {
   const [messages, former] = [transaction.objectStore('messages'), transaction.objectStore('former')];
   const request = messages.openCursor();
@@ -161,7 +161,7 @@ function dropMessages(transaction: IDBTransaction): void {
     const cursor = request.result;
     if (cursor) {
       const entry = plain(cursor.value as StoredEntry);
-      former.put(true, entry.id);
+      former.put(true, formerKey(entry));
       if (!('change' in entry) && !entry.unreadable && (entry.encrypted || entry.text === undefined)) former.put(entry, keptKey(entry));
       cursor.continue();
     } else {
@@ -175,13 +175,21 @@ export function keptKey({ conversation, id, from }: MessageName): string[] {
   return [conversation, id, from];
 }
 
+/** Returns the key in `former` that says that a message was received. Versions up to 0.2 used the id alone. */
+function formerKey(entry: Entry): string {
+  return `${entry.conversation} ${entry.id} ${'change' in entry ? entry.by : entry.from}`;
+}
+
 /** Removes a message from those that wait for the application if it was received before the server was restored. */
 export function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): void {
   const entry = entryOf(event);
   if (!entry) return;
-  const request = transaction.objectStore('former').getKey(entry.id);
-  request.onsuccess = () => {
-    if (request.result === undefined) return;
+  const former = transaction.objectStore('former');
+  const byId = former.getKey(entry.id);
+  const byName = former.getKey(formerKey(entry));
+  // The requests of a transaction finish in their order.
+  byName.onsuccess = () => {
+    if (byName.result === undefined && byId.result === undefined) return;
     repeated.push(offset);
     transaction.objectStore('waiting').delete(offset);
     transaction.objectStore('messages').put(entry satisfies StoredEntry);

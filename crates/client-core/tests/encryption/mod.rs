@@ -24,3 +24,4 @@ mod recovery;
 mod removal;
 mod repair;
 mod restores;
+mod shared_ids;

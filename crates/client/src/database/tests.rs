@@ -191,6 +191,30 @@ fn decrypted_messages_are_kept_over_restores_under_their_conversation_and_author
 }
 
 #[test]
+fn message_from_before_a_restore_is_recognised_by_conversation_id_and_author() {
+    let dir = tempfile::tempdir().unwrap();
+    let (database, _) = Database::open(dir.path(), &user("alice"), &device()).unwrap();
+    let first = InboxMessage { from: user("bob"), ..Choices(1).message(1) };
+    let of_0_2 = InboxMessage { id: MessageId::from_parts(Timestamp(9), [9; 10]), ..first.clone() };
+    let transaction = database.engine.begin_write().unwrap();
+    transaction.open_table(crate::tables::FORMER).unwrap().insert(&of_0_2.id.to_bytes(), ()).unwrap();
+    transaction.commit().unwrap();
+    let received = |offset, message| StoreOperation::PutReceived {
+        offset: Offset(offset),
+        item: InboxItem::Message(message),
+    };
+    let operations = [
+        received(1, first.clone()),
+        StoreOperation::StartOver { at: Offset(2) },
+        received(3, InboxMessage { from: user("carol"), ..first.clone() }),
+        received(4, InboxMessage { conversation: ConversationId([9; 16]), ..first.clone() }),
+        received(5, first),
+        received(6, of_0_2),
+    ];
+    assert_eq!(database.apply(&operations).unwrap(), [5, 6].map(Offset).map(Recognised::Repeated));
+}
+
+#[test]
 fn database_of_another_layout_is_refused_unchanged() {
     let dir = tempfile::tempdir().unwrap();
     let open = || Database::open(dir.path(), &user("alice"), &device());

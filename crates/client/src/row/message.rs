@@ -44,12 +44,6 @@ pub(crate) fn decode_content(row: &[u8]) -> Option<(MessageId, Option<UserId>, B
     Some((id, None, row.body(kind)?))
 }
 
-/// Returns the message id in a row of the table `messages`, if the message was received. `None` if this device sent it.
-pub(crate) fn received_id(row: &[u8]) -> Option<[u8; 16]> {
-    let (kind, rest) = row.split_first()?;
-    rest.first_chunk().copied().filter(|_| *kind == RECEIVED)
-}
-
 /// Returns the position of the body's kind in a row of the table `messages`, `None` if the row is damaged.
 pub(crate) fn kind_position_in_message(row: &[u8]) -> Option<usize> {
     let mut reader = Reader(row);

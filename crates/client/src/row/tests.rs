@@ -129,7 +129,7 @@ fn waiting_entries_are_read_back() {
         sent_at: at,
         body: body(),
     };
-    assert_eq!(received_id(&encode_message(&message)), Some(id().to_bytes()));
+    assert_eq!(decode_content(&encode_message(&message)), Some((id(), Some(message.from.clone()), body())));
     let waiting = WaitingRow::Former(message);
     check(waiting.clone(), encode_waiting(&waiting), 3, decode_waiting);
 }

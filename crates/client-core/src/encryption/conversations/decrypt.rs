@@ -84,15 +84,17 @@ impl Conversation {
         }
         let number = self.epoch_number(named).filter(|_| source != Source::History);
         if let Some(epoch) = number.and_then(|number| self.epochs.get_mut(&number)) {
-            let is_repeated = epoch.has_had(message.id, message.seq)
-                || source != Source::Waiting && epoch.may_have_had(message.id);
             let (steps, is_vouched) = (epoch.keys.steps_to(header), epoch.is_vouched);
             let attempt = with_lists(w, message, (since, steps), |incoming| epoch.keys.decrypt(incoming))?;
             // A message that waits is tried in every turn. It must store nothing, because each store causes a turn.
             self.unsaved.epochs.extend(number.filter(|_| attempt.is_ok()));
+            let is_repeated = || {
+                epoch.has_had(message.from, message.id, message.seq)
+                    || source != Source::Waiting && epoch.may_have_had(message.id)
+            };
             match attempt {
                 // Messages that got new ids can overtake each other, so a deleted key alone proves nothing.
-                Err(DecryptError::KeyDeleted) if !is_repeated => {}
+                Err(DecryptError::KeyDeleted) if !is_repeated() => {}
                 Err(DecryptError::WrongKey) if source == (Source::Inbox { has_read_log: false }) => {
                     return Ok(Decryption::Withheld);
                 }

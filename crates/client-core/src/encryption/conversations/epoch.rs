@@ -26,7 +26,7 @@ pub(super) struct Epoch {
     pub(super) is_contradicted: bool,
     /// `true` if the device has vouched for its root key.
     pub(super) is_vouched: bool,
-    /// The newest messages, with the beginning of the transcript hash after each.
+    /// The newest messages, with the beginning of the transcript hash after each, and its [`id_with_author`].
     marks: VecDeque<(Seq, ([u8; 8], MessageId))>,
     /// The greatest time in the ids of the messages before those.
     forgotten_up_to: Timestamp,
@@ -54,9 +54,11 @@ impl Epoch {
         mark.seq != Seq::ZERO && self.whole_transcript(gap_at).is_some() && !is_forgotten && !is_own
     }
 
-    /// Returns `true` if one of the newest messages has this id and a smaller `seq`.
-    pub(super) fn has_had(&self, id: MessageId, seq: Seq) -> bool {
-        self.marks.iter().any(|(earlier, (_, known))| *known == id && *earlier < seq)
+    /// Returns `true` if one of the newest messages has this author, this id and a smaller `seq`.
+    pub(super) fn has_had(&self, author: &UserId, id: MessageId, seq: Seq) -> bool {
+        // Version 0.2 has stored the ids themselves.
+        let wanted = [id_with_author(id, author), id];
+        self.marks.iter().any(|(earlier, (_, known))| wanted.contains(known) && *earlier < seq)
     }
 
     /// Returns `true` if a message with this id can have passed before the newest ones.
@@ -74,7 +76,7 @@ impl Epoch {
         {
             self.forgotten_up_to = self.forgotten_up_to.max(oldest.timestamp());
         }
-        self.marks.push_back((seq, (hash, id)));
+        self.marks.push_back((seq, (hash, id_with_author(id, author))));
     }
 
     /// Forgets the messages that the inbox has passed.
@@ -127,6 +129,13 @@ impl Epoch {
             forgotten_up_to,
         })
     }
+}
+
+/// Returns an id with the time of `id` and a hash of `id` and `author`. It tells apart the messages of authors who use the
+/// same id, and is shorter than both.
+fn id_with_author(id: MessageId, author: &UserId) -> MessageId {
+    let hash = Transcript::body_hash(&[&id.to_bytes(), author.as_bytes()].concat());
+    MessageId::from_parts(id.timestamp(), std::array::from_fn(|at| hash[at]))
 }
 
 impl Conversation {
