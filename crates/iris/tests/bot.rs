@@ -15,11 +15,15 @@ struct Bot(Child);
 
 impl Bot {
     fn start(server: &DevServer, folder: &Path) -> Self {
+        Self::start_as("dicebot", server, folder)
+    }
+
+    fn start_as(name: &str, server: &DevServer, folder: &Path) -> Self {
         let script = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../examples/bot/bot.py");
         let mut command = Command::new("python3");
         command.env("PYTHONDONTWRITEBYTECODE", "1").arg(script);
-        command.args(["--iris", env!("CARGO_BIN_EXE_iris"), "--key"]).arg(folder.join("dice.key"));
-        command.args(["--", "--as", "dicebot", "--dir"]).arg(server.directory());
+        command.args(["--iris", env!("CARGO_BIN_EXE_iris"), "--key"]).arg(folder.join(format!("{name}.key")));
+        command.args(["--", "--as", name, "--dir"]).arg(server.directory());
         Self(command.process_group(0).stdin(Stdio::null()).spawn().unwrap())
     }
 
@@ -88,6 +92,27 @@ fn a_bot_answers_in_direct_chats_and_in_groups_that_invite_it() {
         alice.command(&json!({"send": {"group": group, "text": "!who"}}));
         assert_eq!(answer(&mut alice), "2 members: alice ★, dicebot");
     }
+}
+
+/// The id of an answer follows from the question, so both bots use the same one.
+#[test]
+fn two_bots_in_a_group_both_answer() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut alice = server.chat("alice", "a");
+    let names = ["bot1", "bot2"];
+    let _bots = names.map(|name| Bot::start_as(name, &server, folder.path()));
+    alice.wait_for("synced");
+    alice.command(&json!({"group_create": {"name": "Table", "members": names}, "ref": "made"}));
+    let group = alice.wait_until("group", |group| group["ref"] == "made")["group"].clone();
+    for _ in names {
+        alice.wait_until("member", |member| member["change"] == "joined");
+    }
+    alice.command(&json!({"send": {"group": group, "text": "!help"}}));
+    let [first, second] = names.map(|_| alice.wait_until("message", |message| message["from"] != "alice"));
+    assert_eq!(first["id"], second["id"]);
+    assert_ne!(first["from"], second["from"]);
+    assert!([first, second].iter().all(|answer| answer["text"].as_str().unwrap().contains("!roll")));
 }
 
 #[test]

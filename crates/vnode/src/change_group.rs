@@ -12,7 +12,7 @@ use crate::events::{Authorship, Event, MessageEvent};
 use crate::forward::Recipient;
 use crate::group::{Group, Member, Membership, MembershipPeriod};
 use crate::rows::MessageRow;
-use crate::send_message::{DedupLookup, append, check_device, check_id, check_users, repeated_answer};
+use crate::send_message::{DedupLookup, IdCheck, append, check_device, check_id, check_users, compare_id};
 use crate::{ChunkNumber, Map, key_log};
 
 /// Outcome of a request to change or create a group.
@@ -94,12 +94,11 @@ fn decide_planned(
     let is_same = |first: &MessageRow| {
         Change::from_body(&first.body).is_ok_and(|change| is_made_by(&change, user, &request.change))
     };
-    if let Some((answer, after)) = repeated_answer(conversation, &author, request.id, &lookups, is_same) {
-        return match answer {
-            Ok(sent) => Decision::Duplicate { sent, after },
-            Err(code) => Decision::Refused { code, after },
-        };
-    }
+    let id_key = match compare_id(conversation, &author, request.id, &lookups, is_same) {
+        IdCheck::New(id_key) => id_key,
+        IdCheck::Duplicate { sent, after } => return Decision::Duplicate { sent, after },
+        IdCheck::Refused { code, after } => return Decision::Refused { code, after },
+    };
     let after = conversation.last_change;
     let planned = check_id(request.id, now, &lookups)
         .and_then(|()| check_device(&lookups))
@@ -138,7 +137,7 @@ fn decide_planned(
     let mut recipients: Vec<Recipient> = recipients.into_values().collect();
     recipients.sort_unstable_by(|one, other| one.user.cmp(&other.user));
     let (authorship, body) = (Authorship::Group { author: user.clone() }, plan.change.to_body());
-    let (event, sent) = append(conversation, authorship, request.id, &body, (seq, now), chunk);
+    let (event, sent) = append(conversation, authorship, request.id, id_key, &body, (seq, now), chunk);
     if needs_key_event(&plan.change) {
         events.push(key_log::append_change(conversation, key_event, user, &body, now).into());
     }

@@ -80,7 +80,7 @@ impl From<Side> for Author {
     }
 }
 
-/// A message that the conversation has accepted. A later request with the same id is compared with it, to tell a retry
+/// A message that the conversation has accepted. A later request of its author with the same id is compared with it, to tell a retry
 /// from a conflicting use of the id.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AcceptedMessage {
@@ -272,10 +272,15 @@ impl Conversation {
         }
     }
 
-    /// Returns the accepted message with this id that still waits for its commit. `None` if there is no such message.
+    /// Returns the author's message with this id that still waits for its commit. `None` if there is no such message.
     #[must_use]
-    pub fn uncommitted_send(&self, id: MessageId) -> Option<&UncommittedSend> {
-        self.uncommitted.iter().rev().find(|send| send.accepted.message.id == id)
+    pub fn uncommitted_send(&self, author: &Author, id: MessageId) -> Option<&UncommittedSend> {
+        self.uncommitted_with_id(id).find(|send| send.accepted.message.author == *author)
+    }
+
+    /// Returns the messages of all authors with this id that still wait for their commit, newest first.
+    pub(crate) fn uncommitted_with_id(&self, id: MessageId) -> impl Iterator<Item = &UncommittedSend> {
+        self.uncommitted.iter().rev().filter(move |send| send.accepted.message.id == id)
     }
 
     /// Returns the message about the last change of a group's members or settings, if it still waits for its commit. The

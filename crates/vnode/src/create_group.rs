@@ -13,7 +13,7 @@ use crate::events::{Authorship, Event};
 use crate::forward::Recipient;
 use crate::group::{Group, GroupInfo, Member, Membership, MembershipPeriod};
 use crate::rows::MessageRow;
-use crate::send_message::{DedupLookup, append, check_device, check_id, check_users, repeated_answer};
+use crate::send_message::{DedupLookup, IdCheck, append, check_device, check_id, check_users, compare_id};
 
 /// Decides a request to create a group. `conversation` is the state loaded for the new group's id, which is derived
 /// from the creator and the request's id. `members_max` limits the number of members and invited users.
@@ -28,12 +28,11 @@ pub fn decide(
     let request = request_hash(create);
     let author = Author::Member(creator.clone());
     let is_same = |_: &MessageRow| conversation.group().is_some_and(|group| group.info.request == request);
-    if let Some((answer, after)) = repeated_answer(conversation, &author, create.id, &lookups, is_same) {
-        return match answer {
-            Ok(sent) => Decision::Duplicate { sent, after },
-            Err(code) => Decision::Refused { code, after },
-        };
-    }
+    let id_key = match compare_id(conversation, &author, create.id, &lookups, is_same) {
+        IdCheck::New(id_key) => id_key,
+        IdCheck::Duplicate { sent, after } => return Decision::Duplicate { sent, after },
+        IdCheck::Refused { code, after } => return Decision::Refused { code, after },
+    };
     let checked = check_id(create.id, now, &lookups).and_then(|()| check_device(&lookups)).and_then(|()| {
         let is_new = matches!(conversation.members, Members::NotCreated);
         // The group exists, but the id of the request that created it is no longer stored.
@@ -84,7 +83,7 @@ pub fn decide(
     conversation.members = Members::Group(Box::new(group));
     let body = Change::Created(create.title.clone()).to_body();
     let authorship = Authorship::Group { author: creator.clone() };
-    let (event, sent) = append(conversation, authorship, create.id, &body, (seq, now), chunk);
+    let (event, sent) = append(conversation, authorship, create.id, id_key, &body, (seq, now), chunk);
     Decision::New(DecidedChange { event, sent, events, recipients })
 }
 

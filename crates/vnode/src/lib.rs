@@ -11,7 +11,8 @@
 //! [`key_log`], [`read_key_log`],
 //! [`user_keys`].
 //! State: [`Conversation`], [`Group`], [`UserState`], [`UserConversation`], [`Devices`], [`RevokedDevices`],
-//! [`account`], [`home`], [`streams`], [`stream_ends`]. Committed data: [`events`], and the [`rows`] that follow from them.
+//! [`account`], [`home`], [`streams`], [`stream_ends`]. Committed data: [`events`], the [`rows`] that follow from them,
+//! and the [`message_ids`] among those.
 
 pub mod account;
 pub mod acknowledge;
@@ -32,6 +33,7 @@ pub mod item;
 pub mod key_log;
 pub mod list_conversations;
 pub mod list_devices;
+pub mod message_ids;
 pub mod move_step;
 pub mod nonces;
 pub mod page;

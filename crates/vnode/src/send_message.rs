@@ -10,14 +10,19 @@ use crate::ChunkNumber;
 use crate::conversation::{AcceptedMessage, Author, Conversation, UncommittedSend};
 use crate::events::{Authorship, MessageEvent};
 use crate::key_log::check_body;
+use crate::message_ids::IdKey;
 use crate::rows::MessageRow;
 
 /// Facts that the worker looks up before a message is decided, mainly to detect retries. They cover only committed
 /// messages. Those that are not committed yet are in [`Conversation::uncommitted`].
 #[derive(Clone, Debug, Default)]
 pub struct DedupLookup {
-    /// The committed message that has the same id as the request, which may then be a retry. `None` if the id is new.
+    /// The author's committed message with the request's id. The request may then be a retry. `None` if there is none.
     pub accepted: Option<Box<AcceptedMessage>>,
+    /// `true` if another author has used the request's id.
+    pub is_id_taken: bool,
+    /// `true` if the format of the data can store one id for several authors. Otherwise the second one is refused.
+    pub has_author_ids: bool,
     /// `true` if the message that [`SendMessage::previous`] names is committed. Used only if [`must_look_up_previous`]
     /// returns `true`.
     pub previous_exists: bool,
@@ -46,12 +51,27 @@ pub enum Decision {
     Refused { code: ErrorCode, after: ChunkNumber },
 }
 
+/// Outcome of the comparison of a request's id with those that the conversation has. An answer may be sent once chunk
+/// `after` is committed.
+pub(crate) enum IdCheck {
+    /// The id is new for its author, and is stored under this key.
+    New(IdKey),
+    Duplicate {
+        sent: Sent,
+        after: ChunkNumber,
+    },
+    Refused {
+        code: ErrorCode,
+        after: ChunkNumber,
+    },
+}
+
 /// Returns `true` if the caller has to look up `previous` in the committed rows, because the conversation's state in
 /// memory does not know that message. `previous` is the predecessor that a new message of `author` names.
 #[must_use]
 pub fn must_look_up_previous(conversation: &Conversation, author: &Author, previous: MessageId) -> bool {
     conversation.last_id(author) != Some(previous)
-        && conversation.uncommitted_send(previous).is_none_or(|send| send.accepted.message.author != *author)
+        && conversation.uncommitted_send(author, previous).is_none()
 }
 
 /// Decides a request to send a message. `chunk` is the open chunk, in which the event will be committed.
@@ -65,12 +85,11 @@ pub fn decide(
 ) -> Decision {
     // Before all other checks, because a retry gets the first answer even if it would be refused now.
     let is_same = |first: &MessageRow| first.body == send.body;
-    if let Some((answer, after)) = repeated_answer(conversation, author, send.id, &lookups, is_same) {
-        return match answer {
-            Ok(sent) => Decision::Duplicate { sent, after },
-            Err(code) => Decision::Refused { code, after },
-        };
-    }
+    let id_key = match compare_id(conversation, author, send.id, &lookups, is_same) {
+        IdCheck::New(id_key) => id_key,
+        IdCheck::Duplicate { sent, after } => return Decision::Duplicate { sent, after },
+        IdCheck::Refused { code, after } => return Decision::Refused { code, after },
+    };
     let checked = check_id(send.id, now, &lookups)
         .and_then(|()| check_device(&lookups))
         .and_then(|()| conversation.may_write(author))
@@ -82,34 +101,57 @@ pub fn decide(
         .and_then(|authorship| Ok((authorship, conversation.last.next().ok_or(ErrorCode::Unavailable)?)));
     match checked {
         Ok((authorship, seq)) => {
-            let (event, sent) = append(conversation, authorship, send.id, &send.body, (seq, now), chunk);
+            let (event, sent) =
+                append(conversation, authorship, send.id, id_key, &send.body, (seq, now), chunk);
             Decision::New { event, sent }
         }
         Err(code) => Decision::Refused { code, after: conversation.last_change },
     }
 }
 
-/// Checks if `id` was used before in the conversation, and returns `None` if not. Otherwise returns the original answer
-/// for a retry or a refusal for a different request, and the chunk that has to be committed before it is sent.
-/// `is_same` tells if the earlier message has the same content as the request.
-pub(crate) fn repeated_answer(
+/// Returns the key under which a new use of `id` by `author` is stored. Returns `None` if the author has a message with
+/// that id, or if another author has one and the format cannot store both.
+#[must_use]
+pub fn free_id_key(
+    conversation: &Conversation,
+    author: &Author,
+    id: MessageId,
+    lookups: &DedupLookup,
+) -> Option<IdKey> {
+    if lookups.accepted.is_some() {
+        return None;
+    }
+    if !lookups.is_id_taken && conversation.uncommitted_with_id(id).next().is_none() {
+        return Some(IdKey::First);
+    }
+    (lookups.has_author_ids && conversation.uncommitted_send(author, id).is_none()).then_some(IdKey::Author)
+}
+
+/// Checks if `author` has used `id` before in the conversation. A retry gets the original answer, and a different request
+/// a refusal. `is_same` tells if the earlier message has the same content as the request.
+pub(crate) fn compare_id(
     conversation: &Conversation,
     author: &Author,
     id: MessageId,
     lookups: &DedupLookup,
     is_same: impl FnOnce(&MessageRow) -> bool,
-) -> Option<(Result<Sent, ErrorCode>, ChunkNumber)> {
-    let (AcceptedMessage { seq, message }, after) = match conversation.uncommitted_send(id) {
-        Some(send) => (&send.accepted, send.chunk),
-        None => (lookups.accepted.as_deref()?, ChunkNumber::default()),
-    };
+) -> IdCheck {
+    if let Some(id_key) = free_id_key(conversation, author, id, lookups) {
+        return IdCheck::New(id_key);
+    }
+    let (AcceptedMessage { seq, message }, after) =
+        match (conversation.uncommitted_send(author, id), lookups.accepted.as_deref()) {
+            (Some(send), _) => (&send.accepted, send.chunk),
+            (None, Some(accepted)) => (accepted, ChunkNumber::default()),
+            (None, None) => {
+                // Users who may not write do not learn which ids others have used.
+                let code = conversation.may_write(author).err().unwrap_or(ErrorCode::IdConflict);
+                return IdCheck::Refused { code, after: conversation.last_change };
+            }
+        };
     let after = if is_planted(Bug::DuplicateAckBeforeCommit) { ChunkNumber::default() } else { after };
-    // The message may have another id, because the key in the table of message ids contains only a part of the
-    // conversation's id.
-    if message.id != id || message.author != *author || !is_same(message) {
-        // Users who may not write do not learn which ids others have used.
-        let refusal = conversation.may_write(author).err().filter(|_| message.author != *author);
-        return Some((Err(refusal.unwrap_or(ErrorCode::IdConflict)), after));
+    if !is_same(message) {
+        return IdCheck::Refused { code: ErrorCode::IdConflict, after };
     }
     let sent = Sent {
         id,
@@ -119,7 +161,7 @@ pub(crate) fn repeated_answer(
         offset: None,
         durability: Durability::Quorum,
     };
-    Some((Ok(sent), after))
+    IdCheck::Duplicate { sent, after }
 }
 
 /// Checks the date in the id of a message that is not known as a retry.
@@ -166,6 +208,7 @@ pub(crate) fn append(
     conversation: &mut Conversation,
     authorship: Authorship,
     id: MessageId,
+    id_key: IdKey,
     body: &Body,
     (seq, sent_at): (Seq, Timestamp),
     chunk: ChunkNumber,
@@ -185,5 +228,5 @@ pub(crate) fn append(
         durability: Durability::Quorum,
     };
     let body = body.clone();
-    (MessageEvent { conversation: conversation.id, authorship, seq, id, sent_at, body }, sent)
+    (MessageEvent { conversation: conversation.id, authorship, seq, id, id_key, sent_at, body }, sent)
 }

@@ -15,6 +15,7 @@ use iris_types::{
     VnodeId,
 };
 use iris_vnode::events::{Authorship, MessageEvent};
+use iris_vnode::message_ids::{IdKey, MessageName};
 use iris_vnode::rows::PendingWork;
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, Forward, Recipient, Side, StoredMessage};
 
@@ -157,7 +158,7 @@ fn item() -> StoredMessage {
 fn group_event() -> MessageEvent {
     let written = Authorship::Group { author: user("alice") };
     let StoredMessage { conversation, seq, id, sent_at, .. } = item();
-    MessageEvent { conversation, authorship: written, seq, id, sent_at, body: body() }
+    MessageEvent { conversation, authorship: written, seq, id, id_key: IdKey::First, sent_at, body: body() }
 }
 
 /// A function that makes the worker take a decision in an impossible state. Its argument is the open chunk.
@@ -204,7 +205,8 @@ const STEPS: &[(&str, Step)] = &[
     }),
     ("read of a vnode elsewhere", |worker, _| {
         let purpose = LoadPurpose::Conversation { slot: NOTHING, memory: Vec::new(), runs_version: 1 };
-        let what = ReadWhat::MessageWithId { id: MessageId::from_parts(NOW, [1; 10]), conversation: conversation() };
+        let id = MessageId::from_parts(NOW, [1; 10]);
+        let what = ReadWhat::MessageWithId(MessageName { conversation: conversation(), id, author: Side::Lower.into() });
         push_read(&mut worker.vnodes, &mut worker.cx, NOWHERE, what, purpose);
     }),
     ("page of the history of a conversation that is not loaded", |worker, _| {

@@ -49,7 +49,7 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
         Effect::Send { cell, vnode, message } => cx.send_ephemeral_in(cell, vnode, *message),
         Effect::Reply(reply_to, answer) => cx.reply(reply_to, *answer),
         Effect::Confirm(confirm) => cx.confirm(confirm),
-        Effect::RefusalStored(conversation, id) => cx.cell_streams.refusal_committed((conversation, id)),
+        Effect::RefusalStored(message) => cx.cell_streams.refusal_committed(&message),
     }
 }
 

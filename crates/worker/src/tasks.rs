@@ -5,16 +5,14 @@
 use std::collections::VecDeque;
 
 use iris_types::request::{Answer, ConnectionId, RequestId, TokenInfo};
-use iris_types::{
-    CellId, ConversationId, DeviceId, ErrorCode, MessageId, Offset, Position, Refusal, UserId, VnodeId,
-};
+use iris_types::{CellId, DeviceId, ErrorCode, Offset, Position, Refusal, UserId, VnodeId};
 use iris_vnode::deliver::NewEntry;
 use iris_vnode::home::Home;
 use iris_vnode::revocation::Revocation;
 
 use crate::admin::AdminAnswer;
 use crate::admin::AdminId;
-use crate::cells::state::TwinStream;
+use crate::cells::state::{RefusedMessage, TwinStream};
 use crate::commands::Waiter;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::log::guarantees::GuaranteedSend;
@@ -87,7 +85,7 @@ pub(crate) enum Effect {
     /// Tells the source of a stream up to which position the destination has committed its forwards.
     Confirm(Confirm),
     /// Records that the refusal of a message from another cell can be found in its row.
-    RefusalStored(ConversationId, MessageId),
+    RefusalStored(Box<RefusedMessage>),
     /// Closes the connections of a user who was handed over to another cell.
     Left(UserId),
     /// Continues with the commands of a conversation, which have waited for the choice of its home.

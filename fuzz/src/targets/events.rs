@@ -14,6 +14,7 @@ use iris_vnode::events::{
     ParkedEvent, SkippedEvent, UnparkedEvent,
 };
 use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPeriod};
+use iris_vnode::message_ids::IdKey;
 use iris_vnode::{
     BodyReference, ChunkReader, ChunkWriter, Devices, EntryBody, Event, Forward, Malformed, Recipient,
     RevokedDevices, Side, StoredMessage, UserConversation, rows, settings,
@@ -232,6 +233,7 @@ fn written_by(message: &InboxMessage, written: Authorship) -> Event {
         authorship: written,
         seq: message.seq,
         id: message.id,
+        id_key: IdKey::First,
         sent_at: message.sent_at,
         body: message.body.clone(),
     })

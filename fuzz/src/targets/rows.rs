@@ -41,6 +41,7 @@ fn read(kind: u8, key: &[u8], value: Bytes) -> Result<(), Malformed> {
         0 => rows::read_message(key, value, Some([&owner, &owner])).map(drop),
         1 => rows::read_message(key, value, None).map(drop),
         2 => again(item::decode(value, &owner)?, item::encode, |value| item::decode(value, &owner)),
+        3 if rows::read_refused_id(value.clone()).is_some() => Ok(()),
         3 => rows::read_message_id(value).map(drop),
         4 => rows::read_conversation(value).map(drop),
         5 => rows::read_offset(value).map(drop),

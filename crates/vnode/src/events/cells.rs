@@ -6,9 +6,14 @@ use iris_types::{CellId, ConversationId, ErrorCode, MessageId, Seq, UserId};
 
 use super::{Event, RowWriter, kind};
 use crate::codec::{Malformed, Reader, put_name, put_varint};
+use crate::conversation::Author;
 use crate::home::{Home, HomeRow};
+use crate::message_ids::IdKey;
 use crate::move_step::{MovedRow, put_rows, read_rows};
 use crate::rows::{self, MessageRow, MoveWork, PendingWork};
+
+/// Tag of the kind of key in the event of a refusal.
+const REFUSED_ID_KEY: u64 = 2;
 
 /// A fact about a conversation that has members in several cells, or about a user who moves between cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,8 +22,15 @@ pub enum CellEvent {
     ConversationHome { conversation: ConversationId, cell: CellId },
     /// Copy of a message of a conversation in another cell, to which inbox entries in this cell refer.
     Mirrored { conversation: ConversationId, seq: Seq, message: MessageRow },
-    /// A conversation has refused a queued message, and refuses all further copies of it with the same `code`.
-    Refused { conversation: ConversationId, id: MessageId, code: ErrorCode },
+    /// A conversation has refused a queued message, and refuses all further copies of it with the same `code`. Format 1
+    /// has no `author`, and then always the first key.
+    Refused {
+        conversation: ConversationId,
+        id: MessageId,
+        author: Option<Author>,
+        id_key: IdKey,
+        code: ErrorCode,
+    },
     /// A conversation sends the entries for `user` to `home` from now on.
     MemberHome { conversation: ConversationId, user: UserId, home: Home },
     /// New knowledge of this cell about the home of `user`.
@@ -48,9 +60,13 @@ impl CellEvent {
                 let key = rows::message_key(*conversation, *seq);
                 put.put(Table::Messages, Window::of(message.sent_at), &key, &message.encode());
             }
-            Self::Refused { conversation, id, code } => {
-                let key = rows::message_id_key(*id, *conversation);
-                put.put(Table::MessageIds, Window::of(id.timestamp()), &key, &rows::refused_id_value(*code));
+            Self::Refused { conversation, id, author, id_key, code } => {
+                let key = match (id_key, author) {
+                    (IdKey::Author, Some(author)) => rows::author_id_key(*id, *conversation, author),
+                    _ => rows::message_id_key(*id, *conversation),
+                };
+                let value = rows::refused_id_value(*code, author.as_ref());
+                put.put(Table::MessageIds, Window::of(id.timestamp()), &key, &value);
             }
             Self::MemberHome { conversation, user, home } => {
                 let mut value = Vec::new();
@@ -82,10 +98,11 @@ impl CellEvent {
                 bytes.put_slice(&message.encode());
                 kind::MIRRORED
             }
-            Self::Refused { conversation, id, code } => {
+            Self::Refused { conversation, id, author, id_key, code } => {
                 bytes.put_slice(&conversation.0);
                 bytes.put_slice(&id.to_bytes());
-                bytes.put_u16(*code as u16);
+                rows::put_refusal(bytes, *code, author.as_ref());
+                id_key.put(bytes, REFUSED_ID_KEY);
                 kind::REFUSED
             }
             Self::MemberHome { conversation, user, home } => {
@@ -124,13 +141,21 @@ impl CellEvent {
             },
             kind::USER_HOME => Self::UserHome { user: fields.user()?, row: HomeRow::decode(fields.rest())? },
             kind::USER_ROWS => Self::UserRows { user: fields.user()?, rows: read_rows(&mut fields)? },
-            _ => {
-                let (conversation, id) = (fields.conversation()?, fields.message()?);
-                let code = ErrorCode::from_number(fields.u16()?).ok_or(fields.malformed())?;
-                Self::Refused { conversation, id, code }
-            }
+            _ => return Self::read_refused(fields),
         };
         fields.end().map(|()| event)
+    }
+
+    fn read_refused(mut fields: Reader) -> Result<Self, Malformed> {
+        let conversation = fields.conversation()?;
+        let id = fields.message()?;
+        let (code, author, mut tagged) = rows::read_refusal(fields)?;
+        let id_key = IdKey::read(&mut tagged, REFUSED_ID_KEY)?;
+        tagged.end()?;
+        if id_key == IdKey::Author && author.is_none() {
+            return Err(Malformed("author of a refusal"));
+        }
+        Ok(Self::Refused { conversation, id, author, id_key, code })
     }
 }
 

@@ -7,6 +7,7 @@ use super::{Authorship, EntryEvent, GroupEntriesEvent, GroupEntry, MessageEvent,
 use crate::codec::put_varint;
 use crate::entry_body::{BodyReference, EntryBody, StoredMessage};
 use crate::group::LastSent;
+use crate::message_ids::IdKey;
 use crate::rows::{self, ConversationListRow, ListRowKind, RowBuffer};
 use crate::{UserConversation, item};
 
@@ -17,7 +18,10 @@ impl MessageEvent {
         row.key(|bytes| rows::put_message_key(bytes, self.conversation, self.seq));
         row.value(|bytes| rows::put_message_without_body(bytes, &author, self.id, self.sent_at, &self.body));
         row.write_with_body(&self.body, put, Table::Messages, Window::of(self.sent_at));
-        row.key(|bytes| rows::put_message_id_key(bytes, self.id, self.conversation));
+        row.key(|bytes| match self.id_key {
+            IdKey::First => rows::put_message_id_key(bytes, self.id, self.conversation),
+            IdKey::Author => bytes.extend(rows::author_id_key(self.id, self.conversation, &author)),
+        });
         row.value(|bytes| put_varint(bytes, self.seq.0));
         row.write_to(put, Table::MessageIds, Window::of(self.id.timestamp()));
         row.key(|bytes| rows::put_conversation_key(bytes, self.conversation));

@@ -4,14 +4,15 @@
 //! fields. The first event of a vnode has number 0, then vnode 2 and its epoch without the generation; the vnodes are
 //! numbered from 1 on in this order. For the fields see [`crate::codec`]. Kinds:
 //!
-//! 1. direct message: conversation 16, lower member, higher member, side 1, seq, id 16, sent-at, body
+//! 1. direct message: conversation 16, lower member, higher member, side 1, seq, id 16, sent-at, body; an empty
+//!    tagged field 1 for [`IdKey::Author`]
 //! 2. inbox entry: user, offset, source, [`crate::item`]. The source is 0; or 1, the vnode 2 and the position of the
 //!    forward that brought the item
 //! 3. forward: destination 2, position, confirmed, [`crate::Forward`]
 //! 4. stream: destination 2, last position, confirmed
 //! 5. devices: user, [`crate::Devices`]
 //! 6. revoked devices: user, [`crate::RevokedDevices`]
-//! 7. group message: conversation 16, author, seq, id 16, sent-at, body
+//! 7. group message: conversation 16, author, then as in 1 from the seq on
 //! 8. group: group 16, [`crate::group::GroupInfo`]
 //! 9. member: group 16, user, [`crate::group::Member`]
 //! 10. inbox entries for a group message: source, number of entries, each: offset and a recipient as in
@@ -37,7 +38,8 @@
 //! 27. row of the table UserKeys: key behind its length, value
 //! 28. home of a conversation: conversation 16, cell 2
 //! 29. copy of a message of another cell: conversation 16, seq, row of [`crate::rows::MessageRow`]
-//! 30. refusal of a queued message: conversation 16, id 16, error code 2
+//! 30. refusal of a queued message: conversation 16, id 16, error code 2; tagged field 1: author; an empty
+//!     tagged field 2 for [`IdKey::Author`]
 //!
 //! Most events of a chunk follow from a message. They name the last message of the chunk instead of repeating it:
 //!
@@ -77,6 +79,7 @@ use crate::devices::Cursors;
 use crate::entry_body::{StoredItem, StoredMessage};
 use crate::forward::Recipient;
 use crate::group::LastSent;
+use crate::message_ids::IdKey;
 use crate::rows::{self, DUE, ListRowKind, PendingWork, UnsentReceipts};
 use crate::stream_ends::StreamProgress;
 
@@ -199,6 +202,8 @@ pub struct MessageEvent {
     pub authorship: Authorship,
     pub seq: Seq,
     pub id: MessageId,
+    /// Key under which the id is stored.
+    pub id_key: IdKey,
     pub sent_at: Timestamp,
     pub body: Body,
 }

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use iris_types::{Body, ConversationTitle, Epoch, InboxItem, Position, VnodeId};
 
-use super::writer::{OMITS_BODY, REFERS, VERSION};
+use super::writer::{ID_KEY, OMITS_BODY, REFERS, VERSION};
 use super::{
     Authorship, CellEvent, EntryEvent, Event, GroupEntriesEvent, GroupEntry, KeyLogEvent, MessageEvent,
     ParkedEvent, SkippedEvent, UnparkedEvent, kind,
@@ -13,6 +13,7 @@ use crate::codec::{Malformed, Reader};
 use crate::conversation::Side;
 use crate::entry_body::{BodyReference, EntryBody, StoredMessage};
 use crate::forward::Recipient;
+use crate::message_ids::IdKey;
 use crate::{item, rows};
 
 /// Decodes the events of a chunk in their order.
@@ -168,8 +169,10 @@ fn read_message(mut fields: Reader, is_group: bool) -> Result<MessageEvent, Malf
     };
     let (seq, id) = (fields.seq()?, fields.message()?);
     let (sent_at, body) = (fields.sent_at(id)?, fields.body()?);
-    fields.end()?;
-    Ok(MessageEvent { conversation, authorship, seq, id, sent_at, body })
+    let mut tagged = fields.tagged();
+    let id_key = IdKey::read(&mut tagged, ID_KEY)?;
+    tagged.end()?;
+    Ok(MessageEvent { conversation, authorship, seq, id, id_key, sent_at, body })
 }
 
 fn read_source(fields: &mut Reader) -> Result<Option<(VnodeId, Position)>, Malformed> {

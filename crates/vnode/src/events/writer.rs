@@ -20,6 +20,8 @@ use crate::{item, rows};
 pub(super) const REFERS: u8 = 2;
 /// Flag in the same byte for [`EntryEvent::omits_body`]. It is never combined with [`REFERS`].
 pub(super) const OMITS_BODY: u8 = 4;
+/// Tag of [`MessageEvent::id_key`].
+pub(super) const ID_KEY: u64 = 1;
 /// Version of the layout of chunks.
 pub(super) const VERSION: u8 = 2;
 /// Message bodies of at least this many bytes are written only once in a chunk: the forwards that follow the message
@@ -217,6 +219,7 @@ impl ChunkWriter {
         bytes.put_slice(&event.id.to_bytes());
         put_sent_at(bytes, event.id, event.sent_at);
         put_body(bytes, &event.body);
+        event.id_key.put(bytes, ID_KEY);
         let MessageEvent { conversation, seq, id, sent_at, ref body, .. } = *event;
         self.message =
             Some(LastMessage { conversation, seq, id, sent_at, body: body.clone(), author, other });

@@ -8,7 +8,9 @@ use iris_types::{
 };
 
 use super::build;
-use crate::codec::{Malformed, Reader, put_body_without_bytes, put_name, put_sent_at, put_varint};
+use crate::codec::{
+    Malformed, Reader, TaggedFields, put_body_without_bytes, put_name, put_sent_at, put_tagged, put_varint,
+};
 use crate::conversation::{Author, Direct, DirectMember, DirectMembers, Members, Side};
 use crate::group::{Group, GroupInfo, LastSent, Member};
 use crate::page::Row;
@@ -16,6 +18,8 @@ use crate::page::Row;
 /// First byte of a message row in a group, before the author's name. In a direct conversation, the first byte is the
 /// author's [`Side`], and no name follows.
 const MEMBER: u8 = 2;
+/// Tag of the author in the row of a refused id.
+const REFUSED_AUTHOR: u64 = 1;
 
 /// Kinds of rows that store the state of a conversation. The number follows the conversation's id in the row's key.
 /// `Member`, `LastSent` and `MemberHome` rows exist per user, the others at most once per conversation.
@@ -90,10 +94,7 @@ impl MessageRow {
     /// [`Malformed`].
     pub fn decode(value: Bytes) -> Result<Self, Malformed> {
         let mut reader = Reader::new(value, "message row");
-        let author = match reader.u8()? {
-            MEMBER => Author::Member(reader.user()?),
-            side => Author::Side(Side::from_number(side).ok_or(reader.malformed())?),
-        };
+        let author = read_author(&mut reader)?;
         let id = reader.message()?;
         let (sent_at, body) = (reader.sent_at(id)?, reader.body()?);
         reader.end()?;
@@ -116,6 +117,13 @@ pub fn read_message(
     let MessageRow { author, id, sent_at, body } = MessageRow::decode(value)?;
     let from = author.user(names).ok_or(Malformed("author of a message"))?;
     Ok(HistoryEntry { seq, from, id, sent_at, body })
+}
+
+fn read_author(reader: &mut Reader) -> Result<Author, Malformed> {
+    Ok(match reader.u8()? {
+        MEMBER => Author::Member(reader.user()?),
+        side => Author::Side(Side::from_number(side).ok_or(reader.malformed())?),
+    })
 }
 
 fn put_author(bytes: &mut Vec<u8>, author: &Author) {
@@ -322,17 +330,43 @@ pub fn last_sent_key(group: ConversationId, user: &[u8]) -> Bytes {
     part_key(group, Part::LastSent, user)
 }
 
-/// Returns the value in the table MessageIds for a queued message that was refused: seq 0 and the code.
+/// Returns the value in the table MessageIds for a queued message that was refused: seq 0, the code and the author.
+/// Format 1 has no author.
 #[must_use]
-pub const fn refused_id_value(code: ErrorCode) -> [u8; 3] {
-    let [high, low] = (code as u16).to_be_bytes();
-    [0, high, low]
+pub fn refused_id_value(code: ErrorCode, author: Option<&Author>) -> Bytes {
+    build(3, |bytes| {
+        bytes.put_u8(0);
+        put_refusal(bytes, code, author);
+    })
 }
 
-/// Returns the code in a value of the table MessageIds. `None` if the message was accepted.
+/// Returns the code and the author in a value of the table MessageIds. `None` if the value is not that of a refusal.
 #[must_use]
-pub fn read_refused_id(value: &[u8]) -> Option<ErrorCode> {
-    if let [0, high, low] = *value { ErrorCode::from_number(u16::from_be_bytes([high, low])) } else { None }
+pub fn read_refused_id(value: Bytes) -> Option<(ErrorCode, Option<Author>)> {
+    let mut reader = Reader::new(value, "refused id row");
+    reader.u8().ok().filter(|seq| *seq == 0)?;
+    let (code, author, rest) = read_refusal(reader).ok()?;
+    rest.end().ok().map(|()| (code, author))
+}
+
+/// Writes the fields that the row and the event of a refused id have in common.
+pub(crate) fn put_refusal(bytes: &mut Vec<u8>, code: ErrorCode, author: Option<&Author>) {
+    bytes.put_u16(code as u16);
+    if let Some(author) = author {
+        put_tagged(bytes, REFUSED_AUTHOR, &build(1, |field| put_author(field, author)));
+    }
+}
+
+/// Reads the fields of [`put_refusal`]. Also returns the tagged fields behind them.
+pub(crate) fn read_refusal(
+    mut reader: Reader,
+) -> Result<(ErrorCode, Option<Author>, TaggedFields), Malformed> {
+    let code = ErrorCode::from_number(reader.u16()?).ok_or(reader.malformed())?;
+    let mut tagged = reader.tagged();
+    let Some(mut field) = tagged.take(REFUSED_AUTHOR)? else { return Ok((code, None, tagged)) };
+    let author = read_author(&mut field)?;
+    field.end()?;
+    Ok((code, Some(author), tagged))
 }
 
 /// Reads a group from the rows that follow its head row, ascending by key. Returns `None` if there are no such rows,

@@ -5,7 +5,7 @@
 //! |---------------|-----------------------------------------|-------|
 //! | Messages      | conversation 16, seq 8                  | author, id 16, sent-at, body |
 //! | Inbox         | user, 0, offset 8                       | [`crate::item`] |
-//! | MessageIds    | id 16, first 8 bytes of the conversation | seq; for a queued message that was refused: 0, error code 2 |
+//! | MessageIds    | id 16, first 8 bytes of the conversation | seq; for a queued message that was refused: 0, error code 2, tagged 1: author |
 //! | MessageIds    | id 16, conversation 16, author          | the same, for each further author who uses the id |
 //! | Users         | `#`, 0, user                            | [`crate::account::DirectoryEntry`]; in one vnode only |
 //! | Users         | `%`, 0, inverted id 16                  | [`crate::account::AuditEntry`]; in the same vnode only |

@@ -9,6 +9,7 @@ use iris_types::{
 use iris_vnode::events::CellEvent;
 use iris_vnode::forward::Probe;
 use iris_vnode::home::{Home, HomeRow, Transfer};
+use iris_vnode::message_ids::IdKey;
 use iris_vnode::move_step::{Move, MoveStep, MovedRow};
 use iris_vnode::rows::MessageRow;
 use iris_vnode::{Author, ChunkReader, ChunkWriter, Event, Forward, Recipient, StoredMessage};
@@ -23,7 +24,7 @@ fn events_and_forwards_between_cells_have_their_layouts_and_are_read_back() {
     let events = [
         CellEvent::ConversationHome { conversation, cell: CellId(3) },
         CellEvent::Mirrored { conversation, seq, message },
-        CellEvent::Refused { conversation, id, code },
+        CellEvent::Refused { conversation, id, author: None, id_key: IdKey::First, code },
     ]
     .map(Event::from);
     let mut writer = ChunkWriter::with_capacity(0);

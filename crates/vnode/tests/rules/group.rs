@@ -126,7 +126,7 @@ impl Sample {
     }
 
     pub(crate) fn create(&mut self, who: &str, create: &CreateGroup) -> Outcome {
-        let (lookups, times) = (self.lookups(create.id), self.times());
+        let (lookups, times) = (self.lookups(who, create.id), self.times());
         let before = Memberships::default();
         let decision =
             create_group::decide(&mut self.one, &user(who), create, self.members_max, lookups, times);
@@ -140,7 +140,7 @@ impl Sample {
     }
 
     pub(crate) fn act_as(&mut self, who: &str, id: MessageId, change: GroupChange) -> Outcome {
-        let (lookups, times) = (self.lookups(id), self.times());
+        let (lookups, times) = (self.lookups(who, id), self.times());
         let before = self.memberships();
         let request = ChangeGroup { id, group: self.one.id, change };
         let decision =
@@ -158,7 +158,7 @@ impl Sample {
             body: body(text),
             durability: Durability::Quorum,
         };
-        let (lookups, (now, chunk)) = (self.lookups(id), self.times());
+        let (lookups, (now, chunk)) = (self.lookups(who, id), self.times());
         let author = Author::Member(user(who));
         match send_message::decide(&mut self.one, &author, &send, lookups, now, chunk) {
             send_message::Decision::New { event, sent } => {
@@ -181,9 +181,11 @@ impl Sample {
         (Timestamp(self.now), ChunkNumber(self.chunk))
     }
 
-    fn lookups(&self, id: MessageId) -> DedupLookup {
-        let accepted = self.accepted.get(&id).filter(|_| self.commits).cloned().map(Box::new);
-        DedupLookup { accepted, ..DedupLookup::default() }
+    fn lookups(&self, who: &str, id: MessageId) -> DedupLookup {
+        let first = self.accepted.get(&id).filter(|_| self.commits);
+        let accepted = first.filter(|first| first.message.author == Author::Member(user(who)));
+        let is_id_taken = first.is_some() && accepted.is_none();
+        DedupLookup { accepted: accepted.cloned().map(Box::new), is_id_taken, ..DedupLookup::default() }
     }
 
     fn settle(&mut self, decision: Decision, before: &Memberships) -> Outcome {

@@ -14,6 +14,7 @@ use iris_vnode::events::{
     UnparkedEvent,
 };
 use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPeriod};
+use iris_vnode::message_ids::IdKey;
 use iris_vnode::rows::{PendingWork, UnsentReceipts};
 use iris_vnode::{
     BodyReference, Devices, EntryBody, Event, Forward, Recipient, RevokedDevices, Side, StoredItem,
@@ -196,6 +197,7 @@ pub(crate) fn message_event(message: &StoredMessage, authorship: Authorship) -> 
         authorship,
         seq: message.seq,
         id: message.id,
+        id_key: IdKey::First,
         sent_at: message.sent_at,
         body,
     })

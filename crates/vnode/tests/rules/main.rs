@@ -14,6 +14,7 @@ mod lists;
 mod logins;
 mod matrix;
 mod memberships;
+mod message_ids;
 mod streams_model;
 
 mod random_changes;

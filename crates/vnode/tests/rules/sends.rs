@@ -70,13 +70,29 @@ fn message_is_new_repeated_or_refused() {
         let accepted = Some(Box::new(AcceptedMessage { seq: Seq(2), message }));
         DedupLookup { accepted, ..DedupLookup::default() }
     };
+    let taken = DedupLookup { is_id_taken: true, ..DedupLookup::default() };
+    let shared = DedupLookup { has_author_ids: true, ..DedupLookup::default() };
     let previous = DedupLookup { previous_exists: true, ..DedupLookup::default() };
     let ended = DedupLookup { is_device_revoked: true, ..DedupLookup::default() };
     let cases = [
         ("new", Side::Lower, send(6, "six", None), none(), Ok((6, 10))),
         ("a retry before the commit", Side::Lower, send(5, "five", None), none(), Ok((5, 9))),
         ("with another body", Side::Lower, send(5, "V", None), none(), Err((ErrorCode::IdConflict, 9))),
-        ("the other side's id", Side::Higher, send(5, "five", None), none(), Err((ErrorCode::IdConflict, 9))),
+        ("the other side's id", Side::Higher, send(5, "five", None), shared.clone(), Ok((6, 10))),
+        (
+            "the same in format 1",
+            Side::Higher,
+            send(5, "five", None),
+            none(),
+            Err((ErrorCode::IdConflict, 9)),
+        ),
+        (
+            "a retry of a shared id",
+            Side::Lower,
+            send(5, "five", None),
+            DedupLookup { is_id_taken: true, ..shared.clone() },
+            Ok((5, 9)),
+        ),
         ("a retry long after", Side::Lower, send(2, "two", None), stored(2, LOWER), Ok((2, 0))),
         (
             "with another body",
@@ -89,16 +105,10 @@ fn message_is_new_repeated_or_refused() {
             "the other side's committed id",
             Side::Higher,
             send(2, "two", None),
-            stored(2, LOWER),
-            Err((ErrorCode::IdConflict, 0)),
+            DedupLookup { is_id_taken: true, ..shared },
+            Ok((6, 10)),
         ),
-        (
-            "of another conversation with the same key",
-            Side::Lower,
-            send(2, "two", None),
-            stored(3, LOWER),
-            Err((ErrorCode::IdConflict, 0)),
-        ),
+        ("the same in format 1", Side::Higher, send(2, "two", None), taken, Err((ErrorCode::IdConflict, 9))),
         ("behind one decided", Side::Lower, send(6, "six", Some(5)), none(), Ok((6, 10))),
         ("behind one committed", Side::Lower, send(6, "six", Some(3)), previous, Ok((6, 10))),
         ("behind nothing", Side::Lower, send(6, "six", Some(3)), none(), Err((ErrorCode::OutOfOrder, 9))),

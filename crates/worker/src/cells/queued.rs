@@ -7,15 +7,13 @@
 use iris_types::limits::{ID_AHEAD_MS_MAX, PASSED_ON_BYTES_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, RequestId, SendMessage};
-use iris_types::{
-    CellId, ConversationId, DeviceId, ErrorCode, InboxItem, MessageId, QueuedOutcome, QueuedResult, UserId,
-    VnodeId,
-};
+use iris_types::{CellId, DeviceId, ErrorCode, InboxItem, QueuedOutcome, QueuedResult, UserId, VnodeId};
 use iris_vnode::events::CellEvent;
+use iris_vnode::message_ids::IdKey;
 use iris_vnode::{ChunkNumber, Event, Forward};
 
 use crate::admission::send_quota::consume_quota;
-use crate::cells::state::TwinStream;
+use crate::cells::state::{RefusedMessage, TwinStream};
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -114,10 +112,12 @@ pub(crate) fn store_refusal(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     vnode: VnodeId,
-    (conversation, id): (ConversationId, MessageId),
+    message: RefusedMessage,
+    id_key: IdKey,
     code: ErrorCode,
     is_queued: bool,
 ) -> bool {
+    let RefusedMessage { conversation, id, .. } = message;
     let is_stored = match code {
         ErrorCode::NotMember | ErrorCode::NotAllowed | ErrorCode::NotAccepted | ErrorCode::UnknownUser => {
             true
@@ -128,9 +128,10 @@ pub(crate) fn store_refusal(
         _ => false,
     };
     if is_stored {
-        commit(vnodes, cx, vnode, CellEvent::Refused { conversation, id, code }.into(), None);
-        cx.cell_streams.refusals.insert((conversation, id), code);
-        cx.after_commit(cx.log.open_chunk_number(), Effect::RefusalStored(conversation, id));
+        let event = CellEvent::Refused { conversation, id, author: message.author.clone(), id_key, code };
+        commit(vnodes, cx, vnode, event.into(), None);
+        cx.cell_streams.refusals.insert(message.clone(), code);
+        cx.after_commit(cx.log.open_chunk_number(), Effect::RefusalStored(Box::new(message)));
     }
     is_stored
 }

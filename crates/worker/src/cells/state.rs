@@ -7,6 +7,7 @@ use iris_types::limits::{
 };
 use iris_types::request::ConnectionId;
 use iris_types::{CellId, ConversationId, ErrorCode, MessageId, VnodeId};
+use iris_vnode::Author;
 use iris_vnode::streams::Outgoing;
 
 /// Edge number that no real edge and no relay has. It marks the caller of a queued message.
@@ -25,7 +26,16 @@ pub(crate) struct CellStreams {
     /// Incoming streams that wait for the decision about the queued message at their front.
     pub(super) deciding: BTreeSet<TwinStream>,
     /// Refusals of messages from other cells whose rows are not committed yet.
-    pub(super) refusals: BTreeMap<(ConversationId, MessageId), ErrorCode>,
+    pub(super) refusals: BTreeMap<RefusedMessage, ErrorCode>,
+}
+
+/// A message whose refusal is stored.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct RefusedMessage {
+    pub(crate) conversation: ConversationId,
+    pub(crate) id: MessageId,
+    /// `None` if the format cannot store the author. The refusal then holds for all authors.
+    pub(crate) author: Option<Author>,
 }
 
 /// The streams to one other cell, each named by its source.
@@ -132,12 +142,41 @@ impl CellStreams {
         Some(sizes.take(STREAM_FRAME_FORWARDS_MAX).take_while(fits).count())
     }
 
-    pub(crate) fn uncommitted_refusal(&self, message: (ConversationId, MessageId)) -> Option<ErrorCode> {
-        self.refusals.get(&message).copied()
+    /// Returns the code of the uncommitted refusal that holds for the author's message with this id.
+    pub(crate) fn uncommitted_refusal(
+        &self,
+        conversation: ConversationId,
+        id: MessageId,
+        author: &Author,
+    ) -> Option<ErrorCode> {
+        let mut refusals = self.refusals_of(conversation, id);
+        refusals.find(|(refused, _)| refused.is_none_or(|refused| refused == author)).map(|(_, code)| code)
     }
 
-    pub(crate) fn refusal_committed(&mut self, message: (ConversationId, MessageId)) {
-        self.refusals.remove(&message);
+    /// Returns `true` if an uncommitted refusal has this id, and is not known to be that of the author's message.
+    pub(crate) fn is_refusing_another(
+        &self,
+        conversation: ConversationId,
+        id: MessageId,
+        author: &Author,
+    ) -> bool {
+        self.refusals_of(conversation, id).any(|(refused, _)| refused != Some(author))
+    }
+
+    pub(crate) fn refusal_committed(&mut self, message: &RefusedMessage) {
+        self.refusals.remove(message);
+    }
+
+    /// Returns the author and the code of each uncommitted refusal with this id.
+    fn refusals_of(
+        &self,
+        conversation: ConversationId,
+        id: MessageId,
+    ) -> impl Iterator<Item = (Option<&Author>, ErrorCode)> {
+        self.refusals
+            .range(RefusedMessage { conversation, id, author: None }..)
+            .take_while(move |(refused, _)| refused.conversation == conversation && refused.id == id)
+            .map(|(refused, code)| (refused.author.as_ref(), *code))
     }
 
     /// Returns `true` if a stream must not apply its next forward yet.

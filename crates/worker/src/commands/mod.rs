@@ -1,6 +1,7 @@
 //! Commands: requests and internal work for a user or a conversation, kept until all state that they need is loaded.
 
 pub(crate) mod enqueue;
+pub(crate) mod ids;
 pub(crate) mod queue;
 pub(crate) mod recipients;
 pub(crate) mod run;
@@ -15,7 +16,7 @@ use iris_types::{
     VnodeId,
 };
 use iris_vnode::Author;
-use iris_vnode::conversation::AcceptedMessage;
+use iris_vnode::message_ids::IdUse;
 
 use crate::admin::{AdminCommand, AdminId};
 use crate::cells::state::TwinStream;
@@ -141,7 +142,7 @@ pub(crate) struct QueuedCommand {
     pub(crate) author: Author,
     pub(crate) command: ConversationCommand,
     /// Look-up of the command's id among committed messages, which finds out if the command is a retry.
-    pub(crate) own_id: LookupState<Option<Box<AcceptedMessage>>>,
+    pub(crate) own_id: LookupState<IdUse>,
     /// Look-up of the message that the command names as its predecessor: the one that the client sent before. The
     /// result is `true` if the same author has a committed message with that id.
     pub(crate) previous_id: LookupState<bool>,
@@ -288,7 +289,9 @@ impl QueuedCommand {
             _ => 0,
         };
         let accepted = match &self.own_id {
-            LookupState::Answered { found: Some(accepted), .. } => accepted.message.body.bytes().len(),
+            LookupState::Answered { found: IdUse::Accepted(accepted), .. } => {
+                accepted.message.body.bytes().len()
+            }
             _ => 0,
         };
         sent + accepted

@@ -1,10 +1,10 @@
 //! Decides the commands of a conversation in order, as soon as their state is loaded.
 
-use iris_tables::TableError;
 use iris_types::limits::CRITICAL_READS_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{CellId, ErrorCode, Refusal, Seq, Timestamp, UserId};
+use iris_types::{CellId, ErrorCode, Format, Refusal, Seq, Timestamp, UserId};
 use iris_vnode::ChunkNumber;
+use iris_vnode::message_ids::IdUse;
 use iris_vnode::send_message::DedupLookup;
 
 use crate::admission::overload::BUSY_RETRY_MS;
@@ -14,19 +14,18 @@ use crate::cells::locations::{Located, locate};
 use crate::cells::queued::refuse_to_sender;
 use crate::cells::requests::{is_queued, pass_to_home};
 use crate::cells::state::TwinStream;
-use crate::commands::enqueue::{decode_accepted, find_accepted, find_previous, is_own_message, load_members};
+use crate::commands::enqueue::load_members;
+use crate::commands::ids::{find_own_id, find_previous};
 use crate::commands::queue::{refuse_queue, take_front, take_queued};
 use crate::commands::recipients::{find_unknown_user, mark_suspended};
-use crate::commands::{ConversationCommand, LookupResult, LookupState, QueuedCommand};
+use crate::commands::{ConversationCommand, LookupResult, QueuedCommand};
 use crate::context::Context;
 use crate::defects::Decision;
 use crate::delivery::streams::has_stream_capacity;
-use crate::engine::call::ReadResult;
 use crate::engine::isolation::RequestIdentity;
 use crate::ephemeral::ReplyTo;
 use crate::key_log::put::{decide_key_event, decide_part};
 use crate::key_log::read::{run_read_key_event, run_read_key_log};
-use crate::loading::reads::refusal_of;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
 use crate::memory::vnodes::Vnodes;
@@ -37,7 +36,6 @@ use crate::requests::read_history::run_history;
 use crate::requests::read_receipts::run_read_receipts;
 use crate::requests::read_roster::run_read_roster;
 use crate::requests::send_message::decide_send;
-use crate::tasks::Task;
 
 /// Result of checking the first command in a conversation's queue: it can be decided now, has to wait, or is refused.
 enum Readiness {
@@ -217,7 +215,15 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
     if !has_stream_capacity(vnodes, cx, slot) {
         return Readiness::Refused(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS));
     }
-    let own = find_accepted(vnodes, cx, slot, 0);
+    let own = find_own_id(vnodes, cx, slot, 0);
+    let is_id_taken = matches!(own, LookupResult::Known(IdUse::Taken));
+    let own = match own {
+        LookupResult::Known(IdUse::Free | IdUse::Taken) => LookupResult::Known(None),
+        LookupResult::Known(IdUse::Accepted(accepted)) => LookupResult::Known(Some(accepted)),
+        LookupResult::Known(IdUse::Damaged) => LookupResult::Failed(ErrorCode::DataCorrupt),
+        LookupResult::Known(IdUse::Refused(code)) | LookupResult::Failed(code) => LookupResult::Failed(code),
+        LookupResult::Waiting => LookupResult::Waiting,
+    };
     let previous = match &own {
         // A repeated message gets the first answer, whatever came before it.
         LookupResult::Known(Some(_)) | LookupResult::Failed(_) => LookupResult::Known(false),
@@ -250,6 +256,8 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
                 (vnodes.dedup_horizon(slot), vnodes.is_front_ended(slot));
             Readiness::Ready(DedupLookup {
                 accepted,
+                is_id_taken: is_id_taken || is_id_refused_to_another(vnodes, cx, slot),
+                has_author_ids: cx.format >= Format::AUTHOR_IDS,
                 previous_exists,
                 dedup_horizon,
                 is_device_revoked,
@@ -258,6 +266,17 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
             })
         }
     }
+}
+
+/// Returns `true` if an uncommitted refusal of another author's message has the id of the first queued command.
+fn is_id_refused_to_another(vnodes: &Vnodes, cx: &Context, slot: ConversationRef) -> bool {
+    cx.config.cells.count() > 1
+        && vnodes.queued(slot, 0).is_some_and(|(state, front)| {
+            front
+                .command
+                .id()
+                .is_some_and(|id| cx.cell_streams.is_refusing_another(state.id, id, &front.author))
+        })
 }
 
 /// Checks what the cell `home` cannot check of the first queued command: the device and the quota of its author.
@@ -346,49 +365,6 @@ fn check_quota(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> 
             (!is_relayed).then_some(Readiness::Refused(refusal))
         }
     }
-}
-
-/// Handles the result of a read that searched the runs for a message id. Stores it in the queued command with `number`,
-/// and resumes the conversation's queue. `is_previous` is `true` if the id is that of the command's predecessor, and
-/// not its own.
-pub(crate) fn dedup_read(
-    vnodes: &mut Vnodes,
-    cx: &mut Context,
-    (conversation, number, is_previous): (ConversationKey, u64, bool),
-    runs_version: u64,
-    result: Result<ReadResult, TableError>,
-) {
-    // The command was refused.
-    let Some(slot) = vnodes.conversation_index.get(&conversation).copied() else { return };
-    let queue = vnodes.conversations.get_mut(slot).into_iter().flat_map(|state| &mut state.queue);
-    let mut queue = queue.filter(|pending| pending.number == number);
-    let Some(pending) = queue.next() else { return }; // The command was refused.
-    let mut values = match result {
-        Ok(ReadResult::Keys(values)) => Ok(values.into_iter()),
-        Ok(ReadResult::Rows(_)) => Err(ErrorCode::DataCorrupt),
-        Err(error) => Err(refusal_of(&error)),
-    };
-    let before = pending.bytes();
-    if is_previous {
-        pending.previous_id = match &mut values {
-            Ok(values) => {
-                let (id, message) = (values.next().flatten(), values.next().flatten());
-                LookupState::Answered { found: is_own_message(&pending.author, id, message), runs_version }
-            }
-            Err(code) => LookupState::Failed(*code),
-        };
-    } else {
-        let found =
-            values.map(|mut values| decode_accepted(values.next().flatten(), values.next().flatten()));
-        pending.own_id = match found {
-            Ok(LookupResult::Known(found)) => LookupState::Answered { found, runs_version },
-            Ok(LookupResult::Failed(code)) | Err(code) => LookupState::Failed(code),
-            Ok(LookupResult::Waiting) => LookupState::Unasked,
-        };
-    }
-    // The message that was read takes memory until the command is decided.
-    cx.loading.waiting_bytes = (cx.loading.waiting_bytes + pending.bytes()).saturating_sub(before);
-    cx.tasks.push_back(Task::RunCommands(slot));
 }
 
 /// Resumes the conversations whose next command waited for room in the memory tables, longest waiting first. Stops at

@@ -11,9 +11,8 @@ use iris_tables::{
 };
 use iris_types::limits::PAGE_BYTES_MAX;
 use iris_types::placement::VnodeCount;
-use iris_types::{
-    ChunkId, ConversationId, Epoch, LogId, MessageId, Offset, Position, RunName, Timestamp, UserId, VnodeId,
-};
+use iris_types::{ChunkId, Epoch, LogId, Offset, Position, RunName, Timestamp, UserId, VnodeId};
+use iris_vnode::message_ids::MessageName;
 use iris_vnode::page::{MessageKey, Row};
 use iris_vnode::stream_ends::StreamEnds;
 
@@ -266,8 +265,8 @@ pub(crate) struct Read {
 #[derive(Debug)]
 pub(crate) enum ReadWhat {
     /// Looks up a message id in a conversation, and reads the message with that id, so that a retry can be recognised.
-    /// A damaged message counts as missing.
-    MessageWithId { id: MessageId, conversation: ConversationId },
+    /// The result has the two rows of [`MessageName::find_rows`]. A damaged message counts as missing.
+    MessageWithId(MessageName),
     /// Reads one message of a conversation.
     Message(MessageKey),
     /// Looks up single keys. The result has one item for each.

@@ -141,7 +141,7 @@ fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, blocks: 
     let mut loaded = load_all(reads, blocks);
     let misses = |read: &Read, result: &Result<ReadResult, TableError>| match (&read.what, result) {
         (ReadWhat::Message(_), Ok(ReadResult::Keys(values))) => matches!(values[..], [None]),
-        (ReadWhat::MessageWithId { .. }, Ok(ReadResult::Keys(values))) => {
+        (ReadWhat::MessageWithId(_), Ok(ReadResult::Keys(values))) => {
             matches!(values[..], [Some(_), None])
         }
         (_, result) => matches!(result, Err(TableError::Missing { .. } | TableError::Corrupt { .. })),
@@ -206,19 +206,14 @@ fn prefetch_messages(read: &Read, state: &[Row], blocks: &dyn Blocks) {
 fn load(read: &Read, blocks: &dyn Blocks, pages_of_all_runs: &mut u64) -> Result<ReadResult, TableError> {
     let runs = &read.runs;
     match &read.what {
-        ReadWhat::MessageWithId { id, conversation } => {
-            let id = runs.get(Table::MessageIds, &rows::message_id_key(*id, *conversation), blocks)?;
-            // A malformed row is refused by the reader of the result, because it comes without a message.
-            let message = match id.clone().map(rows::read_message_id) {
-                Some(Ok(seq)) => {
-                    match runs.get(Table::Messages, &rows::message_key(*conversation, seq), blocks) {
-                        Err(TableError::Corrupt { .. } | TableError::Missing { .. }) => None,
-                        message => message?,
-                    }
+        ReadWhat::MessageWithId(name) => {
+            let found = name.find_rows(&|table, key| match runs.get(table, key, blocks) {
+                Err(TableError::Corrupt { .. } | TableError::Missing { .. }) if table == Table::Messages => {
+                    Ok(None)
                 }
-                Some(Err(_)) | None => None,
-            };
-            Ok(ReadResult::Keys(vec![id, message]))
+                value => value,
+            })?;
+            Ok(ReadResult::Keys(vec![found.id, found.message]))
         }
         ReadWhat::Message((conversation, seq)) => {
             let key = rows::message_key(*conversation, *seq);

@@ -4,13 +4,13 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, SendMessage, Sent};
 use iris_types::{ConversationTitle, Durability, ErrorCode, InboxItem, QueuedOutcome, UserId};
 use iris_vnode::events::{Authorship, MessageEvent};
-use iris_vnode::send_message::{Decision, DedupLookup, decide};
+use iris_vnode::send_message::{Decision, DedupLookup, decide, free_id_key};
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, StoredMessage};
 
 use crate::admission::send_quota::consume_quota;
 use crate::cells::locations::record_home;
 use crate::cells::queued::{end_decision, store_refusal};
-use crate::cells::state::{TwinStream, is_stand_in};
+use crate::cells::state::{RefusedMessage, TwinStream, is_stand_in};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -84,20 +84,22 @@ fn decide_among_cells(
     let (stream, chunk) = (TwinStream::behind(caller.session), cx.log.open_chunk_number());
     let state = vnodes.conversations.get_mut(slot)?;
     let (vnode, key, conversation) = (state.vnode, state.key, state.conversation.as_mut()?);
-    let (id, is_new) = (
-        (conversation.id, send.id),
-        lookups.accepted.is_none() && conversation.uncommitted_send(send.id).is_none(),
-    );
-    if let Some(code) = cx.cell_streams.uncommitted_refusal(id) {
+    if let Some(code) = cx.cell_streams.uncommitted_refusal(conversation.id, send.id, author) {
         let after = cx.prove_ownership();
         cx.refuse(caller, code, if stream.is_some() { ChunkNumber::default() } else { after });
         return None;
     }
+    let id_key = free_id_key(conversation, author, send.id, &lookups);
+    let message = RefusedMessage {
+        conversation: conversation.id,
+        id: send.id,
+        author: lookups.has_author_ids.then(|| author.clone()),
+    };
     let mut decision = decide(conversation, author, send, lookups, cx.now, chunk);
     if let Decision::Refused { code, after } = &mut decision
-        && is_new
+        && let Some(id_key) = id_key
         && !caller.is_operator()
-        && store_refusal(vnodes, cx, vnode, id, *code, stream.is_some())
+        && store_refusal(vnodes, cx, vnode, message, id_key, *code, stream.is_some())
     {
         *after = chunk;
         // A home that is chosen later would not know of the refusal.

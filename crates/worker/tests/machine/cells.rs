@@ -15,6 +15,7 @@ use iris_types::{
 use iris_worker::{AdminAnswer, AdminCommand, AdminId, GroupCommand, Input, WorkerLimits};
 
 use self::regions::{DELAY_MS, Regions};
+use crate::shared_ids::keep_first_format;
 use crate::world::{DAY, change_of, creation, message, refused, sent, session, small, to_group, user};
 
 /// Returns two cells and a user of each. Their conversation is at home with the first.
@@ -149,6 +150,71 @@ fn refused_message_is_not_accepted_as_a_later_copy() {
         regions.texts(&bert),
         ["<not_accepted>", "<not_accepted>", "<not_accepted>", "new", "<sent 1>"]
     );
+}
+
+#[test]
+fn refusal_of_one_author_does_not_concern_others_with_the_same_id() {
+    for is_refusal_first in [true, false] {
+        let (mut regions, anna, bert) = pair(small());
+        let stranger = regions.user_in(1, "carl");
+        let group = group(&mut regions, &anna, &[&bert]);
+        let send = to_group(regions.id(), group, "same");
+        let mut authors = [&stranger, &bert];
+        authors.rotate_left(usize::from(!is_refusal_first));
+        let send_all = |regions: &mut Regions| {
+            authors.iter().for_each(|author| regions.queue(author, send.clone()));
+            regions.pass(3_000);
+        };
+        send_all(&mut regions);
+        sent(change(&mut regions, &anna, group, &format!("add {stranger}"))).unwrap();
+        send_all(&mut regions);
+        regions.cells.iter_mut().for_each(|world| world.settle());
+        regions.cells[0].restart_without_cache();
+        send_all(&mut regions);
+        assert_eq!(sent(regions.ask(&anna, Request::SendMessage(send))).unwrap().seq, Seq(4));
+        let count = |texts: Vec<String>, wanted: &str| texts.iter().filter(|text| *text == wanted).count();
+        assert_eq!(count(regions.texts(&stranger), "<not_member>"), 3);
+        assert_eq!(count(regions.texts(&bert), "<sent 2>"), 3);
+        assert_eq!(count(regions.texts(&anna), "same"), 2);
+    }
+}
+
+#[test]
+fn refusal_in_the_first_format_replaces_no_message_and_holds_for_all_authors() {
+    let (mut regions, anna, bert) = pair(small());
+    regions.cells.iter_mut().for_each(keep_first_format);
+    let stranger = regions.user_in(0, "carl");
+    let group = group(&mut regions, &anna, &[&bert]);
+    let [one, two] = ["one", "two"].map(|text| Request::SendMessage(to_group(regions.id(), group, text)));
+    sent(regions.ask(&anna, one.clone())).unwrap();
+    for request in [&one, &two] {
+        assert_eq!(refused(regions.ask(&stranger, request.clone())), Some(ErrorCode::NotMember));
+    }
+    regions.cells[0].restart();
+    assert_eq!(sent(regions.ask(&anna, one)).unwrap().seq, Seq(2));
+    assert_eq!(refused(regions.ask(&anna, two)), Some(ErrorCode::NotMember));
+}
+
+#[test]
+fn uncommitted_refusal_and_messages_of_others_with_its_id_do_not_replace_each_other() {
+    let (mut regions, anna, bert) = pair(small());
+    let stranger = regions.user_in(0, "carl");
+    let group = group(&mut regions, &anna, &[&bert]);
+    let send = to_group(regions.id(), group, "same");
+    let rename = Request::ChangeGroup(ChangeGroup { id: send.id, group, change: change_of("rename x") });
+    let home = regions.home(&anna);
+    home.hold = vec!["append"];
+    let refusal = home.begin(&stranger, send.clone());
+    home.run();
+    let renamed = home.begin_any(&anna, rename.clone());
+    home.run();
+    assert_eq!(home.answer(refusal), None);
+    home.release();
+    assert_eq!(refused(home.answer(refusal).unwrap()), Some(ErrorCode::NotMember));
+    assert_eq!(sent(home.answer(renamed).unwrap()).unwrap().seq, Seq(2));
+    sent(change(&mut regions, &anna, group, &format!("add {stranger}"))).unwrap();
+    assert_eq!(refused(regions.ask(&stranger, Request::SendMessage(send))), Some(ErrorCode::NotMember));
+    assert_eq!(sent(regions.ask(&anna, rename)).unwrap().seq, Seq(2));
 }
 
 #[test]

@@ -38,10 +38,10 @@ fn retry_gets_the_first_answer() {
     let again = world.send_as("a", message(id, "b", "x")).unwrap();
     assert_eq!((again.seq, again.sent_at, again.offset), (first.seq, first.sent_at, None));
     assert_eq!(world.send_as("a", message(id, "b", "other")), Err(ErrorCode::IdConflict));
-    assert_eq!(world.send_as("b", message(id, "a", "x")), Err(ErrorCode::IdConflict));
-    // The same id may be used in another conversation.
+    // The same id may be used by another author, and in another conversation.
+    assert_eq!(world.send_as("b", message(id, "a", "x")).unwrap().seq.0, 3);
     assert_eq!(world.send_as("a", message(id, "c", "x")).unwrap().seq.0, 1);
-    assert_eq!(world.history("a", "b", 10).len(), 2);
+    assert_eq!(world.history("a", "b", 10).len(), 3);
 }
 
 /// Without the message, a retry cannot be told from another message with the same id.
@@ -76,10 +76,10 @@ fn duplicates_are_recognized_for_seven_days_in_memory_and_in_runs() {
         }
         assert_eq!(world.send_as("a", message(id, "b", "x")).unwrap().seq, first.seq, "day {day}");
         assert_eq!(world.send_as("a", message(id, "b", "z")), Err(ErrorCode::IdConflict), "day {day}");
-        assert_eq!(world.send_as("b", message(id, "a", "x")), Err(ErrorCode::IdConflict), "day {day}");
+        assert_eq!(world.send_as("b", message(id, "a", "x")).unwrap().seq.0, 2, "day {day}");
         world.send("a", "b", "more");
     }
-    assert_eq!(world.history("a", "b", 100).len(), 7);
+    assert_eq!(world.history("a", "b", 100).len(), 8);
     world.pass(3 * DAY);
     world.settle();
     assert_eq!(world.send_as("a", message(id, "b", "x")), Err(ErrorCode::IdTooOld));

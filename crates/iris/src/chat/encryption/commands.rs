@@ -78,7 +78,9 @@ impl Command {
     ) -> Result<EncryptionQuery, String> {
         Ok(match (self, open) {
             _ if !encrypts => {
-                return Err("This device does not encrypt. Start it with --encrypt to change that.".to_owned());
+                return Err(
+                    "This device does not encrypt. Start it with --encrypt to change that.".to_owned()
+                );
             }
             (Self::Ask(query), _) => query,
             (Self::Compared(is_compared), _) => {

@@ -10,6 +10,7 @@ use iris_types::{
 };
 use iris_vnode::codec::put_varint;
 use iris_vnode::group::{GroupInfo, Member, Membership, MembershipPeriod};
+use iris_vnode::message_ids::{IdKey, MessageName};
 use iris_vnode::rows::{self, MessageRow};
 use iris_vnode::{Group, Members};
 
@@ -137,8 +138,12 @@ pub(super) fn restore_message_ids(draft: &mut Draft<'_>) -> Result<(), StoreErro
                     (seq.try_into(), MessageRow::decode(Bytes::copy_from_slice(value)))
                 && windows.contains(&Window::of(message.id.timestamp()))
             {
-                let (key, mut value) =
-                    (rows::message_id_key(message.id, ConversationId(*conversation)), Vec::new());
+                let conversation = ConversationId(*conversation);
+                let name = MessageName { conversation, id: message.id, author: message.author };
+                // The messages come by ascending seq, so each id gets the key that it had.
+                let is_taken = ids.get(Table::MessageIds, &name.key(IdKey::First)).is_some();
+                let key = name.key(if is_taken { IdKey::Author } else { IdKey::First });
+                let mut value = Vec::new();
                 put_varint(&mut value, u64::from_be_bytes(seq));
                 ids.put(Table::MessageIds, Window::of(message.id.timestamp()), &key, &value);
             }
