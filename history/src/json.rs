@@ -4,7 +4,7 @@
 //! {"name":"user","id":"alice"}
 //! {"name":"device","user":0,"id":"phone","fresh":false}
 //! {"name":"conversation","id":"9fa7..."}
-//! {"name":"message","id":"0198..."}
+//! {"name":"message","id":"0198...","author":"alice"}
 //! {"name":"change","body":99,"step":"added","user":1}
 //! {"t":12,"process":0,"incarnation":0,"f":"send","phase":"invoke","message":0,"to":{"user":1},"body":77}
 //! ```
@@ -46,6 +46,7 @@ enum Name {
     },
     Message {
         id: String,
+        author: Option<String>,
     },
     Change {
         body: u64,
@@ -105,9 +106,10 @@ fn names(recording: &Recording) -> impl Iterator<Item = Name> + '_ {
     let conversations = numbers(recording.conversations())
         .filter_map(|number| recording.conversation_bytes(Conversation(number)))
         .map(|id| Name::Conversation { id: hex(id) });
-    let messages = numbers(recording.messages())
-        .filter_map(|number| recording.message_id(Message(number)))
-        .map(|id| Name::Message { id: hex(id) });
+    let messages = numbers(recording.messages()).map(Message).filter_map(|message| {
+        let author = recording.message_author(message).map(|author| author.as_str().to_owned());
+        Some(Name::Message { id: hex(recording.message_id(message)?), author })
+    });
     let changes = recording.group_changes().map(|(body, change)| Name::Change { body, change });
     users.chain(devices).chain(conversations).chain(messages).chain(changes)
 }
@@ -129,8 +131,9 @@ fn take_name(recording: &mut Recording, name: &Name) -> Result<(), String> {
         Name::Conversation { id } => {
             recording.conversation(ConversationId(unhex(id)?));
         }
-        Name::Message { id } => {
-            recording.message_bytes(unhex(id)?);
+        Name::Message { id, author } => {
+            let author = author.as_deref().map(UserId::new).transpose().map_err(|error| error.to_string())?;
+            recording.message_bytes(unhex(id)?, author);
         }
         Name::Change { body, change } => recording.add_group_change(*body, *change),
     }

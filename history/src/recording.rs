@@ -18,10 +18,14 @@ pub struct Recording {
     devices: Table<(User, DeviceId)>,
     fresh: Vec<bool>,
     conversations: Table<[u8; 16]>,
-    messages: Table<[u8; 16]>,
+    messages: Table<MessageName>,
     /// Changes of groups that messages contain, by the hash of the message's body.
     group_changes: BTreeMap<u64, GroupChange>,
 }
+
+/// The id of a message and its author, because several authors may use one id. The author is `None` while a message has no
+/// id, and in recordings that name no authors.
+type MessageName = ([u8; 16], Option<UserId>);
 
 /// The user and the name of a device.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -123,28 +127,34 @@ impl Recording {
         self.group_changes.insert(body, change);
     }
 
-    pub fn message(&mut self, id: MessageId) -> Message {
-        self.message_bytes(id.to_bytes())
+    pub fn message(&mut self, author: &UserId, id: MessageId) -> Message {
+        self.message_bytes(id.to_bytes(), Some(author.clone()))
+    }
+
+    /// Returns `true` if `author` has given this id to a message.
+    #[must_use]
+    pub fn has_message(&self, author: &UserId, id: MessageId) -> bool {
+        self.messages.numbers.contains_key(&(id.to_bytes(), Some(author.clone())))
     }
 
     /// Adds a message whose id is not known yet, because the client creates the id at the first attempt.
     pub fn unnamed_message(&mut self) -> Message {
         let number = u32::try_from(self.messages.values.len()).unwrap_or(u32::MAX);
-        self.messages.values.push([0; 16]);
+        self.messages.values.push(([0; 16], None));
         Message(number)
     }
 
     /// Sets the id of a message. A message can get several ids, and all of them lead to it. [`Self::message_id`]
     /// returns the last one.
-    pub fn name_message(&mut self, message: Message, id: MessageId) {
+    pub fn name_message(&mut self, message: Message, author: &UserId, id: MessageId) {
         if let Some(known) = self.messages.values.get_mut(message.index()) {
-            *known = id.to_bytes();
-            self.messages.numbers.insert(id.to_bytes(), message.0);
+            *known = (id.to_bytes(), Some(author.clone()));
+            self.messages.numbers.insert(known.clone(), message.0);
         }
     }
 
-    pub(crate) fn message_bytes(&mut self, id: [u8; 16]) -> Message {
-        Message(self.messages.number(&id))
+    pub(crate) fn message_bytes(&mut self, id: [u8; 16], author: Option<UserId>) -> Message {
+        Message(self.messages.number(&(id, author)))
     }
 
     #[must_use]
@@ -191,7 +201,13 @@ impl Recording {
 
     #[must_use]
     pub fn message_id(&self, message: Message) -> Option<[u8; 16]> {
-        self.messages.values.get(message.index()).copied()
+        self.messages.values.get(message.index()).map(|(id, _)| *id)
+    }
+
+    /// Returns the author of a message, or `None` if the message has no id.
+    #[must_use]
+    pub fn message_author(&self, message: Message) -> Option<&UserId> {
+        self.messages.values.get(message.index())?.1.as_ref()
     }
 
     #[must_use]

@@ -246,7 +246,7 @@ impl TestRecording {
     fn message(&mut self, word: &str) -> Message {
         let mut id = [0; 16];
         id[6..6 + word.len()].copy_from_slice(word.as_bytes());
-        self.recording.message_bytes(id)
+        self.recording.message_bytes(id, None)
     }
 
     pub(crate) fn user(&mut self, name: &str) -> User {

@@ -1,6 +1,7 @@
 //! A simulated device: the client core, its local database, and an application that uses them.
 
 mod events;
+mod ids;
 mod other_requests;
 mod revocation;
 mod wire;
@@ -15,7 +16,6 @@ use iris_client_core::{
 };
 use iris_history::{Device, Fact, HistoryFact, LoginFact, Message, SendFact};
 use iris_protocol::Versions;
-use iris_types::limits::ID_AHEAD_MS_MAX;
 use iris_types::request::HistoryFrom;
 use iris_types::{Body, BodyKind, DeviceId, MessageId, Seq, Target, UserId};
 
@@ -309,7 +309,7 @@ impl World {
         process.counters.attempted += 1;
         let message = self.recorder.recording.unnamed_message();
         if let Some(id) = id {
-            self.recorder.recording.name_message(message, id);
+            self.recorder.recording.name_message(message, &process.user, id);
         }
         process.sends.insert(number, message);
         self.sent.insert(message, (to.clone(), body.clone()));
@@ -414,7 +414,7 @@ impl World {
                     if let StoreOperation::PutUnsent(unsent) = operation
                         && let (Some(id), Some(message)) = (unsent.id, process.sends.get(&unsent.number))
                     {
-                        self.recorder.recording.name_message(*message, id);
+                        self.recorder.recording.name_message(*message, &process.user, id);
                     }
                 }
                 process.database.queue(token, operations);
@@ -442,22 +442,9 @@ impl World {
             return self.defect(|| "a short text is refused".to_owned());
         };
         let id = (self.random.u8(..16) == 0).then(|| self.own_id(index));
+        let shares_id = self.options.shares_ids && number.is_multiple_of(3);
+        let id = if shares_id { id.or_else(|| self.id_of_another(index, &to)) } else { id };
         self.send(index, to, body, id);
-    }
-
-    /// Returns a message id that the application has created itself. Usually its time is the current one, sometimes one
-    /// that the server must refuse.
-    fn own_id(&mut self, index: usize) -> MessageId {
-        let mut random = [0; 10];
-        self.random.fill(&mut random);
-        let now = self.device_now(index).wall;
-        let at = match self.random.u8(..6) {
-            0 => now.plus_millis(2 * ID_AHEAD_MS_MAX + self.random.u64(..1_000_000)),
-            1 => now.minus_millis(9 * 24 * 3_600_000),
-            2 => now.minus_millis(self.random.u64(..6 * 24 * 3_600_000)),
-            _ => now,
-        };
-        MessageId::from_parts(at, random)
     }
 
     fn some_target(&mut self, index: usize) -> Target {

@@ -181,7 +181,7 @@ impl World {
         let Some(inventory) = &mut process.inventory else { return };
         // The outcome of this message is already recorded.
         let Some((id, body)) = inventory.running.remove(&settled.number) else { return };
-        let message: Message = self.recorder.message(id);
+        let message: Message = self.recorder.message(&process.user, id);
         let fact = match settled.outcome {
             Outcome::Sent { conversation, seq, .. } => {
                 let conversation = self.recorder.conversation(conversation);

@@ -94,8 +94,8 @@ impl ObservedChunk {
         };
         while let Ok(Some((vnode, epoch, event))) = events.next_event() {
             let Event::Message(event) = event else { continue };
-            let (conversation, message) =
-                (recorder.conversation(event.conversation), recorder.message(event.id));
+            let conversation = recorder.conversation(event.conversation);
+            let message = recorder.message(event.authorship.user(), event.id);
             let (vnode, epoch, seq) = (u32::from(cell.0) << 16 | u32::from(vnode.0), epoch.0, event.seq.0);
             recorder.observe(Observation::Durable {
                 log,

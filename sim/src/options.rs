@@ -112,6 +112,8 @@ pub struct Options {
     pub durabilities: bool,
     /// `true` if all direct conversations are critical.
     pub critical_directs: bool,
+    /// `true` if applications give some messages the id of another user's message.
+    pub shares_ids: bool,
     /// `true` if a first message, or an addition to a group, is refused until its recipient has logged in.
     pub refuses_unknown: bool,
     /// `true` if a single server treats small groups as large ones, so that their messages wait for later chunks.
@@ -119,12 +121,12 @@ pub struct Options {
 }
 
 impl Options {
+    /// Draws the options of a seed. The newer ones come from a generator apart, so that they do not change the others.
     #[must_use]
     pub fn draw(seed: u64) -> Self {
         let mut random = fastrand::Rng::with_seed(seed ^ 0x6f70_7469_6f6e_7321);
         let days = random.u8(..5) == 0;
         let revokes = !days && random.u8(..4) == 0;
-        // These choices have a generator of their own, so that they do not change the others.
         let mut apart = fastrand::Rng::with_seed(seed ^ 0x6475_7261_626c_6521);
         let options = Self {
             cells: 1,
@@ -187,6 +189,7 @@ impl Options {
             critical_directs: apart.u8(..5) == 0,
             refuses_unknown: apart.u8(..3) == 0,
             large_groups: apart.u8(..3) == 0,
+            shares_ids: apart.u8(..6) == 0,
         };
         options.spread(seed, &mut random)
     }

@@ -57,7 +57,7 @@ impl Recorder {
             offset,
             conversation: self.conversation(conversation),
             seq,
-            message: self.message(id),
+            message: self.message(from, id),
             from: self.user(from),
             body: body.map_or(0, |body| self.recording.body(body)),
         }
@@ -71,8 +71,8 @@ impl Recorder {
         self.recording.conversation(id)
     }
 
-    pub(crate) fn message(&mut self, id: MessageId) -> Message {
-        self.recording.message(id)
+    pub(crate) fn message(&mut self, author: &UserId, id: MessageId) -> Message {
+        self.recording.message(author, id)
     }
 
     /// Returns `true` if this is the first attempt to make a change of a group.

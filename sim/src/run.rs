@@ -64,7 +64,9 @@ impl Report {
 #[must_use]
 pub fn run(seed: u64, bug: Option<Bug>, lines_max: usize) -> Report {
     plant(bug);
-    let options = Options::draw(seed);
+    let mut options = Options::draw(seed);
+    // No planted bug needs shared ids, and the seeds that find each bug stay the same without them.
+    options.shares_ids &= bug.is_none();
     let mut world = World::new(seed, options.clone(), lines_max);
     world.add_devices();
     world.plan_faults();

@@ -99,6 +99,8 @@ struct Process {
     queued_for_restart: Vec<(usize, Input)>,
     /// Requests that only read data and have no answer yet.
     reads: BTreeSet<(ConnectionId, RequestId)>,
+    /// Users of the connections that have sent messages or changes of groups.
+    authors: BTreeMap<ConnectionId, UserId>,
     promises: promises::Promises,
     /// Revocations of tokens that have no answer yet, by their number: the user, and the date up to which tokens are
     /// revoked.
@@ -237,6 +239,7 @@ impl World {
             unfinished_calls: BTreeSet::new(),
             queued_for_restart: Vec::new(),
             reads: BTreeSet::new(),
+            authors: BTreeMap::new(),
             promises: promises::Promises::default(),
             revocations: BTreeMap::new(),
             asked_homes: BTreeMap::new(),

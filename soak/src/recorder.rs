@@ -208,7 +208,7 @@ impl Recorder {
             offset,
             conversation: self.history.conversation(conversation),
             seq: seq.0,
-            message: self.history.message(id),
+            message: self.history.message(from, id),
             from: self.history.user(from),
             body: body.map_or(0, hash_of),
         }
@@ -256,7 +256,7 @@ impl Recorder {
             (Some(Sending::First(message)), _) => self.answered(index, message, settled.outcome),
             // The send belongs to an earlier start of the client, which repeats the outcome.
             (None, Some(id)) => {
-                let message = self.history.message(id);
+                let message = self.history.message(&device.user, id);
                 self.answered(index, message, settled.outcome);
             }
             (None, None) => {}
@@ -445,7 +445,7 @@ impl Application for Recorder {
                 && let (Some(id), Some(Sending::First(message))) =
                     (unsent.id, device.sends.get(&unsent.number))
             {
-                self.history.name_message(*message, id);
+                self.history.name_message(*message, &device.user, id);
             }
         }
         device.database.apply(operations);

@@ -59,7 +59,7 @@ mod tests {
     fn id_dated_in_the_future_is_a_violation() {
         let ahead = iris_types::MessageId::from_parts(iris_types::Timestamp(400_000), [0; 10]);
         let mut recording = TestRecording::new().send("alice/a", "m1", "bob");
-        let message = recording.recording.message(ahead);
+        let message = recording.recording.message_bytes(ahead.to_bytes(), None);
         let fact = crate::record::SendFact::Ok {
             message,
             conversation: crate::record::Conversation(0),

@@ -94,7 +94,7 @@ impl World {
         let (device, incarnation) = (process.device, process.incarnation);
         let known = process.sends.get(&settled.number).copied();
         let message = match (settled.id, known) {
-            (Some(id), _) => self.recorder.message(id),
+            (Some(id), _) => self.recorder.message(&process.user, id),
             (None, Some(message)) => message,
             (None, None) => return,
         };

@@ -21,7 +21,7 @@ impl FrameRecorder {
         match request {
             Request::CreateGroup(create) => self.create(id, &create, connection, recorder),
             Request::ChangeGroup(change) => {
-                let message = recorder.message(change.id);
+                let message = recorder.message(connection.user, change.id);
                 self.pending.insert(id, PendingRequest::GroupChange(message));
                 if recorder.is_new_change(message) {
                     let body = recorder.recording.body(&requested_change(&change.change).to_body());
@@ -112,7 +112,7 @@ impl FrameRecorder {
         connection: &Connection<'_>,
         recorder: &mut Recorder,
     ) {
-        let message = recorder.message(create.id);
+        let message = recorder.message(connection.user, create.id);
         self.pending.insert(request, PendingRequest::GroupChange(message));
         if !recorder.is_new_change(message) {
             return;

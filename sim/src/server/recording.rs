@@ -2,7 +2,7 @@
 
 use iris_history::Observation;
 use iris_types::request::{Access, Answer, AnswerKind, ConnectionId, Request, RequestId, SendMessage};
-use iris_types::{ChangeGroup, CreateGroup, ErrorCode, InboxItem};
+use iris_types::{ChangeGroup, CreateGroup, ErrorCode, InboxItem, UserId};
 use iris_worker::Input;
 
 use crate::world::World;
@@ -10,13 +10,16 @@ use crate::world::World;
 impl World {
     pub(super) fn observe_input(&mut self, input: &Input) {
         // Only requests are recorded.
-        let Input::Request { session, id, request, .. } = input else { return };
+        let Input::Request { session, user, id, request, .. } = input else { return };
         if let Request::SendMessage(SendMessage { id, .. })
         | Request::CreateGroup(CreateGroup { id, .. })
         | Request::ChangeGroup(ChangeGroup { id, .. }) = request
         {
-            let message = self.recorder.message(*id);
+            let message = self.recorder.message(user, *id);
             self.recorder.observe(Observation::Arrived { message });
+            if let Some(process) = &mut self.server.process {
+                process.authors.insert(*session, user.clone());
+            }
         }
         if let Some(process) = &mut self.server.process {
             process.promises.arrived((*session, *id), request, self.options.critical_directs);
@@ -36,9 +39,11 @@ impl World {
             self.defect(|| broken);
         }
         match answer {
-            Answer::Sent(sent) => self.observe_left(sent.conversation, sent.seq.0, sent.id),
+            Answer::Sent(sent) => {
+                self.observe_left(sent.conversation, sent.seq.0, &self.author_behind(session), sent.id)
+            }
             Answer::Accepted(id) => {
-                let message = self.recorder.message(*id);
+                let message = self.recorder.message(&self.author_behind(session), *id);
                 self.recorder.observe(Observation::Accepted { message });
             }
             Answer::Queued(_) if self.options.cells == 1 => {
@@ -47,13 +52,13 @@ impl World {
             Answer::InboxPage(page) => {
                 for entry in &page.entries {
                     if let InboxItem::Message(message) = &entry.item {
-                        self.observe_left(message.conversation, message.seq.0, message.id);
+                        self.observe_left(message.conversation, message.seq.0, &message.from, message.id);
                     }
                 }
             }
             Answer::HistoryPage(page) => {
                 for entry in &page.entries {
-                    self.observe_left(page.conversation, entry.seq.0, entry.id);
+                    self.observe_left(page.conversation, entry.seq.0, &entry.from, entry.id);
                 }
             }
             // The simulator does not damage stored data, so the server must not report damage.
@@ -82,9 +87,18 @@ impl World {
         &mut self,
         conversation: iris_types::ConversationId,
         seq: u64,
+        author: &UserId,
         id: iris_types::MessageId,
     ) {
-        let (conversation, message) = (self.recorder.conversation(conversation), self.recorder.message(id));
+        let conversation = self.recorder.conversation(conversation);
+        let message = self.recorder.message(author, id);
         self.recorder.observe(Observation::Left { conversation, seq, message });
+    }
+
+    /// Returns the user of a connection that gets the answer to a message.
+    fn author_behind(&self, session: ConnectionId) -> UserId {
+        let author = self.server.process.as_ref().and_then(|process| process.authors.get(&session));
+        let Some(author) = author else { unreachable!("an answer follows its request") };
+        author.clone()
     }
 }

@@ -52,7 +52,7 @@ impl World {
             }
             Output::Push { session, entry } => {
                 if let InboxItem::Message(message) = &entry.item {
-                    self.observe_left(message.conversation, message.seq.0, message.id);
+                    self.observe_left(message.conversation, message.seq.0, &message.from, message.id);
                 }
                 self.push(worker, session, ToEdge::Push { session, entry });
             }
