@@ -4,7 +4,7 @@
 //! to clients, for example if a message was durable when its acknowledgement left, or how long a queue became. The
 //! program that runs the server records such observations. Checkers that need them say so.
 //!
-//! The simulator, the tests and `cargo xtask bench crash` use the same checkers. Recordings may have millions of
+//! The simulator, the tests and `iris bench crash` use the same checkers. Recordings may have millions of
 //! records, so each checker takes linear or n log n time.
 //!
 //! This crate is not part of the product. It does not use the product's machines, and reads no clock.

@@ -7,24 +7,19 @@ mod backup;
 mod chaos;
 mod chatters;
 mod cluster;
-mod crash;
-mod document;
-mod fill;
-mod filler;
 // The load generator shares the processors with the server, so it gets the faster allocator of `iris bench`.
 #[path = "../../crates/iris/src/memory.rs"]
 mod memory;
 mod moves;
 mod options;
-mod page_reader;
 mod recorded_clients;
-mod recorder;
 mod regions;
 
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
 use clap::Parser;
+use iris_bench::{crash, document, fill};
 
 use crate::options::{Options, Scenario};
 
@@ -56,12 +51,11 @@ fn run(scenario: Scenario) -> Result<()> {
         }
         Scenario::Crash(mut options) => {
             options.load.program = Some(iris);
-            let report = crash::crash(&options)?;
-            report.publish(options.load.json.as_deref())?;
-            crash::shortfall(&report).map_or(Ok(()), |shortfall| bail!(shortfall))
+            crash::run(&options.load, options.kills)
         }
-        Scenario::Fill(mut options) => {
-            options.load.program = Some(iris);
+        Scenario::Fill(options::Fill { mut load, senders, recipients, messages, pairs }) => {
+            load.program = Some(iris);
+            let options = fill::Fill { load, senders, recipients, messages, pairs };
             fill::fill(&options)?.publish(options.load.json.as_deref())
         }
         Scenario::Regions(mut options) => {

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand};
-use iris_bench::options::Load;
+use iris_bench::options::{Document, Load};
 
 #[derive(Debug, Parser)]
 #[command(name = "cargo xtask bench", about = "Scenarios of the repository against the real binary")]
@@ -115,14 +115,4 @@ pub(crate) struct Network {
     /// Delay in each direction between all regions, in milliseconds
     #[arg(long, default_value_t = 150)]
     pub(crate) delay_ms: u16,
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct Document {
-    /// JSON files, in the order of the document
-    #[arg(required = true)]
-    pub(crate) results: Vec<PathBuf>,
-    /// File to write
-    #[arg(long, default_value = "docs/performance.md")]
-    pub(crate) to: PathBuf,
 }

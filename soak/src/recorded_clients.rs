@@ -4,12 +4,11 @@ use anyhow::Result;
 use iris_bench::clock::Stopwatch;
 use iris_bench::generator::Generator;
 use iris_bench::message_tag::MessageTag;
+use iris_bench::recorder::Recorder;
 use iris_bench::schedule::Schedule;
 use iris_client_core::{ClientCore, Restored};
 use iris_history::{Fact, Observation, Recording};
 use iris_types::{DeviceId, UserId};
-
-use crate::recorder::Recorder;
 
 const FILLING: [u8; 100] = [b'.'; 100];
 /// Longest time that a turn waits.

@@ -1,15 +1,19 @@
 //! `iris bench`: benchmarks, for operators who have to choose a machine.
 //!
 //! The load generator runs many client cores in one thread over epoll, with real TLS and real tokens ([`generator`]).
-//! The scenarios are in [`load`] (throughput, latency), `connections`, `group` and `presence`. The server is always
-//! another process ([`target`]).
+//! The scenarios are in [`load`] (throughput, latency), `connections`, `group`, `presence`, [`crash`] and [`fill`].
+//! The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
 //!
 //! The long-running tests in `soak/` use this crate's public modules, too.
 
 mod client_pool;
 pub mod clock;
 mod connections;
+pub mod crash;
+pub mod document;
 mod echo;
+pub mod fill;
+mod filler;
 mod floors;
 mod frames;
 pub mod generator;
@@ -20,11 +24,13 @@ pub mod machine;
 pub mod message_tag;
 pub mod options;
 mod order;
+mod page_reader;
 mod presence;
 mod probe;
 pub mod process;
 mod profile;
 pub mod progress;
+pub mod recorder;
 pub mod report;
 pub mod run_seed;
 pub mod schedule;
@@ -36,7 +42,8 @@ pub mod transport;
 
 use anyhow::Result;
 
-use self::options::{Load, Scenario};
+use self::fill::Fill;
+use self::options::{Arguments, Load, Scenario};
 use self::report::Report;
 
 /// Runs a scenario and prints its report. Writes the report to a file, too, if the options name one.
@@ -44,12 +51,21 @@ use self::report::Report;
 /// # Errors
 /// The scenario failed, or a message was lost, duplicated or out of order.
 pub fn run(scenario: &Scenario) -> Result<()> {
-    let (load, measure): (&Load, fn(&Load) -> Result<Report>) = match scenario {
-        Scenario::Throughput(load) => (load, load::throughput),
-        Scenario::Latency(load) => (load, load::latency),
-        Scenario::Connections(load) => (load, connections::connections),
-        Scenario::Group(load) => (load, group::group),
-        Scenario::Presence(load) => (load, presence::presence),
+    let publish = |Arguments { load, .. }: &Arguments, measure: fn(&Load) -> Result<Report>| {
+        measure(load)?.publish(load.json.as_deref())
     };
-    measure(load)?.publish(load.json.as_deref())
+    match scenario {
+        Scenario::Throughput(arguments) => publish(arguments, load::throughput),
+        Scenario::Latency(arguments) => publish(arguments, load::latency),
+        Scenario::Connections(arguments) => publish(arguments, connections::connections),
+        Scenario::Group(arguments) => publish(arguments, group::group),
+        Scenario::Presence(arguments) => publish(arguments, presence::presence),
+        Scenario::Crash(arguments) => crash::run(&arguments.load, arguments.kills),
+        Scenario::Fill(arguments) => {
+            let Arguments { load, senders, recipients, messages, .. } = arguments.clone();
+            let options = Fill { load, senders, recipients, messages, pairs: 0 };
+            fill::fill(&options)?.publish(options.load.json.as_deref())
+        }
+        Scenario::Document(arguments) => document::write(arguments),
+    }
 }

@@ -2,21 +2,60 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, Subcommand};
+use clap::{Arg, Args, Subcommand};
 
 /// Scenarios of `iris bench`.
 #[derive(Debug, Subcommand)]
 pub enum Scenario {
     /// Measure the maximum throughput of durable messages
-    Throughput(Load),
+    Throughput(Arguments),
     /// Measure how long messages take at a given rate, from the time at which each was to be sent
-    Latency(Load),
+    Latency(Arguments),
     /// Measure connect time and memory of idle connections
-    Connections(Load),
+    Connections(Arguments),
     /// Measure messages to a group whose members are all connected
-    Group(Load),
+    Group(Arguments),
     /// Measure how long it takes to learn that a user is online or offline
-    Presence(Load),
+    Presence(Arguments),
+    /// Kill a server again and again under load, and check that no message is lost, duplicated or out of order
+    #[command(hide = true, mut_arg("kills", shown))]
+    Crash(Arguments),
+    /// Fill a server with many users and messages. With --spawn, also measure it after a restart
+    #[command(
+        hide = true,
+        mut_arg("senders", shown),
+        mut_arg("recipients", shown),
+        mut_arg("messages", shown)
+    )]
+    Fill(Arguments),
+    /// Write a document from the JSON results of benchmarks
+    #[command(hide = true)]
+    Document(Document),
+}
+
+/// Makes a hidden option appear in the help.
+fn shown(option: Arg) -> Arg {
+    option.hide(false)
+}
+
+/// Options of a scenario of `iris bench`. Every scenario accepts those of `crash` and `fill`, because scripts for
+/// release 0.1 may pass them to all.
+#[derive(Clone, Debug, Args)]
+pub struct Arguments {
+    #[command(flatten)]
+    pub load: Load,
+    /// Number of kills
+    #[arg(long, hide = true, default_value_t = 20)]
+    pub kills: u64,
+    /// Number of users who send
+    #[arg(long, hide = true, default_value_t = 10_000)]
+    pub senders: u32,
+    /// Number of receivers, who never log in
+    #[arg(long, hide = true, default_value_t = 500_000)]
+    pub recipients: u32,
+    /// Number of messages
+    #[arg(long, hide = true, default_value_t = 5_000_000)]
+    pub messages: u64,
 }
 
 /// Options that all scenarios share.
@@ -58,4 +97,15 @@ pub struct Load {
     /// Sample the server's processor time with `perf` (only for `throughput` and `latency`)
     #[arg(long)]
     pub profile: bool,
+}
+
+/// Options of `document`.
+#[derive(Debug, Args)]
+pub struct Document {
+    /// JSON files, in the order of the document
+    #[arg(required = true)]
+    pub results: Vec<PathBuf>,
+    /// File to write
+    #[arg(long, default_value = "docs/performance.md")]
+    pub to: PathBuf,
 }

@@ -152,5 +152,8 @@ fn store_figures(local: &LocalEngine) -> Value {
         "scrub_rounds": scrubbed.rounds,
         "run_files_repaired": scrubbed.files_repaired,
         "run_files_damaged": scrubbed.files_damaged,
+        // The names of release 0.1, which counted blocks and runs.
+        "scrub_blocks_read": scrubbed.pages_read,
+        "scrub_runs_damaged": scrubbed.files_damaged,
     })
 }

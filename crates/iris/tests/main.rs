@@ -3,6 +3,7 @@
 mod accounts;
 mod acme;
 mod backup;
+mod bench;
 mod bot;
 mod canary;
 mod cluster;

@@ -1,13 +1,13 @@
-//! `cargo xtask bench document`: writes `docs/performance.md` from the results of benchmarks.
+//! `iris bench document`: writes `docs/performance.md` from the results of benchmarks.
 
 use std::fmt::Write as _;
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use iris_bench::report::{plain, rows};
 use serde_json::{Map, Value};
 
 use crate::options::Document;
+use crate::report::{plain, rows};
 
 const INTRODUCTION: &str = "\
 # Performance
@@ -38,7 +38,10 @@ How to read the figures:
 ";
 
 /// Writes `docs/performance.md`, or the file that the options name.
-pub(crate) fn write(arguments: &Document) -> Result<()> {
+///
+/// # Errors
+/// A result cannot be read, or the document cannot be written.
+pub fn write(arguments: &Document) -> Result<()> {
     let mut text = INTRODUCTION.to_owned();
     for path in &arguments.results {
         section(&mut text, &read(path)?)?;

@@ -1,4 +1,4 @@
-//! `cargo xtask bench fill`: fills a server with many users and messages, and measures its disk space and memory.
+//! `iris bench fill`: fills a server with many users and messages, and measures its disk space and memory.
 //!
 //! With `--spawn` it also measures how long the server takes to start after a kill at full load and after a stop. Then
 //! it measures a load that needs old data, which is neither in the server's memory nor in that of the system. Last,
@@ -9,23 +9,22 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
-use iris_bench::clock::Stopwatch;
-use iris_bench::generator::Generator;
-use iris_bench::options::Load;
-use iris_bench::progress::Progress;
-use iris_bench::report::Report;
-use iris_bench::run_seed::{run_name, seed};
-use iris_bench::schedule::Schedule;
-use iris_bench::tally::{Latency, Window};
-use iris_bench::target::{Target, directory_bytes};
-use iris_bench::{load, machine, process};
 use iris_client_core::Restored;
 use iris_types::{Cursor, DeviceId, UserId};
 use serde_json::json;
 
+use crate::clock::Stopwatch;
 use crate::filler::{Filler, Recipients};
-use crate::options::Fill;
+use crate::generator::Generator;
+use crate::options::Load;
 use crate::page_reader::{ColdConversation, PAGES_PER_SECOND, read_during};
+use crate::progress::Progress;
+use crate::report::Report;
+use crate::run_seed::{run_name, seed};
+use crate::schedule::Schedule;
+use crate::tally::{Latency, Window};
+use crate::target::{Target, directory_bytes};
+use crate::{load, machine, process};
 
 /// Maximum number of unacknowledged messages of all senders together.
 const IN_FLIGHT: usize = 100_000;
@@ -47,8 +46,24 @@ const LOGINS_AT_ONCE: usize = 128;
 /// Time in microseconds without progress after which the scenario fails.
 const WAIT_US_MAX: u64 = 60_000_000;
 
+/// Options of the scenario.
+#[derive(Clone, Debug)]
+pub struct Fill {
+    pub load: Load,
+    /// Number of users who send.
+    pub senders: u32,
+    /// Number of receivers, who never log in.
+    pub recipients: u32,
+    pub messages: u64,
+    /// Number of comparisons between the full server and an empty one.
+    pub pairs: usize,
+}
+
 /// Fills the server and returns the report.
-pub(crate) fn fill(options: &Fill) -> Result<Report> {
+///
+/// # Errors
+/// The options are not valid, or the server has failed or stopped answering.
+pub fn fill(options: &Fill) -> Result<Report> {
     let load = &options.load;
     load::check_body(load)?;
     if options.recipients == 0 || options.senders == 0 {
@@ -270,6 +285,7 @@ impl Run {
                 "connections": senders,
                 "acked_per_second": window.per_second(window.acked),
                 "send_to_ack_ms": window.send_to_ack.json(),
+                "server_resident_bytes_max": resident_bytes_max(self.target.pid())?,
                 "cached_page_ms": at_full_load.cached.json(),
                 "cached_page_ms_at_a_tenth_of_the_load": at_light_load.cached.json(),
                 "cold_page_ms": at_full_load.cold.json(),
@@ -285,7 +301,8 @@ impl Run {
         Ok(())
     }
 
-    /// Returns old conversations of the users after the first `senders`, for two measurements.
+    /// Returns old conversations of the users after the first `senders`, for two measurements. A small fill may have
+    /// none.
     fn conversations_to_read(&mut self, load: &Load, senders: usize) -> Result<[Vec<ColdConversation>; 2]> {
         let remembered = self.filler.remembered.iter();
         let mut conversations: Vec<_> = remembered
@@ -299,7 +316,6 @@ impl Run {
             Some(ColdConversation { user, cursor, other })
         };
         let mut conversations: Vec<_> = conversations.into_iter().filter_map(cold).collect();
-        ensure!(conversations.len() >= 2, "no old conversations to read: use more --senders or --messages");
         self.random.shuffle(&mut conversations);
         conversations.truncate(usize::try_from(2 * load.seconds * u64::from(PAGES_PER_SECOND))?);
         Ok([conversations.split_off(conversations.len() / 2), conversations])

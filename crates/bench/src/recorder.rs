@@ -4,8 +4,6 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::num::NonZeroU64;
 
-use iris_bench::clock::Stopwatch;
-use iris_bench::generator::Application;
 use iris_client_core::{
     ClientCore, ClientEvent, HistoryQuery, MemoryDatabase, MessageNumber, NewMessage, Now, Outcome,
     QueryNumber, SettledMessage, StoreOperation,
@@ -21,10 +19,13 @@ use iris_protocol::{ClientFrame, ServerFrame};
 use iris_types::request::{Answer, HistoryFrom, Request};
 use iris_types::{Body, ConversationId, DeviceId, Durability, InboxEntry, InboxItem, MessageId, Seq, UserId};
 
+use crate::clock::Stopwatch;
+use crate::generator::Application;
+
 /// Records what all simulated devices send and receive, and keeps their state.
-pub(crate) struct Recorder {
-    pub(crate) history: Recording,
-    pub(crate) tally: CrashTally,
+pub struct Recorder {
+    pub history: Recording,
+    pub tally: CrashTally,
     clock: Stopwatch,
     devices: Vec<Recorded>,
     /// `true` for each message whose sender has received the acknowledgement.
@@ -33,13 +34,13 @@ pub(crate) struct Recorder {
 
 /// Counters of the messages and devices.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct CrashTally {
-    pub(crate) attempted: u64,
-    pub(crate) acked: u64,
-    pub(crate) refused: u64,
-    pub(crate) shown: u64,
+pub struct CrashTally {
+    pub attempted: u64,
+    pub acked: u64,
+    pub refused: u64,
+    pub shown: u64,
     /// Number of devices that have received their inbox.
-    pub(crate) synced: usize,
+    pub synced: usize,
 }
 
 /// State of a simulated device, which continues when its client is restarted.
@@ -72,7 +73,7 @@ struct Reader {
 }
 
 impl Recorder {
-    pub(crate) fn new(clock: Stopwatch) -> Self {
+    pub fn new(clock: Stopwatch) -> Self {
         Self {
             history: Recording::default(),
             tally: CrashTally::default(),
@@ -83,27 +84,27 @@ impl Recorder {
     }
 
     /// Adds a device. It must have the same index as in the generator.
-    pub(crate) fn add(&mut self, user: &UserId, name: &DeviceId) {
+    pub fn add(&mut self, user: &UserId, name: &DeviceId) {
         let device = self.history.device(user, name);
         self.push(user, device, None);
     }
 
     /// Adds a new device that reads the whole inbox and every conversation.
-    pub(crate) fn add_reader(&mut self, user: &UserId, name: &DeviceId) {
+    pub fn add_reader(&mut self, user: &UserId, name: &DeviceId) {
         let device = self.history.fresh_device(user, name);
         self.push(user, device, Some(Reader::default()));
     }
 
-    pub(crate) fn server(&mut self, fact: ServerFact) {
+    pub fn server(&mut self, fact: ServerFact) {
         self.push_fact(Device::NOBODY, 0, Fact::Server(fact));
     }
 
-    pub(crate) fn observe(&mut self, observation: Observation) {
+    pub fn observe(&mut self, observation: Observation) {
         self.push_fact(Device::NOBODY, 0, Fact::Observed(observation));
     }
 
     /// Sends a message and records it. Returns `None` if the client core refused it.
-    pub(crate) fn send(
+    pub fn send(
         &mut self,
         index: usize,
         core: &mut ClientCore,
@@ -121,7 +122,7 @@ impl Recorder {
     }
 
     /// Sends an earlier message again, with the same id.
-    pub(crate) fn repeat(
+    pub fn repeat(
         &mut self,
         index: usize,
         core: &mut ClientCore,
@@ -144,32 +145,32 @@ impl Recorder {
     }
 
     /// Records that a device's client was killed. Returns the contents of its database for the next start.
-    pub(crate) fn restart(&mut self, index: usize) -> iris_client_core::Restored {
+    pub fn restart(&mut self, index: usize) -> iris_client_core::Restored {
         let Some(device) = self.devices.get_mut(index) else { return Default::default() };
         device.incarnation += 1;
         device.database.restored()
     }
 
     /// Records that a device must have received all messages by now.
-    pub(crate) fn inbox_complete(&mut self, index: usize) {
+    pub fn inbox_complete(&mut self, index: usize) {
         self.fact(index, Fact::InboxComplete);
     }
 
-    pub(crate) fn devices(&self) -> usize {
+    pub fn devices(&self) -> usize {
         self.devices.len()
     }
 
     /// Returns the name that the device with this index has in the recording.
-    pub(crate) fn device(&self, index: usize) -> Option<Device> {
+    pub fn device(&self, index: usize) -> Option<Device> {
         self.devices.get(index).map(|device| device.device)
     }
 
-    pub(crate) fn user(&self, index: usize) -> Option<&UserId> {
+    pub fn user(&self, index: usize) -> Option<&UserId> {
         self.devices.get(index).map(|device| &device.user)
     }
 
     /// Returns `true` if every new device has read all conversations.
-    pub(crate) fn has_read_all(&self) -> bool {
+    pub fn has_read_all(&self) -> bool {
         self.devices.iter().all(|device| device.reader.as_ref().is_none_or(Reader::is_done))
     }
 

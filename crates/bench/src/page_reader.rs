@@ -9,15 +9,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result, anyhow, ensure};
-use iris_bench::clock::Stopwatch;
-use iris_bench::generator::{Access, Application, Generator};
-use iris_bench::schedule::Schedule;
-use iris_bench::tally::Latency;
 use iris_client_core::{ClientEvent, QueryNumber, Restored};
 use iris_protocol::ServerFrame;
 use iris_types::{Cursor, DeviceId, UserId};
 
+use crate::clock::Stopwatch;
 use crate::filler::newest_page;
+use crate::generator::{Access, Application, Generator};
+use crate::schedule::Schedule;
+use crate::tally::Latency;
 
 /// Number of cold pages that are read per second.
 pub(crate) const PAGES_PER_SECOND: u32 = 20;

@@ -1,4 +1,4 @@
-//! `cargo xtask bench crash`: kills a server again and again under load, even while it starts.
+//! `iris bench crash`: kills a server again and again under load, even while it starts.
 //!
 //! Clients are killed, too. All received frames are recorded before the clients remove duplicates. At the end new
 //! devices read every inbox from the start and all histories. Then the checkers of `iris-history` verify the recording.
@@ -7,17 +7,6 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use anyhow::{Context, Result, bail};
-use iris_bench::clock::Stopwatch;
-use iris_bench::generator::Generator;
-use iris_bench::message_tag::MessageTag;
-use iris_bench::options::Load;
-use iris_bench::progress::Progress;
-use iris_bench::report::Report;
-use iris_bench::run_seed::{run_name, seed};
-use iris_bench::schedule::Schedule;
-use iris_bench::tally::Latency;
-use iris_bench::target::{self, OwnServer};
-use iris_bench::{load, machine};
 use iris_client_core::{ClientCore, Restored};
 use iris_console::print_error;
 use iris_history::{Invariant, Message, Observation, ServerFact, Violation};
@@ -25,8 +14,18 @@ use iris_server_files::Ready;
 use iris_types::{Body, BodyKind, DeviceId, UserId};
 use serde_json::Value;
 
-use crate::options::Crash;
+use crate::clock::Stopwatch;
+use crate::generator::Generator;
+use crate::message_tag::MessageTag;
+use crate::options::Load;
+use crate::progress::Progress;
 use crate::recorder::Recorder;
+use crate::report::Report;
+use crate::run_seed::{run_name, seed};
+use crate::schedule::Schedule;
+use crate::tally::Latency;
+use crate::target::{self, OwnServer};
+use crate::{load, machine};
 
 const CONNECTIONS: usize = 40;
 /// Number of messages per second from all users together, if the options give no rate.
@@ -59,21 +58,26 @@ const REPEATS_MAX: usize = 2_000;
 /// Maximum number of violations of invariants that are printed.
 const SHOWN: usize = 20;
 
-/// Kills the server the number of times in the options. Then checks that no message is lost, duplicated or out of
-/// order.
-pub(crate) fn crash(Crash { load, kills }: &Crash) -> Result<Report> {
+/// Kills the server `kills` times. Then checks that no message is lost, duplicated or out of order,
+/// and publishes the report.
+///
+/// # Errors
+/// The scenario failed, a guarantee was broken, or the run proves nothing.
+pub fn run(load: &Load, kills: u64) -> Result<()> {
     load::check_body(load)?;
     let mut run = Run::start(load)?;
-    while run.counters.kills < *kills {
+    while run.counters.kills < kills {
         run.run_for_a_while()?;
         run.kill_under_load()?;
         run.restart_some_senders();
-        run.restart_server(*kills)?;
+        run.restart_server(kills)?;
     }
     run.finish_delivery()?;
     run.read_back()?;
     run.repeat_some()?;
-    run.report(load)
+    let report = run.report(load)?;
+    report.publish(load.json.as_deref())?;
+    shortfall(&report).map_or(Ok(()), |shortfall| bail!(shortfall))
 }
 
 /// Counters of the kills, and of the server's work between them.
@@ -433,7 +437,7 @@ impl Run {
 
 /// Returns a reason for which the test proves nothing, for example that no runs were merged. Returns `None` if it is
 /// conclusive.
-pub(crate) fn shortfall(report: &Report) -> Option<String> {
+fn shortfall(report: &Report) -> Option<String> {
     let slow = report.number("seconds_per_kill").filter(|seconds| *seconds > SECONDS_PER_KILL_MAX);
     if let Some(seconds) = slow {
         return Some(format!("{seconds:.1} s per kill, allowed are {SECONDS_PER_KILL_MAX}"));

@@ -4,10 +4,6 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 
 use anyhow::Result;
-use iris_bench::clock::Stopwatch;
-use iris_bench::generator::Application;
-use iris_bench::message_tag::MessageTag;
-use iris_bench::tally::Tally;
 use iris_client_core::{
     ClientCore, ClientEvent, HistoryQuery, MessageNumber, NewMessage, Now, Outcome, QueryNumber,
     StoreOperation,
@@ -15,6 +11,11 @@ use iris_client_core::{
 use iris_protocol::ServerFrame;
 use iris_types::request::HistoryFrom;
 use iris_types::{Body, ConversationId, Cursor, Durability, MessageId, Seq, UserId};
+
+use crate::clock::Stopwatch;
+use crate::generator::Application;
+use crate::message_tag::MessageTag;
+use crate::tally::Tally;
 
 /// Interval, in messages, at which a message is remembered. After the server's restart, remembered messages are read
 /// from the history and sent again.
@@ -38,7 +39,7 @@ pub(crate) struct Filler {
     /// Number of repeated messages that the server did not recognise: they got another place than the first time, or
     /// were refused.
     pub(crate) forgotten: u64,
-    pub(crate) pages: iris_bench::tally::Latency,
+    pub(crate) pages: crate::tally::Latency,
     pub(crate) empty_pages: u64,
     clock: Stopwatch,
     random: fastrand::Rng,
@@ -106,7 +107,7 @@ impl Filler {
             synced: 0,
             cursors: vec![Cursor::default(); senders],
             forgotten: 0,
-            pages: iris_bench::tally::Latency::new()?,
+            pages: crate::tally::Latency::new()?,
             empty_pages: 0,
             clock,
             random: fastrand::Rng::with_seed(seed),

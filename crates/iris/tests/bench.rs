@@ -1,0 +1,75 @@
+//! Tests of the hidden commands of `iris bench`, with the flags and the JSON fields that they had in release 0.1.
+
+#![allow(clippy::unwrap_used)]
+
+use std::path::Path;
+use std::process::Output;
+
+use serde_json::Value;
+
+use crate::support::{DevServer, iris};
+
+/// Runs a scenario in `directory`, and returns how it ended and its report.
+fn bench(directory: &Path, arguments: &str) -> (Output, Value) {
+    let mut command = iris();
+    command.current_dir(directory).arg("bench").args(arguments.split(' ')).args(["--json", "report.json"]);
+    let output = command.output().unwrap();
+    let report = std::fs::read(directory.join("report.json"));
+    let report = report.unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)));
+    (output, serde_json::from_slice(&report).unwrap())
+}
+
+fn assert_fields(report: &Value, fields: &str) {
+    for field in fields.split_whitespace() {
+        assert!(report.get(field).is_some(), "no {field} in {report}");
+    }
+}
+
+#[test]
+fn fill_reports_and_document_reads_the_report() {
+    let directory = tempfile::tempdir().unwrap();
+    let _server = DevServer::start(&directory.path().join("iris-dev"));
+    let (output, report) = bench(directory.path(), "fill --senders 2 --recipients 5 --messages 20 --kills 1");
+    assert!(output.status.success());
+    assert_eq!(report["acked"], 20);
+    assert_eq!(report["connections"], 2);
+    assert_eq!(report["recipients"], 5);
+    assert_fields(&report, "acked_per_second filled lost protocol refusals server server_cpu_us_per_message");
+
+    let mut document = iris();
+    document.current_dir(&directory).args(["bench", "document", "report.json", "--to", "page.md"]);
+    assert!(document.status().unwrap().success());
+    assert!(std::fs::read_to_string(directory.path().join("page.md")).unwrap().contains("| acked | 20 |"));
+}
+
+/// The step "kills under load" runs the same scenario with kills.
+#[test]
+fn crash_without_kills_reports_and_says_that_it_proves_nothing() {
+    let directory = tempfile::tempdir().unwrap();
+    let (output, report) = bench(directory.path(), "crash --kills 0 --connections 2 --senders 1");
+    assert_eq!(output.status.code(), Some(1));
+    assert_eq!(report["kills"], 0);
+    assert_eq!(report["violations"], 0);
+    assert_fields(
+        &report,
+        "acked attempted delivered kills_in_recovery merges records rolls runs seconds_per_kill sender_restarts start_ms",
+    );
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn fill_of_one_sender_measures_a_restart() {
+        let directory = tempfile::tempdir().unwrap();
+        let arguments = "fill --spawn --senders 1 --recipients 50 --messages 500 --seconds 1 --rate 100";
+        let (output, report) = bench(directory.path(), arguments);
+        assert!(output.status.success());
+        assert_fields(&report, "ready_seconds_after_kill ready_seconds_after_stop");
+        assert_fields(
+            &report["after_restart"],
+            "acked_per_second cold_page_ms cold_pages_empty connections disk_and_memory old_ids_forgotten \
+             old_ids_repeated seconds send_to_ack_ms server_resident_bytes_max",
+        );
+    }
+}
