@@ -17,7 +17,7 @@
 //! ```
 //! use std::time::Duration;
 //!
-//! use iris_client::{Client, DeviceId, Encryption, Options, TokenSource, Trust, UserId};
+//! use iris_client::{Client, DeviceId, Options, TokenSource, Trust, UserId};
 //!
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -25,16 +25,14 @@
 //! # let authority = rcgen::generate_simple_self_signed(["localhost".to_owned()])?;
 //! # std::fs::write(state.path().join("ca.pem"), authority.cert.pem())?;
 //! # let (ca_file, token_file) = (state.path().join("ca.pem"), state.path().join("token"));
-//! let options = Options {
-//!     server: "localhost:1".to_owned(), // Nobody is there: the message waits.
-//!     trust: Trust::File(ca_file),
-//!     token: TokenSource::File(token_file),
-//!     user: UserId::new("alice")?,
-//!     device: DeviceId::new("laptop")?,
-//!     state_dir: state.path().join("alice-laptop"),
-//!     versions: iris_client::Versions::ALL,
-//!     encryption: Encryption::default(),
-//! };
+//! let options = Options::new(
+//!     "localhost:1", // Nobody is there: the message waits.
+//!     Trust::File(ca_file),
+//!     TokenSource::File(token_file),
+//!     UserId::new("alice")?,
+//!     DeviceId::new("laptop")?,
+//!     state.path().join("alice-laptop"),
+//! );
 //! let (client, events) = Client::connect(options.clone()).await?;
 //! client.send_text(&UserId::new("bob")?, "hello").await?;
 //! assert_eq!(client.close(Duration::ZERO).await?.unsettled, 1);
@@ -116,6 +114,7 @@ mod client;
 mod clock;
 mod connect;
 mod database;
+mod deprecated;
 mod driver;
 mod error;
 mod events;
@@ -130,6 +129,11 @@ mod transport;
 
 pub use client::{Client, Closed};
 pub use database::delete_database;
+#[allow(deprecated, reason = "programs get the warning where they use a name")]
+pub use deprecated::{
+    ConversationsQuestion, HistoryQuestion, Mark, Marks, Peer, Question, RosterQuestion, SendNumber, Settled,
+    Standing, Watched,
+};
 pub use error::{ClientError, ConnectError, DatabaseError, TokenError};
 pub use events::{Event, Events};
 pub use iris_client_core::{

@@ -28,6 +28,31 @@ pub struct Options {
     pub encryption: Encryption,
 }
 
+impl Options {
+    /// Returns the options of a device that offers all protocol versions and encrypts end to end. For other values,
+    /// write `Options { versions, ..Options::new(…) }`.
+    #[must_use]
+    pub fn new(
+        server: impl Into<String>,
+        trust: Trust,
+        token: TokenSource,
+        user: UserId,
+        device: DeviceId,
+        state_dir: impl Into<PathBuf>,
+    ) -> Self {
+        Self {
+            server: server.into(),
+            trust,
+            token,
+            user,
+            device,
+            state_dir: state_dir.into(),
+            versions: Versions::ALL,
+            encryption: Encryption::default(),
+        }
+    }
+}
+
 /// Protection of the messages from the server. The default is end-to-end encryption.
 #[derive(Clone, Debug)]
 pub enum Encryption {
