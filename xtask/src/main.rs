@@ -13,6 +13,7 @@ mod dependencies;
 mod differential;
 mod figures;
 mod fuzz;
+mod interface;
 mod lints;
 mod outcome;
 mod package;
@@ -64,6 +65,12 @@ enum Task {
     },
     /// Check structure and style: dependencies between crates, limits, sizes of files, links, words, requirements.
     Tidy,
+    /// Compare the public interface with that of each release, and with its listing in `releases/current/`.
+    Interface {
+        /// Write that listing anew, after an addition to the interface.
+        #[arg(long)]
+        update: bool,
+    },
     /// Run the simulator, with its own arguments: `cargo xtask sim --seeds 1000`.
     Sim(Passed),
     /// Run the fuzz targets: `cargo xtask fuzz --target client_frames --seconds 600`.
@@ -142,6 +149,7 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
             if step.is_empty() { Ok(steps::test(root, tier)) } else { steps::test_some(root, tier, step) }
         }
         Task::Tidy => tidy::run(root),
+        Task::Interface { update } => interface::run(root, *update),
         Task::Sim(passed) => run_program(&build::simulator(root)?, root, &passed.arguments),
         Task::Fuzz(arguments) => fuzz::run(root, arguments),
         Task::Bench(passed) => bench(root, &passed.arguments),

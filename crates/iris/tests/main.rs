@@ -16,6 +16,7 @@ mod doctor_database;
 mod edges_apart;
 mod encryption;
 mod groups;
+mod interface;
 mod isolation;
 mod lost_region;
 mod metrics;

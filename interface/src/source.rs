@@ -1,0 +1,109 @@
+//! Facts that are read from the text of a checkout, because no short run of the binary shows all of them.
+//!
+//! If such code moves or changes its form, its facts count as gone until this file follows.
+
+use std::path::Path;
+
+use anyhow::Result;
+
+use crate::listing::{Facts, read_text};
+
+/// Lists the paths of the HTTP API, of the pages for operators and of the WebSocket.
+pub(crate) fn routes(source: &Path) -> Result<Facts> {
+    let mut facts = Facts::new();
+    for (file, prefix) in [("api.rs", "/api/v1/"), ("api/admin.rs", "/api/v1/admin/")] {
+        let text = read_if_present(&source.join("crates/iris/src").join(file))?;
+        let paths = code(&text).filter_map(|line| line.strip_prefix('"')?.split_once("\" =>"));
+        let paths = paths.flat_map(|(alternatives, _)| alternatives.split("\" | \""));
+        facts.extend(paths.map(|path| format!("POST {prefix}{path}")));
+    }
+    for (file, before) in [
+        ("crates/iris/src/health.rs", ".route(\""),
+        ("crates/protocol/src/http/mod.rs", "pub const WEBSOCKET_PATH: &str = \""),
+    ] {
+        let text = read_if_present(&source.join(file))?;
+        facts.extend(
+            code(&text).filter_map(|line| string_after(line, before)).map(|path| format!("GET {path}")),
+        );
+    }
+    Ok(facts)
+}
+
+/// Lists the names of all labels of metrics. A new server shows no label of a metric that has no values yet.
+pub(crate) fn labels(source: &Path) -> Result<Facts> {
+    let mut facts = Facts::new();
+    for file in ["crates/iris/src/metrics.rs", "crates/iris/src/metrics/parts.rs"] {
+        let text = read_if_present(&source.join(file))?;
+        let names = code(&text).filter_map(|line| string_after(line, "labelled(\""));
+        facts.extend(names.map(|name| format!("label {name}")));
+    }
+    Ok(facts)
+}
+
+/// Lists the error codes of the protocol, of the HTTP API, and of the commands about encryption.
+pub(crate) fn errors(source: &Path) -> Result<Facts> {
+    let mut facts = Facts::new();
+    for line in code(&read_text(&source.join("crates/types/src/error.rs"))?) {
+        if let [number, _, name, retry] = line.trim_end_matches(',').split(' ').collect::<Vec<_>>()[..]
+            && number.parse::<u16>().is_ok()
+        {
+            facts.insert(format!("protocol {}: {number}, {retry}", name.trim_matches('"')));
+        }
+    }
+    for line in code(&read_if_present(&source.join("crates/iris/src/api/problem.rs"))?) {
+        if let Some((status, name)) = line.split_once(" => (").and_then(|(_, pair)| pair.rsplit_once(", \""))
+            && line.starts_with("Self::")
+        {
+            facts.insert(format!("api {}: {status}", name.trim_end_matches(['"', ')', ','])));
+        }
+    }
+    for line in code(&read_if_present(&source.join("crates/client-json/src/encryption/codec.rs"))?) {
+        let name = string_after(line, " => \"").filter(|_| line.starts_with("EncryptionFailure::"));
+        facts.extend(name.map(|name| format!("chat {name}")));
+    }
+    Ok(facts)
+}
+
+/// Lists all events of `iris chat --json` with the names of their fields, from the tables of their document. A test of
+/// `iris-client-json` keeps these tables equal to the code.
+pub(crate) fn chat_events(source: &Path) -> Result<Facts> {
+    let document = read_text(&source.join("docs/chat-json.md"))?;
+    let mut facts = Facts::new();
+    for table in document.split("\n| event | fields |").skip(1) {
+        for row in table.lines().skip(2).take_while(|line| line.starts_with('|')) {
+            let mut cells = row.split('|').skip(1);
+            let events = cells.next().unwrap_or_default();
+            let fields = cells.next().unwrap_or_default();
+            // A row like "`message` with …" describes a further use of an event.
+            for event in quoted_names(events).filter(|_| !events.contains(" with ")) {
+                facts.insert(format!("documented {event}"));
+                facts.extend(quoted_names(fields).map(|field| format!("documented {event} {field}")));
+            }
+        }
+    }
+    // Any event can repeat the `ref` of a command, whether or not its row says so.
+    facts.retain(|fact| !fact.ends_with(" ref"));
+    Ok(facts)
+}
+
+/// Reads a file that an early release does not have.
+pub(crate) fn read_if_present(path: &Path) -> Result<String> {
+    if path.exists() { read_text(path) } else { Ok(String::new()) }
+}
+
+/// Returns the lines of a Rust file up to its tests, without indentation.
+fn code(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().take_while(|line| *line != "mod tests {").map(str::trim)
+}
+
+/// Returns the rest of the string literal whose opening quote ends `before`.
+fn string_after<'a>(line: &'a str, before: &str) -> Option<&'a str> {
+    Some(line.split_once(before)?.1.split_once('"')?.0)
+}
+
+/// Returns the names between backquotes. In `[{a, b or c}]` they are `a`, `b` and `c`.
+fn quoted_names(text: &str) -> impl Iterator<Item = &str> {
+    (text.split('`').skip(1).step_by(2))
+        .flat_map(|quoted| quoted.split(|letter: char| !letter.is_ascii_lowercase() && letter != '_'))
+        .filter(|name| !matches!(*name, "" | "or" | "and"))
+}
