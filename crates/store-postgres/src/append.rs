@@ -8,6 +8,7 @@ use iris_types::{ChunkId, LogId, Position};
 use tokio_postgres::error::SqlState;
 use tokio_postgres::types::Type;
 
+use crate::check::Problem;
 use crate::engine::{PostgresEngine, lock};
 use crate::error::Failure;
 use crate::kept::{KeptChunk, KeptLog};
@@ -16,7 +17,7 @@ use crate::session::{Session, Values};
 
 /// Statement that appends a chunk if the log is not sealed, the position is the next one, and the database is
 /// configured with a synchronous standby (unless `$5` permits a single server). Otherwise it inserts no row. The
-/// standby setting is checked at each append, because it can change while Iris runs.
+/// condition about the standby only keeps chunks out that could not be proven.
 const APPEND: &str = "
 WITH head AS (
   UPDATE iris.log SET position = $2, last = $3
@@ -33,11 +34,12 @@ impl PostgresEngine {
         let is_single = self.0.servers.config().is_single;
         match self.0.writers.with(|session| append(session, log, &kept, is_single)) {
             Ok(true) => {
-                self.0.lacks_standby.store(false, Ordering::Relaxed);
+                self.0.is_unsafe.store(false, Ordering::Relaxed);
                 self.kept().acknowledge(log, at);
                 Appended::Committed
             }
             Ok(false) => self.refused(log, at, chunk),
+            Err(Failure::Unsafe(problem)) => self.postpone(&problem),
             Err(failure) if failure.is(&SqlState::DISK_FULL) => Appended::InDoubt(Doubt::NoSpace),
             Err(failure) => {
                 tracing::debug!(%failure, "an append to the database is in doubt");
@@ -52,20 +54,21 @@ impl PostgresEngine {
         match self.outcome(log, at, chunk) {
             Ok(Resolved::Committed) => Appended::Committed,
             Ok(Resolved::Sealed(end)) => Appended::Sealed(end),
-            Ok(Resolved::Open) => {
-                if !self.0.lacks_standby.swap(true, Ordering::Relaxed) {
-                    tracing::error!(
-                        "the database has no synchronous standby any more: sends wait until it has one"
-                    );
-                }
-                // The worker tries again after a while, and meanwhile refuses what would need space.
-                Appended::InDoubt(Doubt::NoSpace)
-            }
+            Ok(Resolved::Open) => self.postpone(&Problem::NoStandby),
             Err(error @ (StoreError::NoSuchLog(_) | StoreError::NoSuchPosition { .. })) => {
                 Appended::InDoubt(Doubt::Misuse(error.to_string()))
             }
             Err(_) => Appended::InDoubt(Doubt::NoAnswer),
         }
+    }
+
+    /// Returns the outcome of an append to a database that has become unsafe. The worker tries again after a while, and
+    /// meanwhile refuses what would need space.
+    fn postpone(&self, problem: &Problem) -> Appended {
+        if !self.0.is_unsafe.swap(true, Ordering::Relaxed) {
+            tracing::error!("sends wait until the database is safe again: {problem}");
+        }
+        Appended::InDoubt(Doubt::NoSpace)
     }
 
     /// Finds out if the append of `chunk` at position `at` has taken effect, by reading the end of the log. If the

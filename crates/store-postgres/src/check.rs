@@ -25,6 +25,13 @@ pub enum Problem {
          single_database = true in the configuration of Iris"
     )]
     NoStandby,
+    /// Tried in `crates/iris/tests/pooler.rs::advice_about_a_pooler_helps`.
+    #[error(
+        "it is behind a pooler in transaction or statement mode, where commits may not wait for a standby and a second \
+         server is not kept out\n  give the addresses of the database itself in `servers`, or set `pool_mode = session` \
+         in the pooler"
+    )]
+    Pooler,
     /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_the_clock_of_the_database_helps`.
     #[error("its clock and that of this machine differ by {0} ms\n  set the clock that is wrong")]
     Clock(u64),
@@ -41,6 +48,25 @@ pub enum Problem {
          before it, and run `iris restore --database`"
     )]
     OtherVersion { found: i32, wanted: i32 },
+}
+
+impl Problem {
+    /// Returns the first setting with which a server could lose acknowledged commits, or `None` if all are safe.
+    pub(crate) const fn of_settings(
+        has_fsync: bool,
+        has_full_pages: bool,
+        has_enough_copies: bool,
+    ) -> Option<Self> {
+        if !has_fsync {
+            Some(Self::NoFsync)
+        } else if !has_full_pages {
+            Some(Self::NoFullPages)
+        } else if !has_enough_copies {
+            Some(Self::NoStandby)
+        } else {
+            None
+        }
+    }
 }
 
 /// State and settings of a PostgreSQL server. They are read for each new connection, because they can change while Iris
@@ -105,12 +131,7 @@ impl ServerState {
     /// Returns the first setting with which this PostgreSQL server could lose acknowledged commits, or `None` if its
     /// settings are safe. If `is_single` is `true`, the lack of a synchronous standby is accepted.
     pub(crate) fn problem(&self, is_single: bool) -> Option<Problem> {
-        match self {
-            Self { has_fsync: false, .. } => Some(Problem::NoFsync),
-            Self { has_full_pages: false, .. } => Some(Problem::NoFullPages),
-            Self { has_standby: false, .. } if !is_single => Some(Problem::NoStandby),
-            _ => None,
-        }
+        Problem::of_settings(self.has_fsync, self.has_full_pages, self.has_standby || is_single)
     }
 
     /// Returns a problem if the clock of the database differs too much from that of this machine. `before` and `after`

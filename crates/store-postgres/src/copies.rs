@@ -24,11 +24,12 @@ const TARGET: &str = "
 SELECT position, (pg_current_wal_flush_lsn() - '0/0')::int8, current_setting('synchronous_standby_names')
 FROM iris.log WHERE log = $1";
 
-/// Query for the name and the flushed position of each connected standby, and for the role's right to see positions. After a
-/// fail-over, a standby may report a position of the former primary. So only one that this primary has sent counts.
+/// Query for the name and the flushed position of each connected standby, for the role's right to see positions, and for the
+/// setting that names the standbys. After a fail-over, a standby may report a position of the former primary. So only one that
+/// this primary has sent counts.
 const STANDBYS: &str = "
 SELECT application_name, CASE WHEN state = 'streaming' AND flush_lsn <= sent_lsn THEN (flush_lsn - '0/0')::int8 END,
-  pg_has_role('pg_read_all_stats', 'USAGE')
+  pg_has_role('pg_read_all_stats', 'USAGE'), current_setting('synchronous_standby_names')
 FROM pg_stat_replication WHERE state IS DISTINCT FROM 'backup'";
 
 /// Query for the position up to which the primary has flushed its write-ahead log, the least such position of the standbys
@@ -36,6 +37,8 @@ FROM pg_stat_replication WHERE state IS DISTINCT FROM 'backup'";
 const PROGRESS: &str = "
 SELECT (pg_current_wal_flush_lsn() - '0/0')::int8, (min(flush_lsn) - '0/0')::int8, pg_has_role('pg_read_all_stats', 'USAGE')
 FROM pg_stat_replication WHERE lower(application_name) = lower($1) AND state = 'streaming' AND flush_lsn <= sent_lsn";
+
+const HAS_RIGHT: &str = "SELECT pg_has_role('pg_read_all_stats', 'USAGE')";
 
 const NO_RIGHT: &str = "the role of Iris may not see the standbys: GRANT pg_read_all_stats TO that role";
 
@@ -91,6 +94,14 @@ impl PostgresEngine {
         Some(RecoveryCopy { name, connection: Pool::new(Arc::clone(&self.0.servers), 1) })
     }
 
+    /// Returns `true` if the role may see how far the standbys are.
+    ///
+    /// # Errors
+    /// The database does not answer.
+    pub fn sees_standbys(&self) -> Result<bool, StoreError> {
+        Ok(self.0.readers.until_answered(|session, _| get(&session.query(HAS_RIGHT, &[], 0)?, 0))?)
+    }
+
     /// Returns the timeline of the newest primary that was found. It grows with each promotion of a standby.
     #[must_use]
     pub fn timeline(&self) -> u32 {
@@ -107,30 +118,38 @@ impl PostgresEngine {
             if counter(row, 0)? < at.0 {
                 return Ok(Err(StoreError::NoSuchPosition { log, position: at }));
             }
-            let mut names = standby_names(&value::<String>(row, 2)?);
+            let setting: String = value(row, 2)?;
+            let mut names = standby_names(&setting);
             names.extend(config.recovery_standby.clone());
             Ok(Ok(match names[..] {
-                [] if config.is_single => Copies::Complete,
-                [] => Copies::Incomplete("synchronous_standby_names names no standby".to_owned()),
+                _ if setting.is_empty() && !config.is_single => {
+                    Copies::Incomplete("synchronous_standby_names names no standby".to_owned())
+                }
+                [] => Copies::Complete,
                 // A standby that has failed is not listed anywhere, so only its name shows that it is missing.
                 _ if names.iter().any(|name| name == "*") => {
                     Copies::Incomplete("synchronous_standby_names has to name each standby".to_owned())
                 }
-                _ => wait_for(session, &names, value(row, 1)?)?,
+                _ => wait_for(session, &setting, &names, value(row, 1)?)?,
             }))
         })?
     }
 }
 
 /// Waits until the standbys with these names have flushed the write-ahead log up to `target`. Does not wait for a standby
-/// that is not connected.
-fn wait_for(session: &Session, names: &[String], target: i64) -> Result<Copies, Failure> {
+/// that is not connected. `setting` is the value of `synchronous_standby_names` from which the names are taken.
+fn wait_for(session: &Session, setting: &str, names: &[String], target: i64) -> Result<Copies, Failure> {
     let (began, mut pause) = (now(), FIRST_PAUSE);
     loop {
         let mut standbys = Vec::new();
         for row in session.query(STANDBYS, &[], 0)? {
             if !value::<bool>(&row, 2)? {
                 return Ok(Copies::Incomplete(NO_RIGHT.to_owned()));
+            }
+            if value::<String>(&row, 3)? != setting {
+                return Ok(Copies::Incomplete(
+                    "synchronous_standby_names has changed during the wait".to_owned(),
+                ));
             }
             standbys.push(Standby { name: value(&row, 0)?, flushed: value(&row, 1)? });
         }

@@ -36,9 +36,9 @@ pub(crate) struct Shared {
     /// Identity and timeline that the primary had when `compare_logs` last checked it for lost chunks. Another value
     /// shows a fail-over, after which the check is repeated.
     pub(crate) compared: Mutex<Option<History>>,
-    /// `true` from when an append is refused for lack of a synchronous standby until an append succeeds again. It
-    /// ensures that the error is logged only once in that time.
-    pub(crate) lacks_standby: AtomicBool,
+    /// `true` from when an append finds the database unsafe, as without a synchronous standby, until an append succeeds
+    /// again. It ensures that the error is logged only once in that time.
+    pub(crate) is_unsafe: AtomicBool,
 }
 
 impl PostgresEngine {
@@ -60,13 +60,13 @@ impl PostgresEngine {
             return Err(refuse(problem));
         }
         Ok(Self(Arc::new(Shared {
-            writers,
+            writers: writers.proving(),
             readers: Pool::new(Arc::clone(&servers), DATABASE_READERS_MAX),
             copy_watchers: Pool::new(Arc::clone(&servers), DATABASE_COPY_WATCHERS_MAX),
             kept: Mutex::default(),
             lease: Mutex::default(),
             compared: Mutex::new(servers.newest()),
-            lacks_standby: AtomicBool::new(false),
+            is_unsafe: AtomicBool::new(false),
             servers,
         })))
     }

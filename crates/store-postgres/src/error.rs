@@ -31,6 +31,10 @@ pub(crate) enum Failure {
     /// statement may have taken effect, or may still do so.
     #[error("{0}")]
     InDoubt(String),
+    /// The server has answered, but has become unsafe since the connection was opened. The statement may have taken
+    /// effect, and may be lost again.
+    #[error("{0}")]
+    Unsafe(Problem),
     /// The statement was not sent, because no connection to a usable primary could be opened.
     #[error("{0}")]
     Unreachable(String),
@@ -45,10 +49,15 @@ impl Failure {
         matches!(self, Self::Refused { code, .. } if code == expected)
     }
 
+    /// Returns `true` if the connection can be used again, because only a setting of the server has to be corrected.
+    pub(crate) fn keeps_connection(&self) -> bool {
+        matches!(self, Self::Unsafe(problem) if *problem != Problem::Pooler)
+    }
+
     /// Returns `true` if the same statement may succeed a little later, perhaps on another server.
     pub(crate) fn may_pass(&self) -> bool {
         match self {
-            Self::InDoubt(_) | Self::Unreachable(_) => true,
+            Self::InDoubt(_) | Self::Unsafe(_) | Self::Unreachable(_) => true,
             Self::Malformed(_) => false,
             Self::Refused { code, .. } => {
                 // Classes: a conflict with another transaction, a lack of resources, the intervention of an operator.

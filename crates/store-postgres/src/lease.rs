@@ -66,7 +66,7 @@ impl PostgresEngine {
     pub fn replication(&self) -> Result<Option<Replication>, StoreError> {
         let lease = lock(&self.0.lease);
         let Some(primary) = lease.as_ref() else { return Ok(None) };
-        let rows = primary.session.query(STANDBYS, &[], 0)?;
+        let rows = primary.session().query(STANDBYS, &[], 0)?;
         let standbys = rows.iter().map(|row| value(row, 0)).collect::<Result<_, Failure>>()?;
         Ok(Some(Replication { primary: self.0.servers.name(primary), standbys }))
     }
@@ -79,14 +79,18 @@ impl PostgresEngine {
     /// The database does not answer, or completes no write.
     pub fn hold_lease(&self, kind: Lease) -> Result<Option<String>, StoreError> {
         let mut lease = lock(&self.0.lease);
-        if let Some(primary) = lease.take().filter(|primary| self.0.servers.is_usable(primary)) {
+        if let Some(mut primary) = lease.take().filter(|primary| self.0.servers.is_usable(primary)) {
             // A primary without standbys answers reads.
-            primary.session.query_proven("SELECT 1", &[], 0)?;
-            *lease = Some(primary);
+            primary.session().query_proven("SELECT 1", &[], 0)?;
+            let proven = self.0.servers.prove(&mut primary);
+            if proven.as_ref().err().is_none_or(Failure::keeps_connection) {
+                *lease = Some(primary);
+            }
+            proven?;
             return Ok(None);
         }
         let primary = self.0.servers.connect().map_err(Failure::from)?;
-        let holder = take(&primary.session, kind)?;
+        let holder = take(primary.session(), kind)?;
         if holder.is_none() {
             *lease = Some(primary);
         }

@@ -13,8 +13,8 @@
 //! - [`RecoveryCopy`]: tells how far the standby in another region is. [`StandbyServer`]: watches and promotes it there.
 //! - [`SCHEMA`]: the tables, as SQL.
 //!
-//! To understand the code, read first `session.rs` (when an answer of the database can be trusted), then `schema.sql`
-//! and `logs.rs`.
+//! To understand the code, read first `session.rs` and `proof.rs` (when an answer of the database can be trusted),
+//! then `schema.sql` and `logs.rs`.
 
 mod append;
 mod check;
@@ -27,6 +27,8 @@ mod lease;
 mod logs;
 mod patience;
 mod pool;
+mod pooler;
+mod proof;
 mod registers;
 mod runs;
 mod runtime;

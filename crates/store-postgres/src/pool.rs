@@ -20,6 +20,8 @@ pub(crate) struct Pool {
     connections: Mutex<Connections>,
     returned: Condvar,
     connections_max: usize,
+    /// `true` if work succeeds only after the standbys are proven to have its commits.
+    is_proving: bool,
 }
 
 #[derive(Default)]
@@ -37,7 +39,18 @@ struct Lent<'a> {
 
 impl Pool {
     pub(crate) fn new(servers: Arc<Servers>, connections_max: usize) -> Self {
-        Self { servers, connections: Mutex::default(), returned: Condvar::new(), connections_max }
+        Self {
+            servers,
+            connections: Mutex::default(),
+            returned: Condvar::new(),
+            connections_max,
+            is_proving: false,
+        }
+    }
+
+    /// Returns this pool as one for writes. The result of all its work is proven: see `proof.rs`.
+    pub(crate) fn proving(self) -> Self {
+        Self { is_proving: true, ..self }
     }
 
     /// Opens connections until `count` of them are idle, or as many as the pool may have.
@@ -54,16 +67,22 @@ impl Pool {
     }
 
     /// Runs `work` with a connection to the primary, without retrying. Waits if all connections are in use. If `work`
-    /// fails, the connection is closed instead of being returned to the pool.
+    /// fails, the connection is usually closed instead of being returned to the pool.
     pub(crate) fn with<T>(&self, work: impl FnOnce(&Session) -> Result<T, Failure>) -> Result<T, Failure> {
         let mut lent = self.lend();
-        let primary = match lent.primary.take() {
+        let mut primary = match lent.primary.take() {
             Some(primary) => primary,
             None => self.servers.connect()?,
         };
-        let outcome = work(&primary.session);
+        let outcome = work(primary.session()).and_then(|answer| {
+            if self.is_proving {
+                self.servers.prove(&mut primary)?;
+            }
+            Ok(answer)
+        });
         match &outcome {
             Ok(_) => lent.primary = Some(primary),
+            Err(failure) if failure.keeps_connection() => lent.primary = Some(primary),
             // The connection is closed. So a statement that may still wait can take effect, but is never cancelled.
             Err(failure) => self.servers.note_failure(&primary, failure),
         }
@@ -80,7 +99,7 @@ impl Pool {
         loop {
             match self.with(|session| work(session, is_repeated)) {
                 Err(failure) if failure.may_pass() && began.elapsed() < REPEAT_TIME => {
-                    is_repeated |= matches!(failure, Failure::InDoubt(_));
+                    is_repeated |= matches!(failure, Failure::InDoubt(_) | Failure::Unsafe(_));
                     std::thread::park_timeout(PAUSE);
                 }
                 outcome => return outcome,

@@ -1,5 +1,6 @@
 //! Finds the primary among the configured PostgreSQL servers, and connects to it.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use tokio_postgres::config::SslMode;
@@ -9,6 +10,8 @@ use crate::check::{History, Problem, ServerState};
 use crate::config::{Config, ServerAddress};
 use crate::error::{Failure, OpenError};
 use crate::patience::Patience;
+use crate::pooler::{self, Tagged};
+use crate::proof::Prover;
 use crate::runtime::Runtime;
 use crate::session::Session;
 
@@ -37,11 +40,14 @@ struct Known {
     /// Identity and timeline of the newest primary that was found. Servers with an older timeline are refused. `None`
     /// before the first connection.
     newest: Option<History>,
+    /// Indexes of the servers that are known to give each connection a session of its own.
+    unpooled: BTreeSet<usize>,
 }
 
 /// An open connection to a PostgreSQL server that was the primary when the connection was made.
 pub(crate) struct Primary {
-    pub(crate) session: Session,
+    connection: Tagged,
+    prover: Prover,
     server: usize,
     /// Number of times that the server had failed to answer ([`Known::failures`]) when this connection was opened. Once
     /// that number grows, the connection is not used again.
@@ -56,6 +62,12 @@ enum Unusable {
     Unsafe(Problem),
 }
 
+impl Primary {
+    pub(crate) const fn session(&self) -> &Session {
+        &self.connection.session
+    }
+}
+
 impl Servers {
     pub(crate) fn new(config: Config) -> Result<Self, OpenError> {
         if let Some(remote) = config.servers.iter().find(|server| config.tls.is_none() && !server.is_local())
@@ -68,6 +80,7 @@ impl Servers {
             primary: None,
             failures: vec![0; config.servers.len()],
             newest: None,
+            unpooled: BTreeSet::new(),
         };
         Ok(Self {
             tls: config.tls.clone().map(MakeRustlsConnect::new),
@@ -113,14 +126,24 @@ impl Servers {
         let known = self.known();
         known.failures.get(primary.server) == Some(&primary.failures)
             && known.newest.as_ref() == Some(&primary.state.history)
-            && !primary.session.is_closed()
+            && !primary.session().is_closed()
+    }
+
+    /// Returns when the standbys are proven to have all that this connection has committed or read.
+    pub(crate) fn prove(&self, primary: &mut Primary) -> Result<(), Failure> {
+        primary.prover.prove(&primary.connection, self.config.is_single)
     }
 
     /// Records that a statement of this connection has failed. If its outcome is in doubt, the server's present
     /// connections are not used again, and new connections try the other servers first.
     pub(crate) fn note_failure(&self, primary: &Primary, failure: &Failure) {
-        if matches!(failure, Failure::InDoubt(_)) {
-            self.note_silence(primary.server);
+        match failure {
+            Failure::InDoubt(_) => self.note_silence(primary.server),
+            Failure::Unsafe(Problem::Pooler) => {
+                self.known().unpooled.remove(&primary.server);
+                self.note_silence(primary.server);
+            }
+            _ => {}
         }
     }
 
@@ -142,16 +165,21 @@ impl Servers {
 
     fn connect_to(&self, server: usize, address: &ServerAddress) -> Result<Primary, Unusable> {
         let failures = self.known().failures.get(server).copied().unwrap_or_default();
-        let state = self.open(address).and_then(|session| Ok((ServerState::read(&session)?, session)));
-        let (state, session) = state.map_err(|failure| {
+        let unusable = |failure: Failure| {
             // A server that refuses a login, for example because it has too many clients, still serves the open connections.
             if !matches!(failure, Failure::Refused { .. }) {
                 self.note_silence(server);
             }
             Unusable::No(failure.to_string())
-        })?;
+        };
+        let session = self.open(address).map_err(unusable)?;
+        let state = ServerState::read(&session).map_err(unusable)?;
         if !state.takes_writes {
             return Err(Unusable::No("takes no writes".to_owned()));
+        }
+        let connection = Tagged::new(session).map_err(unusable)?;
+        if self.is_pooled(server, address, &connection).map_err(unusable)? {
+            return Err(Unusable::Unsafe(Problem::Pooler));
         }
         if let Some(problem) = state.problem(self.config.is_single) {
             return Err(Unusable::Unsafe(problem));
@@ -162,14 +190,36 @@ impl Servers {
         }
         known.newest = Some(state.history.clone());
         known.primary = Some(server);
-        Ok(Primary { session, server, failures, state })
+        Ok(Primary { connection, prover: Prover::default(), server, failures, state })
+    }
+
+    /// Returns `true` if `connection` leads through a pooler that shares sessions. Finding that out takes a second
+    /// connection, so a server that has passed is not tested again.
+    fn is_pooled(
+        &self,
+        server: usize,
+        address: &ServerAddress,
+        connection: &Tagged,
+    ) -> Result<bool, Failure> {
+        if self.known().unpooled.contains(&server) {
+            return Ok(false);
+        }
+        let is_pooled = pooler::shares_sessions(connection, &Tagged::new(self.open(address)?)?)?;
+        if !is_pooled {
+            self.known().unpooled.insert(server);
+        }
+        Ok(is_pooled)
     }
 
     /// Connects to the first configured server, even if it takes no writes.
     pub(crate) fn connect_to_first(&self) -> Result<Session, Failure> {
-        self.open(
-            self.config.servers.first().ok_or_else(|| Failure::InDoubt("no server is named".to_owned()))?,
-        )
+        let address =
+            self.config.servers.first().ok_or_else(|| Failure::InDoubt("no server is named".to_owned()))?;
+        let connection = Tagged::new(self.open(address)?)?;
+        if self.is_pooled(0, address, &connection)? {
+            return Err(Failure::Unsafe(Problem::Pooler));
+        }
+        Ok(connection.session)
     }
 
     fn open(&self, address: &ServerAddress) -> Result<Session, Failure> {

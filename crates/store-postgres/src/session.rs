@@ -2,17 +2,21 @@
 //!
 //! While no standby answers, a commit waits on the primary. It stays invisible until a standby has it. If the wait is
 //! cancelled, however, PostgreSQL reports success with a warning, although only one machine has the commit. So this
-//! engine never cancels a statement, and closes the connection instead when an answer does not come in time. A
+//! engine never cancels a write of data, and closes the connection instead when an answer does not come in time. A
 //! statement is in doubt after such a timeout, and also after a warning, because an operator may have cancelled it.
 //!
 //! After a crash, or while it is cut off from the standbys, a server may return data that no other server has. Such a
 //! server cannot complete a write, however. So a read on whose result a decision depends is combined with a write in
 //! one statement: see [`Session::query_proven`].
+//!
+//! PostgreSQL may also end the wait without a warning. So the answer to a write counts only after it is proven: see
+//! `proof.rs`.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 
 use bytes::Bytes;
 use tokio::io::{AsyncRead, AsyncWrite};
@@ -67,7 +71,7 @@ pub(crate) struct Session {
     connection: JoinHandle<()>,
     warning: Warning,
     patience: Arc<Patience>,
-    /// Statements that [`Self::execute_prepared`] has prepared on this connection, by their SQL.
+    /// Statements that [`Self::prepare`] has prepared on this connection, by their SQL.
     prepared: Mutex<BTreeMap<&'static str, Statement>>,
 }
 
@@ -114,6 +118,15 @@ impl Session {
         self.certain_answer(self.client.batch_execute(sql), 0)
     }
 
+    /// Runs a statement without parameters, and returns `true` if the server sends a warning, even if an error follows.
+    pub(crate) fn causes_warning(&self, sql: &str) -> Result<bool, Failure> {
+        take(&self.warning);
+        match (self.answer(self.client.batch_execute(sql), 0), take(&self.warning)) {
+            (Ok(()) | Err(Failure::Refused { .. }), Some(_)) => Ok(true),
+            (answer, _) => answer.map(|()| false),
+        }
+    }
+
     /// Runs a statement, and returns the number of rows that it changed. `bytes` is the approximate amount of data that
     /// the statement handles. A larger amount gives it a longer time limit.
     pub(crate) fn execute(&self, sql: &str, values: Values<'_>, bytes: usize) -> Result<u64, Failure> {
@@ -129,12 +142,12 @@ impl Session {
         bytes: usize,
     ) -> Result<u64, Failure> {
         let (parameters, types): (Vec<_>, Vec<Type>) = values.iter().cloned().unzip();
-        let mut prepared = self.prepared.lock().unwrap_or_else(PoisonError::into_inner);
-        let statement = match prepared.entry(sql) {
-            Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => new.insert(self.answer(self.client.prepare_typed(sql, &types), 0)?),
-        };
-        self.certain_answer(self.client.execute(&*statement, &parameters), bytes)
+        self.certain_answer(self.client.execute(&self.prepare(sql, &types)?, &parameters), bytes)
+    }
+
+    /// Runs a small, frequent query without parameters, and lets the server keep its plan.
+    pub(crate) fn query_prepared(&self, sql: &'static str) -> Result<Vec<Row>, Failure> {
+        self.certain_answer(self.client.query(&self.prepare(sql, &[])?, &[]), 0)
     }
 
     /// Runs a statement, and returns its rows. `bytes` is the approximate size of the parameters and the result. A
@@ -144,8 +157,8 @@ impl Session {
     }
 
     /// Runs `select` like `query`, but in one statement with a dummy write. The write completes only when a synchronous
-    /// standby confirms it. So an answer proves that the server is still the primary, and that a standby has all data
-    /// in the result.
+    /// standby has it. So a proven answer shows that the server is still the primary, and that a standby has all
+    /// data in the result.
     pub(crate) fn query_proven(
         &self,
         select: &str,
@@ -153,6 +166,26 @@ impl Session {
         bytes: usize,
     ) -> Result<Vec<Row>, Failure> {
         self.query(&format!("{PROOF} {select}"), values, bytes)
+    }
+
+    /// Returns the present time limit of a small statement.
+    pub(crate) fn time_limit(&self) -> Duration {
+        self.patience.limit(0)
+    }
+
+    /// Records that a wait has exceeded its time limit, and returns the failure for that.
+    pub(crate) fn time_out(&self, reason: &str) -> Failure {
+        self.patience.timed_out();
+        Failure::InDoubt(reason.to_owned())
+    }
+
+    /// Returns the prepared statement for `sql`. Asks the server only the first time.
+    fn prepare(&self, sql: &'static str, types: &[Type]) -> Result<Statement, Failure> {
+        let mut prepared = self.prepared.lock().unwrap_or_else(PoisonError::into_inner);
+        Ok(match prepared.entry(sql) {
+            Entry::Occupied(known) => known.get().clone(),
+            Entry::Vacant(new) => new.insert(self.answer(self.client.prepare_typed(sql, types), 0)?).clone(),
+        })
     }
 
     /// Waits for the result of a statement, with the time limit for `bytes` bytes of data. Returns `Failure::InDoubt`
@@ -177,8 +210,7 @@ impl Session {
         bytes: usize,
     ) -> Result<T, Failure> {
         let Some(answer) = wait(statement, self.patience.limit(bytes)) else {
-            self.patience.timed_out();
-            return Err(Failure::InDoubt(NO_ANSWER.to_owned()));
+            return Err(self.time_out(NO_ANSWER));
         };
         self.patience.answered();
         Ok(answer?)

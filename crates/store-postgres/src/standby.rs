@@ -2,6 +2,7 @@
 
 use tokio_postgres::types::Type;
 
+use crate::check::Problem;
 use crate::config::Config;
 use crate::error::{Failure, OpenError};
 use crate::servers::Servers;
@@ -32,6 +33,8 @@ pub enum StandbyState {
     },
     /// The server takes writes.
     Promoted,
+    /// The server is behind a pooler with which it could not be used after its promotion: see [`Problem::Pooler`].
+    Pooled,
 }
 
 impl StandbyServer {
@@ -48,14 +51,18 @@ impl StandbyServer {
     /// # Errors
     /// The reason for which it is not known, as a sentence for the operator.
     pub fn state(&mut self) -> Result<StandbyState, String> {
-        self.ask(|session| {
+        let state = self.ask(|session| {
             let rows = session.query(STATE, &[], 0)?;
             if !get::<bool>(&rows, 0)? {
                 return Ok(StandbyState::Promoted);
             }
             let replayed = get::<Option<i64>>(&rows, 1)?.unwrap_or_default();
             Ok(StandbyState::Following { replayed, behind_ms: get(&rows, 2)?, may_promote: get(&rows, 3)? })
-        })
+        });
+        match state {
+            Err(Failure::Unsafe(Problem::Pooler)) => Ok(StandbyState::Pooled),
+            state => state.map_err(|failure| no_answer(&failure)),
+        }
     }
 
     /// Tells the server to become a primary. It first replays what it has received, so [`Self::state`] says when it is one.
@@ -63,15 +70,19 @@ impl StandbyServer {
     /// # Errors
     /// As [`Self::state`]. The server may have got the order.
     pub fn promote(&mut self) -> Result<(), String> {
-        self.ask(|session| session.query("SELECT pg_promote($1)", &[(&false, Type::BOOL)], 0).map(drop))
+        let asked = self.ask(|session| session.query("SELECT pg_promote($1)", &[(&false, Type::BOOL)], 0));
+        asked.map(drop).map_err(|failure| no_answer(&failure))
     }
 
     /// Runs `question` on the connection, which is given up if that fails.
-    fn ask<T>(&mut self, question: impl FnOnce(&Session) -> Result<T, Failure>) -> Result<T, String> {
-        let session = self.session.take().map_or_else(|| self.servers.connect_to_first(), Ok);
-        let answered = session.and_then(|session| Ok((question(&session)?, session)));
-        let (answer, session) = answered.map_err(|failure| format!("the copy does not answer: {failure}"))?;
+    fn ask<T>(&mut self, question: impl FnOnce(&Session) -> Result<T, Failure>) -> Result<T, Failure> {
+        let session = self.session.take().map_or_else(|| self.servers.connect_to_first(), Ok)?;
+        let answer = question(&session)?;
         self.session = Some(session);
         Ok(answer)
     }
+}
+
+fn no_answer(failure: &Failure) -> String {
+    format!("the copy does not answer: {failure}")
 }

@@ -1,10 +1,12 @@
 //! Servers that die, hang and lose what they have acknowledged.
 #![allow(clippy::unwrap_used)]
 
-use iris_store::{Appended, Copies, Doubt, Engine, LogEnd, Resolved, StoreError};
-use iris_store_postgres::Config;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use iris_store::{Appended, Change, Compared, Copies, Doubt, Engine, LogEnd, NewRun, Resolved, StoreError};
+use iris_store_postgres::{Config, Lease};
 use iris_testkit::postgres::PostgresServer;
-use iris_types::{ChunkId, LogId, Position};
+use iris_types::{ChunkId, LogId, Position, RunName, VnodeId};
 
 use crate::support::{config, open};
 
@@ -112,8 +114,7 @@ fn copies_are_complete_only_when_every_named_standby_has_the_chunk() {
             scope.spawn(|| assert!(lacks(2, "standby1 has not caught up"), "{:?}", copies(2)));
         }
     });
-    let watchers =
-        "SELECT count(*) FROM pg_stat_activity WHERE usename = 'plain' AND query LIKE '%(flush_lsn - %'";
+    let watchers = "SELECT count(*) FROM pg_stat_activity WHERE usename = 'plain' AND query LIKE '%FROM pg_stat_replication%'";
     assert_eq!(primary.query(watchers), "3");
     second.resume();
     assert!(becomes_complete(2), "{:?}", copies(2));
@@ -138,6 +139,76 @@ fn nothing_is_acknowledged_once_standbys_are_not_waited_for() {
     primary.wait_until("SHOW synchronous_standby_names", "standby0");
     append_all(&engine, 2..=2);
     check(&engine, 2);
+}
+
+/// Reloads the configuration as soon as a commit waits for a standby, and returns when that wait has ended.
+const RELOAD_DURING_A_WAIT: &str = "DO $$ BEGIN
+  WHILE NOT EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep') LOOP
+    PERFORM pg_sleep(0.005), pg_stat_clear_snapshot();
+  END LOOP;
+  PERFORM pg_reload_conf();
+  WHILE EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep') LOOP
+    PERFORM pg_sleep(0.005), pg_stat_clear_snapshot();
+  END LOOP;
+END $$";
+
+/// Empties `synchronous_standby_names` while `write` waits for the frozen standby, as Patroni without strict mode does.
+/// Checks that `write` returns only when the standby is back.
+fn drop_standby_during(primary: &PostgresServer, standby: &PostgresServer, write: &(dyn Fn() + Sync)) {
+    let is_back = AtomicBool::new(false);
+    standby.freeze();
+    primary.configure("synchronous_standby_names = ''");
+    std::thread::scope(|scope| {
+        scope.spawn(|| {
+            write();
+            assert!(is_back.load(Ordering::SeqCst), "one machine alone has the write");
+        });
+        primary.query(RELOAD_DURING_A_WAIT);
+        primary.set_standby_names("standby0");
+        is_back.store(true, Ordering::SeqCst);
+        standby.resume();
+    });
+}
+
+#[test]
+fn no_write_succeeds_because_its_wait_for_the_standby_was_ended() {
+    let (primary, [standby]) = quorum();
+    primary.query("CREATE ROLE plain LOGIN; GRANT CREATE ON DATABASE postgres TO plain");
+    let engine = open(Config { user: "plain".to_owned(), ..safe(&[&primary]) }).engine();
+    // The role cannot see the standbys in the first round.
+    for round in [1, 2] {
+        let log = LogId([round; 16]);
+        let run = NewRun { vnode: VnodeId(1), name: RunName([round; 16]), blocks: vec![vec![7].into()] };
+        let change = [Change { key: round.to_string(), expected: None, bytes: vec![7].into() }];
+        let writes: [&(dyn Fn() + Sync); 6] = [
+            &|| engine.logs.create(log).unwrap(),
+            // Each further attempt finds the chunk in the log.
+            &|| while engine.logs.append(log, Position(1), chunk(1), b"one") != Appended::Committed {},
+            &|| assert_eq!(engine.logs.seal(log), Ok(end(1))),
+            &|| engine.runs.put(vec![run.clone()]).unwrap(),
+            &|| assert_eq!(engine.registers.compare_and_set(&change), Ok(Compared::Set)),
+            &|| assert!(engine.registers.read(&round.to_string()).unwrap().is_some()),
+        ];
+        for write in writes {
+            // A session reads the configuration only at its next statement, and must not find the emptied setting then.
+            engine.logs.list().unwrap();
+            drop_standby_during(&primary, &standby, write);
+        }
+        primary.query("GRANT pg_read_all_stats TO plain");
+    }
+}
+
+#[test]
+fn lease_is_kept_but_reported_while_standbys_are_not_waited_for() {
+    let (primary, _standbys) = quorum::<1>();
+    let engine = open(safe(&[&primary]));
+    assert_eq!(engine.hold_lease(Lease::Exclusive), Ok(None));
+    primary.set_standby_names("");
+    let error = engine.hold_lease(Lease::Exclusive).unwrap_err().to_string();
+    assert!(error.contains("no synchronous standby"), "{error}");
+    assert!(engine.replication().unwrap().is_some(), "the connection with the lock is open");
+    primary.set_standby_names("standby0");
+    assert_eq!(engine.hold_lease(Lease::Exclusive), Ok(None));
 }
 
 #[test]
@@ -217,8 +288,8 @@ fn runs_and_registers_survive_a_killed_database() {
     let engine = open(config(&[&server])).engine();
     let block = bytes::Bytes::from(vec![7; 100_000]);
     for number in 1..=3 {
-        let name = iris_types::RunName([number; 16]);
-        let run = iris_store::NewRun { vnode: iris_types::VnodeId(1), name, blocks: vec![block.clone(); 3] };
+        let name = RunName([number; 16]);
+        let run = NewRun { vnode: VnodeId(1), name, blocks: vec![block.clone(); 3] };
         engine.runs.put(vec![run.clone()]).unwrap();
         server.kill();
         server.restart();

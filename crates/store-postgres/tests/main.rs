@@ -2,5 +2,6 @@
 
 mod conformance;
 mod faults;
+mod poolers;
 mod refusals;
 mod support;

@@ -68,11 +68,7 @@ impl PostgresServer {
     }
 
     fn new(name: &str) -> Self {
-        let directory = tempfile::tempdir().unwrap();
-        if getuid().is_root() {
-            run(Command::new("chown").arg("postgres:").arg(directory.path()));
-        }
-        Self { directory, name: name.to_owned(), port: DEFAULT_PORT, process: None }
+        Self { directory: server_directory(), name: name.to_owned(), port: DEFAULT_PORT, process: None }
     }
 
     /// Returns the directory with the server's Unix socket. This is also the server's address.
@@ -110,6 +106,13 @@ impl PostgresServer {
     /// Makes the running server read its configuration again.
     pub fn reload(&self) {
         self.query("SELECT pg_reload_conf()");
+    }
+
+    /// Sets `synchronous_standby_names`, and waits until new sessions have the value.
+    pub fn set_standby_names(&self, names: &str) {
+        self.configure(&format!("synchronous_standby_names = '{names}'"));
+        self.reload();
+        self.wait_until("SHOW synchronous_standby_names", names);
     }
 
     /// Starts the server again after [`Self::kill`], and waits until it accepts connections.
@@ -209,12 +212,21 @@ impl PostgresServer {
     /// Stops replication until `resume`, by sending SIGSTOP to the processes that send this server's commits to its
     /// standbys.
     pub fn freeze_replication(&self) {
-        let found = self.query("SELECT pid FROM pg_stat_replication");
+        self.freeze_processes("SELECT pid FROM pg_stat_replication");
+    }
+
+    /// Suspends the checkpointer until `resume`, so that it reads no new configuration, as during a long checkpoint.
+    pub fn freeze_checkpointer(&self) {
+        self.freeze_processes("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'");
+    }
+
+    fn freeze_processes(&self, query: &str) {
+        let found = self.query(query);
         let processes: Vec<Pid> = found.lines().filter_map(|id| Pid::from_raw(id.parse().ok()?)).collect();
         send(&processes, Signal::STOP);
     }
 
-    /// Continues all processes that `freeze` or `freeze_replication` has suspended, by sending SIGCONT.
+    /// Continues all processes that one of the `freeze` methods has suspended, by sending SIGCONT.
     pub fn resume(&self) {
         self.process.iter().for_each(|process| send(&processes(process), Signal::CONT));
     }
@@ -243,7 +255,7 @@ fn send(processes: &[Pid], signal: Signal) {
 
 /// Calls `look` until it succeeds. Panics with its last error if that takes too long.
 #[allow(clippy::disallowed_methods, reason = "another process tells of no event")]
-fn wait_for(mut look: impl FnMut() -> Result<(), String>) {
+pub(crate) fn wait_for(mut look: impl FnMut() -> Result<(), String>) {
     let mut found = Ok(());
     for _ in 0..LOOKS {
         found = look();
@@ -255,15 +267,28 @@ fn wait_for(mut look: impl FnMut() -> Result<(), String>) {
     panic!("{}", found.unwrap_err());
 }
 
-/// Returns a command that runs the PostgreSQL program `name`, never as root. The program is killed when the thread that
-/// starts it ends.
+/// Returns a temporary directory in which a program of [`unprivileged`] can write.
+pub(crate) fn server_directory() -> TempDir {
+    let directory = tempfile::tempdir().unwrap();
+    if getuid().is_root() {
+        run(Command::new("chown").arg("postgres:").arg(directory.path()));
+    }
+    directory
+}
+
+/// Returns a command that runs the PostgreSQL program `name`, as [`unprivileged`] does.
 fn program(name: &str) -> Command {
+    unprivileged(&folder().join(name))
+}
+
+/// Returns a command that runs `program`, never as root. The program is killed when the thread that starts it ends.
+pub(crate) fn unprivileged(program: &Path) -> Command {
     let mut command = Command::new("setpriv");
     command.args(["--pdeathsig", "KILL"]);
     if getuid().is_root() {
         command.args(["--reuid", "postgres", "--regid", "postgres", "--init-groups"]);
     }
-    command.arg("--").arg(folder().join(name)).current_dir("/");
+    command.arg("--").arg(program).current_dir("/");
     command
 }
 

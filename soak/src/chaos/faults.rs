@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::io::{self, ErrorKind};
+use std::io::{self, ErrorKind, Write as _};
 
 use anyhow::{Result, bail, ensure};
 use iris_bench::clock::Stopwatch;
@@ -61,13 +61,16 @@ impl<'a> Injector<'a> {
             Kind::CutCores | Kind::CutEdge | Kind::CutDatabase => self.cut(kind, seconds),
             Kind::StepClock => self.step_clock(seconds),
             Kind::FillDisk => self.fill_disk(seconds),
-            Kind::RestartAll | Kind::Blackout => self.restart_all(kind == Kind::Blackout),
+            Kind::RestartAll | Kind::Blackout | Kind::DropStandbys => self.restart_all(kind),
             Kind::Join => self.join(),
         }?;
         self.cluster.wait_until_whole()?;
         self.wait_for_messages()?;
         self.current.waits = self.clients.timeline().take_longest();
-        if matches!(kind, Kind::KillEdge | Kind::FreezeEdge | Kind::RestartAll | Kind::Blackout) {
+        if matches!(
+            kind,
+            Kind::KillEdge | Kind::FreezeEdge | Kind::RestartAll | Kind::Blackout | Kind::DropStandbys
+        ) {
             self.clients.restart_clients();
             self.wait_for_messages()?;
         }
@@ -269,11 +272,15 @@ impl<'a> Injector<'a> {
         self.cluster.primary().map(drop)
     }
 
-    fn restart_all(&mut self, is_blackout: bool) -> Result<()> {
+    fn restart_all(&mut self, kind: Kind) -> Result<()> {
+        let is_blackout = kind != Kind::RestartAll;
         let primary = self.cluster.primary()?;
         self.begin(format!("with {primary} as the primary"));
         if is_blackout {
             without(&DATABASES, primary).into_iter().try_for_each(|standby| standby.ignore(primary))?;
+            if kind == Kind::DropStandbys {
+                drop_standbys(primary)?;
+            }
             self.hold(2)?;
             machines::regular().try_for_each(Machine::unplug)?;
         }
@@ -316,6 +323,18 @@ impl<'a> Injector<'a> {
 
 fn without(machines: &[Machine], unwanted: Machine) -> Vec<Machine> {
     machines.iter().copied().filter(|machine| *machine != unwanted).collect()
+}
+
+/// Empties `synchronous_standby_names` as soon as a commit waits for a standby, as Patroni without strict mode does.
+/// PostgreSQL then reports that commit as done. The setting is changed in Patroni's own file, which Patroni writes again.
+fn drop_standbys(primary: Machine) -> Result<()> {
+    let await_append = "SET statement_timeout = '30s'; DO $$ BEGIN
+        WHILE NOT EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%INSERT INTO iris.chunk%')
+        LOOP PERFORM pg_sleep(0.005), pg_stat_clear_snapshot(); END LOOP; END $$";
+    machines::run(&mut setup::psql(primary, await_append))?;
+    let mut file = File::options().append(true).open(setup::path(primary, "disk/data/postgresql.conf"))?;
+    writeln!(file, "synchronous_standby_names = ''")?;
+    machines::run(&mut setup::psql(primary, "SELECT pg_reload_conf()"))
 }
 
 /// Asks the database for the logs that are sealed. Each line has a log's id, its last position, the id of its last chunk,

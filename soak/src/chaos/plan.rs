@@ -34,12 +34,14 @@ pub(super) enum Kind {
     RestartAll,
     /// The standbys get nothing for 2 s, then all machines vanish. The primary returns only after a fail-over
     Blackout,
+    /// The same, but `synchronous_standby_names` is emptied while the standbys get nothing
+    DropStandbys,
     /// A fourth core joins, gets its vnodes, and leaves
     Join,
 }
 
 /// The faults of one round, each with its frequency. Those that take long are rare.
-const ROUND: [(Kind, usize); 15] = [
+const ROUND: [(Kind, usize); 16] = [
     (Kind::KillCore, 6),
     (Kind::KillEdge, 6),
     (Kind::KillStandby, 3),
@@ -54,6 +56,7 @@ const ROUND: [(Kind, usize); 15] = [
     (Kind::FillDisk, 1),
     (Kind::RestartAll, 1),
     (Kind::Blackout, 1),
+    (Kind::DropStandbys, 1),
     (Kind::Join, 1),
 ];
 /// Duration of the first freeze of a core in a drawn run.

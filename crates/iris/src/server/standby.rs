@@ -71,6 +71,9 @@ impl Standby {
     fn look(&mut self) -> Result<bool> {
         let (replayed, behind_ms) = match self.copy.state() {
             Ok(StandbyState::Promoted) => return Ok(true),
+            Ok(StandbyState::Pooled) => {
+                bail!("the copy cannot be used: {}", iris_store_postgres::Problem::Pooler)
+            }
             Ok(StandbyState::Following { may_promote: false, .. }) => bail!(
                 "the role of Iris may not promote the copy: on the primary, GRANT EXECUTE ON FUNCTION pg_promote TO that role"
             ),

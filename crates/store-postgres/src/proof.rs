@@ -1,0 +1,289 @@
+//! Proves after a commit that the standbys have it.
+//!
+//! The answer to a commit is no proof. When `synchronous_standby_names` is emptied, PostgreSQL ends all waits for
+//! standbys, and reports success without a warning. The setting may be back before anybody looks. Commits also do not
+//! wait just after it is set, until the checkpointer has read it, which a checkpoint can delay for seconds.
+//!
+//! So one more query follows on the same connection. It accepts either of two proofs:
+//! - As many synchronous standbys as the setting now asks for have flushed all that the primary has flushed.
+//! - The server is known to make commits wait, and has not reloaded its configuration since that was seen. This saves a
+//!   busy server from waiting for the later commits of others. The server signals a reload to its sessions before the
+//!   checkpointer, so a session whose wait was ended by a reload knows of it.
+//!
+//! A role without `pg_read_all_stats` cannot see the standbys. After a reload it tests that commits wait, and then commits
+//! once more, because the wait of a commit covers all earlier ones.
+
+use std::time::Duration;
+
+use tokio_postgres::error::SqlState;
+
+use crate::check::Problem;
+use crate::error::Failure;
+use crate::pooler::Tagged;
+use crate::session::{Session, get};
+use crate::wait::now;
+
+/// Query for the fields of [`Replicated`]. It calls the function behind the view `pg_stat_replication`, because the view
+/// also copies the state of every session. After a fail-over, a standby may report a position of the former primary. So
+/// only one that this primary has sent counts.
+const REPLICATED: &str = "
+SELECT current_setting('iris.session', true),
+  pg_conf_load_time()::text,
+  current_setting('fsync')::bool,
+  current_setting('full_page_writes')::bool,
+  current_setting('synchronous_standby_names'),
+  (pg_current_wal_flush_lsn() - '0/0')::int8,
+  CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') THEN ARRAY (
+    SELECT (flush_lsn - '0/0')::int8 FROM pg_stat_get_wal_senders()
+    WHERE sync_state IN ('sync', 'quorum') AND flush_lsn <= sent_lsn
+  ) END";
+
+const IS_A_COMMIT_WAITING: &str = "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep')";
+
+/// Statement that commits dummy writes until its `statement_timeout` is over. If that happens while a commit waits for a
+/// standby, the server ends the wait with a warning. At any other moment it ends the statement with an error.
+const COMMIT_UNTIL_CANCELLED: &str = "
+DO $$ BEGIN
+  WHILE clock_timestamp() < statement_timestamp() + current_setting('statement_timeout')::interval LOOP
+    UPDATE iris.proof SET writes = writes + 1 WHERE id = pg_backend_pid() % 16;
+    COMMIT;
+  END LOOP;
+END $$";
+
+/// First `statement_timeout` of [`COMMIT_UNTIL_CANCELLED`]. Each further attempt has twice as long, up to [`LONGEST_PAUSE`].
+const FIRST_TIMEOUT: Duration = Duration::from_millis(4);
+/// First pause between two queries for the standbys. Each further pause is twice as long, up to [`LONGEST_PAUSE`].
+const FIRST_PAUSE: Duration = Duration::from_millis(1);
+/// Longest pause between two queries for the standbys.
+const LONGEST_PAUSE: Duration = Duration::from_millis(32);
+
+/// State with which one connection proves its commits.
+#[derive(Default)]
+pub(crate) struct Prover {
+    /// Load time of the configuration under which commits are known to wait for the standbys.
+    waits_under: Option<String>,
+}
+
+/// State of the replication, as a session of the primary sees it.
+struct Replicated {
+    /// Time at which the session has last read the server's configuration.
+    loaded: String,
+    /// Number of standbys for which a commit has to wait.
+    required: usize,
+    /// Position up to which the primary has flushed its write-ahead log.
+    primary: i64,
+    /// The same position of each synchronous standby. `None` if the role may not see them.
+    standbys: Option<Vec<i64>>,
+}
+
+impl Prover {
+    /// Returns when the standbys have all that `connection` has committed or read. If `is_single` is `true`, only checks
+    /// the session and the settings.
+    ///
+    /// # Errors
+    /// There is no proof, so the connection's statements since the last proof are in doubt.
+    pub(crate) fn prove(&mut self, connection: &Tagged, is_single: bool) -> Result<(), Failure> {
+        self.find_proof(connection, is_single).map_err(|failure| match failure {
+            Failure::Unsafe(_) => failure,
+            // A refusal would tell the caller that its own statements have changed nothing.
+            other => Failure::InDoubt(other.to_string()),
+        })
+    }
+
+    fn find_proof(&mut self, connection: &Tagged, is_single: bool) -> Result<(), Failure> {
+        let found = Replicated::read(connection, is_single)?;
+        if is_single || self.waits_under.as_ref() == Some(&found.loaded) {
+            return Ok(());
+        }
+        if found.standbys.is_some() {
+            self.await_standbys(connection, found)
+        } else {
+            self.commit_again(connection, found)
+        }
+    }
+
+    /// Waits until enough standbys have reached the position that the primary has in `found`.
+    fn await_standbys(&mut self, connection: &Tagged, mut found: Replicated) -> Result<(), Failure> {
+        let target = found.primary;
+        let deadline = now() + connection.session.time_limit();
+        let mut pause = FIRST_PAUSE;
+        while !found.has_quorum_at(target) {
+            if now() >= deadline {
+                return Err(connection.session.time_out("no standby has flushed the commit in time"));
+            }
+            if is_a_commit_waiting(&connection.session)? {
+                self.waits_under = Some(found.loaded);
+            }
+            std::thread::park_timeout(pause);
+            pause = (2 * pause).min(LONGEST_PAUSE);
+            found = Replicated::read(connection, false)?;
+        }
+        Ok(())
+    }
+
+    /// Commits a dummy write once commits wait, and checks that the configuration has been that of `found` all the time.
+    fn commit_again(&mut self, connection: &Tagged, found: Replicated) -> Result<(), Failure> {
+        await_a_cancelled_wait(&connection.session)?;
+        connection.session.query_proven("SELECT 1", &[], 0)?;
+        if Replicated::read(connection, false)?.loaded != found.loaded {
+            return Err(Failure::InDoubt(
+                "the database has reloaded its configuration during a commit".to_owned(),
+            ));
+        }
+        self.waits_under = Some(found.loaded);
+        Ok(())
+    }
+}
+
+impl Replicated {
+    /// Asks the primary. Fails if the session or the settings are no longer safe, as they were when `connection` was opened.
+    fn read(connection: &Tagged, is_single: bool) -> Result<Self, Failure> {
+        let rows = connection.session.query_prepared(REPLICATED)?;
+        if get::<Option<String>>(&rows, 0)?.as_ref() != Some(&connection.tag) {
+            return Err(Failure::Unsafe(Problem::Pooler));
+        }
+        let required = required_standbys(&get::<String>(&rows, 4)?);
+        if let Some(problem) = Problem::of_settings(get(&rows, 2)?, get(&rows, 3)?, is_single || required > 0)
+        {
+            return Err(Failure::Unsafe(problem));
+        }
+        Ok(Self { loaded: get(&rows, 1)?, required, primary: get(&rows, 5)?, standbys: get(&rows, 6)? })
+    }
+
+    fn has_quorum_at(&self, target: i64) -> bool {
+        self.standbys.iter().flatten().filter(|flushed| **flushed >= target).count() >= self.required
+    }
+}
+
+fn is_a_commit_waiting(session: &Session) -> Result<bool, Failure> {
+    get(&session.query_prepared(IS_A_COMMIT_WAITING)?, 0)
+}
+
+/// Returns when the server has cancelled the wait of a dummy commit for a standby, which shows that commits wait. After an
+/// error the session may still have a `statement_timeout`, and has to be closed.
+fn await_a_cancelled_wait(session: &Session) -> Result<(), Failure> {
+    let deadline = now() + session.time_limit();
+    let mut timeout = FIRST_TIMEOUT;
+    while now() < deadline {
+        set_statement_timeout(session, timeout)?;
+        match session.causes_warning(COMMIT_UNTIL_CANCELLED) {
+            Ok(true) => return set_statement_timeout(session, Duration::ZERO),
+            Err(failure) if !failure.is(&SqlState::QUERY_CANCELED) => return Err(failure),
+            _ => timeout = (2 * timeout).min(LONGEST_PAUSE),
+        }
+    }
+    Err(session.time_out("commits do not wait for a standby yet"))
+}
+
+fn set_statement_timeout(session: &Session, timeout: Duration) -> Result<(), Failure> {
+    let deadline = now() + session.time_limit();
+    loop {
+        match session.batch(&format!("SET statement_timeout = {}", timeout.as_millis())) {
+            // The earlier timeout also applies to this statement.
+            Err(failure) if failure.is(&SqlState::QUERY_CANCELED) && now() < deadline => {}
+            set => return set,
+        }
+    }
+}
+
+/// Returns the number of standbys that a value of `synchronous_standby_names` asks for: `a, b` asks for one, and
+/// `[FIRST | ANY] 2 (a, b)` for two. PostgreSQL has checked the syntax.
+fn required_standbys(setting: &str) -> usize {
+    if setting.is_empty() {
+        return 0;
+    }
+    // A parenthesis after a quote is a part of a name.
+    let method = setting.split_once('(').map(|(method, _)| method).filter(|method| !method.contains('"'));
+    method.and_then(|method| method.split_whitespace().last()?.parse().ok()).unwrap_or(1)
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use std::sync::Arc;
+
+    use iris_testkit::postgres::PostgresServer;
+
+    use super::*;
+    use crate::runtime::Runtime;
+
+    fn connect(runtime: &Runtime, server: &PostgresServer, user: &str) -> Tagged {
+        let mut login = tokio_postgres::Config::new();
+        login.host_path(server.socket()).user(user).dbname("postgres");
+        Tagged::new(Session::open(&runtime.handle, login, None, &Arc::default()).unwrap()).unwrap()
+    }
+
+    /// The setting is as before when the proof begins, so only the load time shows that it was weaker meanwhile. The
+    /// checkpointer has not read it yet, so further commits do not wait either.
+    #[test]
+    fn commit_under_a_weaker_setting_is_not_proven_after_the_setting_is_back() {
+        let server = PostgresServer::start("");
+        server.query(crate::SCHEMA);
+        server.query(
+            "CREATE ROLE plain LOGIN; GRANT USAGE ON SCHEMA iris TO plain; GRANT ALL ON iris.proof TO plain",
+        );
+        let _standby = server.standby("one");
+        let runtime = Runtime::start().unwrap();
+        for (user, weaker) in [("postgres", ""), ("postgres", "ANY 1 (one, two)"), ("plain", "")] {
+            server.set_standby_names("ANY 2 (one, two)");
+            let connection = connect(&runtime, &server, user);
+            let waits_under = Some(Replicated::read(&connection, false).unwrap().loaded);
+            let mut prover = Prover { waits_under };
+            prover.prove(&connection, false).unwrap();
+            server.set_standby_names(weaker);
+            let minute = 60 << 20;
+            connection.session.query_proven("SELECT 1", &[], minute).unwrap();
+            server.freeze_checkpointer();
+            server.set_standby_names("ANY 2 (one, two)");
+            let proven = prover.prove(&connection, false);
+            assert!(matches!(proven, Err(Failure::InDoubt(_))), "{user}, {weaker}: {proven:?}");
+            server.resume();
+        }
+    }
+
+    #[test]
+    fn session_and_settings_are_checked_after_each_commit() {
+        let server = PostgresServer::start("");
+        let runtime = Runtime::start().unwrap();
+        let connection = connect(&runtime, &server, "postgres");
+        let problem = |is_single| match Prover::default().prove(&connection, is_single) {
+            Err(Failure::Unsafe(problem)) => Some(problem),
+            proven => proven.map(|()| None).unwrap(),
+        };
+        assert_eq!(problem(true), None);
+        assert_eq!(problem(false), Some(Problem::NoStandby));
+        server.configure("fsync = off");
+        server.reload();
+        server.wait_until("SHOW fsync", "off");
+        assert_eq!(problem(true), Some(Problem::NoFsync));
+        connection.session.batch("RESET ALL").unwrap();
+        assert_eq!(problem(true), Some(Problem::Pooler));
+    }
+
+    #[test]
+    fn required_number_is_found_in_every_form_of_the_setting() {
+        let cases = [
+            ("", 0),
+            ("db2", 1),
+            ("2, 3", 1),
+            ("*", 1),
+            ("2 (a, b)", 2),
+            ("first 3(a,b,c)", 3),
+            (r#" ANY 2 ("db-2", "db (3)")"#, 2),
+            (r#""db 2 (old)", b"#, 1),
+        ];
+        for (setting, required) in cases {
+            assert_eq!(required_standbys(setting), required, "{setting}");
+        }
+    }
+
+    #[test]
+    fn quorum_needs_the_required_number_of_standbys_at_the_target() {
+        let found = |required, standbys| Replicated { loaded: String::new(), required, primary: 9, standbys };
+        assert!(found(1, Some(vec![3, 7])).has_quorum_at(7));
+        assert!(!found(1, Some(vec![3, 7])).has_quorum_at(8));
+        assert!(!found(2, Some(vec![3, 7])).has_quorum_at(7));
+        assert!(!found(1, None).has_quorum_at(0));
+    }
+}
