@@ -164,6 +164,12 @@ for round in first renewed; do
     shows_the_file() { [[ $(serial) == $(openssl x509 -noout -serial -in machine/srv/fullchain.pem) ]]; }
     eventually shows_the_file
 done
+
+echo "--- a start without the data, at $SECONDS s"
+inside 'systemctl stop iris && mv /var/lib/iris /var/lib/iris-away && systemctl start --no-block iris'
+eventually logged 'the data of this server are missing'
+documented 'Data missing 1'
+eventually ready
 power_off
 
 diff <(ls blocks) <(ls done) || { echo 'these blocks of docs/operations.md were not run'; exit 1; }

@@ -35,6 +35,7 @@ use crate::storage::{REPAIR, Storage};
 use directory::BackupDirectory;
 use since::Since;
 
+pub(crate) use directory::has_backup_for;
 pub(crate) use requests::BackupRequests;
 pub(crate) use restore::{check_restored, finish_takeover, restore};
 pub(crate) use revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};

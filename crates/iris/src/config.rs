@@ -53,6 +53,9 @@ pub(crate) struct Config {
     pub(crate) tokens: Tokens,
     #[serde(default)]
     pub(crate) storage: Storage,
+    /// Absolute path of the file that was read. `None` for `iris dev`, which has none.
+    #[serde(skip)]
+    pub(crate) file: Option<PathBuf>,
     /// Schedule of backups. `None` if the server makes none by itself.
     pub(crate) backup: Option<Backup>,
     #[serde(default)]
@@ -293,9 +296,9 @@ impl Config {
 
     /// Checks the text that `file` has or will have, as [`Self::read`] does.
     pub(crate) fn of_text(text: &str, file: &Path) -> Result<Self, ConfigError> {
-        let folder = std::path::absolute(file).ok().and_then(|path| path.parent().map(Path::to_owned));
         let mut config = Self::parse(text, file)?;
-        if let Some(folder) = folder {
+        config.file = std::path::absolute(file).ok();
+        if let Some(folder) = config.file.as_deref().and_then(Path::parent).map(Path::to_owned) {
             config.resolve(&folder);
         }
         Ok(config)

@@ -154,6 +154,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
             reserve_bytes: None,
             segment_bytes: iris_types::limits::SEGMENT_BYTES,
         },
+        file: None,
         backup: None,
         notifications: Notifications::default(),
         admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },

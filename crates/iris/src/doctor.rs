@@ -4,6 +4,7 @@ mod advice;
 mod backups;
 mod checks;
 mod credentials;
+mod data;
 mod served;
 mod verify;
 
@@ -25,7 +26,7 @@ use advice::{Advice, Server};
 pub(crate) use verify::quarantine;
 
 /// Result of a single check of `iris doctor`.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Finding {
     pub(crate) what: &'static str,
     pub(crate) verdict: Verdict,
@@ -100,6 +101,9 @@ pub(crate) struct Places {
     pub(crate) is_running: bool,
     /// `true` if the server creates missing files itself, as `iris dev` does.
     makes_files: bool,
+    /// Finding about data that the server has run with, and that are not there.
+    missing_data: Option<Finding>,
+    witness: Option<Finding>,
 }
 
 impl Places {
@@ -129,6 +133,8 @@ impl Places {
             listen: [(!config.has_one_port()).then_some(config.server.listen), config.web_address(), http]
                 .map(|one| config.tls.as_ref().and(one)),
             is_running,
+            missing_data: data::missing(&config),
+            witness: data::witness(&config),
             renews_certificate: config.renews_certificate(),
             backup: config.backup,
             tls: config.tls,
@@ -162,7 +168,10 @@ pub(crate) fn run(arguments: &Doctor) -> Result<()> {
     let places = Places::of(&arguments.server)?;
     let mut findings = checks::machine(&places);
     findings.extend(places.backup.iter().flat_map(backups::check));
+    findings.extend(places.witness.clone());
+    findings.extend(places.missing_data.clone());
     match places.data() {
+        _ if places.missing_data.is_some() => {}
         Some(data) if arguments.verify => {
             findings.extend(verify::data(&Server {
                 data: data.to_owned(),

@@ -34,7 +34,7 @@ use crate::dev::PlainWeb;
 use crate::health::Health;
 use crate::renewal::Renewal;
 use crate::status::{Phase, Status};
-use crate::storage::Storage;
+use crate::storage::{Storage, witness};
 
 /// Interval at which the server logs a summary of refused connections and logins.
 const SUMMARY: Duration = Duration::from_secs(60);
@@ -112,6 +112,7 @@ async fn serve(
         .as_ref()
         .map(|storage| start_core(config, storage, (&direct, node.as_ref()), reports))
         .transpose()?;
+    storage.iter().try_for_each(|storage| witness::record(config, storage))?;
     let core = running.as_ref().map(|running| &running.first);
     let parts = running.as_ref().map_or(&[][..], |running| &running.all);
     let notifications = crate::notifications::start(&config.notifications, parts, &on_failure)?;

@@ -3,6 +3,8 @@
 pub(crate) mod database;
 mod files;
 pub(crate) mod import_mark;
+pub(crate) mod missing_data;
+pub(crate) mod witness;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
@@ -65,7 +67,9 @@ impl Storage {
     /// Opens the store as [`Self::open`] does. If another version of Iris has served a data directory last, makes a backup
     /// of it first.
     pub(crate) fn open_to_serve(config: &config::Config) -> Result<Self> {
+        missing_data::check_before_opening(config)?;
         let storage = Self::open(&config.storage)?;
+        missing_data::check_opened(config, &storage.engine()).inspect_err(|_| storage.close())?;
         let scheduled = config.backup.as_ref().map(|backup| backup.directory.as_path());
         if let Some(source) = storage.backup_source(false) {
             source.back_up_before_upgrade(scheduled).inspect_err(|_| storage.close())?;

@@ -73,18 +73,24 @@ fn advice_about_durability_helps() {
         database.reload();
         database.wait_until(&format!("SHOW {setting}"), "on");
     }
-    let advice = advice(&server.doctor().1, "database", "single_database = true");
+    let about_standbys = advice(&server.doctor().1, "database", "single_database = true");
     server.reconfigure("\n[admin]", "\nsingle_database = true\n[admin]");
     check_ok(&server.doctor().1, "database");
 
     server.reconfigure("\nsingle_database = true\n[admin]", "\n[admin]");
     assert_eq!(server.doctor().0, Some(1));
     let _standbys = ["db2", "db3"].map(|name| database.standby(name));
-    database.configure(command(&advice, "synchronous_standby_names"));
+    database.configure(command(&about_standbys, "synchronous_standby_names"));
     database.reload();
     database.wait_until("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'", "2");
     check_ok(&server.doctor().1, "database");
     send(&mut server, "replicated");
+
+    database.query("CREATE ROLE plain LOGIN IN ROLE pg_read_all_data, pg_write_all_data");
+    server.reconfigure("user = \"postgres\"", "user = \"plain\"");
+    send(&mut server, "unseen");
+    database.query(command(&advice(&server.doctor().1, "standbys", "GRANT"), "GRANT"));
+    assert!(!server.doctor().1.contains("standbys"));
 }
 
 #[test]

@@ -15,7 +15,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use iris_server_files::{hexadecimal, random, write_private};
 use iris_store::encryption::{decrypt_file, encrypt_file};
-use iris_store::keys::DataKey;
+use iris_store::keys::{DataKey, MasterKey};
 use iris_store_local::{BackupFile, Disk as _, DiskError, RealDisk};
 use iris_types::Timestamp;
 
@@ -218,6 +218,13 @@ impl BackupDirectory {
         }
         fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
     }
+}
+
+/// Returns `true` if `directory` has a finished backup that `master` opens.
+pub(crate) fn has_backup_for(directory: &Path, master: &MasterKey) -> bool {
+    let Ok(backups) = BackupDirectory::open(directory) else { return false }; // Its disk may be missing, too.
+    let names = backups.names(true).unwrap_or_default();
+    names.iter().rev().any(|name| crate::data_key::read(&backups.folder(name), master).is_ok())
 }
 
 /// Returns the name of a backup that is made at the time `at`.

@@ -51,6 +51,13 @@ pub(crate) enum Advice {
     RenewNodeCertificate { file: PathBuf },
     /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_the_login_helps`.
     ReachDatabase,
+    /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_durability_helps`.
+    GrantStatistics { role: String },
+    /// Tried in `crates/iris/tests/missing_data.rs::advice_about_a_missing_data_directory_helps` and
+    /// `crates/iris/tests/missing_data.rs::advice_about_an_emptied_database_helps`.
+    FindData(String),
+    /// Tried in `crates/iris/tests/missing_data.rs::advice_about_the_directory_of_the_witness_helps`.
+    MakeWitnessDirectory,
     /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_verifying_a_database_helps`.
     VerifyDatabase,
     /// Tried in `crates/iris/tests/doctor.rs::advice_about_damage_that_the_server_repairs_helps`.
@@ -170,6 +177,12 @@ impl fmt::Display for Advice {
             Self::ReachDatabase => {
                 f.write_str("start the database; if it runs, correct the login in [storage.postgres]")
             }
+            Self::GrantStatistics { role } => {
+                write!(f, "run `GRANT pg_read_all_stats TO \"{role}\"` on the database as its superuser")
+            }
+            Self::MakeWitnessDirectory => {
+                f.write_str("make that directory, let the server write there, and restart it")
+            }
             Self::VerifyDatabase => {
                 f.write_str("run `pg_amcheck --install-missing` on the database as its superuser")
             }
@@ -181,7 +194,7 @@ impl fmt::Display for Advice {
                 write!(f, "{}: a server does not start without {file}", server.restore())
             }
             Self::GoBack(server) => f.write_str(&server.go_back()),
-            Self::OfStartError(text) => f.write_str(text),
+            Self::FindData(text) | Self::OfStartError(text) => f.write_str(text),
         }
     }
 }

@@ -6,8 +6,7 @@ use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 use std::time::{Duration, Instant, SystemTime};
 
-use iris_store::Engine;
-use iris_store_postgres::OpenError;
+use iris_store_postgres::{OpenError, PostgresEngine};
 use iris_types::limits::{DESCRIPTORS_RESERVED, DISK_RESERVE_BYTES};
 use rustix::process::{Resource, getrlimit};
 
@@ -23,19 +22,30 @@ const FLUSHES: usize = 100; // layout
 
 pub(super) fn machine(places: &Places) -> Vec<Finding> {
     let mut findings = vec![clock(places.data()), descriptors()];
-    let opened = places.storage.postgres.as_ref().map(|postgres| (postgres, check_database(postgres)));
+    // Opening an emptied database would create tables where a backup belongs.
+    let postgres = places.storage.postgres.as_ref().filter(|_| places.missing_data.is_none());
+    let opened = postgres.map(|postgres| (postgres, check_database(postgres)));
+    let engine = opened.as_ref().and_then(|(_, engine)| engine.as_ref().ok());
     findings.extend(places.listen.iter().flatten().map(|listen| port(*listen, places.is_running)));
-    findings.extend(credentials::check(places, opened.as_ref().and_then(|(_, engine)| engine.as_ref().ok())));
+    findings.extend(credentials::check(places, engine.map(PostgresEngine::engine).as_ref()));
     if let Some(data) = places.data() {
         findings.extend([flush_latency(data), free_space(data, places.storage.reserve_bytes)]);
         findings.extend(misplaced(data));
     }
-    findings.extend(opened.map(|(postgres, engine)| database(postgres, &engine)));
+    findings.extend(opened.as_ref().map(|(postgres, engine)| database(postgres, engine)));
+    findings.extend(postgres.zip(engine).and_then(|(postgres, engine)| hidden_standbys(postgres, engine)));
     findings
 }
 
+/// Warns if commits wait for standbys whose progress the role may not see.
+fn hidden_standbys(postgres: &Postgres, engine: &PostgresEngine) -> Option<Finding> {
+    let seen = "the role may not see them, so `guaranteed` messages are refused";
+    (!postgres.single_database && engine.sees_standbys() == Ok(false))
+        .then(|| Finding::warning("standbys", seen, Advice::GrantStatistics { role: postgres.user.clone() }))
+}
+
 /// Describes the result of connecting to the PostgreSQL database as a starting server would.
-fn database(postgres: &Postgres, opened: &anyhow::Result<Engine>) -> Finding {
+fn database(postgres: &Postgres, opened: &anyhow::Result<PostgresEngine>) -> Finding {
     match opened {
         Ok(_) => {
             let servers: Vec<String> = postgres.servers.iter().map(ToString::to_string).collect();

@@ -14,7 +14,7 @@ use crate::config::{Config, OwnAuthority};
 use crate::credentials::read_certificate;
 use crate::owner;
 use crate::renewal::own_authority;
-use crate::storage::{Storage, check_master_key};
+use crate::storage::{Storage, check_master_key, missing_data};
 
 /// Name of the group in which the package runs the server.
 const GROUP: &str = "iris";
@@ -36,6 +36,9 @@ pub(super) fn write(arguments: &Setup, file: &Path) -> Result<Config> {
     }
     let config = if file.exists() { existing(file, &wanted)? } else { wanted };
     let mut secrets = vec![&config.tokens.secret_file];
+    if config.storage.directory.is_some() {
+        missing_data::check_before_opening(&config)?;
+    }
     // A new master key could not read existing data. The check below says what to do then.
     let is_new = config.storage.directory.is_some() && !Storage::exists(&config.storage)?;
     secrets.extend(config.storage.master_key_file.iter().filter(|key| is_new || key.exists()));

@@ -77,12 +77,28 @@ impl Database {
 }
 
 /// Tests the connection to the database for `iris doctor`. Changes nothing, except that it sets up a new database.
-/// Returns the engine without the layer of encryption.
 ///
 /// # Errors
 /// The reason for which a server would not start, with advice.
-pub(crate) fn check(postgres: &config::Postgres) -> Result<Engine> {
-    Ok(PostgresEngine::open(login(postgres)?)?.engine())
+pub(crate) fn check(postgres: &config::Postgres) -> Result<PostgresEngine> {
+    Ok(PostgresEngine::open(login(postgres)?)?)
+}
+
+/// Returns the encrypting engine, for reads without the lease. Returns `None` if the database has no data key. Creates
+/// nothing.
+pub(super) fn open_existing(config: &config::Storage, postgres: &config::Postgres) -> Result<Option<Engine>> {
+    if !PostgresEngine::has_tables(login(postgres)?)? {
+        return Ok(None);
+    }
+    let engine = check(postgres)?.engine();
+    let key = data_key::read_register(&engine, &master_key(config)?)?;
+    key.map(|key| encrypt(engine, &key)).transpose()
+}
+
+/// Returns `true` if the database has the tables of Iris. Waits for it as a start does, and creates nothing.
+pub(super) fn await_has_tables(postgres: &config::Postgres) -> Result<bool> {
+    let login = login(postgres)?;
+    until_reachable(|| PostgresEngine::has_tables(login.clone()))
 }
 
 /// Returns the configured server for a core that stands by beside it.
@@ -97,11 +113,14 @@ pub(super) fn has_data_key(postgres: &config::Postgres) -> Result<bool> {
         && connect(&login)?.engine().registers.read(data_key::REGISTER)?.is_some())
 }
 
-/// Opens the PostgreSQL engine. Retries for about 30 seconds if the database is unreachable, as it is after a boot or
-/// during a fail-over.
 fn connect(login: &Config) -> Result<PostgresEngine> {
+    until_reachable(|| PostgresEngine::open(login.clone()))
+}
+
+/// Repeats `attempt` for about 30 seconds while the database is unreachable, as it is after a boot or during a fail-over.
+fn until_reachable<T>(attempt: impl Fn() -> Result<T, OpenError>) -> Result<T> {
     for look in 1.. {
-        match PostgresEngine::open(login.clone()) {
+        match attempt() {
             Err(OpenError::Unreachable(reason)) if look < LOOKS => {
                 if look == 1 {
                     tracing::warn!("waiting for the database: {reason}");

@@ -1,0 +1,173 @@
+//! Keeps a server whose data are missing from starting as a new one.
+//!
+//! An empty store is a first start only if nothing shows an earlier one. The [`Witness`] does. So do scheduled backups
+//! that the master key opens, and a symbolic link that leads nowhere: these also protect a server that has no witness yet.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::Result;
+use iris_store::Engine;
+use iris_worker::{Cell, Generation};
+
+use super::witness::{self, Witness};
+use super::{database, import_mark, master_key};
+use crate::config::Config;
+use crate::{backup, data_key};
+
+const MISSING: &str = "the data of this server are missing";
+
+/// Error for a store that lacks the data with which the server has run.
+#[derive(Debug, thiserror::Error)]
+#[error("{problem}\n  {advice}")]
+pub(crate) struct MissingData {
+    pub(crate) problem: String,
+    pub(crate) advice: String,
+}
+
+/// Refuses a store that does not exist although the server has run before. Creates nothing, so that a mount point or a
+/// database stays empty for the data that belong there.
+pub(crate) fn check_before_opening(config: &Config) -> Result<()> {
+    let is_absent = match &config.storage.postgres {
+        Some(postgres) => expected(config).is_some() && !database::await_has_tables(postgres)?,
+        None => is_absent(config.storage.directory()?),
+    };
+    if is_absent { Ok(check_first_start(config)?) } else { Ok(()) }
+}
+
+/// Refuses an open store that is empty although the server has run before, or that has other data than it has run with.
+pub(super) fn check_opened(config: &Config, engine: &Engine) -> Result<()> {
+    let Some(cell) = Cell::read(engine)? else {
+        // Converted data get their register `cell` at the next start.
+        if engine.registers.scan("vnode/")?.is_empty() {
+            check_first_start(config)?;
+            warn_of_data_left_on_files(config);
+        }
+        return Ok(());
+    };
+    if !expected(config).is_some_and(|witness| witness.contradicts(cell.cluster)) {
+        return Ok(());
+    }
+    // An operator has put such data here on purpose.
+    if cell.generation > Generation(0) || engine.registers.read(import_mark::REGISTER)?.is_some() {
+        return Ok(());
+    }
+    let files = listed(&witness::existing_files(config));
+    Err(MissingData {
+        problem: format!("{MISSING}: {} has other data than {files} names", place(config)),
+        advice: format!("{}; to go on with the other data on purpose, remove {files}", how_to_find(config)),
+    }
+    .into())
+}
+
+/// Returns the error with which a start would be refused, for `iris doctor`. Creates nothing, and does not open a data
+/// directory, which a server may be using. Other checks report a database that cannot be used.
+pub(crate) fn find(config: &Config) -> Option<MissingData> {
+    let checked = match &config.storage.postgres {
+        Some(postgres) => {
+            expected(config)?;
+            match database::open_existing(&config.storage, postgres).ok()? {
+                Some(engine) => check_opened(config, &engine),
+                None => return check_first_start(config).err(),
+            }
+        }
+        None => check_before_opening(config),
+    };
+    checked.err()?.downcast().ok()
+}
+
+/// Returns the witness of the data that the store has to have. A new server begins on files, so one that is then given a
+/// database may find it empty.
+fn expected(config: &Config) -> Option<Witness> {
+    Witness::read(config).filter(|witness| !(witness.is_of_files() && config.storage.postgres.is_some()))
+}
+
+fn warn_of_data_left_on_files(config: &Config) {
+    if Witness::read(config).is_some() {
+        tracing::warn!(
+            "this server had its data on files, and begins without them in an empty database: `iris admin import` moves data"
+        );
+    }
+}
+
+/// Returns `true` if a data directory has no part of a store. Opening the store reports one that is incomplete or cannot be
+/// read.
+fn is_absent(directory: &Path) -> bool {
+    !data_key::exists(directory)
+        && matches!(directory.join("runs").try_exists(), Ok(false))
+        && backup::check_restored(directory).is_ok()
+}
+
+/// Refuses an empty store if anything shows that the server has run before.
+fn check_first_start(config: &Config) -> Result<(), MissingData> {
+    let mut signs = Vec::new();
+    let mut steps = Vec::new();
+    if let Some(link) = config.storage.directory.as_deref().and_then(dangling_link) {
+        signs.push(format!("the link {} leads nowhere", link.display()));
+        steps.push(format!("create the directory to which {} leads", link.display()));
+    }
+    if expected(config).is_some() {
+        let files = listed(&witness::existing_files(config));
+        signs.push(format!("{files} shows that it has run before"));
+        steps.push(format!("remove {files}"));
+    }
+    let backups = own_backups(config).map(Path::display);
+    if let Some(backups) = &backups {
+        signs.push(format!("{backups} has backups of them"));
+        steps.push(format!("move the backups out of {backups}"));
+    }
+    if signs.is_empty() {
+        return Ok(());
+    }
+    let server = server_arguments(config);
+    let restore = match (&config.storage.postgres, backups) {
+        (Some(_), _) => {
+            format!("restore a backup of the database, and run `iris restore --database {server}`")
+        }
+        (None, Some(backups)) => format!("run `iris restore {backups} {server}`"),
+        (None, None) => format!("run `iris restore BACKUPS {server}`"),
+    };
+    Err(MissingData {
+        problem: format!("{MISSING}: {} has none, but {}", place(config), signs.join(", and ")),
+        advice: format!(
+            "{}; if the data are lost, {restore}; to begin anew on purpose, without any account or message, {}",
+            how_to_find(config),
+            steps.join(", and ")
+        ),
+    })
+}
+
+fn dangling_link(directory: &Path) -> Option<&Path> {
+    directory.ancestors().find(|path| path.is_symlink() && !path.exists())
+}
+
+/// Returns the directory of the scheduled backups, if it has one that was made with this server's master key.
+fn own_backups(config: &Config) -> Option<&Path> {
+    let directory = config.backup.as_ref()?.directory.as_path();
+    backup::has_backup_for(directory, &master_key(&config.storage).ok()?).then_some(directory)
+}
+
+fn place(config: &Config) -> String {
+    match &config.storage.postgres {
+        Some(postgres) => format!("the database {}", postgres.database),
+        None => listed(config.storage.directory.as_slice()),
+    }
+}
+
+fn how_to_find(config: &Config) -> &'static str {
+    if config.storage.postgres.is_some() {
+        "check that [storage.postgres] names the right database, and that its disk is mounted"
+    } else {
+        "mount their disk, or correct `directory` in [storage]"
+    }
+}
+
+fn server_arguments(config: &Config) -> String {
+    match &config.file {
+        Some(file) => format!("--config {}", file.display()),
+        None => format!("--dir {}", config.admin.socket.parent().unwrap_or(Path::new(".")).display()),
+    }
+}
+
+fn listed(paths: &[PathBuf]) -> String {
+    paths.iter().map(|path| path.display().to_string()).collect::<Vec<_>>().join(" and ")
+}

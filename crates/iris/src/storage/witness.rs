@@ -1,0 +1,107 @@
+//! The witness: a small file apart from the data, which shows that a server has run with them.
+//!
+//! Its first line names the engine and the cluster id, like `files 0123456789abcdef`. It is kept beside the configuration,
+//! because no server starts without the disk that has its configuration.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result};
+use iris_server_files::write_new;
+use iris_worker::ClusterId;
+
+use super::Storage;
+use crate::config::Config;
+
+const FILES: &str = "files";
+const POSTGRESQL: &str = "postgresql";
+const EXPLANATION: &str =
+    "Iris does not start without these data. To begin anew on purpose, remove this file.";
+
+/// Contents of a witness. Both are empty if the file is damaged or cannot be read: it is a witness all the same.
+pub(super) struct Witness {
+    engine: String,
+    cluster: String,
+}
+
+impl Witness {
+    /// Reads the witness of a server. Returns `None` if it has none.
+    pub(super) fn read(config: &Config) -> Option<Self> {
+        let text = fs::read_to_string(existing_files(config).first()?).unwrap_or_default();
+        let (engine, cluster) = text.lines().next().and_then(|line| line.split_once(' ')).unwrap_or_default();
+        Some(Self { engine: engine.to_owned(), cluster: cluster.to_owned() })
+    }
+
+    pub(super) fn is_of_files(&self) -> bool {
+        self.engine == FILES
+    }
+
+    /// Returns `true` if the witness names data with another id than `cluster`.
+    pub(super) fn contradicts(&self, cluster: ClusterId) -> bool {
+        !self.cluster.is_empty() && self.cluster != cluster.to_string()
+    }
+}
+
+/// Returns the files of a server's witness that exist.
+pub(super) fn existing_files(config: &Config) -> Vec<PathBuf> {
+    [proper_file(config), fallback_file(config)].into_iter().filter(|file| file.exists()).collect()
+}
+
+/// Records that the server runs with the data in `storage`. A failure to write the witness is only logged, because servers
+/// with a read-only configuration or a full disk have to start.
+pub(crate) fn record(config: &Config, storage: &Storage) -> Result<()> {
+    let cluster = storage.cell(config)?.cluster;
+    let engine = if config.storage.postgres.is_some() { POSTGRESQL } else { FILES };
+    let text = format!("{engine} {cluster}\n{EXPLANATION}\n");
+    let fallback = fallback_file(config);
+    let Err(error) = write(&proper_file(config), &text) else {
+        // Usually there is none. One that stays only repeats the witness.
+        let _ = fs::remove_file(fallback);
+        return Ok(());
+    };
+    let consequence = match write(&fallback, &text) {
+        Ok(()) => format!("only if {} is still there", fallback.display()),
+        Err(_) => "only by its backups".to_owned(),
+    };
+    tracing::warn!("{error:#}; a later start notices that the data are missing {consequence}");
+    Ok(())
+}
+
+/// Returns the directory that a server has to be able to write, if it keeps its witness elsewhere for lack of that.
+pub(crate) fn unwritable_directory(config: &Config) -> Option<PathBuf> {
+    let proper = proper_file(config);
+    proper.parent().filter(|_| !proper.exists() && fallback_file(config).exists()).map(Path::to_owned)
+}
+
+/// Returns the file beside the configuration. It has a directory of its own, so that a service needs no right to change its
+/// configuration. It is named after the configuration, because several may share a directory.
+fn proper_file(config: &Config) -> PathBuf {
+    match &config.file {
+        Some(file) => {
+            let name = file.file_name().unwrap_or_default();
+            file.with_file_name("witness").join(name).with_added_extension("txt")
+        }
+        // `iris dev` has its socket in the directory that stands for its configuration.
+        None => config.admin.socket.with_file_name("witness.txt"),
+    }
+}
+
+/// Returns the file beside the administration socket, where every server can write.
+fn fallback_file(config: &Config) -> PathBuf {
+    config.admin.socket.with_added_extension("witness")
+}
+
+fn write(file: &Path, text: &str) -> Result<()> {
+    if fs::read(file).is_ok_and(|found| found == text.as_bytes()) {
+        return Ok(());
+    }
+    if let Some(directory) = file.parent().filter(|directory| !directory.is_dir()) {
+        create_durably(directory).with_context(|| format!("cannot create {}", directory.display()))?;
+    }
+    write_new(file, text.as_bytes(), 0o644)
+}
+
+fn create_durably(directory: &Path) -> std::io::Result<()> {
+    fs::create_dir_all(directory)?;
+    directory.parent().map_or(Ok(()), |parent| fs::File::open(parent)?.sync_all())
+}
