@@ -24,7 +24,7 @@ use serde_json::{Value, json};
 /// Maximum time to wait for a single event.
 pub const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Test programs whose [`Chat::with`] gives `--plain`. They are about the server's storage and operation, and write to
+/// Test modules whose [`Chat::with`] gives `--plain`. They are about the server's storage and operation, and write to
 /// users who have never signed in, or count requests. The clients of all others encrypt.
 const PLAIN_TESTS: &[&str] = &[
     "accounts",
@@ -35,7 +35,9 @@ const PLAIN_TESTS: &[&str] = &[
     "doctor_database",
     "isolation",
     "metrics",
+    "missing_data",
     "operator",
+    "pooler",
     "scheduled_backups",
     "upgrade",
     "web",
@@ -282,7 +284,10 @@ impl Chat {
     }
 
     pub fn with(arguments: &[&str]) -> Self {
-        let plain = PLAIN_TESTS.contains(&env!("CARGO_CRATE_NAME")).then_some("--plain");
+        // The thread of a test is named after its path.
+        let thread = std::thread::current();
+        let (module, _) = thread.name().and_then(|test| test.split_once("::")).unwrap();
+        let plain = PLAIN_TESTS.contains(&module).then_some("--plain");
         Self::spawn(iris().args(["chat", "--json"]).args(plain).args(arguments))
     }
 
