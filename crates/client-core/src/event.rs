@@ -7,7 +7,9 @@ use iris_types::{
     Refusal, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
 };
 
-use crate::{DecryptedNumber, EncryptionEvent, MessageNumber, SettledMessage, StoreOperation, StoreToken};
+use crate::{
+    DecryptedNumber, EncryptionEvent, MessageNumber, Notice, SettledMessage, StoreOperation, StoreToken,
+};
 
 /// Work for the driver. The driver has to carry out the outputs in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,6 +24,8 @@ pub enum Output {
     Store { token: StoreToken, operations: Vec<StoreOperation> },
     /// Pass an event to the application, in the order of these outputs.
     Event(ClientEvent),
+    /// Pass a notice to the application, if it asks for them.
+    Notice(Notice),
 }
 
 /// Number that matches a query to the events that answer it. Later queries have greater numbers. The numbering restarts
@@ -104,7 +108,7 @@ pub enum ClientEvent {
     /// A query has failed: the server has refused it for good, and the client does not retry it.
     QueryFailed { query: QueryNumber, refusal: Refusal },
     /// The server has refused the login or a sync, or has closed the connection, with this reason. The client tries
-    /// again by itself.
+    /// again by itself. The code `unknown_opcode` says that the server cannot encrypt: see [`Self::is_old_server`].
     Refused(Refusal),
     /// The server has refused the device for good. The client does not connect again.
     Stopped(Refusal),

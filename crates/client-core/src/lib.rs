@@ -41,6 +41,7 @@ mod history;
 mod inbox;
 mod link;
 mod memory;
+mod notice;
 mod outbox;
 mod pending_query;
 mod pump;
@@ -59,9 +60,11 @@ pub use encryption::api::{
     Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
     EncryptionFailure, EncryptionQuery, EncryptionStatus, IdentityChanges, OwnDevice, Trust, WaitReason,
 };
+pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
 pub use iris_e2ee::{InvalidRecoveryKey, RecoveryKey, SecretBytes};
 pub use memory::MemoryDatabase;
+pub use notice::Notice;
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
 pub use storage::{
     MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, SettledMessage,

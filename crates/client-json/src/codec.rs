@@ -41,11 +41,12 @@ impl EventCodec {
         Self { user, device }
     }
 
-    /// Returns the JSON events for an event of the client core, in order. [`ClientEvent::Stored`] and
+    /// Returns the JSON events for an event of the client core, in order. [`ClientEvent::Stored`] and most
     /// [`ClientEvent::Refused`] have none, because the application need not react to them.
     #[must_use]
     pub fn events(&self, event: &ClientEvent) -> Vec<Event> {
         let event = match event {
+            ClientEvent::Refused(refusal) if event.is_old_server() => Event::Error((*refusal).into()),
             ClientEvent::Stored { .. } | ClientEvent::Refused(_) => return Vec::new(),
             ClientEvent::HistoryPage { conversation, with, entries, .. } => {
                 return entries.iter().map(|entry| self.history_entry(*conversation, with, entry)).collect();

@@ -5,5 +5,7 @@ mod event;
 mod fields;
 
 pub(crate) use codec::failure_name;
-pub use event::{Alarm, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields};
+pub use event::{
+    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields,
+};
 pub(crate) use fields::command;

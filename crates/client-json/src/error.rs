@@ -1,6 +1,6 @@
 //! Converts refusals and errors into `error` events.
 
-use iris_client_core::{EncryptionFailure, QueryError, SendError};
+use iris_client_core::{EncryptionFailure, OLD_SERVER, QueryError, SendError};
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 
@@ -14,7 +14,8 @@ impl From<Refusal> for ErrorEvent {
             name: refusal.code.name().to_owned(),
             retryable: refusal.code.is_retryable(),
             retry_after_ms: refusal.retry_after_ms,
-            reason: None,
+            // The requests about keys are the only ones that a released server may not know.
+            reason: (refusal.code == ErrorCode::UnknownOpcode).then(|| OLD_SERVER.to_owned()),
             id: None,
             to: None,
             group: None,

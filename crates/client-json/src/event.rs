@@ -6,7 +6,9 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::encryption::{Alarm, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields};
+use crate::encryption::{
+    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields,
+};
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
 /// deserialised.
@@ -153,6 +155,8 @@ pub enum Event {
     Decrypted(Message),
     #[serde(skip_deserializing)]
     ConversationEncryption(ConversationEncryption),
+    #[serde(skip_deserializing)]
+    CannotRead(CannotRead),
 }
 
 /// Result of a sent message: the server has committed it.

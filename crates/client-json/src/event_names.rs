@@ -58,6 +58,7 @@ names! {
     MembersConfirmed "members_confirmed",
     Decrypted "decrypted",
     ConversationEncryption "conversation_encryption",
+    CannotRead "cannot_read",
 }
 
 /// Writes only the name of the event, because logs must not contain messages.

@@ -17,7 +17,9 @@ mod values;
 
 pub use codec::EventCodec;
 pub use command::{About, BadCommand, Command, Line, NAMES, Place};
-pub use encryption::{Alarm, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields};
+pub use encryption::{
+    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields,
+};
 pub use event::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,
     Marks, Member, Message, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken,

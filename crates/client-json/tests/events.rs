@@ -9,12 +9,12 @@ mod samples;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_client_core::{ClientEvent, UndeliveredEntry};
+use iris_client_core::{ClientEvent, Notice, UndeliveredEntry};
 use iris_client_json::{BadCommand, Event, EventCodec, NAMES, settled_send, undelivered_entry};
-use iris_types::{BodyKind, DeviceId, InboxItem, Offset};
+use iris_types::{BodyKind, DeviceId, InboxItem, Offset, Target};
 use serde_json::Value;
 
-use samples::{client_events, items, settled, user};
+use samples::{GROUP, client_events, items, settled, user};
 
 const DOCUMENT: &str = include_str!("../../../docs/chat-json.md");
 /// Fields that an answer or a confirmation adds to any event.
@@ -79,6 +79,9 @@ fn every_event_has_the_documented_fields() {
     let mut events: Vec<Event> = samples.flat_map(|event| codec().events(&event)).collect();
     events.push(Event::Error(BadCommand::NotOneCommand.into()));
     events.extend(codec().events(&list_with_doubtful_preview()));
+    for with in [Target::Group(GROUP), user("bob").into()] {
+        events.extend(codec().notice(&Notice::cannot_read(with, vec![user("bob")], false)));
+    }
     for event in &events {
         let line = serde_json::to_value(event).unwrap();
         let (name, fields) = line.as_object().unwrap().iter().next().unwrap();

@@ -27,7 +27,8 @@ pub enum OutputJson {
     Queued {
         number: u64,
     },
-    /// The server has refused the login or closed the connection. The client connects again by itself.
+    /// The server has refused the login or closed the connection. The client connects again by itself. With
+    /// `unknown_opcode` the connection stays, but the server cannot encrypt.
     Refused {
         error: ErrorEvent,
     },
@@ -67,6 +68,9 @@ impl OutputJson {
         match output {
             Output::Connect { at } => Self::Connect { at: at.0 },
             Output::Disconnect => Self::Disconnect,
+            Output::Notice(notice) => {
+                Self::Events { events: Vec::from_iter(codec.notice(notice)), answer: None, mark: None }
+            }
             Output::Store { token, operations } => Self::Store {
                 token: token.0,
                 operations: operations.iter().map(|operation| OperationRow::new(operation, codec)).collect(),

@@ -65,6 +65,9 @@ impl Client {
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
             let Options { user, device, versions, encryption, .. } = options;
             let wish = if matches!(encryption, Encryption::PlainText) { Wish::PlainText } else { wish };
+            if wish == Wish::PlainText {
+                database.release_encryption(&restored)?;
+            }
             let mode = database.claim_encryption(&options.state_dir, wish)?;
             let seed = random_seed().map_err(ConnectError::Tls)?;
             let config = Config { versions, ..Config::new(user, device) };

@@ -78,6 +78,11 @@ impl Database {
         Ok(recognised)
     }
 
+    /// Lets a device choose plain text again if it has met only servers that cannot encrypt. Blocks.
+    pub(crate) fn release_encryption(&self, restored: &Restored) -> Result<(), DatabaseError> {
+        if restored.has_met_only_old_servers() { self.set_layout(LAYOUT) } else { Ok(()) }
+    }
+
     /// Decides if the device encrypts, and records that. Fails if plain text is wished on a device that encrypts. Blocks.
     pub(crate) fn claim_encryption(
         &self,

@@ -24,7 +24,7 @@ use crate::database::Database;
 use crate::events::{EventQueue, FinishOnDrop};
 use crate::previews::Previews;
 use crate::transport::{TransferredBytes, Transport};
-use crate::{Closed, ConnectError, DatabaseError, Event};
+use crate::{Closed, ConnectError, DatabaseError, Event, Update};
 
 /// Channel on which the driver replies to `Client::ask` with the query's number, or the reason for rejecting it.
 type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;
@@ -279,6 +279,7 @@ impl Driver {
                 }
             }
             Output::Disconnect => self.disconnect().await,
+            Output::Notice(notice) => self.queue.push(Update::Notice(notice)),
             Output::Store { token, operations } => {
                 self.unstored.extend(operations);
                 self.unstored_token = token;

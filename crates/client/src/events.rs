@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use iris_client_core::{ClientEvent, HandledUpTo};
+use iris_client_core::{ClientEvent, HandledUpTo, Notice};
 use iris_types::limits::DROPPABLE_EVENTS_MAX;
 use tokio::sync::Notify;
 
@@ -32,6 +32,35 @@ impl Event {
     }
 }
 
+/// An event or a notice. Later versions add variants, none of which needs a confirmation.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Update {
+    Event(Event),
+    Notice(Notice),
+}
+
+impl Update {
+    const fn event(&self) -> Option<&Event> {
+        if let Self::Event(event) = self { Some(event) } else { None }
+    }
+
+    /// Returns `true` if a full queue may drop this, because it needs no confirmation and is no answer.
+    fn is_droppable(&self) -> bool {
+        self.event().is_none_or(|event| event.mark().is_none() && !is_answer(event))
+    }
+
+    const fn is_about_encryption(&self) -> bool {
+        matches!(self, Self::Event(Event::Machine(ClientEvent::Encryption(_))) | Self::Notice(_))
+    }
+}
+
+impl From<Event> for Update {
+    fn from(event: Event) -> Self {
+        Self::Event(event)
+    }
+}
+
 /// Events of a client, in order. One task has to read them.
 ///
 /// If the application asks for the next event, it confirms that it has processed the previous one. The client then
@@ -49,13 +78,22 @@ impl Events {
     /// Returns the next event. `None` if the client was closed and all events were read: the database is closed then,
     /// too. The call can be cancelled without losing an event.
     pub async fn next(&mut self) -> Option<Event> {
+        loop {
+            if let Update::Event(event) = self.next_update().await? {
+                return Some(event);
+            }
+        }
+    }
+
+    /// Returns the next event like [`Self::next`], or a notice, which that method skips.
+    pub async fn next_update(&mut self) -> Option<Update> {
         self.queue.confirm();
         loop {
             // The future is created before the queue is read. Otherwise a notification between the two steps would be
             // missed.
             let arrived = self.queue.arrived.notified();
             match self.queue.pop() {
-                Popped::Event(event) => return Some(event),
+                Popped::Update(update) => return Some(update),
                 Popped::Finished => return None,
                 Popped::Empty => arrived.await,
             }
@@ -69,6 +107,13 @@ impl Events {
         let event = self.next().await;
         self.queue.keep();
         event
+    }
+
+    /// Returns the next event like [`Self::next_kept`], or a notice, which that method skips.
+    pub async fn next_update_kept(&mut self) -> Option<Update> {
+        let update = self.next_update().await;
+        self.queue.keep();
+        update
     }
 
     /// Confirms that the application has processed an event that [`Self::next_kept`] returned. Call it once for each
@@ -109,7 +154,7 @@ pub(crate) struct EventQueue {
 
 #[derive(Debug, Default)]
 struct State {
-    events: VecDeque<Event>,
+    events: VecDeque<Update>,
     /// Mark of the event that `Events::next` returned last. The next call confirms it as processed. `None` if there is
     /// no such event, or if it needs no confirmation.
     current: Option<HandledUpTo>,
@@ -122,24 +167,25 @@ struct State {
 }
 
 enum Popped {
-    Event(Event),
+    Update(Update),
     Empty,
     Finished,
 }
 
 impl EventQueue {
-    pub(crate) fn push(&self, event: Event) {
+    pub(crate) fn push(&self, update: impl Into<Update>) {
+        let update = update.into();
         let mut state = self.lock();
         if state.abandoned {
             return; // Nobody reads the events. Those that matter are delivered again at the next start.
         }
-        if event.mark().is_none() && !is_answer(&event) {
+        if update.is_droppable() {
             state.droppable += 1;
             if state.droppable > DROPPABLE_EVENTS_MAX {
                 state.drop_oldest();
             }
         }
-        state.events.push_back(event);
+        state.events.push_back(update);
         drop(state);
         self.arrived.notify_one();
     }
@@ -194,14 +240,14 @@ impl EventQueue {
 
     fn pop(&self) -> Popped {
         let mut state = self.lock();
-        let Some(event) = state.events.pop_front() else {
+        let Some(update) = state.events.pop_front() else {
             return if state.finished { Popped::Finished } else { Popped::Empty };
         };
-        state.current = event.mark();
-        if state.current.is_none() && !is_answer(&event) {
+        state.current = update.event().and_then(Event::mark);
+        if update.is_droppable() {
             state.droppable -= 1;
         }
-        Popped::Event(event)
+        Popped::Update(update)
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
@@ -227,12 +273,10 @@ impl State {
     /// there is none, drops the oldest event that needs no confirmation and is no answer. Events about encryption go
     /// last, because a server could otherwise hide an alarm behind other events.
     fn drop_oldest(&mut self) {
-        let is_droppable = |event: &Event| event.mark().is_none() && !is_answer(event);
-        let oldest = self.events.iter().position(is_soon_replaced);
-        let is_about_encryption = |event: &Event| matches!(event, Event::Machine(ClientEvent::Encryption(_)));
-        let is_harmless = |event: &Event| is_droppable(event) && !is_about_encryption(event);
+        let oldest = self.events.iter().position(|update| update.event().is_some_and(is_soon_replaced));
+        let is_harmless = |update: &Update| update.is_droppable() && !update.is_about_encryption();
         let oldest = oldest.or_else(|| self.events.iter().position(is_harmless));
-        if let Some(at) = oldest.or_else(|| self.events.iter().position(is_droppable)) {
+        if let Some(at) = oldest.or_else(|| self.events.iter().position(Update::is_droppable)) {
             self.events.remove(at);
             self.droppable -= 1;
         }
@@ -315,6 +359,19 @@ mod tests {
         assert!(queue.is_done());
     }
 
+    #[tokio::test]
+    async fn notice_reaches_only_an_application_that_asks_for_updates() {
+        let queue = Arc::new(EventQueue::default());
+        let mut events = Events::new(Arc::clone(&queue));
+        for last in [3, 4] {
+            queue.push(Update::Notice(Notice::cannot_read(ConversationId([1; 16]).into(), Vec::new(), true)));
+            queue.push(gap(last));
+        }
+        assert!(matches!(events.next().await, Some(Event::Machine(ClientEvent::Gap { .. }))));
+        assert!(matches!(events.next_update().await, Some(Update::Notice(_))));
+        assert_eq!(queue.take_handled(), [HandledUpTo::Entries(Offset(3))]);
+    }
+
     #[test]
     fn unread_events_are_bounded() {
         let queue = EventQueue::default();
@@ -337,7 +394,10 @@ mod tests {
         }
         let state = queue.lock();
         assert_eq!(state.events.len(), DROPPABLE_EVENTS_MAX);
-        assert!(matches!(state.events.front(), Some(Event::Machine(ClientEvent::Ready))));
+        assert!(matches!(
+            state.events.front().and_then(Update::event),
+            Some(Event::Machine(ClientEvent::Ready))
+        ));
         Ok(())
     }
 }

@@ -106,6 +106,9 @@
 //! }
 //! ```
 //!
+//! The client never falls back to plain text by itself. [`ClientEvent::is_old_server`] tells that the server cannot encrypt,
+//! and [`Notice::CannotRead`], from [`Events::next_update`], that the clients of some members cannot.
+//!
 //! `examples/hello.rs` connects to a running server.
 
 mod ask;
@@ -135,13 +138,13 @@ pub use deprecated::{
     Standing, Watched,
 };
 pub use error::{ClientError, ConnectError, DatabaseError, TokenError};
-pub use events::{Event, Events};
+pub use events::{Event, Events, Update};
 pub use iris_client_core::{
     Alarm, ClientEvent, Contact, ConversationEncryption, ConversationsQuery, DecryptedNumber, DeviceState,
     EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, HandledUpTo,
-    HistoryQuery, IdentityChanges, InvalidRecoveryKey, MessageNumber, NewGroup, NewMessage, Outcome,
-    OwnDevice, Query, QueryError, QueryNumber, RecoveryKey, RosterQuery, SendError, SettledMessage,
-    Trust as ContactTrust, WaitReason,
+    HistoryQuery, IdentityChanges, InvalidRecoveryKey, MessageNumber, NewGroup, NewMessage, Notice,
+    OLD_SERVER, Outcome, OwnDevice, Query, QueryError, QueryNumber, RecoveryKey, RosterQuery, SendError,
+    SettledMessage, Trust as ContactTrust, WaitReason,
 };
 pub use iris_protocol::Versions;
 pub use iris_types::request::{self, HistoryFrom, Request};

@@ -60,7 +60,7 @@ pub enum Encryption {
     /// text until [`crate::Client::start_encrypting`].
     EndToEnd(EncryptionConfig),
     /// The server can read the messages. The client can neither read nor write in encrypted conversations, and refuses
-    /// a local database that was used with encryption.
+    /// a local database that was used with encryption, unless its server has never been able to encrypt.
     PlainText,
 }
 

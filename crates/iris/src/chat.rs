@@ -19,7 +19,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use iris_client::{
     Client, ClientEvent, Closed, Encryption, EncryptionConfig, EncryptionMode, Event, Events, Options,
-    Refusal, TokenSource, Trust, Versions,
+    Refusal, TokenSource, Trust, Update, Versions,
 };
 use iris_console::print_error;
 use iris_server_files::{DevFiles, Ready};
@@ -60,7 +60,13 @@ pub(crate) fn run(arguments: &Chat) -> ExitCode {
             if unsettled > 0 {
                 print_error!("iris: {unsettled} messages wait for the next start of this device");
             }
-            wait_reasons.iter().for_each(|reason| print_error!("iris: {reason}"));
+            for reason in wait_reasons {
+                if reason.is_old_server(&arguments.user) {
+                    print_error!("iris: {}", encryption::old_server_for_scripts());
+                } else {
+                    print_error!("iris: {reason}");
+                }
+            }
         }
         Err(error) => print_error!("iris: {error:#}"),
     }
@@ -106,9 +112,13 @@ fn converse(arguments: &Chat) -> Result<Ended> {
     ended
 }
 
-/// Returns the refusal if `event` reports that the client does not try to connect again.
-const fn final_refusal(event: &Event) -> Option<Refusal> {
-    if let Event::Machine(ClientEvent::Stopped(refusal)) = event { Some(*refusal) } else { None }
+/// Returns the refusal if `update` reports that the client does not try to connect again.
+const fn final_refusal(update: &Update) -> Option<Refusal> {
+    if let Update::Event(Event::Machine(ClientEvent::Stopped(refusal))) = update {
+        Some(*refusal)
+    } else {
+        None
+    }
 }
 
 /// Returns the reason for a refusal as it is shown to people.
@@ -116,6 +126,7 @@ const fn reason(refusal: Refusal) -> &'static str {
     match refusal.code {
         ErrorCode::UnknownUser => "nobody has this user name, or its account is suspended",
         ErrorCode::EncryptionRequired => "only encrypted messages are allowed here, so start with --encrypt",
+        ErrorCode::UnknownOpcode => "the server is too old for end-to-end encryption",
         code => code.name(),
     }
 }
@@ -124,22 +135,22 @@ const fn reason(refusal: Refusal) -> &'static str {
 async fn close(
     client: Client,
     mut events: Events,
-    mut show: impl FnMut(Event) -> Result<()>,
+    mut show: impl FnMut(Update) -> Result<()>,
 ) -> Result<Closed> {
     let closing = client.close(QUIT_TIME_LIMIT);
     tokio::pin!(closing);
     let closed = loop {
         tokio::select! {
             biased;
-            event = events.next() => match event {
-                Some(event) => show(event)?,
+            update = events.next_update() => match update {
+                Some(update) => show(update)?,
                 None => break closing.await?,
             },
             closed = &mut closing => break closed?,
         }
     };
-    while let Some(event) = events.next().await {
-        show(event)?;
+    while let Some(update) = events.next_update().await {
+        show(update)?;
     }
     Ok(closed)
 }

@@ -28,6 +28,7 @@ mod presence;
 mod proxies;
 mod receipts;
 mod regions;
+mod released_terminals;
 mod scheduled_backups;
 mod screen;
 mod scripts;

@@ -63,6 +63,7 @@ pub(crate) fn message_id(bytes: [u8; 16]) -> Result<MessageId, ErrorCode> {
 }
 
 /// Reads the fields of a payload one after the other.
+#[derive(Clone)]
 pub struct Reader<'a> {
     rest: &'a [u8],
 }

@@ -4,12 +4,14 @@
 //! - `users/`: this device's keys, the device lists of all users, and the key backup.
 //! - `conversations/`: key logs, MLS groups and messages.
 //! - `requests.rs`, `stored.rs`, `decrypted.rs`: requests to the server, stored values, and events that last.
+//! - `old_server.rs`: a server that cannot encrypt.
 //!
 //! This file connects them to the rest of the client.
 
 pub(crate) mod api;
 mod conversations;
 mod decrypted;
+pub(crate) mod old_server;
 mod requests;
 mod stored;
 mod users;
@@ -46,6 +48,8 @@ pub(crate) struct Encryption {
     pub(crate) kept: KeptMessages,
     /// Queries that begin in the next turn, because `ClientCore::ask` does not know the time.
     asked: Vec<(QueryNumber, EncryptionQuery)>,
+    /// `true` if the database has [`old_server::NEVER_SET_UP`].
+    is_marked_never_set_up: bool,
 }
 
 /// The means by which a step of `users/` or `conversations/` acts. All that a turn stores is one transaction.
@@ -73,9 +77,10 @@ impl Encryption {
         (users, conversations, Context { requests, random, outputs, decrypted, kept, now, time })
     }
 
-    /// Returns `true` if the device may receive its inbox. Without keys it would acknowledge messages that it cannot read.
+    /// Returns `true` if the device may receive its inbox. Without keys it would acknowledge messages that it cannot read,
+    /// unless the server has only plain text.
     pub(crate) fn may_sync(&self) -> bool {
-        self.users.own().is_some()
+        self.users.own().is_some() || self.requests.is_server_old
     }
 
     pub(crate) fn decrypted_handled(&mut self, number: DecryptedNumber, outputs: &mut TurnOutputs) {
@@ -97,7 +102,7 @@ impl Encryption {
 
     pub(crate) fn is_idle(&self) -> bool {
         self.asked.is_empty()
-            && self.requests.is_idle()
+            && (self.requests.is_idle() || self.requests.is_server_old)
             && self.users.open_queries() == 0
             && self.conversations.is_idle()
     }
@@ -160,6 +165,7 @@ impl ClientCore {
             decrypted: DecryptedEvents::restore(&mut stored, &mut core.outputs),
             kept,
             asked: Vec::new(),
+            is_marked_never_set_up: stored.take(old_server::NEVER_SET_UP).is_some(),
         }));
         core
     }
@@ -200,6 +206,7 @@ impl ClientCore {
     }
 
     pub(crate) fn encryption_logged_in(&mut self, attached: Attached, now: Now) {
+        self.set_old_server(false);
         let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
         let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
         users.logged_in(attached.cursor, self.inbox.is_behind(attached.cursor), &mut cx);
@@ -225,6 +232,13 @@ impl ClientCore {
     /// Passes the answer to a request, or its refusal, to the part that has asked. Repeats the request instead if the
     /// refusal is temporary.
     pub(crate) fn key_answered(&mut self, ticket: Ticket, answer: Result<Answer, Refusal>, now: Now) {
+        match &answer {
+            Err(refusal) if refusal.code == ErrorCode::UnknownOpcode => {
+                return self.key_request_unknown(ticket, now);
+            }
+            Ok(Answer::Keys(_)) => self.key_request_known(now),
+            _ => {}
+        }
         let retry = answer.as_ref().err().filter(|refusal| requests::is_repeated_after(refusal.code));
         let retry = retry.map(|refusal| self.retry(*refusal, now));
         let Some(encryption) = &mut self.encryption else { return }; // Only a client that encrypts has tickets.

@@ -57,6 +57,8 @@ pub(crate) struct KeyRequests {
     due: BTreeSet<Ticket>,
     in_flight: BTreeSet<Ticket>,
     last: Ticket,
+    /// `true` while the server does not know the requests about keys: see `old_server.rs`.
+    pub(crate) is_server_old: bool,
 }
 
 /// Returns `true` if the same request can succeed later. After the other refusals the caller has to make a new one.

@@ -17,6 +17,7 @@ mod groups;
 mod hidden_removals;
 mod hostile;
 mod missing_keys;
+mod old_releases;
 mod prekeys;
 mod races;
 mod random;

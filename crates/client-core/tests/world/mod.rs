@@ -12,7 +12,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_client_core::{
-    ClientCore, ClientEvent, Config, EncryptionConfig, MemoryDatabase, MessageNumber, NewMessage, Now, Output,
+    ClientCore, ClientEvent, Config, EncryptionConfig, MemoryDatabase, MessageNumber, NewMessage, Notice,
+    Now, Output,
 };
 use iris_protocol::Versions;
 use iris_protocol::server::{ServerConfig, ServerConnection, ServerEvent};
@@ -69,6 +70,7 @@ pub(crate) struct Device {
     session: Option<Session>,
     /// All events that the application has processed, over all its restarts.
     pub(crate) events: Vec<ClientEvent>,
+    pub(crate) notices: Vec<Notice>,
     /// `true` if the application reports each event as processed at once.
     pub(crate) reports_events: bool,
     /// `true` if the database does not confirm changes.
@@ -154,6 +156,7 @@ impl World {
             connect_at: None,
             session: None,
             events: Vec::new(),
+            notices: Vec::new(),
             reports_events: true,
             holds_stores: false,
             skew_ms: 0,
@@ -281,6 +284,7 @@ impl World {
             match output {
                 Output::Connect { at } => device.connect_at = Some(at),
                 Output::Disconnect => device.session = None,
+                Output::Notice(notice) => device.notices.push(notice),
                 Output::Store { token, operations } => device.database.queue(token, operations),
                 Output::Event(event) => {
                     device.events_seen += 1;

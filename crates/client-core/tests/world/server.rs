@@ -75,6 +75,8 @@ pub(crate) struct Server {
     pub(crate) keys: BTreeMap<UserId, UserKeys>,
     /// The group's id or the refusal with which a creation is answered, although it is committed.
     pub(crate) false_creation: Option<Result<ConversationId, ErrorCode>>,
+    /// `true` while the server does not know the requests about keys.
+    pub(crate) is_old: bool,
     pub(crate) key_logs: BTreeMap<ConversationId, KeyLog>,
 }
 
@@ -136,6 +138,7 @@ impl Server {
             Request::ReadInbox { after, .. } => self.page(user, after),
             Request::ReadHistory(read) => Answer::HistoryPage(self.history_page(user, &read)),
             Request::ListConversations(list) => Answer::Conversations(self.conversations(user, list)),
+            Request::Keys(_) if self.is_old => self.refused(ErrorCode::UnknownOpcode),
             Request::Keys(request) => self.key_request(user, device, request, &mut pushes),
             Request::ListDevices if self.keys.contains_key(user) => Answer::Devices(self.sessions(user)),
             Request::RevokeDevice(RevokeDevice { device }) if self.keys.contains_key(user) => {

@@ -26,6 +26,8 @@ pub(crate) struct UserKeys {
     pub(crate) values: BTreeMap<Bytes, Bytes>,
     /// `true` if appended entries are confirmed and dropped.
     pub(crate) drops_entries: bool,
+    /// `true` if the server knows of a device that does not encrypt.
+    pub(crate) uses_plain_text: bool,
     /// Number of the user's requests about keys so far.
     pub(crate) requests: usize,
 }
@@ -139,7 +141,16 @@ impl UserKeys {
         let entries = self.entries.iter().skip(after as usize).take(page_items).cloned().collect();
         let active = self.sessions.iter().filter(|device| self.is_active(device)).cloned().collect();
         let identity = self.identity.min(last);
-        KeyAnswer::DeviceList(DeviceListPage { identity, last, after, entries, active, is_known: true })
+        let lacks_encryption = self.uses_plain_text && last == 0;
+        KeyAnswer::DeviceList(DeviceListPage {
+            identity,
+            last,
+            after,
+            entries,
+            active,
+            is_known: true,
+            lacks_encryption,
+        })
     }
 
     fn is_active(&self, device: &DeviceId) -> bool {

@@ -2,15 +2,34 @@
 
 use iris_client_core::{
     Alarm, ConversationEncryption, DeviceState, EncryptionEvent, EncryptionFailure, EncryptionStatus,
-    MessageNumber, OwnDevice, Trust, WaitReason,
+    MessageNumber, Notice, OLD_SERVER, OwnDevice, Trust, WaitReason,
 };
-use iris_types::Target;
+use iris_types::{Target, UserId};
 
-use super::event::{self, DeviceKeys, SendWaits, Status, TrustFields};
+use super::event::{self, CannotRead, DeviceKeys, SendWaits, Status, TrustFields};
 use crate::values::target_fields;
 use crate::{Event, EventCodec};
 
 impl EventCodec {
+    /// Returns the JSON event for a notice of the client core, `None` if it has none.
+    #[must_use]
+    pub fn notice(&self, notice: &Notice) -> Option<Event> {
+        match notice {
+            Notice::CannotRead { with: target, users, is_encrypted, .. } => {
+                let (with, group) = target_fields(target);
+                Some(Event::CannotRead(CannotRead {
+                    conversation: target.conversation(&self.user).to_string(),
+                    with,
+                    group,
+                    users: names(users),
+                    encrypted: *is_encrypted,
+                    reason: notice.to_string(),
+                }))
+            }
+            _ => None,
+        }
+    }
+
     pub(crate) fn encryption(&self, event: &EncryptionEvent) -> Event {
         match event {
             EncryptionEvent::Status(status) => Event::Encryption(status.into()),
@@ -34,7 +53,7 @@ impl EventCodec {
                 Event::IdentityChanged { user: user.to_string(), blocks_sending: *blocks_sending }
             }
             EncryptionEvent::Alarm(alarm) => Event::Alarm(alarm.into()),
-            EncryptionEvent::SendWaits { number, to, reason } => send_waits(*number, to, reason),
+            EncryptionEvent::SendWaits { number, to, reason } => send_waits(*number, to, reason, &self.user),
             EncryptionEvent::Encrypted { conversation, with, from } => {
                 let (with, group) = target_fields(with);
                 Event::Encrypted { conversation: conversation.to_string(), with, group, seq: from.0 }
@@ -95,8 +114,10 @@ fn names(items: &[impl ToString]) -> Vec<String> {
     items.iter().map(ToString::to_string).collect()
 }
 
-fn send_waits(number: MessageNumber, to: &Target, reason: &WaitReason) -> Event {
+fn send_waits(number: MessageNumber, to: &Target, reason: &WaitReason, me: &UserId) -> Event {
+    let is_old_server = reason.is_old_server(me);
     let (name, user) = match reason {
+        _ if is_old_server => ("old_server", None),
         WaitReason::NoKeys { user } => ("no_keys", Some(user.to_string())),
         WaitReason::IdentityChanged { user } => ("identity_changed", Some(user.to_string())),
         WaitReason::NotApproved => ("not_approved", None),
@@ -104,7 +125,8 @@ fn send_waits(number: MessageNumber, to: &Target, reason: &WaitReason) -> Event 
         WaitReason::Unconfirmed { user } => ("unconfirmed", Some(user.to_string())),
     };
     let (to, group) = target_fields(to);
-    Event::SendWaits(SendWaits { outbox_number: number.0, to, group, name, reason: reason.to_string(), user })
+    let reason = if is_old_server { OLD_SERVER.to_owned() } else { reason.to_string() };
+    Event::SendWaits(SendWaits { outbox_number: number.0, to, group, name, reason, user })
 }
 
 /// Returns the `name` of the `error` event for a failure.

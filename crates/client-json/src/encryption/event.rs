@@ -83,6 +83,20 @@ pub struct Alarm {
     pub key_event: Option<u64>,
 }
 
+/// The event `cannot_read`: users of a conversation whose clients do not encrypt. `reason` is a sentence for the user.
+#[derive(Clone, PartialEq, Eq, Serialize)]
+pub struct CannotRead {
+    pub conversation: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
+    pub users: Vec<String>,
+    /// `true` if the conversation is encrypted already, so that plain text is no choice.
+    pub encrypted: bool,
+    pub reason: String,
+}
+
 /// The event `send_waits`: a message cannot be encrypted yet. `name` is for programs, and `reason` is a sentence for
 /// the user.
 #[derive(Clone, PartialEq, Eq, Serialize)]

@@ -240,6 +240,34 @@ fn database_that_was_used_with_encryption_is_refused_for_plain_text() {
 }
 
 #[test]
+fn bodies_of_the_first_layout_keep_their_bytes_and_never_pass_for_decrypted_texts() {
+    let dir = tempfile::tempdir().unwrap();
+    let open = || Database::open(dir.path(), &user("alice"), &device()).unwrap();
+    let body = |kind| Body::new(kind, Bytes::from_static(b"forged")).unwrap();
+    let message = |kind| InboxMessage { body: body(kind), origin: Some(device()), ..Choices(1).message(1) };
+    let unsent = |kind| UnsentMessage {
+        number: MessageNumber(1),
+        to: user("bob").into(),
+        body: body(kind),
+        id: None,
+        id_given: false,
+        reference: None,
+        durability: iris_types::Durability::Quorum,
+        is_queued: false,
+    };
+    let (database, _) = open();
+    let item = InboxItem::Message(message(BodyKind::DECRYPTED_TEXT));
+    let received = StoreOperation::PutReceived { offset: Offset(1), item };
+    database.apply(&[received, StoreOperation::PutUnsent(unsent(BodyKind::DOUBTFUL_TEXT))]).unwrap();
+    database.set_layout(first_layout::LAYOUT).unwrap();
+    drop(database);
+    let (_, restored) = open();
+    let item = InboxItem::Message(message(BodyKind(240)));
+    assert_eq!(restored.undelivered, [UndeliveredEntry::Item { offset: Offset(1), item }]);
+    assert_eq!(restored.unsent, [unsent(BodyKind(240))]);
+}
+
+#[test]
 fn damaged_row_stops_the_change_after_a_restore() {
     let dir = tempfile::tempdir().unwrap();
     let (database, _) = Database::open(dir.path(), &user("alice"), &device()).unwrap();

@@ -7,5 +7,6 @@ mod words;
 pub(super) use commands::Command;
 pub(super) use commands::{COMMANDS, parse};
 pub(super) use words::{
-    answer, asks, confirmation, kept_plain, obstacle, remark, status, waits, warning, without_text,
+    answer, asks, confirmation, kept_plain, notice, obstacle, old_server, old_server_for_scripts, remark,
+    status, waits, warning, without_text,
 };

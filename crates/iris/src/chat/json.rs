@@ -10,7 +10,7 @@ use std::time::Duration;
 use anyhow::Result;
 use iris_client::{
     Client, ClientError, ClientEvent, Closed, ConversationId, ErrorCode, Event, Events, NewMessage,
-    PresenceTarget, Query, QueryError, QueryNumber, Refusal, Target, UserId,
+    PresenceTarget, Query, QueryError, QueryNumber, Refusal, Target, Update, UserId,
 };
 use iris_client_json::{About, BadCommand, Command, Line, Place, reference_bytes};
 use iris_console::print_error;
@@ -68,10 +68,10 @@ async fn close(
         let time_limit = if is_being_read { READ_TIME_LIMIT } else { LAST_EVENTS_TIME };
         tokio::select! {
             biased;
-            event = events.next_kept() => match event {
+            update = events.next_update_kept() => match update {
                 // After a failed write the script has probably ended. Unconfirmed events are repeated at the next
                 // start.
-                Some(event) => written = written.and(writer.event(event)),
+                Some(update) => written = written.and(writer.update(update)),
                 None => break,
             },
             result = &mut closing, if closed.is_none() => closed = Some(result?),
@@ -121,10 +121,13 @@ impl Script {
             let is_being_read = self.writer.output.is_being_read();
             let line = tokio::select! {
                 biased;
-                event = events.next_kept() => {
-                    let Some(event) = event else { return Ok(None) };
-                    let refusal = final_refusal(&event);
-                    self.event(event).await?;
+                update = events.next_update_kept() => {
+                    let Some(update) = update else { return Ok(None) };
+                    let refusal = final_refusal(&update);
+                    match update {
+                        Update::Event(event) => self.event(event).await?,
+                        update => self.writer.update(update)?,
+                    }
                     if refusal.is_some() {
                         return Ok(refusal);
                     }

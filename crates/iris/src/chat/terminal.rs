@@ -7,7 +7,7 @@ use anyhow::Result;
 use iris_client::{
     Body, Change, Client, ClientEvent, Contact, ConversationTitle, DeviceId, DeviceLabel, DeviceSummary,
     EncryptionEvent, EncryptionQuery, EncryptionStatus, Event, Events, HistoryFrom, HistoryQuery,
-    InboxMessage, Outcome, QueryNumber, SettledMessage, Target, UserId,
+    InboxMessage, Outcome, QueryNumber, SettledMessage, Target, Update, UserId,
 };
 use iris_console::print_line;
 use iris_types::Timestamp;
@@ -56,13 +56,13 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
     while refusal.is_none() {
         tokio::select! {
             biased;
-            event = events.next() => match event {
-                Some(event) => {
-                    refusal = final_refusal(&event);
-                    if matches!(event, Event::Machine(ClientEvent::Synced)) {
+            update = events.next_update() => match update {
+                Some(update) => {
+                    refusal = final_refusal(&update);
+                    if matches!(update, Update::Event(Event::Machine(ClientEvent::Synced))) {
                         screen.asked = Some(client.conversations().await?);
                     }
-                    screen.event(event)?;
+                    screen.update(update)?;
                 }
                 None => break,
             },
@@ -77,7 +77,7 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
             },
         }
     }
-    let closed = super::close(client, events, |event| screen.event(event)).await?;
+    let closed = super::close(client, events, |update| screen.update(update)).await?;
     Ok(Ended { closed, refusal })
 }
 
@@ -213,6 +213,19 @@ impl Screen {
         Ok(())
     }
 
+    fn update(&mut self, update: Update) -> Result<()> {
+        match update {
+            Update::Event(event) => return self.event(event),
+            Update::Notice(notice) => {
+                if let Some((with, words)) = encryption::notice(&notice) {
+                    print_line!("! {with}: {words}");
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
     fn event(&mut self, event: Event) -> Result<()> {
         match event {
             Event::Machine(event) => self.machine(event),
@@ -271,7 +284,8 @@ impl Screen {
             }
             ClientEvent::Devices { items, .. } => items.iter().for_each(show_device),
             ClientEvent::Done { .. } => print_line!("* done"),
-            ClientEvent::QueryFailed { refusal, .. } => print_line!("! not answered: {refusal}"),
+            ClientEvent::QueryFailed { refusal, .. } => print_line!("! not answered: {}", reason(refusal)),
+            event if event.is_old_server() => print_line!("! {}", encryption::old_server()),
             ClientEvent::Refused(refusal) => print_line!("* the server says {refusal}; trying again"),
             ClientEvent::Stopped(refusal) => print_line!("! the server says {refusal}; not trying again"),
             // Only the full-screen mode shows other changes.
@@ -306,7 +320,7 @@ impl Screen {
             }
             EncryptionEvent::ApprovalRequested { device } => print_line!("! {}", encryption::asks(&device)),
             EncryptionEvent::SendWaits { to, reason, .. } => {
-                print_line!("  … {to}: {}", encryption::waits(&reason))
+                print_line!("  … {to}: {}", encryption::waits(&reason, &self.user))
             }
             EncryptionEvent::Encrypted { with, .. } => print_line!("* 🔒 {with}: encrypted end to end"),
             EncryptionEvent::MembersConfirmed { group, by } => {

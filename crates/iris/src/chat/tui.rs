@@ -20,7 +20,7 @@ use std::io::{self, Write};
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
-use iris_client::{Client, ClientError, Event, Events, NewMessage, Refusal};
+use iris_client::{Client, ClientError, Event, Events, NewMessage, Refusal, Update};
 use iris_console::print_line;
 use iris_types::limits::SCREEN_DRAW_MS;
 use ratatui::DefaultTerminal;
@@ -58,17 +58,22 @@ pub(super) async fn run(arguments: &Chat, client: Client, events: Events) -> Res
     let mut screen = Screen { app, client, events, rendered_at: None };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;
-    let closed = super::close(client, events, |event| match event {
-        Event::DatabaseFailed(error) => bail!("{error}"),
-        Event::Panicked => bail!(CLIENT_PANICKED),
-        _ => Ok(()),
-    });
+    let closed = super::close(client, events, |update| check_failure(&update));
     let closed = closed.await?;
     drop(restored);
     if refusal.is_some() && !app.compose.is_empty() {
         print_line!("You were writing: {}", printable(app.compose.text()));
     }
     Ok(Ended { closed, refusal })
+}
+
+/// Fails if `update` says that the client has stopped because of its database or a defect.
+fn check_failure(update: &Update) -> Result<()> {
+    match update {
+        Update::Event(Event::DatabaseFailed(error)) => bail!("{error}"),
+        Update::Event(Event::Panicked) => bail!(CLIENT_PANICKED),
+        _ => Ok(()),
+    }
 }
 
 /// Restores the terminal when it is dropped.
@@ -91,7 +96,7 @@ struct Screen {
 /// An event that wakes the main loop of the full-screen mode. `Client(None)` means that the client has closed, and
 /// `Input(None)` that the terminal has.
 enum ScreenEvent {
-    Client(Option<Event>),
+    Client(Option<Update>),
     Input(Option<Input>),
     Time,
     Signal,
@@ -112,13 +117,16 @@ impl Screen {
                 self.carry_out().await?;
             }
             match self.next(&mut keys, is_stale, &mut terminated, &mut hung_up).await {
-                ScreenEvent::Client(Some(Event::DatabaseFailed(error))) => bail!("{error}"),
-                ScreenEvent::Client(Some(Event::Panicked)) => bail!(CLIENT_PANICKED),
-                ScreenEvent::Client(Some(event)) => {
-                    if let Some(refusal) = final_refusal(&event) {
+                ScreenEvent::Client(Some(update)) => {
+                    check_failure(&update)?;
+                    if let Some(refusal) = final_refusal(&update) {
                         return Ok(Some(refusal));
                     }
-                    self.app.event(event);
+                    match update {
+                        Update::Event(event) => self.app.event(event),
+                        Update::Notice(notice) => self.app.client_notice(&notice),
+                        _ => {}
+                    }
                 }
                 ScreenEvent::Input(Some(input)) => self.input(input),
                 ScreenEvent::Time => {}
@@ -147,7 +155,7 @@ impl Screen {
             _ = terminated.recv() => ScreenEvent::Signal,
             _ = hung_up.recv() => ScreenEvent::Signal,
             input = keys.recv() => ScreenEvent::Input(input),
-            event = self.events.next() => ScreenEvent::Client(event),
+            update = self.events.next_update() => ScreenEvent::Client(update),
             () = tokio::time::sleep(wait) => ScreenEvent::Time,
         }
     }

@@ -75,7 +75,14 @@ pub struct ClientConnection {
     history_pages: BTreeMap<RequestId, Vec<HistoryEntry>>,
     /// Expected kind of answer for each unanswered request, to detect a wrong answer from the server. Syncs, history
     /// requests and sent messages are tracked in `sync_request`, `history_pages` and `sends_unanswered` instead.
-    expected_answers: BTreeMap<RequestId, AnswerKind>,
+    expected_answers: BTreeMap<RequestId, ExpectedAnswer>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct ExpectedAnswer {
+    kind: AnswerKind,
+    /// Opcode of the request. A server that does not know it names only the opcode in its refusal.
+    opcode: Option<u8>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

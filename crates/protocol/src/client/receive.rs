@@ -116,7 +116,9 @@ impl FrameHandler<'_> {
 
     fn answer(&mut self, request: RequestId, answer: Answer) -> FrameResult {
         match self.connection.expected_answers.remove(&request) {
-            Some(kind) if kind.includes(&answer) => self.event(ClientEvent::Answered { request, answer }),
+            Some(expected) if expected.kind.includes(&answer) => {
+                self.event(ClientEvent::Answered { request, answer })
+            }
             _ => Err(WRONG_STATE),
         }
     }
@@ -149,8 +151,15 @@ impl FrameHandler<'_> {
     }
 
     fn refused(&mut self, refused: Refused) -> FrameResult {
-        let Refused { request, refusal, server_time, .. } = refused;
+        let Refused { mut request, refusal, server_time, opcode } = refused;
         let connection = &mut self.connection;
+        // An older server cannot read the id of a request that it does not know. It refuses each such request once.
+        if request == RequestId(0)
+            && refusal.code == ErrorCode::UnknownOpcode
+            && let Some((id, _)) = connection.expected_answers.iter().find(|(_, it)| it.opcode == opcode)
+        {
+            request = *id;
+        }
         if connection.sync_request == Some(request) {
             connection.sync_request = None;
         } else if connection.history_pages.remove(&request).is_none()
@@ -170,7 +179,7 @@ impl FrameHandler<'_> {
     }
 
     fn sent(&mut self, request: RequestId, sent: Sent) -> FrameResult {
-        match self.connection.expected_answers.remove(&request) {
+        match self.connection.expected_answers.remove(&request).map(|expected| expected.kind) {
             // After a change of a group, the device gets the group's message as a separate entry with its body, so this
             // answer has no offset.
             Some(AnswerKind::Sent | AnswerKind::SentOrDone) if sent.offset.is_none() => {}
@@ -263,5 +272,48 @@ impl FrameHandler<'_> {
         let entries = self.connection.history_pages.remove(&request).ok_or(WRONG_STATE)?;
         let answer = Answer::HistoryPage(HistoryPage { conversation, entries, more });
         self.event(ClientEvent::Answered { request, answer })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bytes::Bytes;
+    use iris_types::keys::KeyRequest;
+    use iris_types::request::Request;
+    use iris_types::{DeviceId, Timestamp};
+
+    use super::*;
+    use crate::client::ClientConfig;
+    use crate::{Capabilities, Versions};
+
+    #[test]
+    fn unknown_opcode_refuses_one_request_that_has_it() -> Result<(), Box<dyn std::error::Error>> {
+        let config = ClientConfig {
+            versions: Versions::ALL,
+            capabilities: Capabilities::ALL,
+            token: Bytes::from_static(b"token"),
+            device: DeviceId::new("phone")?,
+            nonce: [0; 16],
+            at: Timestamp(0),
+        };
+        let mut connection = ClientConnection::new(config, Monotonic(0));
+        connection.stage = Stage::Ready;
+        connection.version = 1;
+        let unknown = Request::Keys(KeyRequest::ReadSharedValues { after: Bytes::new() });
+        for (id, request) in [(1, &Request::ListDevices), (2, &unknown), (3, &unknown)] {
+            assert!(connection.request(RequestId(id), request).is_ok());
+        }
+        let refused = Refused::of(RequestId(0), ErrorCode::UnknownOpcode);
+        let mut frame = Vec::new();
+        Refused { opcode: Some(opcode::READ_SHARED_VALUES), ..refused }.encode(&mut frame);
+        let mut events = Vec::new();
+        connection.receive(&frame.repeat(3), Monotonic(0), &mut events);
+        let event = |id| ClientEvent::Refused {
+            request: RequestId(id),
+            refusal: refused.refusal,
+            server_time: Timestamp(0),
+        };
+        assert_eq!(events, [2, 3, 0].map(event));
+        Ok(())
     }
 }

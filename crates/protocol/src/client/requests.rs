@@ -3,7 +3,7 @@
 use iris_types::request::{AnswerKind, Request, RequestId, SendMessage};
 use iris_types::{Cursor, Durability, Target};
 
-use super::{ClientConnection, Stage};
+use super::{ClientConnection, ExpectedAnswer, Stage};
 use crate::frame::{FrameTooLong, check_length, encode_request, opcode};
 use crate::send_message::{self, put_send, send_len};
 use crate::typing;
@@ -61,9 +61,10 @@ impl ClientConnection {
         let start = out.len();
         encode_request(id, request, out);
         check_length(out, start)?;
+        let opcode = out.get(start).copied();
         match request.properties().answer {
             AnswerKind::HistoryPage => drop(self.history_pages.insert(id, Vec::new())),
-            answer => drop(self.expected_answers.insert(id, answer)),
+            kind => drop(self.expected_answers.insert(id, ExpectedAnswer { kind, opcode })),
         }
         Ok(())
     }

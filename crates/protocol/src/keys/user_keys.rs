@@ -17,6 +17,9 @@ use iris_types::{DeviceId, ErrorCode};
 use crate::payload::{Fields, Payload, bounded};
 use crate::wire::{DecodeError, Reader, put_list, put_long, put_name, put_u16, put_u32, put_u64, user};
 
+/// Tag of the empty field in a DeviceList frame which says that the user's clients do not encrypt.
+const TAG_LACKS_ENCRYPTION: u8 = 1;
+
 /// Fields of an AppendDeviceList frame. Answered with Done.
 ///
 /// ```text
@@ -70,7 +73,8 @@ impl Payload for ReadDeviceList {
 /// 8   4  position of the last entry
 /// 12  4  position after which the entries begin
 /// 16  1  1 when the user is known
-/// 17     list of entries (bytes), list of active devices (names), and tagged fields
+/// 17     list of entries (bytes), list of active devices (names)
+///        tagged fields: 1 = the user's clients do not encrypt (empty)
 /// ```
 impl Payload for DeviceListPage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -78,13 +82,21 @@ impl Payload for DeviceListPage {
         out.push(u8::from(self.is_known));
         put_list(out, &self.entries, |out, entry| put_long(out, entry));
         put_list(out, &self.active, |out, device| put_name(out, device.as_bytes()));
+        if self.lacks_encryption {
+            out.extend_from_slice(&[TAG_LACKS_ENCRYPTION, 0, 0]);
+        }
     }
 
     fn read(reader: &mut Reader<'_>) -> Fields<Self> {
         let (identity, last, after, is_known) = (reader.u32()?, reader.u32()?, reader.u32()?, reader.flag()?);
         let (entries, active) = (reader.list(3, Reader::copied)?, reader.list(2, read_device)?);
         let is_in_bounds = entries.iter().all(|entry| fits(entry, DEVICE_LIST_ENTRY_BYTES_MAX));
-        Ok(bounded(is_in_bounds, Self { identity, last, after, entries, active, is_known }))
+        let mut lacks_encryption = false;
+        reader.clone().finish_with(|tag, _| {
+            lacks_encryption |= tag == TAG_LACKS_ENCRYPTION;
+            Ok(())
+        })?;
+        Ok(bounded(is_in_bounds, Self { identity, last, after, entries, active, is_known, lacks_encryption }))
     }
 }
 

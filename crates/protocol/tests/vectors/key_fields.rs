@@ -188,6 +188,7 @@ pub(crate) fn answer_from_json(name: &str, fields: &Fields<'_>) -> KeyAnswer {
             entries: fields.texts("entries", |text| unhex(text).into()),
             active: fields.devices("active"),
             is_known: fields.flag("known"),
+            lacks_encryption: false,
         }),
         "PrekeyCount" => {
             let signed = fields.0["signed"].as_str().map(|text| unhex(text).try_into().unwrap());

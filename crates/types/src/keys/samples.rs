@@ -86,6 +86,7 @@ impl KeyAnswer {
                 entries,
                 active,
                 is_known: true,
+                lacks_encryption: false,
             }),
             Self::PrekeyCount(PrekeyCount { next: 6, left: 1, signed: Some([8; 8]) }),
             Self::Prekeys(vec![ClaimedPrekey { device, signed: BYTES, one_time: Some(BYTES) }]),

@@ -40,6 +40,8 @@ pub struct DeviceListPage {
     pub active: Vec<DeviceId>,
     /// `false` if a first message to the user would be refused with `unknown_user`.
     pub is_known: bool,
+    /// `true` if the user has no device list, but uses a client that does not encrypt, on a server that allows plain text.
+    pub lacks_encryption: bool,
 }
 
 /// Request to store prekeys of the device that sends it. Without any, it only asks for the [`PrekeyCount`].

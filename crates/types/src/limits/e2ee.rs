@@ -90,6 +90,8 @@ pub const SIGNED_PREKEY_BYTES_MAX: usize = 4 * 1_024;
 pub const DEVICE_LIST_PAGE_MAX: usize = 40;
 /// Milliseconds without a login after which a device is idle, and its prekeys are not given out (30 days).
 pub const DEVICE_IDLE_MS: u64 = 30 * 24 * 3_600_000;
+/// Milliseconds after its first login within which a device that encrypts has made its user's device list.
+pub const DEVICE_SETUP_MS: u64 = 60_000;
 /// Milliseconds for which the claim of a one-time prekey counts towards the two limits below (a day).
 pub const PREKEY_CLAIM_COUNTED_MS: u64 = 24 * 3_600_000;
 /// Maximum number of one-time prekeys of a device that one user gets in a day, so that nobody can use them all up.

@@ -1,9 +1,9 @@
 //! Appends to a user's device list, and reads it.
 
 use bytes::Bytes;
-use iris_types::ErrorCode;
 use iris_types::keys::{AppendDeviceList, DeviceListPage, KeyAnswer, ReadDeviceList};
-use iris_types::limits::{DEVICE_LIST_ENTRIES_MAX, DEVICE_LIST_PAGE_MAX};
+use iris_types::limits::{DEVICE_LIST_ENTRIES_MAX, DEVICE_LIST_PAGE_MAX, DEVICE_SETUP_MS};
+use iris_types::{ErrorCode, Offset, Timestamp};
 
 use super::rows::{self, KeyRows};
 use super::{Decision, Situation, Undecided, admit_write, prekeys};
@@ -55,8 +55,21 @@ pub(super) fn read(
         .collect::<Result<_, _>>()?;
     let active = prekeys::active(state, situation.now).map(|prekeys| prekeys.device.clone()).collect();
     let is_known = !situation.refuses_unknown || recipients::is_reachable(state);
-    let page = DeviceListPage { identity, last, after, entries, active, is_known };
+    let lacks_encryption =
+        last == 0 && !situation.requires_encryption && uses_plain_text(state, situation.now);
+    let page = DeviceListPage { identity, last, after, entries, active, is_known, lacks_encryption };
     Ok(Decision::answer(KeyAnswer::DeviceList(page)))
+}
+
+/// Returns `true` if a user without a device list has a device that is not about to make one. A client that encrypts makes
+/// it right after its first login, and before it reads its inbox.
+fn uses_plain_text(state: &UserState, now: Timestamp) -> bool {
+    let mut devices = state.devices.iter().flat_map(|devices| &devices.list);
+    recipients::is_reachable(state)
+        && devices.any(|device| {
+            let has_read = device.has_synced || device.acknowledged > Offset::ZERO;
+            has_read || now.millis_since(device.registered_at) >= DEVICE_SETUP_MS
+        })
 }
 
 /// Returns the positions of the current identity's first entry and of the last entry.

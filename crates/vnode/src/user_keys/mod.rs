@@ -44,6 +44,8 @@ pub struct Situation<'a> {
     pub chunk: ChunkNumber,
     /// `true` if the server refuses first messages to users who do not exist.
     pub refuses_unknown: bool,
+    /// `true` if the server refuses all plain text.
+    pub requires_encryption: bool,
     /// Reason why the worker accepts no change now, if there is one.
     pub write_refusal: Option<Refusal>,
 }

@@ -29,12 +29,22 @@ struct Anna {
     now: u64,
     generation: u16,
     write_refusal: Option<Refusal>,
+    requires_encryption: bool,
 }
 
 impl Anna {
     fn new() -> Self {
         let (state, rows, events) = Default::default();
-        let mut anna = Self { state, rows, events, notices: 0, now: NOW, generation: 0, write_refusal: None };
+        let mut anna = Self {
+            state,
+            rows,
+            events,
+            notices: 0,
+            now: NOW,
+            generation: 0,
+            write_refusal: None,
+            requires_encryption: false,
+        };
         anna.log_in("phone");
         anna
     }
@@ -76,6 +86,7 @@ impl Anna {
             generation: self.generation,
             chunk: ChunkNumber(1),
             refuses_unknown: true,
+            requires_encryption: self.requires_encryption,
             write_refusal: self.write_refusal,
         };
         let mut rows = KeyRows::default();
@@ -434,4 +445,22 @@ fn pages_of_shared_values_fit_a_frame_and_pass_over_lost_rows() {
     assert_eq!(anna.shared(), [&["a"][..], &["b", "c"], &["d"]]);
     anna.rows.remove(&b"anna\0\x04a"[..]).unwrap();
     assert_eq!(anna.shared(), [&["b", "c"][..], &["d"]]);
+}
+
+#[test]
+fn user_lacks_encryption_if_a_device_is_in_use_without_a_device_list() {
+    let mut anna = Anna::new();
+    assert!(!anna.list(None).lacks_encryption, "the device may be about to make the list");
+    anna.state.devices.as_mut().unwrap().list[0].has_synced = true;
+    assert!(anna.list(None).lacks_encryption);
+    anna.log_in("phone");
+    anna.now += iris_types::limits::DEVICE_SETUP_MS;
+    assert!(anna.list(None).lacks_encryption);
+    anna.requires_encryption = true;
+    assert!(!anna.list(None).lacks_encryption);
+    anna.requires_encryption = false;
+    anna.append(0, true, "first").unwrap();
+    assert!(!anna.list(None).lacks_encryption);
+    anna.state = UserState::default();
+    assert!(!anna.list(None).lacks_encryption, "the user has never connected");
 }

@@ -202,6 +202,7 @@ fn decide(
         generation,
         chunk,
         refuses_unknown: cx.config.limits.refuses_unknown_users,
+        requires_encryption: cx.config.limits.requires_encryption,
         write_refusal: if is_urgent { cx.change_refusal() } else { cx.overload_refusal() },
     };
     let decided = match user_keys::decide(state, request, rows, situation) {

@@ -99,6 +99,7 @@ pub enum Alarm {
 /// Reason why a message cannot be encrypted yet. `Display` gives a sentence for the user.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WaitReason {
+    /// If `user` is this device's own, the server cannot encrypt: see [`Self::is_old_server`].
     #[error("{user} has no device that can decrypt yet: the message is sent when there is one")]
     NoKeys { user: UserId },
     #[error("the safety number with {user} has changed: the message is sent when you accept that")]

@@ -76,6 +76,9 @@ impl Conversation {
         if let Some(refusal) = self.refusal {
             return Err(Halt::Refused(refusal));
         }
+        if w.cx.requests.is_server_old {
+            return Err(Halt::Waits(WaitReason::NoKeys { user: w.me.clone() }));
+        }
         w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?;
         // After a start, the stored flag is all that is left of a read.
         let is_unread = self.record.followed.is_none() || self.record.is_behind;

@@ -378,6 +378,7 @@ impl ClientCore {
                         return w.cx.fail(query, EncryptionFailure::AlreadyEncrypted);
                     }
                     conversation.change().allows_plain_text = is_allowed;
+                    conversation.old_clients.are_left_out = !is_allowed;
                     conversation.has_sends &= !is_allowed;
                     w.cx.done(query);
                 });
@@ -396,7 +397,11 @@ impl ClientCore {
 
     /// Ends or releases the queries that have waited for the MLS group to be up to date.
     pub(super) fn end_waiting_queries(&mut self, target: &Target, result: &Step, now: Now) {
+        let lacks_keys = matches!(result, Err(Halt::Waits(WaitReason::NoKeys { .. })));
+        let mut releases = result.is_ok();
         let ended = self.with_conversation(target, now, |conversation, _| {
+            // Nothing has to be signed in a group that cannot be encrypted yet. The intention stays stored until it can.
+            releases |= lacks_keys && !conversation.is_encrypted();
             let ended: Vec<_> =
                 conversation.queries.extract_if(.., |_, query| query.needs_re_key()).collect();
             let admitted = conversation.admissions.iter().flat_map(|admissions| admissions.users.keys());
@@ -405,7 +410,7 @@ impl ClientCore {
             let admitted: BTreeSet<UserId> = admitted.filter(|_| !ended.is_empty()).cloned().collect_tree();
             for (number, query) in &ended {
                 match (query, result) {
-                    (GroupQuery::Held(user), Ok(())) => {
+                    (GroupQuery::Held(user), _) if releases => {
                         drop(conversation.queries.insert(*number, GroupQuery::Released(user.clone())))
                     }
                     // A failed query must not admit anybody later.
@@ -417,7 +422,7 @@ impl ClientCore {
         });
         let (ended, admitted) = ended.unwrap_or_default();
         for (number, query) in ended {
-            if let (GroupQuery::Held(_), Ok(())) = (&query, result) {
+            if releases && matches!(query, GroupQuery::Held(_)) {
                 self.queries.part_handled(number);
                 continue;
             }
@@ -429,6 +434,10 @@ impl ClientCore {
                 }
                 Ok(()) => w.cx.fail(number, EncryptionFailure::NotMember),
                 Err(Halt::Refused(refusal)) => w.cx.refuse(number, *refusal),
+                Err(Halt::Waits(reason)) if reason.is_old_server(w.me) => {
+                    w.cx.refuse(number, ErrorCode::UnknownOpcode.into())
+                }
+                Err(Halt::Waits(WaitReason::NoKeys { .. })) => w.cx.fail(number, EncryptionFailure::NoKeys),
                 Err(Halt::Waits(WaitReason::NotApproved)) => {
                     w.cx.fail(number, EncryptionFailure::NotApproved)
                 }

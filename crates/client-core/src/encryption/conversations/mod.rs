@@ -6,6 +6,7 @@
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
 //! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`: the key log is read, and its key events are checked.
 //! - `readers.rs`: the reasons to trust the admitted users.
+//! - `old_clients.rs`: members whose clients do not encrypt.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
 //! - `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`, `kept.rs`: messages.
@@ -22,6 +23,7 @@ mod history;
 mod kept;
 mod known_roots;
 mod log_check;
+mod old_clients;
 mod put;
 mod re_key;
 mod readers;
@@ -173,6 +175,10 @@ impl ConversationKeys {
             && !self.halted.values().any(|waits_for_server| *waits_for_server)
     }
 
+    pub(super) fn wake_halted(&mut self) {
+        self.due.extend(self.halted.keys());
+    }
+
     pub(super) fn undecrypted(&self) -> u64 {
         self.all.values().map(|conversation| conversation.waiting.expected()).sum()
     }
@@ -314,7 +320,7 @@ impl ClientCore {
             return keys.due.extend(keys.halted.contains_key(id).then_some(*id));
         }
         keys.version += 1;
-        keys.due.extend(keys.halted.keys());
+        keys.wake_halted();
         let concerns_all =
             matches!(change, Change::DeviceKeyDropped | Change::KeyBackup | Change::ServerRestored);
         for conversation in keys.all.values_mut().filter(|_| concerns_all) {
@@ -370,6 +376,10 @@ impl Conversation {
             let goes_on = self.is_following() || self.record.followed.is_some() && !self.waiting.is_empty();
             let waiting = if goes_on { Err(w.next_turn()) } else { Ok(()) };
             return (Progress { write: Some(refusal), rest: [Ok(()), waiting, Ok(())] }, true);
+        }
+        if w.cx.requests.is_server_old {
+            self.answer_state(w, &Roster::default());
+            return (progress, false);
         }
         if progress.rest[0] == Err(Halt::Waits(WaitReason::NotApproved)) {
             if matches!(w.users.status(), EncryptionStatus::SettingUp | EncryptionStatus::Ready { .. }) {

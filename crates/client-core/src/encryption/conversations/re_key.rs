@@ -91,6 +91,7 @@ impl Conversation {
         let since = *self.planning.since.get_or_insert_with(|| w.users.moment());
         let roster = self.roster(w)?;
         let mut next = self.next_users(w, &roster)?;
+        self.wait_for_old_clients(w, &roster, since)?;
         self.report_not_admitted(w, &roster, &next)?;
         self.check_readers(w, &next, &roster)?;
         if self.group.is_none()
@@ -107,7 +108,11 @@ impl Conversation {
                 return Err(Halt::Until(at));
             }
         }
-        self.read_lists(w, &next, &roster, since)?;
+        let read = self.read_lists(w, &next, &roster, since);
+        if read != Err(Halt::Server) {
+            self.report_old_clients(w, next.users.keys());
+        }
+        read?;
         let has_changed = self.update_admissions(w, &mut next, &roster);
         let (missing, mut surplus) = self.differences(w, &next);
         let leaves: BTreeSet<Member> = self.group.iter().flat_map(MlsGroup::members).cloned().collect_tree();

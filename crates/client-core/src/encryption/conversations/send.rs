@@ -78,6 +78,12 @@ impl ClientCore {
         let Some(encryption) = &mut self.encryption else { return Outbound::Plain };
         let (keys, to) = (&mut encryption.conversations, unsent.to.clone());
         let (id, version, gap_at) = (to.conversation(&self.config.user), keys.version, keys.gap_at);
+        // Such a server would take a ciphertext without comparing it with the key log.
+        if encryption.requests.is_server_old && !keys.conversation(id, &to).writes_plain_text() {
+            self.want_keys(&to);
+            self.outbox.wait_for_keys(&to);
+            return Outbound::Held;
+        }
         if encryption.users.own().is_some() && keys.conversation(id, &to).check_key_log() {
             keys.due.insert(id);
             self.outbox.wait_for_keys(&to);
@@ -210,7 +216,8 @@ impl ClientCore {
             }
             (ErrorCode::EncryptionRequired, None) => {
                 self.with_conversation(&to, now, |conversation, _| {
-                    conversation.change().allows_plain_text = false
+                    conversation.change().allows_plain_text = false;
+                    conversation.old_clients.are_left_out = true;
                 });
             }
             // The application or a copy of this device has used the id before, with other bytes. The server cannot see if the

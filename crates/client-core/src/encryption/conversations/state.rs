@@ -15,6 +15,7 @@ use super::follow::Reading;
 use super::groups::{GroupQuery, RosterState};
 use super::known_roots::KnownRoots;
 use super::log_check::LogCheck;
+use super::old_clients::OldClients;
 use super::put::OwnKeyEvent;
 use super::re_key::Planning;
 use super::readers::Readers;
@@ -219,6 +220,7 @@ pub(super) struct Conversation {
     pub(super) check: LogCheck,
     pub(super) roster: RosterState,
     pub(super) planning: Planning,
+    pub(super) old_clients: OldClients,
     pub(super) title: Option<GroupTitle>,
     pub(super) queries: BTreeMap<QueryNumber, GroupQuery>,
     /// Root keys that another device has shared, until the waiting messages are tried with them.
@@ -268,6 +270,7 @@ impl Conversation {
             check: LogCheck::default(),
             roster: RosterState::default(),
             planning: Planning::default(),
+            old_clients: OldClients::default(),
             title: None,
             queries: BTreeMap::new(),
             shared_roots: BTreeMap::new(),
@@ -325,7 +328,8 @@ impl Conversation {
     /// Returns `true` if this device has to bring the MLS group up to date.
     fn has_to_write(&self, w: &Work<'_>) -> bool {
         let has_duty = self.has_own_change() || self.planning.is_regular || self.owes_re_key(w);
-        self.has_sends || self.queries.values().any(GroupQuery::needs_re_key) || has_duty && !self.is_refused
+        let is_free = !self.is_refused && !self.writes_plain_text();
+        self.has_sends || self.queries.values().any(GroupQuery::needs_re_key) || has_duty && is_free
     }
 
     /// Does all that can be done now.

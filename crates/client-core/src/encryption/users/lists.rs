@@ -37,6 +37,7 @@ pub(super) struct Record {
     last: Vec<u8>,
     active: Vec<DeviceId>,
     is_unknown: bool,
+    lacks_encryption: bool,
     /// `true` if the user has a new identity that this device's user has not accepted.
     pub(super) is_changed: bool,
     /// The server's entries, if the last read has found them cut or forked.
@@ -123,6 +124,12 @@ impl Users {
         self.lists.records.get(user).is_none_or(|record| !record.is_unknown)
     }
 
+    /// Returns `true` if the user has no device list, and the server has said that the user's clients do not encrypt.
+    pub(crate) fn lacks_encryption(&self, user: &UserId) -> bool {
+        !self.lists.current.contains_key(user)
+            && self.lists.records.get(user).is_some_and(|record| record.lacks_encryption)
+    }
+
     /// Returns `true` if a read of the user's device list has begun after `since`, and has ended. Otherwise sees to such
     /// a read, at whose end comes [`Change::DeviceList`].
     pub(crate) fn read_since(&mut self, user: &UserId, since: Moment, cx: &mut Context<'_>) -> bool {
@@ -183,6 +190,7 @@ impl Users {
         let record = self.lists.records.entry(user.clone()).or_default();
         let relation = chain.relation_to(self.lists.current.get(user), &record.former);
         record.is_unknown = !page.is_known;
+        record.lacks_encryption = page.lacks_encryption;
         let is_same =
             record.active == page.active && (record.position, &record.last) == (chain.position, &chain.last);
         record.active = page.active;

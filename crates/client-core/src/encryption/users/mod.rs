@@ -243,6 +243,9 @@ impl Users {
         }
         self.report_status(cx);
         self.answer_contacts(cx);
+        if cx.requests.is_server_old {
+            self.refuse_key_queries(cx);
+        }
     }
 
     fn own_list(&self) -> Option<&DeviceList> {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use iris_e2ee::{CollectTree, DeviceList, PublicKey, Signer};
 use iris_types::keys::KeyRequest;
-use iris_types::{DeviceId, Refusal};
+use iris_types::{DeviceId, ErrorCode, Refusal};
 
 use super::check::View;
 use super::list_facts::first_key;
@@ -105,6 +105,20 @@ impl Users {
     /// Ends the queries that depend on a check, after the server has refused one of its requests.
     pub(super) fn refuse_queries(&mut self, refusal: Refusal, cx: &mut Context<'_>) {
         self.queries.drain(..).for_each(|waiting| cx.refuse(waiting.number, refusal));
+    }
+
+    /// Ends the queries that a server without encryption cannot answer. Such a server does revoke devices.
+    pub(super) fn refuse_key_queries(&mut self, cx: &mut Context<'_>) {
+        for waiting in std::mem::take(&mut self.queries) {
+            match &waiting.query {
+                EncryptionQuery::RemoveDevice { device, .. }
+                    if cx.requests.has(super::Tag::Revoke(device.clone())) =>
+                {
+                    self.queries.push(waiting);
+                }
+                _ => cx.refuse(waiting.number, ErrorCode::UnknownOpcode.into()),
+            }
+        }
     }
 
     pub(super) fn end_removal_queries(

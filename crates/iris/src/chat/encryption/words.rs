@@ -2,7 +2,7 @@
 
 use iris_client::{
     Alarm, BodyKind, Contact, ContactTrust, ConversationEncryption, DeviceId, DeviceState, EncryptionEvent,
-    EncryptionMode, EncryptionStatus, OwnDevice, UserId, WaitReason,
+    EncryptionMode, EncryptionStatus, Notice, OLD_SERVER, OwnDevice, Target, UserId, WaitReason,
 };
 
 /// Groups of digits in one line of a safety number.
@@ -79,9 +79,39 @@ pub(crate) fn asks(device: &DeviceId) -> String {
     )
 }
 
-/// Returns the reason why a message waits, with the command that helps.
-pub(crate) fn waits(reason: &WaitReason) -> String {
+/// Returns the sentences about a server that cannot encrypt, with the ways to go on.
+pub(crate) fn old_server() -> String {
+    format!(
+        "Note: {OLD_SERVER}. To write without encryption, type /plain on in a conversation, or start with --plain."
+    )
+}
+
+/// Returns the same for the standard error of a script.
+pub(crate) fn old_server_for_scripts() -> String {
+    format!("{OLD_SERVER}. With --plain they are sent without encryption")
+}
+
+/// Returns the conversation that a notice is about and its sentences, with the ways to go on.
+pub(crate) fn notice(notice: &Notice) -> Option<(&Target, String)> {
+    match notice {
+        Notice::CannotRead { with, is_encrypted, .. } => {
+            let ways = match with {
+                _ if *is_encrypted => "They can take part after an upgrade and a start with --encrypt.",
+                Target::User(_) => "/plain on writes here without encryption.",
+                Target::Group(_) => {
+                    "/plain on writes here without encryption; /plain off encrypts without them."
+                }
+            };
+            Some((with, format!("{notice}. {ways}")))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the reason why a message of the user `me` waits, with the command that helps.
+pub(crate) fn waits(reason: &WaitReason, me: &UserId) -> String {
     match reason {
+        _ if reason.is_old_server(me) => OLD_SERVER.to_owned(),
         WaitReason::IdentityChanged { user } => format!("{reason} with /accept {user}"),
         WaitReason::Unconfirmed { user } => format!("{reason} with /admit {user}"),
         WaitReason::NoKeys { .. } | WaitReason::NotApproved | WaitReason::NotAdmitted => reason.to_string(),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
-use iris_client::{ClientEvent, DeviceId, EncryptionEvent, Event, HandledUpTo, QueryNumber, UserId};
+use iris_client::{ClientEvent, DeviceId, EncryptionEvent, Event, HandledUpTo, QueryNumber, Update, UserId};
 use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec};
 use iris_console::print_error;
 use serde_json::Value;
@@ -43,6 +43,18 @@ impl Writer {
         self.ignored.insert(query);
     }
 
+    pub(super) fn update(&mut self, update: Update) -> Result<()> {
+        match update {
+            Update::Event(event) => self.event(event),
+            Update::Notice(notice) => {
+                // A script that does not know the event would wait without a word.
+                print_error!("iris: {notice}");
+                self.codec.notice(&notice).map_or(Ok(()), |event| self.line(&event, None))
+            }
+            _ => Ok(()),
+        }
+    }
+
     pub(super) fn event(&mut self, event: Event) -> Result<()> {
         match event {
             Event::Machine(event) => {
@@ -73,7 +85,9 @@ impl Writer {
     }
 
     fn machine(&mut self, event: &ClientEvent) -> Result<()> {
-        if let ClientEvent::Refused(refusal) = event {
+        if event.is_old_server() {
+            print_error!("iris: {}", encryption::old_server_for_scripts());
+        } else if let ClientEvent::Refused(refusal) = event {
             // A script cannot react to a temporary refusal, because the client tries again by itself.
             tracing::info!(%refusal, "refused for the moment");
         }

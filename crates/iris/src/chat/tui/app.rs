@@ -220,7 +220,11 @@ impl App {
 
     fn machine(&mut self, event: ClientEvent) {
         match event {
-            ClientEvent::Ready => self.link = Link::Connected,
+            ClientEvent::Ready => {
+                self.link = Link::Connected;
+                self.encryption.is_server_old = false;
+            }
+            event if event.is_old_server() => self.encryption.is_server_old = true,
             ClientEvent::Synced => self.synced(),
             ClientEvent::Disconnected => {
                 self.link = Link::Lost(None);

@@ -141,6 +141,7 @@ fn draw_title(frame: &mut Frame<'_>, app: &App, area: Rect) {
         _ if app.encryption.is_off => Span::from("  not encrypted").fg(Color::Yellow),
         Some(Protection::Plain) => Span::from("  not encrypted").fg(Color::Yellow),
         Some(Protection::EncryptedFrom(_)) => Span::from(" 🔒"),
+        Some(Protection::NotYet) if app.encryption.is_server_old => Span::default(),
         Some(Protection::NotYet) => Span::from(" 🔒 from your next message").dim(),
         None => Span::default(),
     };

@@ -69,7 +69,7 @@ impl App {
             SlashCommand::NewGroup(group) => self.ask(Query::CreateGroup(group), Purpose::NewGroup),
             SlashCommand::Settings => self.ask(Request::ReadSettings, Purpose::Settings),
             SlashCommand::Encryption(command) => self.encryption_command(command),
-            SlashCommand::Dismiss => self.encryption.dismiss(),
+            SlashCommand::Dismiss => self.dismiss(),
             SlashCommand::Devices if self.encryption.is_on() => {
                 self.ask(EncryptionQuery::Devices, Purpose::Devices)
             }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use iris_client::{
     Contact, ConversationId, DeviceId, DeviceState, EncryptionEvent, EncryptionQuery, EncryptionStatus,
-    InboxMessage, MessageNumber, Target, WaitReason,
+    InboxMessage, MessageNumber, Notice, Target, WaitReason,
 };
 use iris_types::limits::SCREEN_WARNINGS_MAX;
 
@@ -22,6 +22,10 @@ pub(crate) struct EncryptionState {
     /// Sentences that are no warning, and stay until the user dismisses them.
     pub(crate) news: Option<&'static str>,
     pub(crate) has_recovery_file: bool,
+    /// `true` while the server cannot encrypt.
+    pub(crate) is_server_old: bool,
+    /// For each conversation, the sentences about its members who cannot read encrypted messages.
+    old_clients: BTreeMap<Target, String>,
     status: Option<EncryptionStatus>,
     /// Devices that ask for approval.
     asking: BTreeSet<DeviceId>,
@@ -37,13 +41,6 @@ impl EncryptionState {
     pub(crate) const fn is_on(&self) -> bool {
         self.status.is_some()
     }
-
-    /// Hides the oldest warning, or else the news.
-    pub(super) fn dismiss(&mut self) {
-        if self.warnings.pop_front().is_none() {
-            self.news = None;
-        }
-    }
 }
 
 impl App {
@@ -55,14 +52,53 @@ impl App {
             blocked.and_then(|status| encryption::status(status, None, state.has_recovery_file)),
         );
         sentences.extend(state.asking.iter().map(encryption::asks));
-        let open = self.thread().map(|thread| &thread.target).filter(|_| blocked.is_none());
-        let waiting = state.waits.values().find(|(to, _)| Some(to) == open);
-        sentences.extend(waiting.map(|(_, reason)| encryption::waits(reason)));
+        if blocked.is_none() {
+            sentences.extend(self.obstacles_to_writing());
+        }
         if let Some(first) = state.warnings.front() {
             let next = if state.warnings.len() > 1 { "shows the next warning" } else { "hides this" };
             sentences.push(format!("{first} (/dismiss {next})"));
         }
         sentences
+    }
+
+    /// Returns the sentences about what holds up the open conversation's messages, or keeps members from reading them.
+    fn obstacles_to_writing(&self) -> Vec<String> {
+        let state = &self.encryption;
+        let thread = self.thread();
+        if thread.is_some_and(|thread| matches!(thread.protection, Some(Protection::Plain))) {
+            return Vec::new();
+        }
+        if state.is_server_old {
+            return vec![encryption::old_server()];
+        }
+        let open = thread.map(|thread| &thread.target);
+        let old_clients = open.and_then(|open| state.old_clients.get(open));
+        let is_news = |reason: &&WaitReason| match reason {
+            WaitReason::NoKeys { .. } => old_clients.is_none() && !reason.is_old_server(&self.me),
+            _ => true,
+        };
+        let waiting = state.waits.values().find(|(to, _)| Some(to) == open).map(|(_, reason)| reason);
+        let mut sentences = Vec::from_iter(old_clients.map(|words| format!("{words} (/dismiss hides this)")));
+        sentences.extend(waiting.filter(is_news).map(|reason| encryption::waits(reason, &self.me)));
+        sentences
+    }
+
+    /// Hides the oldest warning, or else the sentences about the open conversation, or else the news.
+    pub(super) fn dismiss(&mut self) {
+        let open = self.thread().map(|thread| thread.target.clone());
+        let state = &mut self.encryption;
+        if state.warnings.pop_front().is_none()
+            && open.and_then(|open| state.old_clients.remove(&open)).is_none()
+        {
+            state.news = None;
+        }
+    }
+
+    pub(crate) fn client_notice(&mut self, notice: &Notice) {
+        if let Some((with, words)) = encryption::notice(notice) {
+            self.encryption.old_clients.insert(with.clone(), words);
+        }
     }
 
     pub(super) fn encryption_command(&mut self, command: Command) {
@@ -82,7 +118,7 @@ impl App {
     /// Requests the protection of a conversation, for its title.
     pub(super) fn ask_encryption(&mut self, id: ConversationId) {
         let is_ready = matches!(self.encryption.status, Some(EncryptionStatus::Ready { .. }));
-        if let Some(thread) = self.threads.get(&id).filter(|_| is_ready) {
+        if let Some(thread) = self.threads.get(&id).filter(|_| is_ready || self.encryption.is_server_old) {
             self.ask(EncryptionQuery::Conversation { with: thread.target.clone() }, Purpose::Quiet);
         }
     }
@@ -105,6 +141,7 @@ impl App {
                 ) {
                     self.show_notice(news);
                 }
+                self.encryption.is_server_old &= !matches!(status, EncryptionStatus::Ready { .. });
                 self.encryption.status = Some(status);
             }
             EncryptionEvent::ApprovalRequested { device } => {
@@ -124,6 +161,7 @@ impl App {
                 self.encryption.waits.insert(number, (to, reason));
             }
             EncryptionEvent::Encrypted { conversation, with, from } => {
+                self.encryption.old_clients.remove(&with);
                 let thread = self.threads.entry(conversation).or_insert_with(|| Thread::new(with));
                 thread.protection = Some(Protection::EncryptedFrom(from));
             }

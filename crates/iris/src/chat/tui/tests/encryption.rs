@@ -161,3 +161,26 @@ fn previews_of_encrypted_conversations_are_loaded_one_at_a_time() {
     assert!(screen.shows("last of bob") && screen.shows("last of carol"));
     assert!(!screen.has_asked(|query| matches!(query, Query::History(_))));
 }
+
+#[test]
+fn old_server_is_named_until_the_next_connection() {
+    let mut screen = TestScreen::with_bob(Vec::new());
+    screen.tell(ClientEvent::Refused(iris_client::ErrorCode::UnknownOpcode.into()));
+    screen.key(KeyCode::Char('x'));
+    assert!(screen.shows("server is too old") && screen.shows("/plain on") && screen.shows("● connected"));
+    screen.tell(ClientEvent::Ready);
+    assert!(!screen.shows("too old"));
+}
+
+#[test]
+fn old_client_is_named_in_its_conversation_until_that_is_encrypted() {
+    let mut screen = TestScreen::with_bob(Vec::new());
+    let with = Target::from(user("bob"));
+    screen.app.client_notice(&iris_client::Notice::cannot_read(with.clone(), vec![user("bob")], false));
+    screen.line("/to carol");
+    assert!(!screen.shows("cannot read"));
+    screen.line("/to bob");
+    assert!(screen.shows("bob cannot read encrypted messages") && screen.shows("/plain on"));
+    screen.tell_keys(EncryptionEvent::Encrypted { conversation: direct("bob"), with, from: Seq(1) });
+    assert!(!screen.shows("cannot read"));
+}

@@ -1,0 +1,67 @@
+//! Users whose clients do not encrypt. A group's first MLS group would shut them out for good, so it waits for them or for
+//! the writer's choice.
+//!
+//! Only the server says who these users are. So its word can hold a message back, but never causes plain text.
+
+use std::collections::BTreeSet;
+
+use iris_types::{Target, UserId};
+
+use super::groups::Roster;
+use super::state::{Conversation, Halt, Step, Work};
+use crate::encryption::users::Moment;
+use crate::{Notice, Output, WaitReason};
+
+/// State of a conversation about users whose clients do not encrypt. It is not stored.
+#[derive(Debug, Default)]
+pub(super) struct OldClients {
+    /// The users whom the last notice has named.
+    reported: Vec<UserId>,
+    /// `true` if the user or the server has forbidden plain text, so that encryption begins without these users.
+    pub(super) are_left_out: bool,
+}
+
+impl Conversation {
+    /// Halts if the first MLS group of a group would shut out a member, or a user who is or is being invited. Device lists
+    /// count if they were read after `since`.
+    pub(super) fn wait_for_old_clients(&mut self, w: &mut Work<'_>, roster: &Roster, since: Moment) -> Step {
+        if self.is_encrypted() || self.old_clients.are_left_out || matches!(self.target, Target::User(_)) {
+            return Ok(());
+        }
+        let invited = self.record.admitting.keys().filter(|user| self.is_admitting(user, roster));
+        let mut users = BTreeSet::new();
+        let mut is_read = true;
+        for user in roster.users.keys().chain(invited) {
+            is_read &= w.users.lists().contains_key(user) || w.users.read_since(user, since, &mut w.cx);
+            users.insert(user.clone());
+        }
+        if !is_read {
+            return Err(Halt::Server);
+        }
+        self.report_old_clients(w, users.iter());
+        match self.old_clients.reported.first() {
+            Some(user) => Err(Halt::Waits(WaitReason::NoKeys { user: user.clone() })),
+            None => Ok(()),
+        }
+    }
+
+    /// Tells the application which of `users` cannot read encrypted messages, unless it knows that.
+    pub(super) fn report_old_clients<'a>(
+        &mut self,
+        w: &mut Work<'_>,
+        users: impl Iterator<Item = &'a UserId>,
+    ) {
+        let users: Vec<UserId> = users.filter(|user| w.users.lacks_encryption(user)).cloned().collect();
+        if users != self.old_clients.reported && !users.is_empty() {
+            let is_chosen = self.old_clients.are_left_out && matches!(self.target, Target::Group(_));
+            let notice =
+                Notice::cannot_read(self.target.clone(), users.clone(), self.is_encrypted() || is_chosen);
+            w.cx.outputs.push(Output::Notice(notice));
+        }
+        self.old_clients.reported = users;
+    }
+
+    pub(super) const fn is_encrypted(&self) -> bool {
+        self.record.encrypted_after.is_some()
+    }
+}
