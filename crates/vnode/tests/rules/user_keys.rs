@@ -450,6 +450,9 @@ fn pages_of_shared_values_fit_a_frame_and_pass_over_lost_rows() {
 #[test]
 fn user_lacks_encryption_if_a_device_is_in_use_without_a_device_list() {
     let mut anna = Anna::new();
+    anna.state.devices = None;
+    assert!(!anna.list(None).lacks_encryption, "the user has never connected");
+    anna.log_in("phone");
     assert!(!anna.list(None).lacks_encryption, "the device may be about to make the list");
     anna.state.devices.as_mut().unwrap().list[0].has_synced = true;
     assert!(anna.list(None).lacks_encryption);
@@ -461,6 +464,4 @@ fn user_lacks_encryption_if_a_device_is_in_use_without_a_device_list() {
     anna.requires_encryption = false;
     anna.append(0, true, "first").unwrap();
     assert!(!anna.list(None).lacks_encryption);
-    anna.state = UserState::default();
-    assert!(!anna.list(None).lacks_encryption, "the user has never connected");
 }
