@@ -9,7 +9,10 @@ use std::{env, fs, io};
 const ENDINGS: [&str; 2] = ["gz", "br"];
 
 fn main() -> io::Result<()> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/app/dist").canonicalize()?;
+    // Read when the script runs, because the compiled script may come from the target directory of another checkout.
+    let package =
+        env::var_os("CARGO_MANIFEST_DIR").ok_or_else(|| io::Error::other("no CARGO_MANIFEST_DIR"))?;
+    let folder = Path::new(&package).join("../../web/app/dist").canonicalize()?;
     println!("cargo:rerun-if-changed={}", folder.display());
     let mut files = Vec::new();
     collect(&folder, &mut files)?;
