@@ -19,6 +19,7 @@ use crate::values::{durability_name, policy_names, reference_value, target_field
 pub struct EventCodec {
     pub(crate) user: UserId,
     pub(crate) device: DeviceId,
+    tells_origins: bool,
 }
 
 /// Common view of a message from the inbox, a history or this device, from which its JSON event is built.
@@ -30,6 +31,8 @@ struct Source<'a> {
     with: &'a Target,
     /// Title of the group. `None` in a direct conversation, and if the event does not contain the title.
     title: Option<&'a str>,
+    /// Device that sent one of the user's own messages. `None` in a history.
+    origin: Option<&'a DeviceId>,
     sent_at: Timestamp,
     body: &'a Body,
     is_history: bool,
@@ -38,7 +41,14 @@ struct Source<'a> {
 impl EventCodec {
     #[must_use]
     pub const fn new(user: UserId, device: DeviceId) -> Self {
-        Self { user, device }
+        Self { user, device, tells_origins: false }
+    }
+
+    /// Makes the user's own messages name the device that sent them, which the TypeScript SDK has promised.
+    #[must_use]
+    pub const fn with_origins(mut self) -> Self {
+        self.tells_origins = true;
+        self
     }
 
     /// Returns the JSON events for an event of the client core, in order. [`ClientEvent::Stored`] and most
@@ -147,6 +157,7 @@ impl EventCodec {
             from: &self.user,
             with: &message.to,
             title: None,
+            origin: Some(&self.device),
             sent_at: message.sent_at,
             body: &message.body,
             is_history: false,
@@ -189,6 +200,7 @@ impl EventCodec {
             from: &message.from,
             with: &message.with.target(message.conversation),
             title,
+            origin: message.origin.as_ref(),
             sent_at: message.sent_at,
             body: &message.body,
             is_history: false,
@@ -203,6 +215,7 @@ impl EventCodec {
             from: &entry.from,
             with,
             title: None,
+            origin: None,
             sent_at: entry.sent_at,
             body: &entry.body,
             is_history: true,
@@ -215,6 +228,7 @@ impl EventCodec {
         let conversation = source.conversation.to_string();
         let (with, group) = target_fields(source.with);
         let group_name = source.title.map(str::to_owned);
+        let origin = source.origin.filter(|_| self.tells_origins).map(ToString::to_string);
         let (seq, sent_at, history) = (source.seq.0, source.sent_at.0, source.is_history);
         if let (Some(group), Ok(change)) = (&group, Change::from_body(source.body)) {
             let (by, change) = (source.from.to_string(), change_fields(source.from, &change));
@@ -227,6 +241,7 @@ impl EventCodec {
                 group_name,
                 by,
                 change,
+                origin,
                 sent_at,
                 history,
             });
@@ -240,6 +255,7 @@ impl EventCodec {
             group,
             group_name,
             content: Content::from(source.body),
+            origin,
             sent_at,
             history,
         })

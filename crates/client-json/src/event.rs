@@ -207,6 +207,9 @@ pub struct Message {
     pub group_name: Option<String>,
     #[serde(flatten)]
     pub content: Content,
+    /// Device that sent one of the user's own messages. Only with [`crate::EventCodec::with_origins`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub origin: Option<String>,
     pub sent_at: u64,
     /// `true` if the message belongs to the answer of a history command.
     #[serde(default, skip_serializing_if = "is_false")]
@@ -246,6 +249,9 @@ pub struct Member {
     pub by: String,
     #[serde(flatten)]
     pub change: ChangeFields,
+    /// Device that made one of the user's own changes. Only with [`crate::EventCodec::with_origins`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub origin: Option<String>,
     pub sent_at: u64,
     #[serde(default, skip_serializing_if = "is_false")]
     pub history: bool,

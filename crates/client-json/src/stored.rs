@@ -13,8 +13,8 @@ use serde_json::Value;
 use crate::BadCommand;
 use crate::event::{ChangeFields, Content, Event, Marks, Member, Message, SettingsFields};
 use crate::values::{
-    Names, bad, body, description, durability, durability_name, id, policy, reference_bytes, reference_value,
-    target, target_fields, title, user,
+    Names, bad, body, description, device, durability, durability_name, id, policy, reference_bytes,
+    reference_value, target, target_fields, title, user,
 };
 
 /// Reason why a row of a local database is damaged. It contains no values from the row, because they may be private.
@@ -203,7 +203,7 @@ fn message_of(message: Message) -> Result<InboxMessage, BadCommand> {
         id: message_id(&message.id)?,
         from: user("from", &message.from)?,
         with,
-        origin: None,
+        origin: message.origin.as_deref().map(device).transpose()?,
         sent_at: Timestamp(message.sent_at),
         body: body(message.content)?,
     })
@@ -216,7 +216,7 @@ fn change_of(member: Member) -> Result<InboxMessage, BadCommand> {
         id: message_id(&member.id)?,
         from: user("by", &member.by)?,
         with: ConversationTitle::Group(title(member.group_name.as_deref().unwrap_or_default())?),
-        origin: None,
+        origin: member.origin.as_deref().map(device).transpose()?,
         sent_at: Timestamp(member.sent_at),
         body: change(member.change)?.to_body(),
     })

@@ -56,7 +56,7 @@ impl Machine {
     ) -> Result<Self, StartError> {
         let (user, device) = (UserId::new(user)?, DeviceId::new(device)?);
         let restored: RestoredRows = serde_json::from_str(restored).map_err(invalid_json)?;
-        let codec = EventCodec::new(user.clone(), device.clone());
+        let codec = EventCodec::new(user.clone(), device.clone()).with_origins();
         let (config, restored) = (Config::new(user, device), restored.try_into()?);
         let core = match encryption {
             Some(given) => {
