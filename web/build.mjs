@@ -7,7 +7,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 
 /** Size of the WebAssembly module as browsers load it: with Brotli, which all accept where the web client runs. */
-const MODULE_BYTES_MAX = 500_000;
+const MODULE_BYTES_MAX = 700_000;
 
 const here = import.meta.dirname;
 const out = process.argv[2] ?? here;

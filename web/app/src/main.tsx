@@ -5,7 +5,7 @@ import { render } from 'preact';
 import { recallSessions } from './model/account.js';
 import { App } from './model/app.js';
 import { labelDevice } from './model/device.js';
-import { Profile, StorageMissing, type Session } from './model/profile.js';
+import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
 import { chooseUser, hasLink, signIn, takeAccountLink, type LinkKey } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
 import { Welcome } from './ui/account.js';
@@ -16,7 +16,7 @@ import { Logo } from './ui/icons.js';
 import { leaveKeysToInputMethods } from './ui/keys.js';
 import { Panels } from './ui/panels.js';
 import { Reauthentication } from './ui/reauthentication.js';
-import { Failed, SignIn, SignedOut, Stopped, StorageNotice } from './ui/screens.js';
+import { Blocked, Failed, OtherVersion, SignIn, SignedOut, Stopped, StorageNotice } from './ui/screens.js';
 import { Sidebar } from './ui/sidebar.js';
 import { followTheme } from './ui/theme.js';
 import { Voice } from './ui/voice.js';
@@ -96,7 +96,7 @@ async function main(): Promise<void> {
   if (container) render(<Root />, container);
   // Another link opened in this tab signs in anew.
   addEventListener('hashchange', () => hasLink() && location.reload());
-  const profile = await Profile.open();
+  const profile = await Profile.open(() => (root.value = <Blocked />));
   const signedIn = (session: Session) => start(session, profile).catch(failed);
   const link = takeAccountLink();
   if (link !== undefined) {
@@ -119,7 +119,7 @@ async function main(): Promise<void> {
 
 function failed(error: unknown): void {
   console.error('iris: the page cannot start', error);
-  root.value = <Failed hasStorage={!(error instanceof StorageMissing)} />;
+  root.value = error instanceof UnknownLayout ? <OtherVersion /> : <Failed hasStorage={!(error instanceof StorageMissing)} />;
 }
 
 main().catch(failed);

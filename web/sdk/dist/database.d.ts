@@ -6,13 +6,17 @@
  * tabs of a browser profile share the database. Only the tab that holds the connection writes, and only it reads the keys.
  */
 import type { Entry } from './events.js';
+import { type Heritage } from './layouts.js';
 import type { Recognised, Restored, StoreOperation, Unsent } from './machine.js';
 import type { FailedSend, KnownSend, StoredEntry } from './stores.js';
 export declare class Database {
     #private;
+    readonly heritage: Heritage;
     private constructor();
-    /** Opens the database of a device, or creates it. */
-    static open(factory: IDBFactory, user: string, device: string): Promise<Database>;
+    /** Opens the database of a device. Creates it, or converts one of an earlier release. */
+    static open(factory: IDBFactory, user: string, device: string, locks?: LockManager): Promise<Database>;
+    /** Records that a device from before encryption encrypts from now on. Any tab may do so. */
+    endPlain(): Promise<void>;
     /** Makes this tab the only one that can write, and returns the contents for its machine. */
     restore(): Promise<Restored>;
     /** Applies all operations in order and durably, or none. */

@@ -7,22 +7,32 @@
  */
 import { IrisError } from './error.js';
 import { decryptKey, encryptKey, makeStorageKey } from './keys.js';
-import { applyOne, eventOf, keptKey, LAYOUT, plain, skipFormer, STORES, upgrade, withFrom } from './stores.js';
+import { openEngine, readHeritage } from './layouts.js';
+import { answer } from './requests.js';
+import { applyOne, eventOf, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
 export class Database {
+    heritage;
     #engine;
     /** `former` may have ids. */
     #hasFormer = true;
     #leadership;
-    constructor(engine) {
+    constructor(engine, heritage) {
+        this.heritage = heritage;
         this.#engine = engine;
-        // Lets another version of the SDK change the layout.
-        engine.onversionchange = () => engine.close();
     }
-    /** Opens the database of a device, or creates it. */
-    static async open(factory, user, device) {
-        const opening = factory.open(databaseName(user, device), LAYOUT);
-        opening.onupgradeneeded = ({ oldVersion }) => upgrade(opening.result, oldVersion);
-        return new Database(await answer(opening));
+    /** Opens the database of a device. Creates it, or converts one of an earlier release. */
+    static async open(factory, user, device, locks) {
+        const engine = await openEngine(factory, databaseName(user, device), user, locks);
+        return new Database(engine, await readHeritage(engine));
+    }
+    /** Records that a device from before encryption encrypts from now on. Any tab may do so. */
+    async endPlain() {
+        if (!this.heritage.isPlain)
+            return;
+        this.heritage.isPlain = false;
+        const transaction = this.#transaction(['counters'], 'readwrite');
+        transaction.objectStore('counters').put(this.heritage, 'heritage');
+        await completion(transaction);
     }
     /** Makes this tab the only one that can write, and returns the contents for its machine. */
     async restore() {
@@ -244,12 +254,6 @@ export function deleteDatabase(factory, user, device) {
 async function entries(store) {
     const [keys, values] = await Promise.all([answer(store.getAllKeys()), answer(store.getAll())]);
     return values.map((value, at) => [String(keys[at]), value]);
-}
-function answer(request) {
-    return new Promise((resolve, reject) => {
-        request.onsuccess = () => resolve(request.result);
-        request.onerror = () => reject(new IrisError('database_failed', request.error?.message ?? 'failed'));
-    });
 }
 function eachBackwards(request, take) {
     return new Promise((resolve, reject) => {

@@ -89,6 +89,8 @@ export type SendWaits = Target & {
     name: 'no_keys' | 'identity_changed' | 'not_approved' | 'not_admitted' | 'unconfirmed';
     reason: string;
     user?: string;
+    /** With `no_keys` and no `user`: the server is too old to encrypt. */
+    old_server?: true;
 };
 /** Events about encryption that come without a question. None of them is delivered again after a restart. */
 export interface EncryptionEvents {
@@ -147,7 +149,9 @@ export interface EncryptionAnswers {
 /** Devices, recovery and safety numbers. The status of this device is in `iris.state`. */
 export declare class Encryption {
     #private;
-    constructor(ask: Ask, waits: () => Promise<SendWaits[]>);
+    /** False for a client that writes plain text: see the option `encryption`. */
+    readonly isOn: boolean;
+    constructor(ask: Ask, waits: () => Promise<SendWaits[]>, isOn?: boolean);
     /** Answers also without a connection. */
     summary(): Promise<EncryptionSummary>;
     /** Returns the last `send_waits` event of each message that is still in the outbox. */
@@ -182,7 +186,10 @@ export declare class Encryption {
     /** Accepts a contact's new identity, so that waiting messages are sent. */
     accept(user: string): Promise<void>;
     conversation(of: With): Promise<ConversationEncryption>;
-    /** Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. */
+    /**
+     * Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. Withdrawing also
+     * lets the encryption of a group begin without the members who cannot read it.
+     */
     allowPlain(of: With, on: boolean): Promise<void>;
     /** Gives a group's keys to a user who is in the server's roster, but whom no member has admitted. */
     admit(group: string, user: string): Promise<void>;

@@ -3,7 +3,10 @@
 export class Encryption {
     #ask;
     #waits;
-    constructor(ask, waits) {
+    /** False for a client that writes plain text: see the option `encryption`. */
+    isOn;
+    constructor(ask, waits, isOn = true) {
+        this.isOn = isOn;
         this.#ask = ask;
         this.#waits = waits;
     }
@@ -67,7 +70,10 @@ export class Encryption {
     conversation(of) {
         return this.#ask('conversation_encryption', 'conversation_encryption', { ...of });
     }
-    /** Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. */
+    /**
+     * Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. Withdrawing also
+     * lets the encryption of a group begin without the members who cannot read it.
+     */
     allowPlain(of, on) {
         return this.#change('allow_plain', { ...of, on });
     }

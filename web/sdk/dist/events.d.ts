@@ -2,6 +2,7 @@
  * The events of `docs/chat-json.md` as types, with the same names and fields. An event is an object with one key, its
  * name. Times are milliseconds since 1970 by the server's clock.
  */
+import type { OldChange, OldCommitted, OldDevice, OldEntry, OldGroup, OldMember, OldPresence, OldRefusal, OldSent, OldSettings, OldSummary } from './deprecated.js';
 import type { EncryptionAnswers, EncryptionEvents } from './encryption.js';
 export type Role = 'owner' | 'admin' | 'member';
 /** An action that a group allows to more than its owner and admins. */
@@ -27,7 +28,7 @@ export interface Content {
     bytes?: string;
 }
 /** A message of a conversation. */
-export interface Message extends Content {
+export interface Message extends Content, OldEntry {
     /** The text was encrypted end to end, and a device of its author has signed it. */
     encrypted?: true;
     /**
@@ -57,28 +58,28 @@ export interface Message extends Content {
 /** A change of a group. `user` is the user whom it is about. */
 export type Change = {
     user: string;
-} & ({
+} & (({
     change: 'created' | 'renamed';
     name: string;
-} | {
+} & OldChange<'created' | 'renamed'>) | ({
     change: 'invited' | 'added' | 'joined' | 'removed';
-}
+} & OldChange<'invited' | 'added' | 'joined' | 'removed'>)
 /** `owner`: the new owner, after the owner has left. */
- | {
+ | ({
     change: 'left';
     owner?: string;
-} | {
+} & OldChange<'left'>) | ({
     change: 'described';
     description: string;
-} | {
+} & OldChange<'described'>) | ({
     change: 'role';
     role: Role;
-} | {
+} & OldChange<'role'>) | ({
     change: 'policy';
     policy: Policy[];
-});
+} & OldChange<'policy'>));
 /** A change of a group, which is a message of its conversation. */
-export type Member = Change & {
+export type Member = Change & OldMember & {
     id: string;
     conversation: string;
     seq: number;
@@ -91,20 +92,22 @@ export type Member = Change & {
 };
 /** A part of a conversation's history. */
 export type Entry = Message | Member;
-/** A send that is durable on the server. */
-export type Sent = Target & {
+/** The place of a send in its conversation. */
+export type Committed = Target & OldCommitted & {
     id: string;
     conversation: string;
     seq: number;
     sent_at: number;
     durability?: 'guaranteed';
 };
+/** A send that is durable on the server. */
+export type Sent = Committed & OldSent;
 /** A send that the server has taken, but has not committed in its conversation. */
 export type Taken = Target & {
     id: string;
 };
 /** A refusal, with the code and the name of the protocol's section 11. */
-export interface Refusal {
+export interface Refusal extends OldRefusal {
     code: number;
     name: string;
     retryable: boolean;
@@ -126,13 +129,14 @@ export interface Flags {
 }
 /**
  * The start of a conversation's last message: a text, a message of another kind, or a change of a group. An encrypted
- * message has the kind 2.
+ * message has the kind 2 until this device has its text. `doubtful` is that of {@link Message}.
  */
 export type Last = {
     from: string;
     sent_at: number;
 } & ({
     text: string;
+    doubtful?: true;
 } | {
     text: null;
     kind: number;
@@ -145,7 +149,7 @@ export type Summary = ({
 } | {
     group: string;
     name: string;
-}) & Flags & {
+}) & Flags & OldSummary & {
     conversation: string;
     standing: 'member' | 'invited' | 'gone';
     /** The last message that the user may see. */
@@ -172,7 +176,7 @@ export interface Receipts {
         user: string;
     } & Marks)[];
 }
-export interface Group {
+export interface Group extends OldGroup {
     group: string;
     name: string;
     description: string;
@@ -191,18 +195,18 @@ export interface RosterItem {
     /** The message that made the user a member, or invited the user. */
     since: number;
 }
-export interface Settings {
+export interface Settings extends OldSettings {
     read_receipts: boolean;
     last_seen: 'everybody' | 'contacts' | 'nobody';
     typing: boolean;
 }
-export interface PresenceState {
+export interface PresenceState extends OldPresence {
     user: string;
     online: boolean;
     /** Null for a user who is online or does not show it. */
     last_seen: number | null;
 }
-export interface Device {
+export interface Device extends OldDevice {
     device: string;
     label: string | null;
     online: boolean;

@@ -29,6 +29,8 @@ export declare class Groups {
     /** Returns members and invited users, ascending by name. `next` is the `after` for the following ones. */
     roster(group: string, limit: number, after?: string): Promise<{
         items: RosterItem[];
+        /** @deprecated Use `items`. */
+        members: RosterItem[];
         next: string | null;
     }>;
 }

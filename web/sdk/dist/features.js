@@ -1,4 +1,5 @@
 /** Groups and presence. */
+import { addToGroup } from './deprecated.js';
 /** Groups and their administration. A change that was made already is no error. */
 export class Groups {
     #ask;
@@ -38,11 +39,12 @@ export class Groups {
         return this.#change('group_policy', { group, policy });
     }
     async get(group) {
-        return (await this.#ask('group', 'group', { group }));
+        return addToGroup((await this.#ask('group', 'group', { group })));
     }
     /** Returns members and invited users, ascending by name. `next` is the `after` for the following ones. */
-    roster(group, limit, after) {
-        return this.#ask('roster', 'roster', { group, limit, after });
+    async roster(group, limit, after) {
+        const roster = await this.#ask('roster', 'roster', { group, limit, after });
+        return { ...roster, members: roster.items };
     }
     async #change(command, fields) {
         await this.#ask('done', command, fields);

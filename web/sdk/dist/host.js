@@ -6,7 +6,7 @@ import { entryEvent } from './events.js';
 import { Machine, } from './machine.js';
 import { messageOf, outcomeEvent } from './types.js';
 /** Events of the moment that are dropped last. */
-const MAJOR = ['alarm', 'identity_changed', 'members_confirmed', 'approval_requested', 'send_waits'];
+const MAJOR = ['alarm', 'identity_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
 export class Host {
     #options;
     #driver;
@@ -179,8 +179,8 @@ export class Host {
     }
     #tellEvent(event, mark) {
         if ('send_waits' in event)
-            this.#waits.set(event.send_waits.outbox_number, event.send_waits);
-        if ('ready' in event)
+            this.#tellWait(event.send_waits, mark);
+        else if ('ready' in event)
             this.#change({ status: 'syncing', reason: null });
         else if ('synced' in event)
             this.#change({ status: 'live' });
@@ -192,6 +192,12 @@ export class Host {
             this.#tellOutcome(mark.number, event, mark);
         else
             this.#tellEntry(named(event), mark?.type === 'entries' ? mark.offset : undefined, mark);
+    }
+    #tellWait(given, mark) {
+        // Programs may rely on knowing all names.
+        const wait = given.name === 'old_server' ? { ...given, name: 'no_keys', old_server: true } : given;
+        this.#waits.set(wait.outbox_number, wait);
+        this.#queueEvent({ name: 'send_waits', value: wait }, undefined, mark);
     }
     /** Sends an event of an inbox entry to the tabs, unless they have it. Events of the moment have no offset. */
     #tellEntry(event, offset, mark) {

@@ -3,6 +3,7 @@ import { type Handler } from './emitter.js';
 import { Encryption, type EncryptionOptions } from './encryption.js';
 import { Groups, Presence } from './features.js';
 import type { Entry } from './events.js';
+import { type NoticeTypes } from './notices.js';
 import type { OpenSocket } from './transport.js';
 import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outcome, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
 export interface Options {
@@ -16,6 +17,8 @@ export interface Options {
     /**
      * Messages are encrypted end to end unless this is `false`. Such a client writes plain text, and can neither read nor write
      * in encrypted conversations. Among tabs, the option of the one that holds the connection counts.
+     *
+     * A device whose database is from release 0.1 stays in plain text until it is once given options, if only `{}`.
      */
     encryption?: EncryptionOptions | false;
     /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
@@ -54,6 +57,8 @@ export declare class Iris {
     /**
      * Opens the local database, connects, and reconnects until {@link close}. Resolves without waiting for the server.
      * Several tabs may have a client of the same user and device. They share one connection.
+     *
+     * The database of an earlier release is converted. One of a newer version is left as it is, and the error is `unsupported`.
      */
     static connect(options: Options): Promise<Iris>;
     /**
@@ -73,10 +78,12 @@ export declare class Iris {
     get state(): State;
     /** Calls the handler for each event of that name, until the returned function is called. */
     on<Name extends EventName>(name: Name, handler: Handler<Name>): () => void;
+    /** Calls the handler for each notice of that name, until the returned function is called. */
+    onNotice<Name extends keyof NoticeTypes>(name: Name, handler: (notice: NoticeTypes[Name]) => void): () => void;
     /** Iterates over all events from now on. An event counts as processed when the next one is requested. */
     events(): AsyncIterableIterator<NamedEvent>;
     /** Sends a message, connected or not. When it resolves the message is in the local database. */
-    send(message: NewMessage): Promise<Sending>;
+    send(given: NewMessage): Promise<Sending>;
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     outbox(): Promise<Outgoing[]>;
     /** Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send. */
@@ -92,7 +99,7 @@ export declare class Iris {
     history(of: With, question?: HistoryQuestion): AsyncGenerator<Page, void>;
     /** Returns the newest messages before a `seq` that this device has stored, ascending. Does not ask the server. */
     stored(conversation: string, before?: number, limit?: number): Promise<Entry[]>;
-    /** Returns all conversations, ascending by id. */
+    /** Returns all conversations, ascending by id. Previews of encrypted messages can be missing until the state is `live`. */
     conversations(): Promise<Summary[]>;
     /**
      * Marks everything up to this message as read, on all of the user's devices. The mark is kept until the server has it,

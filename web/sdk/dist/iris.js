@@ -1,12 +1,15 @@
 /** The client of an application. */
 import { Database, deleteDatabase, devicesOf } from './database.js';
+import * as old from './deprecated.js';
 import { Emitter } from './emitter.js';
 import { Encryption } from './encryption.js';
 import { IrisError } from './error.js';
 import { Groups, Presence } from './features.js';
 import { takeOver } from './former.js';
 import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX } from './limits.js';
-import { loadMachine, machineCommands } from './machine.js';
+import { loadMachine } from './machine.js';
+import { Notices } from './notices.js';
+import { withPreview } from './previews.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
 import { messageOf, outcomeEvent } from './types.js';
@@ -21,7 +24,7 @@ export class Iris {
     encryption;
     /** The user's devices. */
     devices = {
-        list: async () => (await this.#ask('devices', 'devices', {})).items,
+        list: async () => (await this.#ask('devices', 'devices', {})).items.map(old.addToDevice),
         /** Gives a device a label for people: 1 to 64 bytes without control characters. */
         rename: async (device, label) => {
             await this.#ask('done', 'device_rename', { device, name: label });
@@ -33,6 +36,7 @@ export class Iris {
     };
     #database;
     #emitter = new Emitter();
+    #notices = new Notices();
     #tab;
     #commands;
     #waiting = new Map();
@@ -44,26 +48,27 @@ export class Iris {
         this.user = user;
         this.device = device;
         this.#database = database;
-        this.#commands = machineCommands();
+        this.#commands = old.machineCommands();
         this.groups = new Groups((event, command, fields) => this.#ask(event, command, fields));
         this.presence = new Presence((event, command, fields) => this.#ask(event, command, fields), (users, group) => this.#presenceOf(users, group));
-        this.encryption = new Encryption((event, command, fields) => this.#ask(event, command, fields), () => this.#tab.call('waits', {}));
-        this.#wantsPersistence = options.encryption !== false;
+        const encryption = options.encryption ?? (database.heritage.isPlain ? false : {});
+        this.encryption = new Encryption((event, command, fields) => this.#ask(event, command, fields), () => this.#tab.call('waits', {}), encryption !== false);
+        this.#wantsPersistence = encryption !== false;
         this.#emitter.on('sent', (sent) => this.#settle(sent.number, { sent }));
         this.#emitter.on('accepted', (accepted) => this.#settle(accepted.number, { accepted }));
         this.#emitter.on('error', (error) => this.#settle(error.number, { error }));
-        const locks = options.locks === undefined ? globalThis.navigator?.locks : options.locks;
+        const locks = locksOf(options);
         this.#factory = options.indexedDB ?? indexedDB;
-        this.#locks = locks ?? undefined;
+        this.#locks = locks;
         this.#tab = new Tab({
             ...options,
             database,
-            encryption: options.encryption ?? {},
-            locks: locks ?? undefined,
-            channel: locks ? new BroadcastChannel(`iris:${user}:${device}`) : undefined,
+            encryption,
+            locks,
+            channel: locks ? new BroadcastChannel(database.heritage.tabs) : undefined,
             openSocket: options.openSocket ?? ((url) => new WebSocket(url)),
             ticker: options.ticker ?? new URL('./ticker.js', import.meta.url),
-            emit: (event) => this.#emitter.emit(event),
+            emit: (event) => this.#emit(event),
             leaderChanged: () => void this.#lookUp(),
         });
         this.#leave = onReturn(() => void this.#tab.call('nudge', {}).catch(() => undefined));
@@ -71,10 +76,14 @@ export class Iris {
     /**
      * Opens the local database, connects, and reconnects until {@link close}. Resolves without waiting for the server.
      * Several tabs may have a client of the same user and device. They share one connection.
+     *
+     * The database of an earlier release is converted. One of a newer version is left as it is, and the error is `unsupported`.
      */
     static async connect(options) {
         await loadMachine(options.wasm);
-        const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device);
+        const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options));
+        if (options.encryption)
+            await database.endPlain();
         return new Iris(options.user, options.device, options, database);
     }
     /**
@@ -117,12 +126,17 @@ export class Iris {
     on(name, handler) {
         return this.#emitter.on(name, handler);
     }
+    /** Calls the handler for each notice of that name, until the returned function is called. */
+    onNotice(name, handler) {
+        return this.#notices.on(name, handler);
+    }
     /** Iterates over all events from now on. An event counts as processed when the next one is requested. */
     events() {
         return this.#emitter.iterate();
     }
     /** Sends a message, connected or not. When it resolves the message is in the local database. */
-    async send(message) {
+    async send(given) {
+        const message = old.fromOldMessage(given);
         const { text, ref } = message;
         const key = crypto.randomUUID();
         if (ref !== undefined && encoder.encode(JSON.stringify(ref)).length > REFERENCE_BYTES_MAX) {
@@ -140,7 +154,7 @@ export class Iris {
             ...unsent.map((send) => ({ ...messageOf(send), number: send.number, queued: send.queued ?? false, failed: null })),
             ...failed.map(({ unsent: send, refusal }) => ({ ...messageOf(send), number: send.number, queued: false, failed: refusal })),
         ];
-        return all.sort((one, other) => one.number - other.number);
+        return all.sort((one, other) => one.number - other.number).map(old.addToOutgoing);
     }
     /** Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send. */
     resend(number) {
@@ -155,7 +169,7 @@ export class Iris {
         const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);
         const events = await this.#events('history', { ...of, ...question, limit });
         const entries = await Promise.all(events.flatMap(entriesOf).map((entry) => this.#withStoredText(entry)));
-        return { entries, more: fieldsOf('history_end', events).more };
+        return old.addToPage({ entries, more: fieldsOf('history_end', events).more });
     }
     /**
      * Reads pages of history: from the newest or from `before` back, or forward from `after`. Each page ascends. `limit`
@@ -177,12 +191,13 @@ export class Iris {
         }
     }
     /** Returns the newest messages before a `seq` that this device has stored, ascending. Does not ask the server. */
-    stored(conversation, before = Number.MAX_SAFE_INTEGER, limit = PAGE_ITEMS_MAX) {
-        return this.#database.messages(conversation, before, limit);
+    async stored(conversation, before = Number.MAX_SAFE_INTEGER, limit = PAGE_ITEMS_MAX) {
+        return (await this.#database.messages(conversation, before, limit)).map(old.addToEntry);
     }
-    /** Returns all conversations, ascending by id. */
+    /** Returns all conversations, ascending by id. Previews of encrypted messages can be missing until the state is `live`. */
     async conversations() {
-        return (await this.#ask('conversations', 'conversations', {})).items;
+        const { items } = await this.#ask('conversations', 'conversations', {});
+        return Promise.all(items.map(async (item) => old.addToSummary(await withPreview(item, this.#database))));
     }
     /**
      * Marks everything up to this message as read, on all of the user's devices. The mark is kept until the server has it,
@@ -210,12 +225,12 @@ export class Iris {
     async unblock(user) {
         await this.#ask('done', 'unblock', { user });
     }
-    settings() {
-        return this.#ask('settings', 'settings', {});
+    async settings() {
+        return old.addToSettings(await this.#ask('settings', 'settings', {}));
     }
     /** Changes some settings. Those that are left out stay. */
     async changeSettings(change) {
-        await this.#ask('done', 'settings', change);
+        await this.#ask('done', 'settings', old.fromOldSettings(change));
     }
     /**
      * Waits until everything is sent, at most `deadlineMs`, and closes the connection and the database. Other tabs continue.
@@ -227,6 +242,12 @@ export class Iris {
         this.#emitter.end();
         this.#database.close();
         return unsettled;
+    }
+    async #emit(event) {
+        if (this.#notices.deliver(event))
+            return;
+        for (const each of old.withOldEvents(event))
+            await this.#emitter.emit(each);
     }
     /** Asks the browser not to delete the keys when space is short. Some ask the user, so it waits for the first message. */
     #askForPersistence() {
@@ -256,7 +277,7 @@ export class Iris {
     }
     async #presenceOf(users, group) {
         const events = await this.#events('presence', { users, group });
-        return events.flatMap((event) => ('presence' in event ? event.presence : []));
+        return events.flatMap((event) => ('presence' in event ? old.addToPresence(event.presence) : []));
     }
     #done(number, key) {
         return new Promise((resolve) => {
@@ -266,7 +287,7 @@ export class Iris {
         });
     }
     #settle(number, outcome) {
-        this.#waiting.get(number)?.resolve(outcome);
+        this.#waiting.get(number)?.resolve(old.addToOutcome(outcome));
         this.#waiting.delete(number);
     }
     /** Looks up the outcomes that this tab waits for. A former leader may not have reported them. */
@@ -281,6 +302,9 @@ export class Iris {
         const event = outcomeEvent(known.number, known.outcome);
         this.#settle(number, { [event.name]: event.value });
     }
+}
+function locksOf({ locks }) {
+    return locks === undefined ? globalThis.navigator?.locks : (locks ?? undefined);
 }
 /** Returns the fields of the event of that name. */
 function fieldsOf(name, events) {

@@ -23,6 +23,8 @@ export const PASSING_EVENTS_MAX = 256;
 export const REFERENCE_BYTES_MAX = 900;
 /** Entries of one page of history, as the protocol says. */
 export const PAGE_ITEMS_MAX = 256;
+/** Bytes of the start of a text in the list of conversations, as the protocol says. */
+export const PREVIEW_BYTES_MAX = 160;
 /** Sends whose key and outcome are remembered after they are settled. */
 export const SETTLED_KEYS_MAX = 1_024;
 /** Outcomes that a tab remembers to have told. */
@@ -31,3 +33,7 @@ export const TOLD_OUTCOMES_MAX = 4_096;
 export const ITERATOR_EVENTS_MAX = 4_096;
 /** Calls of one tab that wait for their answers. */
 export const CALLS_MAX = 1_024;
+/** Rows that the conversion of an earlier layout has in memory at once. */
+export const CONVERSION_ROWS_MAX = 512;
+/** Milliseconds for which a tab of an earlier release is expected to answer after the conversion. */
+export const OLD_TAB_MS_MAX = 10_000;

@@ -4,8 +4,9 @@
  * The shapes are those of `crates/client-web/src/output.rs` and `rows.rs`, around the events of `events.ts`.
  * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
  */
-import type { EncryptionOptions } from './encryption.js';
+import type { EncryptionOptions, SendWaits } from './encryption.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
+import type { CannotRead } from './notices.js';
 /** Kept with a send. */
 export interface SendReference {
     /** Names the send for its tab, so that a send that is asked for twice is still sent once. */
@@ -13,7 +14,15 @@ export interface SendReference {
     /** The application's own data. */
     ref?: unknown;
 }
-export type MachineEvent = JsonEvent<SendReference>;
+/** A send that waits because the server cannot encrypt. */
+export type OldServerWaits = Target & Pick<SendWaits, 'outbox_number' | 'reason'> & {
+    name: 'old_server';
+};
+export type MachineEvent = JsonEvent<SendReference> | {
+    send_waits: OldServerWaits;
+} | {
+    cannot_read: CannotRead;
+};
 /** An unsettled send. */
 export type Unsent = Target & Content & {
     number: number;

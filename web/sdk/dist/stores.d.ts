@@ -1,7 +1,6 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
 import { type Entry, type Failed, type With } from './events.js';
 import type { KeyOperation, MachineEvent, MessageName, Outcome, StoreOperation, Undelivered, Unsent } from './machine.js';
-export declare const LAYOUT = 4;
 /** A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. */
 export type StoredEntry = Entry & {
     offset?: number;
@@ -24,12 +23,10 @@ export interface KnownSend {
     outcome: Outcome | null;
 }
 export declare const STORES: readonly ['counters', 'unsent', 'settled', 'messages', 'targets', 'readMarks', 'waiting', 'failed', 'sends', 
-/** Ids of messages from before the server was restored to an earlier state, and the decrypted ones by `keptKey`. */
+/** Messages from before the server was restored to an earlier state: all by `formerKey`, and the decrypted ones by `keptKey`. */
 'former', 
 /** The machine's keys by their names, encrypted. */
 'keys'];
-/** Brings a database from the layout `from` to the present one. A new database has the layout 0. */
-export declare function upgrade(engine: IDBDatabase, from: number): void;
 export declare function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | {
     type: 'find_kept';
 }>): void;

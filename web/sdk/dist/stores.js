@@ -1,9 +1,6 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
 import { withOf } from './events.js';
 import { SETTLED_KEYS_MAX } from './limits.js';
-export const LAYOUT = 4;
-/** The first layout that was released. */
-const FIRST_LAYOUT = 3;
 export const STORES = [
     'counters',
     'unsent',
@@ -14,32 +11,11 @@ export const STORES = [
     'waiting',
     'failed',
     'sends',
-    /** Ids of messages from before the server was restored to an earlier state, and the decrypted ones by `keptKey`. */
+    /** Messages from before the server was restored to an earlier state: all by `formerKey`, and the decrypted ones by `keptKey`. */
     'former',
     /** The machine's keys by their names, encrypted. */
     'keys',
 ];
-/** Brings a database from the layout `from` to the present one. A new database has the layout 0. */
-export function upgrade(engine, from) {
-    if (from < FIRST_LAYOUT)
-        create(engine);
-    engine.createObjectStore('keys');
-}
-function create(engine) {
-    // Stores of another layout, which was never released.
-    for (const name of [...engine.objectStoreNames])
-        engine.deleteObjectStore(name);
-    engine.createObjectStore('counters');
-    engine.createObjectStore('unsent', { keyPath: 'number' });
-    engine.createObjectStore('settled', { keyPath: 'number' });
-    engine.createObjectStore('messages', { keyPath: ['conversation', 'seq'] }).createIndex('offset', 'offset');
-    engine.createObjectStore('former');
-    engine.createObjectStore('targets');
-    engine.createObjectStore('readMarks');
-    engine.createObjectStore('waiting', { keyPath: 'offset' });
-    engine.createObjectStore('failed', { keyPath: 'unsent.number' });
-    engine.createObjectStore('sends', { keyPath: 'number' }).createIndex('key', 'key');
-}
 export function applyOne(transaction, operation) {
     const store = (name) => transaction.objectStore(name);
     switch (operation.type) {
@@ -130,7 +106,7 @@ function startOver(transaction, at) {
         dropMessages(transaction);
     };
 }
-/** Drops all messages, but keeps their ids and those that can be decrypted ones. */
+/** Drops all messages, but keeps their names and those that can be decrypted ones. */
 function dropMessages(transaction) {
     const [messages, former] = [transaction.objectStore('messages'), transaction.objectStore('former')];
     const request = messages.openCursor();
@@ -138,7 +114,7 @@ function dropMessages(transaction) {
         const cursor = request.result;
         if (cursor) {
             const entry = plain(cursor.value);
-            former.put(true, entry.id);
+            former.put(true, formerKey(entry));
             if (!('change' in entry) && !entry.unreadable && (entry.encrypted || entry.text === undefined))
                 former.put(entry, keptKey(entry));
             cursor.continue();
@@ -152,14 +128,21 @@ function dropMessages(transaction) {
 export function keptKey({ conversation, id, from }) {
     return [conversation, id, from];
 }
+/** Returns the key in `former` that says that a message was received. Versions up to 0.2 used the id alone. */
+function formerKey(entry) {
+    return `${entry.conversation} ${entry.id} ${'change' in entry ? entry.by : entry.from}`;
+}
 /** Removes a message from those that wait for the application if it was received before the server was restored. */
 export function skipFormer(transaction, { offset, event }, repeated) {
     const entry = entryOf(event);
     if (!entry)
         return;
-    const request = transaction.objectStore('former').getKey(entry.id);
-    request.onsuccess = () => {
-        if (request.result === undefined)
+    const former = transaction.objectStore('former');
+    const byId = former.getKey(entry.id);
+    const byName = former.getKey(formerKey(entry));
+    // The requests of a transaction finish in their order.
+    byName.onsuccess = () => {
+        if (byName.result === undefined && byId.result === undefined)
             return;
         repeated.push(offset);
         transaction.objectStore('waiting').delete(offset);

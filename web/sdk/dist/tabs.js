@@ -25,7 +25,7 @@ export class Tab {
     #led = Promise.resolve();
     constructor(options) {
         this.#options = options;
-        const { channel, locks, user, device } = options;
+        const { channel, locks, database } = options;
         if (channel)
             channel.onmessage = ({ data }) => this.#hear(data);
         this.#say({ kind: 'join' });
@@ -33,7 +33,7 @@ export class Tab {
             this.#led = this.#lead();
             return;
         }
-        const name = `iris:${user}:${device}`;
+        const name = database.heritage.tabs;
         this.#led = locks.request(name, { signal: this.#leaving.signal }, () => this.#lead()).catch((error) => {
             // The tab was closed before it was its turn.
             if (!this.#leaving.signal.aborted)

@@ -1,32 +1,35 @@
 /** What applications see beside the events of `docs/chat-json.md`. */
+import type { OldEvents, OldNewMessage, OldOutcome, OldOutgoing, OldPage } from './deprecated.js';
 import type { EncryptionEvents, EncryptionStatus } from './encryption.js';
-import type { Content, Durability, Entry, Failed, JsonEvents, Refusal, Sent, Taken, Target } from './events.js';
+import type { Committed, Content, Durability, Entry, Failed, JsonEvents, Refusal, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
 import type { Outcome as StoredOutcome, Unsent } from './machine.js';
 export type { Alarm, Contact, ConversationEncryption, DeviceKeys, EncryptionOptions, EncryptionStatus, EncryptionSummary, SendWaits, Trust, } from './encryption.js';
 export type { Change, Content, Device, Durability, Entry, Failed, Flags, Group, Last, Marks, Member, Message, Policy, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Taken, Target, With, } from './events.js';
-/** A message to send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
-export type NewMessage = Target & Content & {
+/** The fields of a send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
+type Send = Target & Content & {
     durability?: Durability;
     ref?: unknown;
 };
+/** A message to send. */
+export type NewMessage = Send & OldNewMessage;
 /** A send that waits for the server, or that has failed. `failed` is null while it waits. */
-export type Outgoing = NewMessage & {
+export type Outgoing = Send & OldOutgoing & {
     number: number;
     /** The server has the message, which waits for another region. */
     queued: boolean;
     failed: Refusal | null;
 };
 /** The outcome of a send: a `sent`, an `accepted` or an `error` event. */
-export type Outcome = {
+export type Outcome = ({
     sent: Events['sent'];
 } | {
     accepted: Events['accepted'];
 } | {
     error: Events['error'];
-};
+}) & OldOutcome;
 /** A part of a conversation, ascending by `seq`. */
-export interface Page {
+export interface Page extends OldPage {
     entries: Entry[];
     /** There are further entries in the direction asked for. */
     more: boolean;
@@ -51,7 +54,7 @@ export type Status =
  | 'closed';
 export interface State {
     status: Status;
-    /** Reason why it is stopped, or why the last attempt failed. */
+    /** Reason why it is stopped, or why the last attempt failed. While connected, `unknown_opcode` says that the server cannot encrypt. */
     reason: PlainError | null;
     /** This tab holds the connection. */
     leads: boolean;
@@ -61,7 +64,8 @@ export interface State {
 /** Events that have the same name and fields in `docs/chat-json.md`. */
 type SharedEvents = Pick<JsonEvents, 'message' | 'decrypted' | 'member' | 'conversation' | 'receipt' | 'group_receipt' | 'presence' | 'typing' | 'settings' | 'gap' | 'restored'>;
 /** Events for the application, by name. `number` is that of a send in the outbox. */
-export interface Events extends SharedEvents, EncryptionEvents {
+export interface Events extends SharedEvents, EncryptionEvents, OldEvents {
+    conversation: OldEvents['conversation'];
     /** A message is in the outbox, sent by this tab or another one. */
     stored: Outgoing;
     /** The server has a message, which waits for another region. It stays in the outbox until `sent` or `error`. */
@@ -74,7 +78,7 @@ export interface Events extends SharedEvents, EncryptionEvents {
         ref?: unknown;
     };
     /** A message is durable on the server. */
-    sent: Sent & {
+    sent: Committed & {
         number: number;
         ref?: unknown;
     };

@@ -9,8 +9,10 @@
 import { IrisError } from './error.js';
 import type { Entry, With } from './events.js';
 import { decryptKey, encryptKey, makeStorageKey, type StoredKey } from './keys.js';
+import { openEngine, readHeritage, type Heritage } from './layouts.js';
 import type { Recognised, Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
-import { applyOne, eventOf, keptKey, LAYOUT, plain, skipFormer, STORES, upgrade, withFrom } from './stores.js';
+import { answer } from './requests.js';
+import { applyOne, eventOf, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
 import type { FailedSend, KnownSend, StoredEntry, Waiting } from './stores.js';
 
 /** The right to write. Each tab that begins to lead takes the next number. */
@@ -25,17 +27,26 @@ export class Database {
   #hasFormer = true;
   #leadership: Leadership | undefined;
 
-  private constructor(engine: IDBDatabase) {
+  private constructor(
+    engine: IDBDatabase,
+    readonly heritage: Heritage,
+  ) {
     this.#engine = engine;
-    // Lets another version of the SDK change the layout.
-    engine.onversionchange = () => engine.close();
   }
 
-  /** Opens the database of a device, or creates it. */
-  static async open(factory: IDBFactory, user: string, device: string): Promise<Database> {
-    const opening = factory.open(databaseName(user, device), LAYOUT);
-    opening.onupgradeneeded = ({ oldVersion }) => upgrade(opening.result, oldVersion);
-    return new Database(await answer(opening));
+  /** Opens the database of a device. Creates it, or converts one of an earlier release. */
+  static async open(factory: IDBFactory, user: string, device: string, locks?: LockManager): Promise<Database> {
+    const engine = await openEngine(factory, databaseName(user, device), user, locks);
+    return new Database(engine, await readHeritage(engine));
+  }
+
+  /** Records that a device from before encryption encrypts from now on. Any tab may do so. */
+  async endPlain(): Promise<void> {
+    if (!this.heritage.isPlain) return;
+    this.heritage.isPlain = false;
+    const transaction = this.#transaction(['counters'], 'readwrite');
+    transaction.objectStore('counters').put(this.heritage, 'heritage');
+    await completion(transaction);
   }
 
   /** Makes this tab the only one that can write, and returns the contents for its machine. */
@@ -267,13 +278,6 @@ export function deleteDatabase(factory: IDBFactory, user: string, device: string
 async function entries<T>(store: IDBObjectStore): Promise<[string, T][]> {
   const [keys, values] = await Promise.all([answer(store.getAllKeys()), answer<T[]>(store.getAll())]);
   return values.map((value, at) => [String(keys[at]), value]);
-}
-
-function answer<T>(request: IDBRequest<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(new IrisError('database_failed', request.error?.message ?? 'failed'));
-  });
 }
 
 function eachBackwards(

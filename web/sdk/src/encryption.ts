@@ -93,6 +93,8 @@ export type SendWaits = Target & {
   name: 'no_keys' | 'identity_changed' | 'not_approved' | 'not_admitted' | 'unconfirmed';
   reason: string;
   user?: string;
+  /** With `no_keys` and no `user`: the server is too old to encrypt. */
+  old_server?: true;
 };
 
 /** Events about encryption that come without a question. None of them is delivered again after a restart. */
@@ -127,8 +129,11 @@ export interface EncryptionAnswers {
 export class Encryption {
   readonly #ask: Ask;
   readonly #waits: () => Promise<SendWaits[]>;
+  /** False for a client that writes plain text: see the option `encryption`. */
+  readonly isOn: boolean;
 
-  constructor(ask: Ask, waits: () => Promise<SendWaits[]>) {
+  constructor(ask: Ask, waits: () => Promise<SendWaits[]>, isOn = true) {
+    this.isOn = isOn;
     this.#ask = ask;
     this.#waits = waits;
   }
@@ -207,7 +212,10 @@ export class Encryption {
     return this.#ask('conversation_encryption', 'conversation_encryption', { ...of });
   }
 
-  /** Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. */
+  /**
+   * Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. Withdrawing also
+   * lets the encryption of a group begin without the members who cannot read it.
+   */
   allowPlain(of: With, on: boolean): Promise<void> {
     return this.#change('allow_plain', { ...of, on });
   }

@@ -3,6 +3,7 @@
  * name. Times are milliseconds since 1970 by the server's clock.
  */
 
+import type { OldChange, OldCommitted, OldDevice, OldEntry, OldGroup, OldMember, OldPresence, OldRefusal, OldSent, OldSettings, OldSummary } from './deprecated.js';
 import type { EncryptionAnswers, EncryptionEvents } from './encryption.js';
 
 export type Role = 'owner' | 'admin' | 'member';
@@ -34,7 +35,7 @@ export interface Content {
 }
 
 /** A message of a conversation. */
-export interface Message extends Content {
+export interface Message extends Content, OldEntry {
   /** The text was encrypted end to end, and a device of its author has signed it. */
   encrypted?: true;
   /**
@@ -64,17 +65,17 @@ export interface Message extends Content {
 
 /** A change of a group. `user` is the user whom it is about. */
 export type Change = { user: string } & (
-  | { change: 'created' | 'renamed'; name: string }
-  | { change: 'invited' | 'added' | 'joined' | 'removed' }
+  | ({ change: 'created' | 'renamed'; name: string } & OldChange<'created' | 'renamed'>)
+  | ({ change: 'invited' | 'added' | 'joined' | 'removed' } & OldChange<'invited' | 'added' | 'joined' | 'removed'>)
   /** `owner`: the new owner, after the owner has left. */
-  | { change: 'left'; owner?: string }
-  | { change: 'described'; description: string }
-  | { change: 'role'; role: Role }
-  | { change: 'policy'; policy: Policy[] }
+  | ({ change: 'left'; owner?: string } & OldChange<'left'>)
+  | ({ change: 'described'; description: string } & OldChange<'described'>)
+  | ({ change: 'role'; role: Role } & OldChange<'role'>)
+  | ({ change: 'policy'; policy: Policy[] } & OldChange<'policy'>)
 );
 
 /** A change of a group, which is a message of its conversation. */
-export type Member = Change & {
+export type Member = Change & OldMember & {
   id: string;
   conversation: string;
   seq: number;
@@ -89,14 +90,17 @@ export type Member = Change & {
 /** A part of a conversation's history. */
 export type Entry = Message | Member;
 
+/** The place of a send in its conversation. */
+export type Committed = Target & OldCommitted & { id: string; conversation: string; seq: number; sent_at: number; durability?: 'guaranteed' };
+
 /** A send that is durable on the server. */
-export type Sent = Target & { id: string; conversation: string; seq: number; sent_at: number; durability?: 'guaranteed' };
+export type Sent = Committed & OldSent;
 
 /** A send that the server has taken, but has not committed in its conversation. */
 export type Taken = Target & { id: string };
 
 /** A refusal, with the code and the name of the protocol's section 11. */
-export interface Refusal {
+export interface Refusal extends OldRefusal {
   code: number;
   name: string;
   retryable: boolean;
@@ -119,17 +123,18 @@ export interface Flags {
 
 /**
  * The start of a conversation's last message: a text, a message of another kind, or a change of a group. An encrypted
- * message has the kind 2.
+ * message has the kind 2 until this device has its text. `doubtful` is that of {@link Message}.
  */
 export type Last = { from: string; sent_at: number } & (
-  | { text: string }
+  | { text: string; doubtful?: true }
   | { text: null; kind: number }
   | ({ text: null } & Change)
 );
 
 /** A row of the list of conversations. A direct conversation has `with`, a group `group` and `name`. */
 export type Summary = ({ with: string } | { group: string; name: string }) &
-  Flags & {
+  Flags &
+  OldSummary & {
     conversation: string;
     standing: 'member' | 'invited' | 'gone';
     /** The last message that the user may see. */
@@ -157,7 +162,7 @@ export interface Receipts {
   by: ({ user: string } & Marks)[];
 }
 
-export interface Group {
+export interface Group extends OldGroup {
   group: string;
   name: string;
   description: string;
@@ -178,20 +183,20 @@ export interface RosterItem {
   since: number;
 }
 
-export interface Settings {
+export interface Settings extends OldSettings {
   read_receipts: boolean;
   last_seen: 'everybody' | 'contacts' | 'nobody';
   typing: boolean;
 }
 
-export interface PresenceState {
+export interface PresenceState extends OldPresence {
   user: string;
   online: boolean;
   /** Null for a user who is online or does not show it. */
   last_seen: number | null;
 }
 
-export interface Device {
+export interface Device extends OldDevice {
   device: string;
   label: string | null;
   online: boolean;

@@ -1,5 +1,6 @@
 /** Groups and presence. */
 
+import { addToGroup } from './deprecated.js';
 import type { Group, JsonEvents, Policy, PresenceState, Role, RosterItem } from './events.js';
 
 /** Runs a command and returns the fields of the event that answers it. */
@@ -68,12 +69,22 @@ export class Groups {
   }
 
   async get(group: string): Promise<Group> {
-    return (await this.#ask('group', 'group', { group })) as Group;
+    return addToGroup((await this.#ask('group', 'group', { group })) as Group);
   }
 
   /** Returns members and invited users, ascending by name. `next` is the `after` for the following ones. */
-  roster(group: string, limit: number, after?: string): Promise<{ items: RosterItem[]; next: string | null }> {
-    return this.#ask('roster', 'roster', { group, limit, after });
+  async roster(
+    group: string,
+    limit: number,
+    after?: string,
+  ): Promise<{
+    items: RosterItem[];
+    /** @deprecated Use `items`. */
+    members: RosterItem[];
+    next: string | null;
+  }> {
+    const roster = await this.#ask('roster', 'roster', { group, limit, after });
+    return { ...roster, members: roster.items };
   }
 
   async #change(command: string, fields: Record<string, unknown>): Promise<void> {

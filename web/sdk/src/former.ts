@@ -21,15 +21,16 @@ export async function takeOver({ factory, locks, user, device, send }: FormerOpt
   if (!locks) return;
   const former = (await devicesOf(factory, user)).filter((name) => name !== device);
   for (const name of former) {
+    const database = await Database.open(factory, user, name, locks);
     // A tab that still runs as that device sends for itself.
-    await locks.request(`iris:${user}:${name}`, { ifAvailable: true }, async (lock) => {
+    const handOver = locks.request(database.heritage.tabs, { ifAvailable: true }, async (lock) => {
       if (!lock) return;
-      const database = await Database.open(factory, user, name);
       const failed = (await database.failed()).map(({ unsent }) => ({ ...unsent, id: null }));
       for (const unsent of [...(await database.unsent()), ...failed]) await send(asCall(unsent, name));
       database.close();
       await deleteDatabase(factory, user, name);
     });
+    await handOver.finally(() => database.close());
   }
 }
 

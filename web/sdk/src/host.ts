@@ -11,6 +11,7 @@ import {
   type EventsOutput,
   type MachineEvent,
   type Mark,
+  type OldServerWaits,
   type Outcome,
   type Report,
 } from './machine.js';
@@ -70,7 +71,7 @@ interface Queued {
 }
 
 /** Events of the moment that are dropped last. */
-const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'members_confirmed', 'approval_requested', 'send_waits'];
+const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
 
 export class Host {
   readonly #options: HostOptions;
@@ -244,13 +245,20 @@ export class Host {
   }
 
   #tellEvent(event: MachineEvent, mark: Mark | null): void {
-    if ('send_waits' in event) this.#waits.set(event.send_waits.outbox_number, event.send_waits);
-    if ('ready' in event) this.#change({ status: 'syncing', reason: null });
+    if ('send_waits' in event) this.#tellWait(event.send_waits, mark);
+    else if ('ready' in event) this.#change({ status: 'syncing', reason: null });
     else if ('synced' in event) this.#change({ status: 'live' });
     else if ('disconnected' in event) this.#change({ status: 'connecting' });
     else if ('encryption' in event) this.#change({ encryption: event.encryption });
     else if (mark?.type === 'send') this.#tellOutcome(mark.number, event as Outcome, mark);
     else this.#tellEntry(named(event), mark?.type === 'entries' ? mark.offset : undefined, mark);
+  }
+
+  #tellWait(given: SendWaits | OldServerWaits, mark: Mark | null): void {
+    // Programs may rely on knowing all names.
+    const wait: SendWaits = given.name === 'old_server' ? { ...given, name: 'no_keys', old_server: true } : given;
+    this.#waits.set(wait.outbox_number, wait);
+    this.#queueEvent({ name: 'send_waits', value: wait }, undefined, mark);
   }
 
   /** Sends an event of an inbox entry to the tabs, unless they have it. Events of the moment have no offset. */

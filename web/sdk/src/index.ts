@@ -14,6 +14,8 @@
  *
  * - Messages are encrypted end to end, unless the option `encryption` is `false`. A user's first device needs nothing for
  *   that. A further one waits until it is approved: see `iris.state.encryption` and `iris.encryption`.
+ * - Nothing falls back to plain text by itself. If the server or a recipient cannot encrypt, a send waits with the event
+ *   `send_waits`, until they can or `iris.encryption.allowPlain` is called.
  * - A send that resolved is in the local database. It is tried with the same id until the server has answered for good,
  *   over reconnects and reloads.
  * - A message is stored before it is acknowledged to the server. The application gets it once, and has processed it when
@@ -24,10 +26,12 @@
  *   also when the tab that holds the connection is closed.
  */
 
+export { machineCommands, outgoing, type Body, type Peer, type Reader } from './deprecated.js';
 export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';
 export type { Groups, NewGroup, Presence } from './features.js';
 export { Iris, type Options, type Sending } from './iris.js';
-export { loadMachine, machineCommands } from './machine.js';
+export { loadMachine } from './machine.js';
+export type { CannotRead, NoticeTypes } from './notices.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';

@@ -1,6 +1,7 @@
 /** The client of an application. */
 
 import { Database, deleteDatabase, devicesOf } from './database.js';
+import * as old from './deprecated.js';
 import { Emitter, type Handler } from './emitter.js';
 import { Encryption, type EncryptionOptions } from './encryption.js';
 import { IrisError } from './error.js';
@@ -9,7 +10,9 @@ import { takeOver } from './former.js';
 import type { Calls } from './host.js';
 import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX } from './limits.js';
 import type { Entry, JsonEvents, PresenceState } from './events.js';
-import { loadMachine, machineCommands, type MachineEvent } from './machine.js';
+import { loadMachine, type MachineEvent } from './machine.js';
+import { Notices, type NoticeTypes } from './notices.js';
+import { withPreview } from './previews.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
 import type { OpenSocket, SocketLike } from './transport.js';
@@ -42,6 +45,8 @@ export interface Options {
   /**
    * Messages are encrypted end to end unless this is `false`. Such a client writes plain text, and can neither read nor write
    * in encrypted conversations. Among tabs, the option of the one that holds the connection counts.
+   *
+   * A device whose database is from release 0.1 stays in plain text until it is once given options, if only `{}`.
    */
   encryption?: EncryptionOptions | false;
   /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
@@ -76,7 +81,7 @@ export class Iris {
   readonly encryption: Encryption;
   /** The user's devices. */
   readonly devices = {
-    list: async (): Promise<Device[]> => (await this.#ask('devices', 'devices', {})).items,
+    list: async (): Promise<Device[]> => (await this.#ask('devices', 'devices', {})).items.map(old.addToDevice),
     /** Gives a device a label for people: 1 to 64 bytes without control characters. */
     rename: async (device: string, label: string): Promise<void> => {
       await this.#ask('done', 'device_rename', { device, name: label });
@@ -89,6 +94,7 @@ export class Iris {
 
   readonly #database: Database;
   readonly #emitter = new Emitter();
+  readonly #notices = new Notices();
   readonly #tab: Tab;
   readonly #commands: ReadonlySet<string>;
   readonly #waiting = new Map<number, Waiting>();
@@ -104,32 +110,34 @@ export class Iris {
     database: Database,
   ) {
     this.#database = database;
-    this.#commands = machineCommands();
+    this.#commands = old.machineCommands();
     this.groups = new Groups((event, command, fields) => this.#ask(event, command, fields));
     this.presence = new Presence(
       (event, command, fields) => this.#ask(event, command, fields),
       (users, group) => this.#presenceOf(users, group),
     );
+    const encryption = options.encryption ?? (database.heritage.isPlain ? false : {});
     this.encryption = new Encryption(
       (event, command, fields) => this.#ask(event, command, fields),
       () => this.#tab.call('waits', {}),
+      encryption !== false,
     );
-    this.#wantsPersistence = options.encryption !== false;
+    this.#wantsPersistence = encryption !== false;
     this.#emitter.on('sent', (sent) => this.#settle(sent.number, { sent }));
     this.#emitter.on('accepted', (accepted) => this.#settle(accepted.number, { accepted }));
     this.#emitter.on('error', (error) => this.#settle(error.number, { error }));
-    const locks = options.locks === undefined ? globalThis.navigator?.locks : options.locks;
+    const locks = locksOf(options);
     this.#factory = options.indexedDB ?? indexedDB;
-    this.#locks = locks ?? undefined;
+    this.#locks = locks;
     this.#tab = new Tab({
       ...options,
       database,
-      encryption: options.encryption ?? {},
-      locks: locks ?? undefined,
-      channel: locks ? new BroadcastChannel(`iris:${user}:${device}`) : undefined,
+      encryption,
+      locks,
+      channel: locks ? new BroadcastChannel(database.heritage.tabs) : undefined,
       openSocket: options.openSocket ?? ((url) => new WebSocket(url) as unknown as SocketLike),
       ticker: options.ticker ?? new URL('./ticker.js', import.meta.url),
-      emit: (event) => this.#emitter.emit(event),
+      emit: (event) => this.#emit(event),
       leaderChanged: () => void this.#lookUp(),
     });
     this.#leave = onReturn(() => void this.#tab.call('nudge', {}).catch(() => undefined));
@@ -138,10 +146,13 @@ export class Iris {
   /**
    * Opens the local database, connects, and reconnects until {@link close}. Resolves without waiting for the server.
    * Several tabs may have a client of the same user and device. They share one connection.
+   *
+   * The database of an earlier release is converted. One of a newer version is left as it is, and the error is `unsupported`.
    */
   static async connect(options: Options): Promise<Iris> {
     await loadMachine(options.wasm);
-    const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device);
+    const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options));
+    if (options.encryption) await database.endPlain();
     return new Iris(options.user, options.device, options, database);
   }
 
@@ -189,13 +200,19 @@ export class Iris {
     return this.#emitter.on(name, handler);
   }
 
+  /** Calls the handler for each notice of that name, until the returned function is called. */
+  onNotice<Name extends keyof NoticeTypes>(name: Name, handler: (notice: NoticeTypes[Name]) => void): () => void {
+    return this.#notices.on(name, handler);
+  }
+
   /** Iterates over all events from now on. An event counts as processed when the next one is requested. */
   events(): AsyncIterableIterator<NamedEvent> {
     return this.#emitter.iterate();
   }
 
   /** Sends a message, connected or not. When it resolves the message is in the local database. */
-  async send(message: NewMessage): Promise<Sending> {
+  async send(given: NewMessage): Promise<Sending> {
+    const message = old.fromOldMessage(given);
     const { text, ref } = message;
     const key = crypto.randomUUID();
     if (ref !== undefined && encoder.encode(JSON.stringify(ref)).length > REFERENCE_BYTES_MAX) {
@@ -214,7 +231,7 @@ export class Iris {
       ...unsent.map((send): Outgoing => ({ ...messageOf(send), number: send.number, queued: send.queued ?? false, failed: null })),
       ...failed.map(({ unsent: send, refusal }): Outgoing => ({ ...messageOf(send), number: send.number, queued: false, failed: refusal })),
     ];
-    return all.sort((one, other) => one.number - other.number);
+    return all.sort((one, other) => one.number - other.number).map(old.addToOutgoing);
   }
 
   /** Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send. */
@@ -232,7 +249,7 @@ export class Iris {
     const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);
     const events = await this.#events('history', { ...of, ...question, limit });
     const entries = await Promise.all(events.flatMap(entriesOf).map((entry) => this.#withStoredText(entry)));
-    return { entries, more: fieldsOf('history_end', events).more };
+    return old.addToPage({ entries, more: fieldsOf('history_end', events).more });
   }
 
   /**
@@ -254,13 +271,14 @@ export class Iris {
   }
 
   /** Returns the newest messages before a `seq` that this device has stored, ascending. Does not ask the server. */
-  stored(conversation: string, before = Number.MAX_SAFE_INTEGER, limit = PAGE_ITEMS_MAX): Promise<Entry[]> {
-    return this.#database.messages(conversation, before, limit);
+  async stored(conversation: string, before = Number.MAX_SAFE_INTEGER, limit = PAGE_ITEMS_MAX): Promise<Entry[]> {
+    return (await this.#database.messages(conversation, before, limit)).map(old.addToEntry);
   }
 
-  /** Returns all conversations, ascending by id. */
+  /** Returns all conversations, ascending by id. Previews of encrypted messages can be missing until the state is `live`. */
   async conversations(): Promise<Summary[]> {
-    return (await this.#ask('conversations', 'conversations', {})).items;
+    const { items } = await this.#ask('conversations', 'conversations', {});
+    return Promise.all(items.map(async (item) => old.addToSummary(await withPreview(item, this.#database))));
   }
 
   /**
@@ -295,13 +313,13 @@ export class Iris {
     await this.#ask('done', 'unblock', { user });
   }
 
-  settings(): Promise<Settings> {
-    return this.#ask('settings', 'settings', {});
+  async settings(): Promise<Settings> {
+    return old.addToSettings(await this.#ask('settings', 'settings', {}));
   }
 
   /** Changes some settings. Those that are left out stay. */
   async changeSettings(change: Partial<Settings>): Promise<void> {
-    await this.#ask('done', 'settings', change);
+    await this.#ask('done', 'settings', old.fromOldSettings(change));
   }
 
   /**
@@ -314,6 +332,11 @@ export class Iris {
     this.#emitter.end();
     this.#database.close();
     return unsettled;
+  }
+
+  async #emit(event: NamedEvent): Promise<void> {
+    if (this.#notices.deliver(event)) return;
+    for (const each of old.withOldEvents(event)) await this.#emitter.emit(each);
   }
 
   /** Asks the browser not to delete the keys when space is short. Some ask the user, so it waits for the first message. */
@@ -349,7 +372,7 @@ export class Iris {
 
   async #presenceOf(users: string[], group?: string): Promise<PresenceState[]> {
     const events = await this.#events('presence', { users, group });
-    return events.flatMap((event) => ('presence' in event ? event.presence : []));
+    return events.flatMap((event) => ('presence' in event ? old.addToPresence(event.presence) : []));
   }
 
   #done(number: number, key: string): Promise<Outcome> {
@@ -361,7 +384,7 @@ export class Iris {
   }
 
   #settle(number: number, outcome: Outcome): void {
-    this.#waiting.get(number)?.resolve(outcome);
+    this.#waiting.get(number)?.resolve(old.addToOutcome(outcome));
     this.#waiting.delete(number);
   }
 
@@ -376,6 +399,10 @@ export class Iris {
     const event = outcomeEvent(known.number, known.outcome);
     this.#settle(number, { [event.name]: event.value } as Outcome);
   }
+}
+
+function locksOf({ locks }: Options): LockManager | undefined {
+  return locks === undefined ? globalThis.navigator?.locks : (locks ?? undefined);
 }
 
 /** Returns the fields of the event of that name. */

@@ -5,8 +5,9 @@
  * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
  */
 
-import type { EncryptionOptions } from './encryption.js';
+import type { EncryptionOptions, SendWaits } from './encryption.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
+import type { CannotRead } from './notices.js';
 import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
 
 /** Kept with a send. */
@@ -17,7 +18,10 @@ export interface SendReference {
   ref?: unknown;
 }
 
-export type MachineEvent = JsonEvent<SendReference>;
+/** A send that waits because the server cannot encrypt. */
+export type OldServerWaits = Target & Pick<SendWaits, 'outbox_number' | 'reason'> & { name: 'old_server' };
+
+export type MachineEvent = JsonEvent<SendReference> | { send_waits: OldServerWaits } | { cannot_read: CannotRead };
 
 /** An unsettled send. */
 export type Unsent = Target &

@@ -4,10 +4,6 @@ import { withOf, type Entry, type Failed, type With } from './events.js';
 import { SETTLED_KEYS_MAX } from './limits.js';
 import type { KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
 
-export const LAYOUT = 4;
-/** The first layout that was released. */
-const FIRST_LAYOUT = 3;
-
 /** A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. */
 export type StoredEntry = Entry & { offset?: number };
 
@@ -42,27 +38,6 @@ export const STORES = [
   /** The machine's keys by their names, encrypted. */
   'keys',
 ] as const;
-
-/** Brings a database from the layout `from` to the present one. A new database has the layout 0. */
-export function upgrade(engine: IDBDatabase, from: number): void {
-  if (from < FIRST_LAYOUT) create(engine);
-  engine.createObjectStore('keys');
-}
-
-function create(engine: IDBDatabase): void {
-  // Stores of another layout, which was never released.
-  for (const name of [...engine.objectStoreNames]) engine.deleteObjectStore(name);
-  engine.createObjectStore('counters');
-  engine.createObjectStore('unsent', { keyPath: 'number' });
-  engine.createObjectStore('settled', { keyPath: 'number' });
-  engine.createObjectStore('messages', { keyPath: ['conversation', 'seq'] }).createIndex('offset', 'offset');
-  engine.createObjectStore('former');
-  engine.createObjectStore('targets');
-  engine.createObjectStore('readMarks');
-  engine.createObjectStore('waiting', { keyPath: 'offset' });
-  engine.createObjectStore('failed', { keyPath: 'unsent.number' });
-  engine.createObjectStore('sends', { keyPath: 'number' }).createIndex('key', 'key');
-}
 
 export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | { type: 'find_kept' }>): void {
   const store = (name: (typeof STORES)[number]) => transaction.objectStore(name);

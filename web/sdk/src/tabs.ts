@@ -55,14 +55,14 @@ export class Tab {
 
   constructor(options: TabOptions) {
     this.#options = options;
-    const { channel, locks, user, device } = options;
+    const { channel, locks, database } = options;
     if (channel) channel.onmessage = ({ data }: MessageEvent<Said>) => this.#hear(data);
     this.#say({ kind: 'join' });
     if (!locks) {
       this.#led = this.#lead();
       return;
     }
-    const name = `iris:${user}:${device}`;
+    const name = database.heritage.tabs;
     this.#led = locks.request(name, { signal: this.#leaving.signal }, () => this.#lead()).catch((error: unknown) => {
       // The tab was closed before it was its turn.
       if (!this.#leaving.signal.aborted) void this.#stopped(asIrisError(error));

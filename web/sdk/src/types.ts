@@ -1,7 +1,8 @@
 /** What applications see beside the events of `docs/chat-json.md`. */
 
+import type { OldEvents, OldNewMessage, OldOutcome, OldOutgoing, OldPage } from './deprecated.js';
 import type { EncryptionEvents, EncryptionStatus } from './encryption.js';
-import type { Content, Durability, Entry, Failed, JsonEvents, Refusal, Sent, Taken, Target } from './events.js';
+import type { Committed, Content, Durability, Entry, Failed, JsonEvents, Refusal, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
 import type { Outcome as StoredOutcome, Unsent } from './machine.js';
 
@@ -43,11 +44,14 @@ export type {
   With,
 } from './events.js';
 
-/** A message to send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
-export type NewMessage = Target & Content & { durability?: Durability; ref?: unknown };
+/** The fields of a send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
+type Send = Target & Content & { durability?: Durability; ref?: unknown };
+
+/** A message to send. */
+export type NewMessage = Send & OldNewMessage;
 
 /** A send that waits for the server, or that has failed. `failed` is null while it waits. */
-export type Outgoing = NewMessage & {
+export type Outgoing = Send & OldOutgoing & {
   number: number;
   /** The server has the message, which waits for another region. */
   queued: boolean;
@@ -55,10 +59,10 @@ export type Outgoing = NewMessage & {
 };
 
 /** The outcome of a send: a `sent`, an `accepted` or an `error` event. */
-export type Outcome = { sent: Events['sent'] } | { accepted: Events['accepted'] } | { error: Events['error'] };
+export type Outcome = ({ sent: Events['sent'] } | { accepted: Events['accepted'] } | { error: Events['error'] }) & OldOutcome;
 
 /** A part of a conversation, ascending by `seq`. */
-export interface Page {
+export interface Page extends OldPage {
   entries: Entry[];
   /** There are further entries in the direction asked for. */
   more: boolean;
@@ -86,7 +90,7 @@ export type Status =
 
 export interface State {
   status: Status;
-  /** Reason why it is stopped, or why the last attempt failed. */
+  /** Reason why it is stopped, or why the last attempt failed. While connected, `unknown_opcode` says that the server cannot encrypt. */
   reason: PlainError | null;
   /** This tab holds the connection. */
   leads: boolean;
@@ -111,7 +115,8 @@ type SharedEvents = Pick<
 >;
 
 /** Events for the application, by name. `number` is that of a send in the outbox. */
-export interface Events extends SharedEvents, EncryptionEvents {
+export interface Events extends SharedEvents, EncryptionEvents, OldEvents {
+  conversation: OldEvents['conversation'];
   /** A message is in the outbox, sent by this tab or another one. */
   stored: Outgoing;
   /** The server has a message, which waits for another region. It stays in the outbox until `sent` or `error`. */
@@ -119,7 +124,7 @@ export interface Events extends SharedEvents, EncryptionEvents {
   /** The server has taken a message with the durability `best_effort`. It may be lost, so it must not be shown as sent. */
   accepted: Taken & { number: number; ref?: unknown };
   /** A message is durable on the server. */
-  sent: Sent & { number: number; ref?: unknown };
+  sent: Committed & { number: number; ref?: unknown };
   /** A message has failed for good. It stays in the outbox until it is sent again or discarded. */
   error: Failed & { number: number; ref?: unknown };
   /** A message that had failed was discarded or sent again. */

@@ -1,7 +1,7 @@
 /** The state of the page and what can be done: between the SDK and the components. */
 
 import { batch, computed, signal } from '@preact/signals';
-import { Iris, IrisError, type Events, type Outgoing, type State, type Target } from '@iris/sdk';
+import { Iris, IrisError, type Events, type Options, type Outgoing, type State, type Target } from '@iris/sdk';
 import { Tokens } from './account.js';
 import { post } from './api.js';
 import { Arrivals } from './arrivals.js';
@@ -16,7 +16,7 @@ import { followHistory } from './navigation.js';
 import { withdraw } from './notify.js';
 import { Pages } from './pages.js';
 import { Previews } from './previews.js';
-import type { Change, ChatMarks, Preferences, Profile, Session } from './profile.js';
+import { UnknownLayout, type Change, type ChatMarks, type Preferences, type Profile, type Session } from './profile.js';
 import { lookAtMarks } from './receipts.js';
 import { forgetUser, type LinkKey } from './signin.js';
 import { announce, say } from './voice.js';
@@ -25,7 +25,7 @@ import { announce, say } from './voice.js';
 const WATCHED_MAX = 64;
 
 export type Panel = 'none' | 'info' | 'settings' | 'devices' | 'encryption';
-export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'approve' | 'recoveryKey' | 'resetIdentity';
+export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'approve' | 'recoveryKey' | 'resetIdentity' | 'turnOnEncryption';
 /** What is open in a chat. */
 export type Tool = 'none' | 'emoji' | 'find';
 
@@ -79,14 +79,17 @@ export class App {
     const url = `${location.protocol === 'https:' ? 'wss:' : 'ws:'}//${location.host}/ws`;
     const tokens = new Tokens(session, profile);
     if (session.isAccount) openDirectory(user);
+    const preferences = await profile.preferences(user);
     const iris = await Iris.connect({
       url,
       user,
       device,
       token: () => tokens.get(),
-      encryption: recovery?.isFirstSignIn ? { recoveryKey: recovery.key } : {},
+      ...encryptionOption(preferences, recovery),
       wasm: new URL('iris_client_web_bg.wasm', import.meta.url),
       ticker: new URL('ticker.js', import.meta.url),
+    }).catch((error: unknown) => {
+      throw error instanceof IrisError && error.code === 'unsupported' ? new UnknownLayout(error.message) : error;
     });
     // The link may have named another device than the former one.
     iris.replaceFormerDevices().catch((error: unknown) => console.error('iris: a former device was not replaced', error));
@@ -176,6 +179,9 @@ export class App {
       case 'preferences':
         this.preferences.value = change.preferences;
         break;
+      case 'encryption':
+        location.reload();
+        break;
       case 'signedIn': {
         const { status, reason } = this.state.value;
         const isOut = status === 'stopped' || reason?.code === 'token_expired' || this.session.isAccount;
@@ -251,7 +257,7 @@ export class App {
         }
         this.isListed.value = true;
       });
-      if (this.keys.isReady.value) this.#previews.fill(this.chats.value.values());
+      if (this.keys.isReady.value || !this.keys.isOn) this.#previews.fill(this.chats.value.values());
       const open = this.open.value;
       if (open?.timeline.isLoaded && open.timeline.last < open.lastSeq.value) await this.pages.newer(open);
     } catch (error) {
@@ -412,6 +418,15 @@ export class App {
     await this.run(() => this.profile.prefer(this.user, this.preferences.value));
   }
 
+  /** Stores the choice of encryption, and loads all tabs again, because a client cannot begin to encrypt while it runs. */
+  async turnOnEncryption(): Promise<void> {
+    const preferences = { ...this.preferences.value, encrypts: true };
+    if (!(await this.run(() => this.profile.chooseEncryption(this.user, preferences)))) return;
+    // The question must not open again.
+    history.replaceState(null, '');
+    location.reload();
+  }
+
   /** Does something that may fail, and says so. `done`: what to say when it did not. */
   async run(work: () => Promise<unknown>, done = ''): Promise<boolean> {
     try {
@@ -476,4 +491,11 @@ export class App {
     if (error instanceof IrisError && error.code === 'database_failed') this.hasNoStorage.value = true;
     else say(explain(error));
   }
+}
+
+/** Returns the option `encryption` of the SDK, or none if the SDK is to decide. */
+function encryptionOption({ encrypts }: Preferences, recovery: LinkKey | undefined): Pick<Options, 'encryption'> {
+  if (encrypts === false) return { encryption: false };
+  if (recovery?.isFirstSignIn) return { encryption: { recoveryKey: recovery.key } };
+  return encrypts ? { encryption: {} } : {};
 }

@@ -41,6 +41,8 @@ export class Chat {
   readonly online = signal(false);
   readonly lastSeen = signal<number | null>(null);
   readonly encryption = signal<ConversationEncryption | undefined>(undefined);
+  /** Members whose clients do not encrypt, as of this user's last message. */
+  readonly cannotRead = signal<readonly string[]>([]);
   conversation: string | undefined;
   /** Where in the list a chat belongs in which nothing is said yet. */
   openedAt = 0;
@@ -70,6 +72,11 @@ export class Chat {
 
   get unread(): number {
     return this.unreadTold.value ?? Math.max(0, this.lastSeq.value - this.read.value);
+  }
+
+  /** Those of {@link cannotRead} who still have no keys. */
+  get shutOut(): string[] {
+    return this.cannotRead.value.filter((user) => this.encryption.value?.without_keys.includes(user));
   }
 
   get lacksPreview(): boolean {

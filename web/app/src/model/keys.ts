@@ -53,6 +53,11 @@ export class Keys {
     });
     iris.on('identity_changed', ({ user }) => (changed(), this.#warn({ name: 'identity_changed', user })));
     iris.on('alarm', ({ reason: _, ...alarm }) => (changed(), this.#warn(alarm)));
+    iris.onNotice('cannot_read', (notice) => {
+      const chat = 'with' in notice ? app.chatWith(notice.with) : app.chatIn(notice.group);
+      chat.cannotRead.value = notice.users;
+      changed();
+    });
     iris.on('encrypted', changed);
     iris.on('members_confirmed', changed);
     iris.on('member', changed);
@@ -61,6 +66,16 @@ export class Keys {
       changed();
     });
     for (const name of ['sent', 'error'] as const) iris.on(name, ({ number }) => this.#settled(number));
+  }
+
+  /** False in a browser that writes plain text. */
+  get isOn(): boolean {
+    return this.#app.iris.encryption.isOn;
+  }
+
+  /** The server is from before encryption. This page meets one only if the server goes back while the page is open. */
+  get isServerOld(): boolean {
+    return this.#app.state.value.reason?.code === 'unknown_opcode';
   }
 
   /** Takes the state of the connection. Returns `true` if this device has just been approved. */
@@ -96,18 +111,25 @@ export class Keys {
     if (state.value.status !== 'live' && state.value.status !== 'syncing') return;
     const late = new Promise((resolve) => setTimeout(resolve, REMOVAL_MS_MAX));
     // The server may end the connection instead of answering.
-    await Promise.race([iris.encryption.remove(iris.device).catch(() => undefined), late]);
+    await Promise.race([this.revoke(iris.device).catch(() => undefined), late]);
+  }
+
+  /** Revokes a device. Only a browser that encrypts can also remove it from the device list. */
+  revoke(device: string, lost = false): Promise<void> {
+    const { iris } = this.#app;
+    return this.isOn ? iris.encryption.remove(device, { lost }) : iris.devices.revoke(device);
   }
 
   /** Keeps the former list if the server cannot be asked. The next connection asks again. */
   async readDevices(): Promise<void> {
     const read = ++this.#reads;
-    const devices = await this.#app.iris.encryption.devices().catch(() => undefined);
+    const devices = await (this.isOn ? this.#app.iris.encryption.devices() : this.#sessions()).catch(() => undefined);
     if (devices && read === this.#reads) this.devices.value = devices;
   }
 
   /** Keeps the former state if there is no answer, as in a group that the user has left. */
   async readConversation(chat: Chat): Promise<void> {
+    if (!this.isOn) return;
     chat.encryption.value = await this.#app.iris.encryption.conversation(chat.with).catch(() => chat.encryption.value);
   }
 
@@ -115,6 +137,12 @@ export class Keys {
   async change(work: () => Promise<unknown>, done = ''): Promise<void> {
     await this.#app.run(work, done);
     this.changed.value += 1;
+  }
+
+  /** Returns the devices as a browser without keys knows them. */
+  async #sessions(): Promise<DeviceKeys[]> {
+    const sessions = await this.#app.iris.devices.list();
+    return sessions.map((session) => ({ device: session.device, state: 'without_keys', current: session.current, session }));
   }
 
   async #readWaits(): Promise<void> {

@@ -4,6 +4,7 @@
  */
 
 import { Iris } from '@iris/sdk';
+import { convertLayout1 } from './layout1.js';
 import { withdraw } from './notify.js';
 import type { Warning } from './warnings.js';
 
@@ -29,6 +30,10 @@ export interface Preferences {
   wasAsked?: boolean;
   /** The person has declined the offer of a recovery key. */
   wasOfferedRecoveryKey?: boolean;
+  /** False for somebody who came from release 0.1, until they turn encryption on. Without it the SDK decides. */
+  encrypts?: boolean;
+  /** The person has declined the offer to turn encryption on. */
+  wasOfferedEncryption?: boolean;
   sendWithEnter: boolean;
 }
 
@@ -45,11 +50,15 @@ export interface ChatMarks {
 export type Change =
   | { kind: 'draft'; user: string; chat: string; text: string }
   | { kind: 'preferences'; user: string; preferences: Preferences }
+  | { kind: 'encryption'; user: string }
   | { kind: 'signedIn'; user: string; device: string }
   | { kind: 'signedOut'; user: string };
 
 /** The browser keeps nothing for this page. */
 export class StorageMissing extends Error {}
+
+/** The browser's data are from a version of Iris that this one does not know. They are unchanged. */
+export class UnknownLayout extends Error {}
 
 export class Profile {
   #engine: IDBDatabase;
@@ -59,10 +68,12 @@ export class Profile {
     this.#engine = engine;
   }
 
-  static async open(): Promise<Profile> {
+  /** Opens the profile, and converts one of an earlier release. Calls `blocked` if that has to wait for another tab. */
+  static async open(blocked?: () => void): Promise<Profile> {
     try {
-      return new Profile(await openEngine());
+      return new Profile(await openEngine(blocked));
     } catch (error) {
+      if (error instanceof DOMException && error.name === 'VersionError') throw new UnknownLayout(error.message);
       throw new StorageMissing('IndexedDB cannot be opened', { cause: error });
     }
   }
@@ -165,6 +176,12 @@ export class Profile {
     await this.#write('preferences', (store) => store.put(preferences, user));
   }
 
+  /** Stores preferences with another choice of encryption. Other tabs are told afterwards, because they load again. */
+  async chooseEncryption(user: string, preferences: Preferences): Promise<void> {
+    await this.#write('preferences', (store) => store.put(preferences, user));
+    this.#tell({ kind: 'encryption', user });
+  }
+
   async warnings(user: string): Promise<Warning[]> {
     return (await answer<Warning[] | undefined>((await this.#read('warnings')).get(user))) ?? [];
   }
@@ -215,12 +232,14 @@ export class Profile {
   }
 }
 
-async function openEngine(): Promise<IDBDatabase> {
+async function openEngine(blocked?: () => void): Promise<IDBDatabase> {
   const opening = indexedDB.open(NAME, LAYOUT);
-  opening.onupgradeneeded = () => {
+  opening.onblocked = () => blocked?.();
+  opening.onupgradeneeded = ({ oldVersion }) => {
     const engine = opening.result;
     if (!engine.objectStoreNames.contains('sessions')) engine.createObjectStore('sessions', { keyPath: 'user' });
     for (const name of STORES) if (!engine.objectStoreNames.contains(name)) engine.createObjectStore(name);
+    if (oldVersion === 1) convertLayout1(opening.transaction as IDBTransaction);
   };
   const engine = await answer(opening);
   engine.onversionchange = () => engine.close();

@@ -63,6 +63,11 @@ export function confirmationText(by: string): string {
   return `This browser trusts the list of members on the word of ${displayName(by)}. If you do not, do not write here.`;
 }
 
+export function cannotReadText(users: readonly string[]): string {
+  const names = users.map(displayName).join(', ');
+  return `${names} cannot read encrypted messages until they update Iris or turn encryption on.`;
+}
+
 /** Returns the lines of a chat, by the index of the loaded entry before which they stand. */
 export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): Map<number, Line[]> {
   const { timeline } = chat;
@@ -72,6 +77,7 @@ export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): M
   const from = chat.encryption.value?.encrypted_from ?? 0;
   const first = timeline.indexOf(from);
   if (from > 0 && entries.slice(0, first).some(isText)) add(first, { text: 'Older messages are not encrypted end to end.', isAlarm: false });
+  if (from > 0 && chat.shutOut.length > 0) add(entries.length, { text: cannotReadText(chat.shutOut), isAlarm: false });
   const by = chat.encryption.value?.confirmed_by;
   if (by !== undefined) {
     // The line stays at the end until the user has written, so that the server cannot bury it under messages.

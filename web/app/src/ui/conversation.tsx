@@ -11,6 +11,7 @@ import { Composer } from './composer.js';
 import { Icon, Logo } from './icons.js';
 import { Lock } from './lock.js';
 import { Avatar, IconButton } from './parts.js';
+import { EncryptedByOthers } from './plain.js';
 import { Timeline } from './timeline.js';
 
 export function Conversation({ app, chat }: { app: App; chat: Chat }) {
@@ -38,6 +39,7 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
       </header>
       {isSearching && <Search chat={chat} query={query} set={setTyped} close={() => search(false)} />}
       <Timeline key={chat.key} app={app} chat={chat} query={fold(query.trim())} />
+      <EncryptedByOthers app={app} chat={chat} />
       <Foot app={app} chat={chat} />
     </section>
   );

@@ -52,7 +52,7 @@ function DeviceLine({ app, device }: LineProps) {
   const revoke = async (lost: boolean) => {
     if (current) return app.signOut();
     const { encryption } = app.iris;
-    await app.run(() => (state === 'asks_for_approval' ? encryption.refuse(device.device) : encryption.remove(device.device, { lost })), 'Revoked');
+    await app.run(() => (state === 'asks_for_approval' ? encryption.refuse(device.device) : app.keys.revoke(device.device, lost)), 'Revoked');
     await app.keys.readDevices();
   };
   return (
@@ -62,7 +62,7 @@ function DeviceLine({ app, device }: LineProps) {
         <DeviceName app={app} device={device} />
         <small title={session ? `First seen ${fullTime(session.registered_at)}` : undefined}>
           {current && <em>This browser. </em>}
-          {STATES[state]}
+          {app.keys.isOn && STATES[state]}
           {!session ? 'Signed out, but still has keys' : session.online ? <span class="is-online">Connected</span> : `Last here ${shortTime(session.last_login)}`}
         </small>
       </div>

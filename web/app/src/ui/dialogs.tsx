@@ -9,6 +9,7 @@ import { Approve } from './approval.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar, Dialog, IconButton, Switch } from './parts.js';
+import { TurnOnEncryption } from './plain.js';
 import { RecoveryKey, ResetIdentity } from './recovery.js';
 import { SignOut } from './signout.js';
 
@@ -27,6 +28,8 @@ export function Dialogs({ app }: { app: App }) {
       return <RecoveryKey app={app} close={close} />;
     case 'resetIdentity':
       return <ResetIdentity app={app} close={close} />;
+    case 'turnOnEncryption':
+      return <TurnOnEncryption app={app} close={close} />;
     default:
       return null;
   }

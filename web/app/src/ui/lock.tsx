@@ -6,10 +6,11 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { explain } from '../model/errors.js';
-import { confirmationText, isText } from '../model/warnings.js';
+import { cannotReadText, confirmationText, isText } from '../model/warnings.js';
 import { Icon } from './icons.js';
 import { PersonName } from './names.js';
 import { IconButton, SidePanel, Switch } from './parts.js';
+import { TurnOnButton } from './plain.js';
 
 /** Members that one look brings. */
 const ROSTER_PAGE = 100;
@@ -25,15 +26,18 @@ interface Protection {
   text: string;
 }
 
-function protectionOf(chat: Chat): Protection {
+function protectionOf(app: App, chat: Chat): Protection {
   chat.changed.value;
   const state = chat.encryption.value;
   const open = (text: string): Protection => ({ icon: 'unlocked', title: 'Not encrypted', text });
+  if (!app.keys.isOn) return open('Encryption is off in this browser. Whoever runs the server can read what you write.');
   if (!state) return { icon: 'shield', title: 'Encryption', text: 'The state of this chat is not known at the moment.' };
   if (state.encrypted_from !== null) {
     return { icon: 'lock', title: 'Encrypted end to end', text: 'Only the devices of the people in this chat can read its messages. The server cannot.' };
   }
   if (state.allows_plain) return open('You chose to write without encryption here. Whoever runs the server can read these messages.');
+  if (app.keys.isServerOld) return open('The server is too old to encrypt. Your messages wait until it is updated.');
+  if (chat.shutOut.length > 0) return open(`${cannotReadText(chat.shutOut)} Your messages wait until then.`);
   if (!chat.isGroup && state.without_keys.length > 0) {
     return open(`${chat.name.value} has no device that can decrypt yet. Your messages wait until there is one.`);
   }
@@ -47,19 +51,18 @@ export function Lock({ app, chat }: Props) {
   const isSettled = state !== undefined && state.encrypted_from !== null && state.without_keys.length === 0;
   const causes = [chat, app.keys.changed.value, app.state.value.status === 'live', isSettled ? 0 : chat.lastSeq.value];
   useEffect(() => void app.keys.readConversation(chat), causes);
-  const { icon, title } = protectionOf(chat);
+  const { icon, title } = protectionOf(app, chat);
   const toggle = () => (app.panel.value = app.panel.value === 'encryption' ? 'none' : 'encryption');
   if (icon !== 'unlocked') return <IconButton icon={icon} label={title} class="lock" onClick={toggle} />;
   return (
-    <button type="button" class="lock lock-open" onClick={toggle}>
+    <button type="button" class={`lock lock-open${app.keys.isOn ? '' : ' is-off'}`} onClick={toggle}>
       <Icon name={icon} size={16} /> {title}
     </button>
   );
 }
 
 export function EncryptionPanel({ app, chat, close }: Props & { close: () => void }) {
-  const { icon, title, text } = protectionOf(chat);
-  const state = chat.encryption.value;
+  const { icon, title, text } = protectionOf(app, chat);
   useEffect(() => void app.keys.readConversation(chat), [chat, chat.changed.value]);
   return (
     <SidePanel title="Encryption" close={close}>
@@ -69,7 +72,17 @@ export function EncryptionPanel({ app, chat, close }: Props & { close: () => voi
         </span>
         <h3>{title}</h3>
         <p class="hint">{text}</p>
+        {!app.keys.isOn && <TurnOnButton app={app} />}
       </div>
+      {app.keys.isOn && <Details app={app} chat={chat} />}
+    </SidePanel>
+  );
+}
+
+function Details({ app, chat }: Props) {
+  const state = chat.encryption.value;
+  return (
+    <>
       {state && <Exceptions app={app} chat={chat} state={state} />}
       <section aria-label="Safety numbers">
         <h3>Safety numbers</h3>
@@ -80,7 +93,7 @@ export function EncryptionPanel({ app, chat, close }: Props & { close: () => voi
         <Icon name="devices" /> Your devices and recovery key
       </button>
       <Limits />
-    </SidePanel>
+    </>
   );
 }
 
@@ -90,7 +103,7 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
   const { encryption } = app.iris;
   return (
     <>
-      {state.encrypted_from === null && (state.allows_plain || without_keys.length > 0) && (
+      {state.encrypted_from === null && (state.allows_plain || app.keys.isServerOld || without_keys.length > 0) && (
         <Switch
           label="Write without encryption"
           hint="Whoever runs the server can read such messages."

@@ -10,7 +10,7 @@ import { authorOf, placeholderOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { colourOf, dayName, dayOf, fullTime, timeOfDay } from '../model/format.js';
 import { partsOf } from '../model/links.js';
-import type { Line } from '../model/warnings.js';
+import { cannotReadText, type Line } from '../model/warnings.js';
 import { Icon, Ticks } from './icons.js';
 import { tickOf } from './sidebar.js';
 
@@ -165,6 +165,9 @@ export function Waiting({ app, chat, outgoing, opens }: { app: App; chat: Chat; 
 function Wait({ app, chat, wait }: { app: App; chat: Chat; wait: SendWaits }) {
   const { name, user = '' } = wait;
   const { encryption } = app.iris;
+  const isOpen = chat.encryption.value?.encrypted_from === null && !chat.encryption.value.allows_plain;
+  // A group waits only for members who are known to have a client that does not encrypt.
+  const waitsForOld = name === 'no_keys' && !wait.old_server && (chat.isGroup || chat.cannotRead.value.includes(user));
   const reasons: Record<SendWaits['name'], string> = {
     no_keys: `${displayName(user)} has no device that can decrypt yet. This is sent when there is one.`,
     identity_changed: `Your safety number with ${displayName(user)} has changed. This is sent when you accept that.`,
@@ -174,7 +177,13 @@ function Wait({ app, chat, wait }: { app: App; chat: Chat; wait: SendWaits }) {
   };
   return (
     <div class="failure is-wait" role="status">
-      <span>{reasons[name]}</span>
+      <span>
+        {wait.old_server
+          ? 'The server is too old to encrypt. This is sent when it is updated.'
+          : waitsForOld
+            ? `${cannotReadText(chat.cannotRead.value.includes(user) ? chat.cannotRead.value : [user])} This is sent then.`
+            : reasons[name]}
+      </span>
       {name === 'identity_changed' && (
         <>
           <button type="button" class="link" onClick={() => (app.panel.value = 'encryption')}>
@@ -190,9 +199,14 @@ function Wait({ app, chat, wait }: { app: App; chat: Chat; wait: SendWaits }) {
           Review
         </button>
       )}
-      {name === 'no_keys' && chat.encryption.value?.encrypted_from === null && !chat.encryption.value.allows_plain && (
+      {name === 'no_keys' && isOpen && (
         <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.allowPlain(chat.with, true))}>
           Send without encryption
+        </button>
+      )}
+      {waitsForOld && chat.isGroup && isOpen && (
+        <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.allowPlain(chat.with, false))}>
+          Encrypt without them
         </button>
       )}
     </div>

@@ -113,6 +113,11 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
         <Icon name="devices" /> Devices
       </button>
+      {!app.keys.isOn && (
+        <button type="button" class="row-button" onClick={() => (app.dialog.value = 'turnOnEncryption')}>
+          <Icon name="lock" /> Turn on encryption
+        </button>
+      )}
       {app.keys.isReady.value && (
         <button type="button" class="row-button" onClick={() => (app.dialog.value = 'recoveryKey')}>
           <Icon name="key" /> {app.keys.hasRecoveryKey.value ? 'Replace the recovery key' : 'Make a recovery key'}

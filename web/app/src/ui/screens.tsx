@@ -161,3 +161,33 @@ export function Failed({ hasStorage }: { hasStorage: boolean }) {
     </main>
   );
 }
+
+/** The browser's data are from another version, as after the server went back to an earlier one. */
+export function OtherVersion() {
+  return (
+    <main class="screen" aria-live="assertive">
+      <span class="screen-icon">
+        <Icon name="alert" size={36} />
+      </span>
+      <h1>This browser has used another version of Iris</h1>
+      <p>
+        This version cannot read what that one has stored. Nothing was deleted. Your messages are back when whoever runs the server updates it. Until
+        then, use another browser or a private window.
+      </p>
+      <button type="button" class="button" onClick={() => location.reload()}>
+        Load again
+      </button>
+    </main>
+  );
+}
+
+/** The conversion of the browser's data waits for a tab of an earlier version. It goes on by itself. */
+export function Blocked() {
+  return (
+    <main class="screen" aria-live="assertive">
+      <Logo size={64} />
+      <h1>Iris was updated</h1>
+      <p>Close its other tabs and windows to go on. Your messages are kept.</p>
+    </main>
+  );
+}

@@ -12,6 +12,7 @@ import { ConsoleLink, InviteLink } from './administration.js';
 import { Icon, Logo, Ticks } from './icons.js';
 import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
+import { EncryptionOffer } from './plain.js';
 import { RecoveryOffer } from './recovery.js';
 
 export function Sidebar({ app }: { app: App }) {
@@ -48,6 +49,7 @@ export function Sidebar({ app }: { app: App }) {
       </label>
       <Banner app={app} />
       <NotificationOffer app={app} />
+      <EncryptionOffer app={app} />
       <RecoveryOffer app={app} />
       <div class="chat-list" role={chats.length > 0 ? 'list' : undefined} ref={list}>
         {chats.map((chat) => (
@@ -69,6 +71,13 @@ export function Sidebar({ app }: { app: App }) {
 /** Says when there is no connection, or this device has no keys yet. */
 function Banner({ app }: { app: App }) {
   const { status, reason } = app.state.value;
+  if (status !== 'connecting' && app.keys.isServerOld) {
+    return (
+      <p class="banner" role="status">
+        The server is too old to encrypt. Your messages wait, unless you choose to send them without encryption.
+      </p>
+    );
+  }
   if (status !== 'connecting' && app.keys.status.value?.status !== 'setting_up') return null;
   const isAway = reason?.code === 'unavailable' || !navigator.onLine;
   const text = isAway ? 'Offline. Messages are sent when you are back.' : reason ? explainCode(reason.code) : 'Connecting…';

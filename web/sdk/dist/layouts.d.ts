@@ -1,0 +1,24 @@
+/**
+ * Opens the local database, whatever its layout. An earlier layout is converted, and an unknown one is left as it is.
+ *
+ * | layout | written by |
+ * |---|---|
+ * | 1 | release 0.1 |
+ * | 2 | no release; it is refused |
+ * | 3 | no release; it is layout 4 without keys |
+ * | 4 | releases from 0.2 on |
+ */
+/** Properties of a database that depend on the layout with which it began. */
+export interface Heritage {
+    /** The device is from before encryption, and its user has not turned it on. */
+    isPlain: boolean;
+    /** Name of the lock and the channel of the device's tabs. Tabs that cannot understand each other use different ones. */
+    tabs: string;
+}
+/**
+ * Opens a database in the present layout.
+ *
+ * @throws `unsupported` for an unknown layout, `database_failed` otherwise. The database is unchanged then.
+ */
+export declare function openEngine(factory: IDBFactory, name: string, user: string, locks: LockManager | undefined): Promise<IDBDatabase>;
+export declare function readHeritage(engine: IDBDatabase): Promise<Heritage>;

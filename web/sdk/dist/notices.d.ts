@@ -1,0 +1,29 @@
+/**
+ * News for which the events of earlier releases have no name. Later releases add names here, and none to `Events`, so that
+ * a program can handle all events. Notices need no confirmation, and do not come again after a restart.
+ */
+import type { With } from './events.js';
+/** Users of a conversation whose clients do not encrypt. `reason` is a sentence for the user. */
+export type CannotRead = With & {
+    conversation: string;
+    users: string[];
+    /** Messages leave all the same. Otherwise they wait until these users have keys, or until `encryption.allowPlain` decides. */
+    encrypted: boolean;
+    reason: string;
+};
+/** The notices by name. */
+export interface NoticeTypes {
+    /** This device is about to encrypt for users who cannot read that. Comes once for each start and set of users. */
+    cannot_read: CannotRead;
+}
+/** The handlers of notices. */
+export declare class Notices {
+    #private;
+    /** Calls the handler for each notice of that name, until the returned function is called. */
+    on<Name extends keyof NoticeTypes>(name: Name, handler: (notice: NoticeTypes[Name]) => void): () => void;
+    /** Calls the handlers if the news is a notice. Returns false if it is an event. */
+    deliver({ name, value }: {
+        name: string;
+        value: unknown;
+    }): boolean;
+}

@@ -1,0 +1,3 @@
+/** Requests of IndexedDB as promises. */
+/** Resolves with the result. Code that awaits it may go on using the request's transaction. */
+export declare function answer<T>(request: IDBRequest<T>): Promise<T>;

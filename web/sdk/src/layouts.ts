@@ -1,0 +1,97 @@
+/**
+ * Opens the local database, whatever its layout. An earlier layout is converted, and an unknown one is left as it is.
+ *
+ * | layout | written by |
+ * |---|---|
+ * | 1 | release 0.1 |
+ * | 2 | no release; it is refused |
+ * | 3 | no release; it is layout 4 without keys |
+ * | 4 | releases from 0.2 on |
+ */
+
+import { asIrisError, IrisError } from './error.js';
+import { convertLayout1, stopOldTab } from './layout1.js';
+import { answer } from './requests.js';
+
+const LAYOUT = 4;
+
+/** Properties of a database that depend on the layout with which it began. */
+export interface Heritage {
+  /** The device is from before encryption, and its user has not turned it on. */
+  isPlain: boolean;
+  /** Name of the lock and the channel of the device's tabs. Tabs that cannot understand each other use different ones. */
+  tabs: string;
+}
+
+/**
+ * Opens a database in the present layout.
+ *
+ * @throws `unsupported` for an unknown layout, `database_failed` otherwise. The database is unchanged then.
+ */
+export async function openEngine(factory: IDBFactory, name: string, user: string, locks: LockManager | undefined): Promise<IDBDatabase> {
+  const opening = factory.open(name, LAYOUT);
+  let found = LAYOUT;
+  let failure: IrisError | undefined;
+  opening.onupgradeneeded = ({ oldVersion }): void => {
+    const transaction = opening.transaction as IDBTransaction;
+    found = oldVersion;
+    upgrade(transaction, oldVersion, user).catch((error: unknown) => {
+      failure = error instanceof IrisError ? error : new IrisError('database_failed', `layout ${oldVersion}: ${asIrisError(error).message}`);
+      abort(transaction);
+    });
+  };
+  const engine = await answer(opening).catch((error: unknown) => {
+    if (opening.error?.name === 'VersionError') throw unknownLayout('a newer version of Iris');
+    throw failure ?? error;
+  });
+  // Lets another version of the SDK change the layout.
+  engine.onversionchange = (): void => engine.close();
+  if (found === 1 && locks) await stopOldTab(locks, name);
+  return engine;
+}
+
+export async function readHeritage(engine: IDBDatabase): Promise<Heritage> {
+  const stored = await answer<Heritage | undefined>(engine.transaction('counters').objectStore('counters').get('heritage'));
+  return stored ?? { isPlain: false, tabs: engine.name };
+}
+
+/** Brings a database from the layout `from` to the present one. A new database has the layout 0. */
+async function upgrade(transaction: IDBTransaction, from: number, user: string): Promise<void> {
+  const engine = transaction.db;
+  if (from === 0) {
+    create(engine);
+  } else if (from === 1) {
+    await convertLayout1(transaction, user);
+    // No name of a user or a device has a slash.
+    transaction.objectStore('counters').put({ isPlain: true, tabs: `${engine.name}/converted` } satisfies Heritage, 'heritage');
+  } else if (from !== 3) {
+    throw unknownLayout(`a version of Iris that was not released (layout ${from})`);
+  }
+  engine.createObjectStore('keys');
+}
+
+/** Creates the stores of layout 3. */
+function create(engine: IDBDatabase): void {
+  engine.createObjectStore('counters');
+  engine.createObjectStore('unsent', { keyPath: 'number' });
+  engine.createObjectStore('settled', { keyPath: 'number' });
+  engine.createObjectStore('messages', { keyPath: ['conversation', 'seq'] }).createIndex('offset', 'offset');
+  engine.createObjectStore('former');
+  engine.createObjectStore('targets');
+  engine.createObjectStore('readMarks');
+  engine.createObjectStore('waiting', { keyPath: 'offset' });
+  engine.createObjectStore('failed', { keyPath: 'unsent.number' });
+  engine.createObjectStore('sends', { keyPath: 'number' }).createIndex('key', 'key');
+}
+
+function abort(transaction: IDBTransaction): void {
+  try {
+    transaction.abort();
+  } catch {
+    // The browser has aborted it already, for example because the disk is full.
+  }
+}
+
+function unknownLayout(writer: string): IrisError {
+  return new IrisError('unsupported', `the local database was written by ${writer}, and is left as it is: use that version, or delete it with Iris.forget`);
+}

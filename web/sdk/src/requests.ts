@@ -1,0 +1,11 @@
+/** Requests of IndexedDB as promises. */
+
+import { IrisError } from './error.js';
+
+/** Resolves with the result. Code that awaits it may go on using the request's transaction. */
+export function answer<T>(request: IDBRequest<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = (): void => resolve(request.result);
+    request.onerror = (): void => reject(new IrisError('database_failed', request.error?.message ?? 'failed'));
+  });
+}
