@@ -46,6 +46,18 @@ test('a former leader stores nothing', async () => {
   assert.deepEqual([keys, cursor], [[['sender', '01']], 1]);
 });
 
+test('the list of conversations has the start of an encrypted text on both sides', LIMIT, async () => {
+  const [alice, bob] = [await connect(server, 'a9', 'web'), await connect(server, 'b9', 'web')];
+  const arrived = next(bob, 'message');
+  await (await alice.send({ to: 'b9', text: `x${'👋'.repeat(50)}` })).done;
+  assert.equal((await arrived).encrypted, true);
+  for (const iris of [alice, bob]) {
+    const [{ last }] = await iris.conversations();
+    assert.deepEqual([last.from, last.text, last.kind], ['a9', `x${'👋'.repeat(39)}`, undefined]);
+  }
+  await Promise.all([alice.close(), bob.close()]);
+});
+
 test('a tab that wakes after another has taken over stops, and sends nothing', LIMIT, async () => {
   const indexedDB = new IDBFactory();
   const [alice, bob] = [await connect(server, 'a1', 'web', { indexedDB }), await connect(server, 'b1', 'web')];

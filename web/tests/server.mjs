@@ -44,6 +44,11 @@ export class Server {
     return this.ready;
   }
 
+  /** Keeps its connections open, and answers nothing any more. */
+  freeze() {
+    this.#child.kill('SIGSTOP');
+  }
+
   /** As a power cut would. */
   async kill() {
     const exited = new Promise((resolve) => this.#child.once('exit', resolve));
