@@ -5,6 +5,7 @@ mod cluster;
 mod named;
 mod notifications;
 mod regions;
+mod release_0_1;
 mod storage;
 
 use std::net::SocketAddr;
@@ -36,6 +37,9 @@ pub(crate) struct Config {
     /// Parts of the server that this process runs. It comes from `--role`, not from the file: see [`Self::with_role`].
     #[serde(skip)]
     pub(crate) role: Role,
+    /// `true` if 0.1 knows every key of the file, so that it may have been written for that release.
+    #[serde(skip)]
+    pub(crate) has_only_keys_of_0_1: bool,
     /// Name of the server in the DNS. If it is given, all sections have defaults: see [`named`].
     pub(crate) name: Option<String>,
     /// Directory in which a named server keeps data, certificates and socket, unless their own keys say otherwise.
@@ -130,9 +134,8 @@ pub(crate) struct Tls {
 pub(crate) struct Tokens {
     pub(crate) secret_file: PathBuf,
     /// `true` if the server accepts unbound tokens. They have no claim `dev` that names a device, so any device can use
-    /// them.
-    #[serde(default)]
-    pub(crate) accept_unbound: bool,
+    /// them. Without the key, [`crate::storage::accepts_unbound`] decides.
+    pub(crate) accept_unbound: Option<bool>,
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]

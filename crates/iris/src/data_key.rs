@@ -60,9 +60,15 @@ pub(crate) fn read_or_make(
             directory.join(FILES[0]).display()
         );
     }
+    let (key, wrapped) = make(master)?;
+    write(directory, &wrapped)?;
+    Ok((key, wrapped))
+}
+
+/// Returns a new data key and its encrypted form.
+pub(crate) fn make(master: &MasterKey) -> Result<(DataKey, Vec<u8>)> {
     let key = DataKey::new(*random::<32>()?, KeyEpoch(1));
     let wrapped = key.wrap(master, *random::<12>()?)?.to_vec();
-    write(directory, &wrapped)?;
     Ok((key, wrapped))
 }
 

@@ -45,6 +45,15 @@ struct Overrides {
     postgres: Option<Postgres>,
 }
 
+impl Overrides {
+    fn read(file: &Path) -> Result<Self> {
+        let text = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
+        let overrides: Self = toml::from_str(&text).with_context(|| format!("in {}", file.display()))?;
+        let given = toml::from_str(&text)?;
+        Ok(Self { limits: overrides.limits.map(|limits| limits.with_default_logins(&given)), ..overrides })
+    }
+}
+
 /// Permission to serve the web client without TLS to browsers on this machine. Only `iris dev` can create it, because
 /// the field is private.
 pub(crate) struct PlainWeb {
@@ -104,13 +113,7 @@ fn lock(directory: &Path) -> Result<File> {
 }
 
 fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
-    let overrides: Overrides = match &arguments.overrides {
-        Some(file) => {
-            let text = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
-            toml::from_str(&text).with_context(|| format!("in {}", file.display()))?
-        }
-        None => Overrides::default(),
-    };
+    let overrides = arguments.overrides.as_deref().map(Overrides::read).transpose()?.unwrap_or_default();
     let mut config = default_configuration(files, arguments.listen, arguments.web_listen());
     config.server.event_loops = overrides.event_loops;
     config.backup = overrides.backup;
@@ -136,6 +139,7 @@ fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
 pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_listen: SocketAddr) -> Config {
     Config {
         role: Role::All,
+        has_only_keys_of_0_1: false,
         name: None,
         state_directory: None,
         acme: None,
@@ -145,7 +149,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         proxies: Proxies::default(),
         tls: Some(Tls { certificate_file: files.certificate(), key_file: files.key() }),
         // The links that are printed contain tokens without a device, so that any browser can open them.
-        tokens: Tokens { secret_file: files.secret(), accept_unbound: true },
+        tokens: Tokens { secret_file: files.secret(), accept_unbound: Some(true) },
         storage: Storage {
             directory: Some(files.data()),
             postgres: None,

@@ -21,6 +21,7 @@ use iris_types::limits::LINK_CONNECT_MS_MAX;
 use crate::cli::{Dev, Doctor, ServerSelection};
 use crate::config::{Backup, Cluster, Config, Storage, Tls, Tokens};
 use crate::dev::default_configuration;
+use crate::storage::check_converted;
 use advice::{Advice, Server};
 
 pub(crate) use verify::quarantine;
@@ -104,6 +105,8 @@ pub(crate) struct Places {
     /// Finding about data that the server has run with, and that are not there.
     missing_data: Option<Finding>,
     witness: Option<Finding>,
+    /// The error with which other commands refuse data of 0.1. `None` for all other data.
+    unconverted: Option<anyhow::Error>,
 }
 
 impl Places {
@@ -129,6 +132,7 @@ impl Places {
         let mut storage = config.storage.clone();
         storage.directory = storage.directory.map(std::path::absolute).transpose()?;
         Ok(Self {
+            unconverted: check_converted(&storage).err().map(Into::into),
             storage,
             listen: [(!config.has_one_port()).then_some(config.server.listen), config.web_address(), http]
                 .map(|one| config.tls.as_ref().and(one)),
@@ -172,6 +176,10 @@ pub(crate) fn run(arguments: &Doctor) -> Result<()> {
     findings.extend(places.missing_data.clone());
     match places.data() {
         _ if places.missing_data.is_some() => {}
+        Some(_) if let Some(error) = &places.unconverted => {
+            let finding = Finding::of_error("data", error, Advice::StartServer);
+            findings.push(Finding { verdict: Verdict::Warning, ..finding });
+        }
         Some(data) if arguments.verify => {
             findings.extend(verify::data(&Server {
                 data: data.to_owned(),

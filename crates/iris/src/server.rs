@@ -135,7 +135,8 @@ async fn serve(
     if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
         return Ok(());
     }
-    let start = |link| edge::start(config, plain, (&health, connections_max), inboxes, (link, on_failure));
+    let store = storage.as_ref();
+    let start = |to| edge::start(config, plain, store, (&health, connections_max), inboxes, (to, on_failure));
     let started = link_to_cores(core, &links).filter(|_| config.role.has_edge()).map(start).transpose()?;
     let (edge, api) = started.map(|(started, api)| (edge.get_or_init(|| started), api)).unzip();
     let addresses = Serving::of(config, edge, &links, admin_address);

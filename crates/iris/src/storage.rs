@@ -1,9 +1,11 @@
 //! The store of a server, on files or in a database, with its encryption and the threads that maintain it.
 
+mod conversion;
 pub(crate) mod database;
 mod files;
 pub(crate) mod import_mark;
 pub(crate) mod missing_data;
+mod origin;
 pub(crate) mod witness;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -31,7 +33,9 @@ use database::Database;
 use files::Files;
 use import_mark::check_imported;
 
+pub(crate) use conversion::check_converted;
 pub(crate) use database::check as check_database;
+pub(crate) use origin::accepts_unbound;
 
 const HOW_TO_MAKE_A_KEY: &str =
     "make one with: head -c 32 /dev/urandom | od -An -tx1 | tr -d ' \\n' > FILE && chmod 600 FILE";
@@ -65,11 +69,21 @@ impl Storage {
     }
 
     /// Opens the store as [`Self::open`] does. If another version of Iris has served a data directory last, makes a backup
-    /// of it first.
+    /// of it first. Converts the data of 0.1.
     pub(crate) fn open_to_serve(config: &config::Config) -> Result<Self> {
         missing_data::check_before_opening(config)?;
-        let storage = Self::open(&config.storage)?;
+        let storage = match Self::open(&config.storage) {
+            Err(error) if error.is::<conversion::Unconverted>() => {
+                conversion::convert(&config.storage)?;
+                Self::open(&config.storage)?
+            }
+            opened => opened?,
+        };
         missing_data::check_opened(config, &storage.engine()).inspect_err(|_| storage.close())?;
+        if let Some(directory) = &config.storage.directory {
+            conversion::log_old_files(directory);
+        }
+        origin::mark_if_new(config, &storage.engine())?;
         let scheduled = config.backup.as_ref().map(|backup| backup.directory.as_path());
         if let Some(source) = storage.backup_source(false) {
             source.back_up_before_upgrade(scheduled).inspect_err(|_| storage.close())?;
@@ -221,16 +235,19 @@ impl Storage {
 
 /// Returns an engine that encrypts all data with the data key.
 fn encrypt(engine: Engine, key: &DataKey) -> Result<Engine> {
-    #[allow(clippy::disallowed_methods, reason = "nonces come from the system")]
-    let randomness: iris_store::encryption::Randomness = Arc::new(|bytes: &mut [u8]| {
+    Ok(iris_store::encryption::encrypt(engine, key, randomness())?)
+}
+
+#[allow(clippy::disallowed_methods, reason = "nonces come from the system")]
+fn randomness() -> iris_store::encryption::Randomness {
+    Arc::new(|bytes: &mut [u8]| {
         // The operating system's random generator cannot fail after it has worked once, and the keys were created with
         // it.
         if aws_lc_rs::rand::fill(bytes).is_err() {
             tracing::error!("the system gives no randomness");
             std::process::abort();
         }
-    });
-    Ok(iris_store::encryption::encrypt(engine, key, randomness)?)
+    })
 }
 
 /// Threads that maintain the store. They are stopped when this value is dropped.

@@ -32,6 +32,7 @@ mod released_terminals;
 mod scheduled_backups;
 mod screen;
 mod scripts;
+mod server_fixtures;
 mod setup;
 mod support;
 mod two_terminals;

@@ -1,12 +1,16 @@
 //! Implementation of the `Registers` trait for the engine on files. All values are in memory, and each change is
 //! written to the register journal.
 
+use std::collections::BTreeMap;
+
 use iris_store::{Change, Compared, Registers, StoreError, Value};
 use iris_types::limits;
 
 use crate::durable::lock;
 use crate::engine::LocalEngine;
+use crate::journal::FoundJournal;
 use crate::record::Record;
+use crate::{Disk, OpenError};
 
 impl Registers for LocalEngine {
     fn read(&self, key: &str) -> Result<Option<Value>, StoreError> {
@@ -42,4 +46,12 @@ fn record(change: &Change) -> Result<Record, StoreError> {
     }
     let value = Value { version: change.version(), bytes: change.bytes.clone() };
     Ok(Record::Set { key: change.key.clone(), value })
+}
+
+/// Returns the registers of a store without opening it. Changes and locks nothing.
+///
+/// # Errors
+/// The register journal is missing or cannot be read.
+pub fn read_registers(disk: &dyn Disk) -> Result<BTreeMap<String, Value>, OpenError> {
+    Ok(FoundJournal::read(disk)??.catalog.registers)
 }

@@ -57,7 +57,7 @@ pub use engine::blocks::SharedCache;
 pub use engine::call::{Call, CallId, CallQueue, CallResult};
 pub use engine::cell::{Cell, CellError, ClusterId, Generation};
 pub use engine::copy::{CopiedVnode, read_run, vnodes_without_logs};
-pub use engine::directory::{named_runs, runs};
+pub use engine::directory::{named_runs, runs, unowned_entry};
 pub use engine::execute::execute;
 pub use engine::give_up::{GiveUp, Loss};
 pub use engine::isolation::{Isolation, Lift, RequestIdentity};

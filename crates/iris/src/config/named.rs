@@ -8,7 +8,7 @@ use iris_server_files::hexadecimal;
 use serde::Deserialize;
 use toml::de::{DeTable, DeValue, Deserializer, Error};
 
-use super::{Config, Tls};
+use super::{Config, Tls, release_0_1};
 
 /// Directory of everything that a named server writes, unless `state_directory` is given.
 const STATE_DIRECTORY: &str = "/var/lib/iris";
@@ -59,7 +59,10 @@ pub(super) fn deserialize(text: &str) -> Result<Config, Error> {
             }
         }
     }
-    Config::deserialize(Deserializer::from(table))
+    let mut config = Config::deserialize(Deserializer::from(table))?;
+    config.has_only_keys_of_0_1 = release_0_1::has_only_its_keys(&given);
+    config.limits = config.limits.with_default_logins(&given);
+    Ok(config)
 }
 
 /// Returns the defaults of a named server as TOML, without those that would contradict the keys in `given`.
@@ -150,7 +153,11 @@ mod tests {
     #[test]
     fn name_alone_is_a_server_on_port_443_with_a_certificate_from_lets_encrypt() {
         let config = parse("").unwrap();
-        assert!(config.has_one_port() && config.server.listen.port() == 443 && !config.tokens.accept_unbound);
+        assert!(
+            config.has_one_port()
+                && config.server.listen.port() == 443
+                && config.tokens.accept_unbound.is_none()
+        );
         assert!(
             config.encryption.required && !parse("encryption.required = false").unwrap().encryption.required
         );

@@ -10,10 +10,11 @@ fn error(text: &str) -> String {
 fn the_printed_configuration_is_the_default() {
     let config = Config::parse(DEFAULT, Path::new("iris.toml")).unwrap();
     assert_eq!(config.worker, Worker::default());
-    // Without this line the server accepts only tokens that name their device.
-    assert!(config.tokens.accept_unbound);
+    assert_eq!(config.tokens.accept_unbound, Some(true));
+    // Without this line a new server accepts only tokens that name their device.
     let without = Config::parse(&DEFAULT.replace("accept_unbound = true", ""), Path::new("iris.toml"));
-    assert!(!without.unwrap().tokens.accept_unbound);
+    let without = without.unwrap();
+    assert_eq!((without.tokens.accept_unbound, without.has_only_keys_of_0_1), (None, false));
     assert_eq!(config.limits, Limits::default());
     assert_eq!((config.limits.connections_per_minute, config.limits.failed_logins_per_hour), (5, 10));
     assert_eq!(config.server.protocol_versions, both_versions());
@@ -110,4 +111,17 @@ fn printed_schedule_of_backups_is_the_default_and_wrong_ones_are_refused() {
     );
     assert!(error(&with("keep = 0")).ends_with("keep: 1 or more"));
     assert!(error(&with("every = \"often\"")).ends_with("like 15m"));
+}
+
+#[test]
+fn configuration_of_0_1_is_recognised_and_lets_devices_log_in_as_often_as_they_connect() {
+    let of_0_1 = include_str!("../../../../releases/0.1/server/iris.toml");
+    let parse = |line: &str| {
+        let text = of_0_1.replace("connections_per_minute = 1000", line);
+        let config = Config::parse(&text, Path::new("iris.toml")).unwrap();
+        (config.has_only_keys_of_0_1, config.limits.logins_per_minute)
+    };
+    assert_eq!(parse("connections_per_minute = 1000"), (true, 1_000));
+    assert_eq!(parse("connections_per_minute = 5"), (true, 10));
+    assert_eq!(parse("connections_per_minute = 1000\nlogins_per_minute = 3"), (false, 3));
 }

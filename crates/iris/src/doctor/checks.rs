@@ -29,7 +29,9 @@ pub(super) fn machine(places: &Places) -> Vec<Finding> {
     findings.extend(places.listen.iter().flatten().map(|listen| port(*listen, places.is_running)));
     findings.extend(credentials::check(places, engine.map(PostgresEngine::engine).as_ref()));
     if let Some(data) = places.data() {
-        findings.extend([flush_latency(data), free_space(data, places.storage.reserve_bytes)]);
+        // The measurement writes a file.
+        findings.extend(places.unconverted.is_none().then(|| flush_latency(data)));
+        findings.push(free_space(data, places.storage.reserve_bytes));
         findings.extend(misplaced(data));
     }
     findings.extend(opened.as_ref().map(|(postgres, engine)| database(postgres, engine)));

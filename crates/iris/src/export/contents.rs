@@ -14,7 +14,7 @@ use iris_worker::{
 use crate::backup::has_revocations_to_repeat;
 use crate::config::Config;
 use crate::server;
-use crate::storage::{Storage, import_mark};
+use crate::storage::{Storage, check_converted, import_mark};
 
 /// Identity of a server's data. An interrupted copy is continued only with data of the same origin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,6 +58,7 @@ impl StoppedServer {
         if !Storage::exists(&config.storage).with_context(|| format!("cannot read the data of {name}"))? {
             bail!(no_data);
         }
+        check_converted(&config.storage)?;
         let storage = Storage::open(&config.storage)
             .with_context(|| format!("cannot read the data of {name}: stop it first"))?;
         let engine = storage.engine();

@@ -15,6 +15,7 @@ use crate::config::Config;
 use crate::dev::PlainWeb;
 use crate::health::Health;
 use crate::overview::Overview;
+use crate::storage::{Storage, accepts_unbound};
 
 /// Time that a stopping server waits for its clients to disconnect.
 const DRAIN_GRACE: Duration = Duration::from_secs(5);
@@ -59,6 +60,7 @@ fn web_listeners(config: &Config, plain: Option<&PlainWeb>) -> Vec<WebListener> 
 pub(super) fn start(
     config: &Config,
     plain: Option<&PlainWeb>,
+    storage: Option<&Storage>,
     (health, connections_max): (&Arc<Health>, usize),
     inboxes: Inboxes,
     (core, on_failure): (Arc<dyn CoreLink>, FailureHandler),
@@ -67,7 +69,7 @@ pub(super) fn start(
     let protocol = iris_protocol::server::ServerConfig { versions: Versions(versions), ..Default::default() };
     let credentials = Arc::clone(&health.credentials);
     let tls = credentials.tls().context("an edge needs the section [tls]")?;
-    let accept_unbound = config.tokens.accept_unbound;
+    let accept_unbound = accepts_unbound(config, storage.map(Storage::engine).as_ref())?;
     let (api, running_api) = api::start(
         (Arc::clone(&core), inboxes.api),
         Arc::clone(&credentials),

@@ -14,7 +14,7 @@ use iris_store_local::{LocalEngine, RealDisk, Scrub};
 use iris_types::Monotonic;
 use iris_types::limits::{BACKUP_HANGS_MS, BACKUP_MS_MAX};
 
-use super::{Maintenance, REPAIR, encrypt, master_key};
+use super::{Maintenance, REPAIR, conversion, encrypt, master_key};
 use crate::backup;
 use crate::config;
 use crate::data_key;
@@ -39,19 +39,14 @@ impl Files {
     pub(super) fn open(config: &config::Storage, directory: &Path) -> Result<Self> {
         owner::check(directory)?;
         let master = master_key(config)?;
+        conversion::check_before_writing(directory, &master)?;
         if let Some(parent) = directory.parent() {
             std::fs::create_dir_all(parent).with_context(|| format!("cannot create {}", parent.display()))?;
         }
         // This creates the directory if necessary. Only this user gets access.
         let disk = RealDisk::open(directory)
             .with_context(|| format!("cannot use the data directory {}", directory.display()))?;
-        let mut local = iris_store_local::Config::new(*random::<16>()?);
-        local.segment_bytes = config.segment_bytes;
-        local.journal_bytes = local.journal_bytes.min(config.segment_bytes);
-        if let Some(reserve) = config.reserve_bytes {
-            local.reserve_bytes = reserve;
-        }
-        let local = LocalEngine::open(Arc::new(disk), local)
+        let local = LocalEngine::open(Arc::new(disk), engine_config(config)?)
             .with_context(|| format!("cannot start on {}", directory.display()))?;
         for damage in local.unreadable_files() {
             tracing::error!(
@@ -108,6 +103,17 @@ impl Files {
             tracing::warn!(%error, "the logs could not be sealed; the next start has to read them");
         }
     }
+}
+
+/// Returns the configuration of the engine on files, with a new id in case it creates a store.
+pub(super) fn engine_config(config: &config::Storage) -> Result<iris_store_local::Config> {
+    let mut local = iris_store_local::Config::new(*random::<16>()?);
+    local.segment_bytes = config.segment_bytes;
+    local.journal_bytes = local.journal_bytes.min(config.segment_bytes);
+    if let Some(reserve) = config.reserve_bytes {
+        local.reserve_bytes = reserve;
+    }
+    Ok(local)
 }
 
 /// A running backup as the maintenance thread tracks it, to detect that it hangs.

@@ -37,7 +37,6 @@ pub(crate) fn check_before_opening(config: &Config) -> Result<()> {
 /// Refuses an open store that is empty although the server has run before, or that has other data than it has run with.
 pub(super) fn check_opened(config: &Config, engine: &Engine) -> Result<()> {
     let Some(cell) = Cell::read(engine)? else {
-        // Converted data get their register `cell` at the next start.
         if engine.registers.scan("vnode/")?.is_empty() {
             check_first_start(config)?;
             warn_of_data_left_on_files(config);

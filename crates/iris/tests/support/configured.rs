@@ -120,6 +120,11 @@ impl Configured {
         self.write_configuration(&self.configuration);
     }
 
+    pub fn replace_configuration(&mut self, text: String) {
+        self.write_configuration(&text);
+        self.configuration = text;
+    }
+
     fn write_configuration(&self, text: &str) {
         std::fs::write(self.file("iris.toml"), text).unwrap();
     }

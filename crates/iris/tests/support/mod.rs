@@ -6,6 +6,7 @@ pub mod canary;
 pub mod cluster;
 pub mod configured;
 pub mod findings;
+pub mod fixture;
 pub mod pages;
 pub mod regions;
 pub mod watch;

@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 use bytes::{BufMut, Bytes, BytesMut};
-use iris_store::{Engine, StoreError};
+use iris_store::{Change, Engine, StoreError};
 use iris_tables::{Manifest, RunMeta};
 use iris_types::{Epoch, LogId, Position, RunName, Timestamp, VnodeId};
 use iris_vnode::codec::{Malformed, Reader, put_sized};
@@ -105,6 +105,18 @@ impl Entry {
         reader.end()?;
         Ok(Self { epoch, owner, dedup_horizon, stream_ends, manifest })
     }
+}
+
+/// Returns the change that creates the directory entry of a vnode whose data are all in runs. Any worker can claim it.
+#[must_use]
+pub fn unowned_entry(
+    vnode: VnodeId,
+    dedup_horizon: Timestamp,
+    stream_ends: StreamEnds,
+    manifest: Manifest,
+) -> Change {
+    let entry = Entry { dedup_horizon, stream_ends, manifest, ..Entry::unowned() };
+    Change { key: key(vnode), expected: None, bytes: entry.encode() }
 }
 
 /// Returns the names of all runs in the manifests of all vnodes. These are the runs that the store must contain.

@@ -1,0 +1,43 @@
+//! Defaults that keep a configuration of 0.1 working, although later releases have added keys.
+
+use super::Limits;
+
+/// All sections of 0.1, each with its keys.
+const KEYS: [(&str, &str); 8] = [
+    ("server", "listen event_loops protocol_versions"),
+    ("web", "listen origins"),
+    ("tls", "certificate_file key_file"),
+    ("tokens", "secret_file"),
+    ("storage", "directory master_key_file master_key_environment reserve_bytes segment_bytes"),
+    ("admin", "listen socket"),
+    (
+        "limits",
+        "connections_per_minute failed_logins_per_hour messages_per_minute messages_burst group_members",
+    ),
+    (
+        "worker",
+        "workers vnodes flush_bytes flush_interval_ms dirty_bytes log_tail_bytes state_cache_bytes block_cache_bytes \
+         linger_ms",
+    ),
+];
+
+/// Returns `true` if 0.1 knows every key of a configuration.
+pub(super) fn has_only_its_keys(given: &toml::Table) -> bool {
+    given.iter().all(|(name, section)| {
+        let known = KEYS.iter().find(|(known, _)| known == name);
+        known.zip(section.as_table()).is_some_and(|((_, keys), section)| {
+            section.keys().all(|key| keys.split(' ').any(|known| known == key))
+        })
+    })
+}
+
+impl Limits {
+    /// Lets a device log in as often as its address may connect, unless the file `given` has `logins_per_minute`. In 0.1
+    /// only `connections_per_minute` limited logins, and a script may connect for each message.
+    pub(crate) fn with_default_logins(mut self, given: &toml::Table) -> Self {
+        if given.get("limits").is_none_or(|limits| limits.get("logins_per_minute").is_none()) {
+            self.logins_per_minute = self.logins_per_minute.max(self.connections_per_minute);
+        }
+        self
+    }
+}
