@@ -148,12 +148,15 @@ fn come_and_go(probe: &mut Probe) -> Result<Seen> {
         let back_us = probe.clock.micros();
         probe.generator.start(1, Restored::default());
         let is_there = |(state, _): &(PresenceState, u64)| *state == PresenceState::Online;
-        let (_, at_us) =
-            probe.wait_for("that somebody is back", |received| state(received).filter(is_there))?;
-        seen.online.record_us(at_us.saturating_sub(back_us));
-        probe.wait_for("the login", |received| {
-            (received.index == 1 && matches!(received.event, ClientEvent::Synced)).then_some(())
+        // The two events come over different connections, so either can be the first.
+        let mut online = None;
+        let mut is_synced = false;
+        let (_, at_us) = probe.wait_for("that somebody is back and logged in", |received| {
+            online = online.or(state(received).filter(is_there));
+            is_synced |= received.index == 1 && matches!(received.event, ClientEvent::Synced);
+            online.filter(|_| is_synced)
         })?;
+        seen.online.record_us(at_us.saturating_sub(back_us));
         for on in [true, false] {
             let (typed_us, now) = (probe.clock.micros(), probe.generator.now());
             if let Some(core) = probe.generator.core(1) {
