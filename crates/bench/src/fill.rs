@@ -278,6 +278,8 @@ impl Run {
         self.wait_for_answers()?;
         let again = self.repeat_remembered(senders)?;
         let window = &self.filler.tally.window;
+        // A small fill leaves no conversation for the readers, so only the senders have read pages.
+        let cold_pages = if at_full_load.cold.count() > 0 { &at_full_load.cold } else { &self.filler.pages };
         report.put(
             "after_restart",
             json!({
@@ -288,10 +290,10 @@ impl Run {
                 "server_resident_bytes_max": resident_bytes_max(self.target.pid())?,
                 "cached_page_ms": at_full_load.cached.json(),
                 "cached_page_ms_at_a_tenth_of_the_load": at_light_load.cached.json(),
-                "cold_page_ms": at_full_load.cold.json(),
+                "cold_page_ms": cold_pages.json(),
                 "cold_page_ms_through_the_busy_generator": self.filler.pages.json(),
                 "cold_page_ms_at_a_tenth_of_the_load": at_light_load.cold.json(),
-                "cold_pages": at_full_load.cold.count(),
+                "cold_pages": cold_pages.count(),
                 "cold_pages_empty": self.filler.empty_pages,
                 "old_ids_repeated": again,
                 "old_ids_forgotten": self.filler.forgotten,

@@ -65,6 +65,7 @@ mod long {
         let arguments = "fill --spawn --senders 1 --recipients 50 --messages 500 --seconds 1 --rate 100";
         let (output, report) = bench(directory.path(), arguments);
         assert!(output.status.success());
+        assert!(report["after_restart"]["cold_page_ms"]["p99"].is_number());
         assert_fields(&report, "ready_seconds_after_kill ready_seconds_after_stop");
         assert_fields(
             &report["after_restart"],
