@@ -150,6 +150,8 @@ async function appOf(server) {
   const iris = {
     state: { status: 'live', reason: null, leads: true, encryption: null },
     on: (name, handler) => handlers.set(name, handler),
+    onNotice: (name, handler) => handlers.set(name, handler),
+    encryption: { isOn: true },
     page: (of, question) => server.page(of, question),
     conversations: async () => {
       const { seq, from, sent_at, text } = server.entry(server.last);
