@@ -25,8 +25,8 @@ const PATRONI: &str = "4.1.5";
 /// Succeeds if this user can create namespaces, mounts, a bridge and rules for packets.
 const PROBE: &str = "mount -t tmpfs run /run && ip netns add one && ip link add lan type bridge && ip link add type veth \
                      && nft add table ip cuts";
-/// Arguments of the run in the test command. Its faults leave the primary alone, because a fail-over takes long.
-const BRIEF: &str = "--seed 1 --only kill-edge,cut-edge,kill-core,kill-standby --out";
+/// Arguments of the run in the test command. Only one of its faults causes a fail-over, because that takes long.
+const BRIEF: &str = "--seed 1 --only kill-edge,cut-edge,kill-core,kill-standby,drop-standbys --out";
 const LIMIT: Duration = Duration::from_secs(600);
 
 /// Runs the scenario with the user's arguments.

@@ -9,7 +9,7 @@ use crate::outcome::Outcome;
 use crate::report::{self, Finished};
 use crate::tier::Tier::{self, Full, Quick, Standard};
 use crate::{
-    build, chaos, dependencies, fuzz, lints, package, prerequisites, process, processor_time, python,
+    build, chaos, dependencies, fuzz, interface, lints, package, prerequisites, process, processor_time, python,
     rust_tests, seeds, soak, tidy, web, web_tests,
 };
 
@@ -52,6 +52,7 @@ const PHASES: &[Phase] = &[
             Step { name: "format", from: Quick, work: Fixed(lints::format) },
             Step { name: "tidy", from: Quick, work: Fixed(tidy::run) },
             Step { name: "build", from: Quick, work: Fixed(build::product) },
+            Step { name: "public interface", from: Standard, work: Fixed(|root| interface::run(root, false)) },
             Step { name: "examples in documentation", from: Standard, work: Fixed(rust_tests::examples) },
         ],
     },

@@ -17,12 +17,13 @@ const BROWSER_TEST: &str = ".browser.test.mjs";
 /// Test in Node that needs a WebAssembly module with the feature `vectors`, as one of the browser tests does. Only a full
 /// run builds that module.
 const VECTORS: &str = "vectors.test.mjs";
-/// Browser tests that run without `--full`: each file with a pattern for the names of its tests.
+/// Browser tests that run without `--full`: each file with a part of their names. `.` stands for all.
 const STANDARD: &[(&str, &str)] = &[
     ("app.browser.test.mjs", "."),
     ("history.browser.test.mjs", "."),
-    ("accounts.browser.test.mjs", "^an invited person chooses a password"),
-    ("encryption.browser.test.mjs", "^two browsers, a terminal and a bot talk"),
+    ("releases.browser.test.mjs", "unsent messages, the draft and the theme are there"),
+    ("accounts.browser.test.mjs", "an invited person chooses a password"),
+    ("encryption.browser.test.mjs", "two browsers, a terminal and a bot talk"),
 ];
 const LIMIT: Duration = Duration::from_secs(900);
 
@@ -83,9 +84,7 @@ mod tests {
     fn each_pattern_matches_a_test_of_its_file() -> Result<()> {
         for (file, pattern) in STANDARD {
             let text = fs::read_to_string(crate::repository_root().join(FOLDER).join(file))?;
-            let beginning =
-                pattern.strip_prefix('^').map_or("test(".to_owned(), |name| format!("test('{name}"));
-            assert!(text.contains(&beginning), "{file} has no {pattern}");
+            assert!(text.contains(pattern), "{file} has no test {pattern}");
         }
         Ok(())
     }
