@@ -4,7 +4,7 @@ use iris_protocol::wire::Reader;
 use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, LINK_OUTPUT_BYTES_MAX};
 use iris_types::{Monotonic, Timestamp};
 
-use crate::frame::hello::Greeter;
+use crate::frame::hello::{Greeter, Hello};
 use crate::frame::{FrameError, kind, put_frame};
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
 
@@ -36,6 +36,12 @@ impl BetweenCores {
     #[must_use]
     pub const fn is_open(&self) -> bool {
         self.connection.peer().is_some()
+    }
+
+    /// Returns the other core's greeting, `None` until it has arrived.
+    #[must_use]
+    pub const fn other(&self) -> Option<&Hello> {
+        self.connection.peer()
     }
 
     /// Processes bytes from the other core, and passes each complete message to `handle`.

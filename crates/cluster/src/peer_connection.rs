@@ -10,9 +10,9 @@ use iris_types::limits::{
     CORE_MESSAGE_BYTES_MAX, LINK_FRAME_BYTES_MAX, LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS,
     LINK_OUTPUT_BYTES_MAX, LINK_SILENCE_MS_MAX, LINK_WINDOW_BYTES,
 };
-use iris_types::{Monotonic, Timestamp};
+use iris_types::{Format, Monotonic, Timestamp};
 
-use crate::frame::hello::{Greeter, Hello, VERSIONS};
+use crate::frame::hello::{Greeter, Hello, VERSIONS, version_of};
 use crate::frame::{Envelope, FrameError, HEADER_BYTES, kind, put_frame, split};
 
 /// Divisor of `LINK_WINDOW_BYTES` that gives the smallest grant of credit: new credit is sent once a quarter of the
@@ -27,7 +27,9 @@ const UNCREDITED_BYTES_MAX: usize = LINK_WINDOW_BYTES + CORE_MESSAGE_BYTES_MAX +
 pub enum LinkError {
     #[error("the other end sends {0}")]
     Frame(#[from] FrameError),
-    #[error("the other end speaks only the versions {lowest} to {highest} of the link's protocol")]
+    #[error(
+        "the other end speaks only the versions {lowest} to {highest} of the link's protocol: upgrade the older node"
+    )]
     Version { lowest: u8, highest: u8 },
     #[error("the other end sends something else before its greeting, or greets twice")]
     Greeting,
@@ -54,6 +56,8 @@ pub(crate) struct PeerConnection {
     peer: Option<Hello>,
     /// Id of this end's cluster. `None` if it is not known yet.
     cluster: Option<[u8; 8]>,
+    /// Format that the other end has to know.
+    required: Format,
     /// Received bytes of a frame whose rest has not arrived yet.
     partial: Vec<u8>,
     output: Vec<u8>,
@@ -83,6 +87,7 @@ impl PeerConnection {
         Self {
             peer: None,
             cluster: hello.cluster,
+            required: Format(hello.versions.0.into()),
             partial: Vec::new(),
             output,
             credit: 0,
@@ -143,10 +148,7 @@ impl PeerConnection {
         match (kind, &self.peer) {
             (kind::HELLO, None) => {
                 let hello = Hello::decode(payload).map_err(invalid)?;
-                let (lowest, highest) = hello.versions;
-                if lowest > VERSIONS.1 || highest < VERSIONS.0 {
-                    return Err(LinkError::Version { lowest, highest });
-                }
+                hello.check_versions(self.required)?;
                 if self.cluster.zip(hello.cluster).is_some_and(|(own, other)| own != other) {
                     return Err(LinkError::OtherCluster);
                 }
@@ -239,7 +241,8 @@ impl PeerConnection {
 
 /// Returns this process's greeting, with the fields `event_loops` and `vnodes` set to 0. On a link between edge and
 /// core, the edge then sets `event_loops`, and the core sets `vnodes`.
-pub(crate) fn greeting(Greeter { process, cluster }: Greeter, clock: Timestamp) -> Hello {
+pub(crate) fn greeting(Greeter { process, cluster, format, build }: Greeter, clock: Timestamp) -> Hello {
     let window = u32::try_from(LINK_WINDOW_BYTES).unwrap_or(u32::MAX);
-    Hello { versions: VERSIONS, process, clock, window, event_loops: 0, vnodes: 0, cluster }
+    let versions = (version_of(format), VERSIONS.1);
+    Hello { versions, process, clock, window, event_loops: 0, vnodes: 0, cluster, build }
 }

@@ -22,6 +22,7 @@ fn greeting(window: u32) -> Vec<u8> {
         event_loops: 1,
         vnodes: 0,
         cluster: None,
+        build: None,
     }
     .encode(&mut out);
     out

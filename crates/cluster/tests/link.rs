@@ -410,6 +410,7 @@ fn stranger_gets_nothing_but_a_greeting() {
         event_loops: 1,
         vnodes: 0,
         cluster: None,
+        build: None,
     };
     let check = |bytes: &dyn Fn(&mut Vec<u8>)| {
         let mut out = Vec::new();
@@ -452,7 +453,7 @@ fn ends_with_another_placement_of_users_refuse_each_other() {
 #[test]
 fn nodes_of_two_clusters_refuse_each_other() {
     let now = Monotonic(0);
-    let of = |cluster: Option<u8>| Greeter { process: [1; 16], cluster: cluster.map(|id| [id; 8]) };
+    let of = |cluster: Option<u8>| Greeter { cluster: cluster.map(|id| [id; 8]), ..[1; 16].into() };
     for (other, expected) in [(Some(1), Ok(())), (None, Ok(())), (Some(2), Err(LinkError::OtherCluster))] {
         let mut core = CoreEnd::new(of(Some(1)), EDGE, vnodes(), CLOCK, now);
         let mut edge = EdgeEnd::new(of(other), 1, CLOCK, now);

@@ -3,3 +3,4 @@
 mod credit;
 mod link;
 mod routes;
+mod versions;

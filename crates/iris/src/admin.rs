@@ -63,6 +63,10 @@ pub(crate) enum AdminRequest {
     },
     /// Request for a page of the audit log. The reply is a [`crate::audit::Page`] as JSON.
     Audit(crate::audit::Filter),
+    /// Request for the state of an upgrade, or for its end.
+    Upgrade {
+        finish: bool,
+    },
 }
 
 /// An operator's change of an account. `link` is the hash of the secret of a new link.
@@ -94,6 +98,9 @@ pub(crate) enum AccountChange {
     },
     Resume,
 }
+
+/// Beginning of the reason with which a server refuses a request that it does not know.
+pub(crate) const NOT_A_REQUEST: &str = "not a request";
 
 /// Reason with which [`AccountChange::InviteFirstOwner`] is refused.
 pub(crate) const HAS_USERS: &str = "the server has users already";
@@ -148,7 +155,7 @@ pub(crate) fn create_account(server: &ServerSelection, user: &str, name: &str) -
 }
 
 /// Sends a request to the server and prints the reply.
-fn run_request(server: &ServerSelection, request: &AdminRequest) -> Result<()> {
+pub(crate) fn run_request(server: &ServerSelection, request: &AdminRequest) -> Result<()> {
     Ok(iris_console::print(format_args!("{}\n", ask(&server.socket()?, request)?))?)
 }
 

@@ -23,13 +23,14 @@ use tokio::sync::oneshot;
 use tokio::time::timeout;
 
 use crate::admin::cluster::{self, Report};
-use crate::admin::{AccountChange, AdminRequest, AdminResponse, Job};
+use crate::admin::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST};
 use crate::backup;
 use crate::clock::wall;
 use crate::config::IN_A_DATABASE;
 use crate::credentials::Credentials;
 use crate::management;
 use crate::status::Status;
+use crate::upgrade::Deployment;
 
 /// Maximum length in bytes of a request from `iris admin`. The longest ones name users whose homes move, or have messages.
 const REQUEST_BYTES: u64 = 128 * 1_024; // layout
@@ -38,7 +39,9 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
 /// delay of `until_new_tokens`.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
-/// Reply to a request that takes longer than that.
+/// Time limit for `iris upgrade`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
+const UPGRADE_TIME_LIMIT: Duration = Duration::from_secs(30);
+/// Reply to a request that exceeds its time limit.
 const NO_ANSWER: &str = "no answer in time: a core or a region may be out of reach. A change may have been made or not, so look or repeat the command";
 
 /// Serves the requests of `iris admin`. Contains the parts of the server that they need.
@@ -54,6 +57,7 @@ pub(crate) struct AdminSocket {
     pub(crate) configured: crate::config::Limits,
     /// Names of the regions, in the order of their cells.
     pub(crate) regions: Vec<String>,
+    pub(crate) deployment: Deployment,
 }
 
 impl AdminSocket {
@@ -84,10 +88,10 @@ impl AdminSocket {
             return self.start(job, stream);
         }
         let reply = match serde_json::from_str(&line) {
-            Ok(request) => timeout(ANSWER_TIME_LIMIT, self.answer(request, &from))
+            Ok(request) => timeout(time_limit(&request), self.answer(request, &from))
                 .await
                 .unwrap_or_else(|_| AdminResponse::Refused { reason: NO_ANSWER.to_owned() }),
-            Err(error) => AdminResponse::Refused { reason: format!("not a request: {error}") },
+            Err(error) => AdminResponse::Refused { reason: format!("{NOT_A_REQUEST}: {error}") },
         };
         let line = reply.line()?;
         Ok(timeout(TRANSFER_TIME_LIMIT, write.write_all(line.as_bytes()))
@@ -121,7 +125,10 @@ impl AdminSocket {
     }
 
     async fn answer(&self, request: AdminRequest, from: &str) -> AdminResponse {
-        let result = audit::run(&*self.core, &request, from, self.act(request.clone())).await;
+        let result = match request {
+            AdminRequest::Upgrade { finish: true } => self.finish_upgrade(&request, from).await,
+            _ => audit::run(&*self.core, &request, from, self.act(request.clone())).await,
+        };
         // These replies are long lists for the command, not sentences.
         let is_list = matches!(request, AdminRequest::Homes(_) | AdminRequest::Salvage(_));
         reply(result, audit::action(&request).is_some() && !is_list)
@@ -193,7 +200,19 @@ impl AdminSocket {
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::Salvage(request) => salvage::act(&self.core, self.engine.clone(), request).await,
             AdminRequest::LiftAll => self.lift(Lift::All).await,
+            AdminRequest::Upgrade { .. } => Ok(self.deployment.survey().await?.to_string()),
         }
+    }
+
+    /// Finishes an upgrade unless something stands in its way. The check comes before the entry in the audit log, because
+    /// that log may be in a region whose silence the operator has to be told of.
+    async fn finish_upgrade(&self, request: &AdminRequest, from: &str) -> Result<String> {
+        let report = self.deployment.survey().await?;
+        let obstacles = report.obstacles();
+        if !obstacles.is_empty() {
+            bail!("the upgrade cannot be finished yet:\n  {}", obstacles.join("\n  "));
+        }
+        audit::run(&*self.core, request, from, self.deployment.finish(&report)).await
     }
 
     async fn change_account(&self, user: &UserId, change: &AccountChange) -> Result<String> {
@@ -238,6 +257,10 @@ impl AdminSocket {
             None => Ok(text),
         }
     }
+}
+
+const fn time_limit(request: &AdminRequest) -> Duration {
+    if matches!(request, AdminRequest::Upgrade { .. }) { UPGRADE_TIME_LIMIT } else { ANSWER_TIME_LIMIT }
 }
 
 /// Repairs the running server's run files from the backups in `from`. Then reapplies revocations that were waiting for

@@ -1,8 +1,10 @@
 //! The command line: all commands with their arguments. Its comments are the help texts that users read.
 
 mod accounts;
+mod certs;
 mod homes;
 mod organisation;
+mod upgrade;
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
@@ -10,14 +12,15 @@ use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
 use iris_bench::options::Scenario;
-use iris_types::limits::NODE_CERTIFICATE_DAYS;
 use iris_types::{DeviceId, UserId};
 
 use crate::config::{Role, interval};
 
 pub(crate) use self::accounts::{Accounts, Audit, NewLink, SignIn};
+pub(crate) use self::certs::Certs;
 pub(crate) use self::homes::Home;
 pub(crate) use self::organisation::Organisation;
+pub(crate) use self::upgrade::Upgrade;
 
 /// Self-hosted messaging: durable, ordered, exactly once
 #[derive(Debug, Parser)]
@@ -52,6 +55,8 @@ pub(crate) enum Command {
     Restore(Restore),
     /// Replace damaged parts of the data from a backup, while the server runs or while it is stopped
     Repair(Repair),
+    /// Show the versions of all nodes and the format of the data, or finish an upgrade
+    Upgrade(Upgrade),
     /// Measure a server under load
     #[command(subcommand)]
     Bench(Scenario),
@@ -390,48 +395,6 @@ pub(crate) struct ClusterStatus {
     pub(crate) until_settled: bool,
     #[command(flatten)]
     pub(crate) server: ServerSelection,
-}
-
-#[derive(Debug, Subcommand)]
-pub(crate) enum Certs {
-    /// Make the certificate authority of a new cluster
-    Init {
-        #[command(flatten)]
-        authority: AuthoritySelection,
-    },
-    /// Make key and certificate of a node
-    Issue {
-        /// Name of the node, as in its configuration
-        #[arg(long)]
-        node: String,
-        /// Role that the node may have
-        #[arg(long, value_enum)]
-        role: Role,
-        /// Days for which the certificate is valid
-        #[arg(long, default_value_t = NODE_CERTIFICATE_DAYS, value_parser = clap::value_parser!(u16).range(1..))]
-        days: u16,
-        #[command(flatten)]
-        authority: AuthoritySelection,
-    },
-    /// Make new certificates with the same keys and roles. A running node reads its own at SIGHUP
-    Renew {
-        /// Name of the node [default: all nodes]
-        #[arg(long)]
-        node: Option<String>,
-        /// Days for which the certificates are valid
-        #[arg(long, default_value_t = NODE_CERTIFICATE_DAYS, value_parser = clap::value_parser!(u16).range(1..))]
-        days: u16,
-        #[command(flatten)]
-        authority: AuthoritySelection,
-    },
-}
-
-/// Selects the certificate authority that a command is about.
-#[derive(Debug, Args)]
-pub(crate) struct AuthoritySelection {
-    /// Directory of the authority, and of the certificates that it has issued
-    #[arg(long, default_value = "iris-certs")]
-    pub(crate) dir: PathBuf,
 }
 
 #[derive(Debug, Args)]

@@ -47,6 +47,8 @@ mod stats;
 mod status;
 mod storage;
 mod token;
+mod upgrade;
+mod version;
 mod web;
 
 use std::process::ExitCode;
@@ -76,6 +78,7 @@ fn main() -> ExitCode {
             give_up::run(&arguments.server, arguments.accept_loss)
         }
         Command::Repair(arguments) => backup::repair(arguments),
+        Command::Upgrade(arguments) => upgrade::run(arguments),
         Command::Bench(scenario) => iris_bench::run(scenario),
     };
     match outcome {

@@ -35,6 +35,8 @@ use crate::health::Health;
 use crate::renewal::Renewal;
 use crate::status::{Phase, Status};
 use crate::storage::{Storage, witness};
+use crate::upgrade::Gate;
+use crate::version::THIS_BUILD;
 
 /// Interval at which the server logs a summary of refused connections and logins.
 const SUMMARY: Duration = Duration::from_secs(60);
@@ -113,12 +115,13 @@ async fn serve(
         .map(|storage| start_core(config, storage, (&direct, node.as_ref()), reports))
         .transpose()?;
     storage.iter().try_for_each(|storage| witness::record(config, storage))?;
-    let core = running.as_ref().map(|running| &running.first);
-    let parts = running.as_ref().map_or(&[][..], |running| &running.all);
+    let own = running.as_ref();
+    let core = own.map(|own| &own.first);
+    let parts = own.map_or(&[][..], |own| &own.all);
     let notifications = crate::notifications::start(&config.notifications, parts, &on_failure)?;
     let recorder = Recorder::start(core.zip(storage.as_ref()))?;
     let mut links =
-        node.map(|node| node.link(config, parts, inboxes.queues())).transpose()?.unwrap_or_default();
+        node.map(|node| node.link(config, own, inboxes.queues())).transpose()?.unwrap_or_default();
 
     let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
     let health = Arc::new(Health {
@@ -130,7 +133,7 @@ async fn serve(
         notifications,
         files: storage.as_ref().and_then(Storage::local).cloned(),
     });
-    let admin_address = operators::serve(config, Health::clone(&health), data, &recorder).await?;
+    let admin_address = operators::serve(config, &health, own.zip(storage.as_ref()), &recorder).await?;
     drop(turn);
     if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
         return Ok(());
@@ -312,7 +315,7 @@ fn announce_start(addresses: &Serving) {
     let browsers = addresses.https_address.map(|address| format!("browsers at https://{address}/"));
     let nodes = addresses.cluster_address.as_ref().map(|address| format!("edges and cores at {address}"));
     let served: Vec<String> = [clients, browsers, nodes].into_iter().flatten().collect();
-    tracing::info!("iris {} serves {}", env!("CARGO_PKG_VERSION"), served.join(", "));
+    tracing::info!("iris {} serves {}", *THIS_BUILD, served.join(", "));
     systemd::notify("READY=1");
 }
 
@@ -396,12 +399,14 @@ fn start_core(
             }),
         })?)
     };
+    let gate = Gate::new(storage, node.map(ClusterNode::node), cell.format);
     let mut members = members.into_iter();
-    let mut parts = Parts::new(start(members.next())?);
+    let mut parts = Parts::new(start(members.next())?, gate);
     for member in members {
-        parts.all.push(start(Some(member))?);
+        parts.add(start(Some(member))?);
     }
     parts.regions = regions;
+    parts.watch = parts.gate.start()?;
     Ok(parts)
 }
 

@@ -68,8 +68,8 @@ impl Storage {
         Ok(storage)
     }
 
-    /// Opens the store as [`Self::open`] does. If another version of Iris has served a data directory last, makes a backup
-    /// of it first. Converts the data of 0.1.
+    /// Opens the store as [`Self::open`] does, and converts the data of 0.1. Then prepares it for this version of Iris,
+    /// which may take a backup.
     pub(crate) fn open_to_serve(config: &config::Config) -> Result<Self> {
         missing_data::check_before_opening(config)?;
         let storage = match Self::open(&config.storage) {
@@ -84,10 +84,7 @@ impl Storage {
             conversion::log_old_files(directory);
         }
         origin::mark_if_new(config, &storage.engine())?;
-        let scheduled = config.backup.as_ref().map(|backup| backup.directory.as_path());
-        if let Some(source) = storage.backup_source(false) {
-            source.back_up_before_upgrade(scheduled).inspect_err(|_| storage.close())?;
-        }
+        crate::upgrade::prepare(config, &storage).inspect_err(|_| storage.close())?;
         Ok(storage)
     }
 
@@ -197,6 +194,14 @@ impl Storage {
         match self {
             Self::Files(_) => None,
             Self::Database(database) => database.revocations.clone(),
+        }
+    }
+
+    /// Returns the engine on PostgreSQL, or `None` if the data are in files.
+    pub(crate) const fn database(&self) -> Option<&iris_store_postgres::PostgresEngine> {
+        match self {
+            Self::Files(_) => None,
+            Self::Database(database) => Some(&database.engine),
         }
     }
 

@@ -25,6 +25,7 @@ mod operation;
 mod operator;
 mod pooler;
 mod presence;
+mod previous_release;
 mod proxies;
 mod receipts;
 mod regions;

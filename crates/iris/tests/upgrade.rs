@@ -2,6 +2,8 @@
 //! tests write another number into the file in which a server has recorded its own.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
+mod format;
+
 use std::path::Path;
 
 use serde_json::json;
@@ -21,7 +23,13 @@ fn back_up(server: &Configured, to: &Path) {
 }
 
 fn send(server: &Configured, text: &str) {
-    server.chat("alice", "a").ask("send", json!({"to": "bob", "text": text}), "sent");
+    let mut alice = server.plain_chat_at(server.addresses[0], "alice");
+    alice.ask("send", json!({"to": "bob", "text": text}), "sent");
+}
+
+/// Returns the texts that bob gets at his first login.
+fn texts(server: &Configured) -> Vec<String> {
+    server.plain_chat_at(server.addresses[0], "bob").texts()
 }
 
 /// Returns a stopped server with one message, and with a backup in its folder `backups`.
@@ -36,7 +44,7 @@ fn with_backup(folder: &Path) -> Configured {
 
 fn record_earlier_version(server: &Configured) {
     let file = server.file("data/version");
-    assert_eq!(std::fs::read_to_string(&file).unwrap().trim(), env!("CARGO_PKG_VERSION"));
+    assert!(std::fs::read_to_string(&file).unwrap().starts_with(concat!(env!("CARGO_PKG_VERSION"), "+")));
     std::fs::write(file, "0.0.1\n").unwrap();
 }
 
@@ -73,7 +81,7 @@ fn first_start_of_another_version_makes_one_backup_with_everything_from_before()
     let (code, text) = command(&server, &["restore", backups.to_str().unwrap(), "--at", name]);
     assert_eq!(code, Some(0), "{text}");
     server.start();
-    assert_eq!(server.chat("bob", "b").texts(), ["first", "only in the log"]);
+    assert_eq!(texts(&server), ["first", "only in the log"]);
 
     // Restored data may be a rehearsal, which must not become the newest backup of the original.
     assert_eq!(server.stop(), Some(0));
@@ -105,7 +113,7 @@ fn start_is_refused_while_the_backups_are_away_and_both_ways_out_help() {
     check_refused(&server);
     std::fs::remove_file(server.file("data/version")).unwrap();
     server.start();
-    assert_eq!(server.chat("bob", "b").texts(), ["first"]);
+    assert_eq!(texts(&server), ["first"]);
 }
 
 #[test]
@@ -116,19 +124,49 @@ fn copy_of_the_data_adds_no_backup_to_those_of_the_original() {
     std::fs::rename(server.file("data"), server.file("copy")).unwrap();
     std::os::unix::fs::symlink(server.file("copy"), server.file("data")).unwrap();
     server.start();
-    assert!(server.log().contains("there is no backup to go back to"), "{}", server.log());
+    assert_eq!(names(&server.file("copy/upgrade-backups")).len(), 1);
     assert_eq!(names(&server.file("backups")).len(), 1);
 }
 
 #[test]
-fn server_without_any_backup_warns_and_starts() {
+fn server_without_any_backup_keeps_the_last_two_beside_its_data_until_they_are_removed() {
     let folder = tempfile::tempdir().unwrap();
-    let mut server = Configured::new(folder.path(), &[]);
+    let mut server = Configured::new(folder.path(), &[("segment_bytes = 16777216", "segment_bytes = 65536")]);
+    let backups = server.file("data/upgrade-backups");
+    let upgrade = |server: &mut Configured| {
+        assert_eq!(server.stop(), Some(0));
+        record_earlier_version(server);
+        server.start();
+        names(&backups).len()
+    };
     server.start();
-    assert_eq!(server.stop(), Some(0));
-    record_earlier_version(&server);
+    send(&server, "first");
+    assert!(!backups.exists());
+    assert_eq!([(); 3].map(|()| upgrade(&mut server)), [1, 2, 2]);
+    assert!(server.log().contains(&format!("rm -r {}\n", backups.display())), "{}", server.log());
+
+    std::fs::remove_dir_all(&backups).unwrap();
+    let (code, text) = command(&server, &["admin", "revoke", "--user", "alice", "--device", "d"]);
+    assert!(code == Some(0) && !text.contains("warning"), "{text}");
+    assert_eq!(upgrade(&mut server), 1);
+}
+
+#[test]
+fn other_build_with_the_same_version_makes_a_backup() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = with_backup(folder.path());
+    let mut program = std::fs::read(&server.program).unwrap();
+    // The linker's hash of the program follows this header of an ELF note.
+    let header = b"\x03\0\0\0GNU\0";
+    let hash = program.windows(header.len()).position(|bytes| bytes == header).unwrap() + header.len();
+    program[hash] ^= 1;
+    std::fs::write(server.file("build"), program).unwrap();
+    // A child of another test could inherit a descriptor for writing, and keep that file from being run.
+    server.program = server.file("other-build");
+    let copied = run(std::process::Command::new("install").arg(server.file("build")).arg(&server.program));
+    assert_eq!(copied.0, Some(0));
     server.start();
-    assert!(server.log().contains("there is no backup to go back to"), "{}", server.log());
+    assert_eq!(names(&server.file("backups")).len(), 2, "{}", server.log());
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! One TLS connection between two nodes: how it is opened, and how bytes move between it and a state machine.
 
 use std::io::{self, ErrorKind};
+use std::sync::Arc;
 use std::time::Duration;
 
 use iris_cluster::LinkError;
@@ -8,6 +9,7 @@ use iris_types::Monotonic;
 use iris_types::limits::{
     LINK_CONNECT_MS_MAX, LINK_GREETING_MS_MAX, LINK_READ_BYTES, LINK_REFUSED_RETRY_MS, LINK_RETRY_MS_MAX,
 };
+use rustls::ClientConfig;
 use rustls_pki_types::ServerName;
 use tokio::io::{AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -15,7 +17,7 @@ use tokio::sync::Notify;
 use tokio::time::{sleep, timeout};
 use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
 
-use crate::identity::{ALPN_OF_CORES, ALPN_OF_EDGES};
+use crate::identity::{ALPN_OF_CORES, ALPN_OF_EDGES, ALPN_OF_QUESTIONS};
 use crate::names::{NodeNames, NodeRole};
 use crate::node::Node;
 use crate::write_pace::WritePace;
@@ -43,6 +45,8 @@ pub(crate) enum PeerError {
     TooMany(usize),
     #[error("too many handshakes are under way, and no address has more of them")]
     Evicted,
+    #[error("a question or an answer is too long")]
+    TooLong,
     #[error(transparent)]
     Link(#[from] LinkError),
 }
@@ -109,12 +113,20 @@ impl Retries {
 /// Opens a TLS connection to the core at `address`. `role` is the role in which this node connects. The other end's
 /// certificate must have the DNS name that all cores of this cluster share.
 pub(crate) async fn connect(node: &Node, role: NodeRole, address: &str) -> Result<Stream, PeerError> {
+    connect_with(node, node.identity.current().client(role), address).await
+}
+
+/// Does the same as [`connect`] with the TLS settings `client`.
+pub(crate) async fn connect_with(
+    node: &Node,
+    client: Arc<ClientConfig>,
+    address: &str,
+) -> Result<Stream, PeerError> {
     let socket = connect_socket(address).await?;
     socket.set_nodelay(true)?;
     let settings = node.identity.current();
     let name = ServerName::try_from(settings.names.of_role(NodeRole::Core)).map_err(io::Error::other)?;
-    let stream =
-        within(LINK_GREETING_MS_MAX, TlsConnector::from(settings.client(role)).connect(name, socket)).await?;
+    let stream = within(LINK_GREETING_MS_MAX, TlsConnector::from(client).connect(name, socket)).await?;
     stream.get_ref().1.alpn_protocol().ok_or(PeerError::Protocol)?;
     Ok(stream.into())
 }
@@ -136,17 +148,24 @@ async fn connect_socket(address: &str) -> Result<TcpStream, PeerError> {
 pub(crate) async fn accept(node: &Node, socket: TcpStream) -> Result<(Stream, NodeRole, String), PeerError> {
     socket.set_nodelay(true)?;
     let settings = node.identity.current();
-    let stream =
-        within(LINK_GREETING_MS_MAX, TlsAcceptor::from(settings.server.clone()).accept(socket)).await?;
-    let tls = stream.get_ref().1;
-    let role = match tls.alpn_protocol() {
+    let stream: Stream =
+        within(LINK_GREETING_MS_MAX, TlsAcceptor::from(settings.server.clone()).accept(socket)).await?.into();
+    let role = match stream.get_ref().1.alpn_protocol() {
         Some(ALPN_OF_EDGES) => NodeRole::Edge,
-        Some(ALPN_OF_CORES) => NodeRole::Core,
+        Some(ALPN_OF_CORES | ALPN_OF_QUESTIONS) => NodeRole::Core,
         _ => return Err(PeerError::Protocol),
     };
+    let name = name_of(node, &stream, role)?;
+    Ok((stream, role, name))
+}
+
+/// Returns the node name in the certificate of the other end, which has to allow `role` in this node's cluster.
+pub(crate) fn name_of(node: &Node, stream: &Stream, role: NodeRole) -> Result<String, PeerError> {
+    let settings = node.identity.current();
+    let tls = stream.get_ref().1;
     let names = tls.peer_certificates().and_then(<[_]>::first).and_then(|own| NodeNames::of_certificate(own));
     let names = names.filter(|names| names.cluster == settings.names.cluster && names.roles.contains(&role));
-    Ok((stream.into(), role, names.ok_or(PeerError::Role(role))?.node))
+    Ok(names.ok_or(PeerError::Role(role))?.node)
 }
 
 async fn within<T>(limit_ms: u64, work: impl Future<Output = io::Result<T>>) -> Result<T, PeerError> {

@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use iris_cluster::frame::hello::Hello;
 use iris_cluster::{BetweenCores, CoreEnd, EdgeLink, EdgeQueue, LinkError, LinkedCore, Routed, ToEdge};
 use iris_types::Monotonic;
 use iris_types::limits::{
@@ -19,8 +20,11 @@ use tokio::time::sleep;
 
 use crate::connection::{self, End, PeerError, Stream};
 use crate::handshakes::to_evict;
+use crate::identity::ALPN_OF_QUESTIONS;
 use crate::names::NodeRole;
 use crate::node::{Node, Tasks, Thread, lock};
+use crate::question::{self, QuestionHandler};
+use crate::versions::{LinkedNode, Listing, Versions};
 
 /// Configuration of a [`CoreListener`].
 pub struct CoreListenerConfig {
@@ -29,6 +33,7 @@ pub struct CoreListenerConfig {
     pub core: Arc<dyn LinkedCore>,
     /// Callback for each message received from another core. It runs on the listener's thread, and must not block.
     pub on_message: Arc<dyn Fn(Vec<u8>) + Send + Sync>,
+    pub on_question: QuestionHandler,
 }
 
 /// Listener that accepts a core's connections from edges and other cores, and serves them on its own thread. They all
@@ -113,11 +118,19 @@ impl Shared {
         let Ok(place) = room.try_acquire() else {
             return self.log_refusal(address, &PeerError::TooMany(most));
         };
+        if stream.get_ref().1.alpn_protocol() == Some(ALPN_OF_QUESTIONS) {
+            if let Err(error) = question::answer(stream, Arc::clone(&self.config.on_question)).await {
+                tracing::warn!("a question of the core {name} at {address} is not answered: {error}");
+            }
+            return;
+        }
+        let versions = &self.config.node.versions;
+        let origin = Origin { versions, name: name.clone(), role, address, listing: None };
         let name = format!("the {role} {name} at {address}");
         tracing::info!("{name} has connected");
         let (error, mut ended) = match role {
-            NodeRole::Edge => self.serve_edge(stream, &name).await,
-            NodeRole::Core => (self.serve_core(stream).await, Vec::new()),
+            NodeRole::Edge => self.serve_edge(stream, &name, origin).await,
+            NodeRole::Core => (self.serve_core(stream, origin).await, Vec::new()),
         };
         drop(place);
         tracing::info!("the connection of {name} has ended: {error}");
@@ -128,22 +141,23 @@ impl Shared {
 
     /// Serves an edge until its connection ends. Returns the reason, and a detach for each of the edge's sessions,
     /// which the caller has to submit to the core.
-    async fn serve_edge(&self, stream: Stream, name: &str) -> (PeerError, Vec<Routed>) {
+    async fn serve_edge(&self, stream: Stream, name: &str, origin: Origin<'_>) -> (PeerError, Vec<Routed>) {
         let CoreListenerConfig { node, vnodes, core, .. } = &self.config;
         let queue = Arc::new(Queue::default());
         let edge = ConnectedEdge { core: &**core, number: core.connect_edge(Arc::clone(&queue) as _) };
         let (clock, now) = (node.clock)();
         let end = CoreEnd::new(node.greeter(), edge.number, *vnodes, clock, now);
         let (to_core, to_edge) = (Vec::new(), Vec::new());
-        let mut link = FromEdge { config: &self.config, name, end, queue: &queue, to_core, to_edge };
+        let mut link = FromEdge { config: &self.config, name, origin, end, queue: &queue, to_core, to_edge };
         let error = connection::run(node, stream, &mut link, &queue.wake).await;
         (error, link.end.end())
     }
 
-    async fn serve_core(&self, stream: Stream) -> PeerError {
+    async fn serve_core(&self, stream: Stream, origin: Origin<'_>) -> PeerError {
         let node = &self.config.node;
         let (clock, now) = (node.clock)();
-        let mut end = FromCore { config: &self.config, end: BetweenCores::new(node.greeter(), clock, now) };
+        let mut end =
+            FromCore { config: &self.config, origin, end: BetweenCores::new(node.greeter(), clock, now) };
         connection::run(node, stream, &mut end, &Notify::new()).await
     }
 
@@ -158,6 +172,32 @@ impl Shared {
             refusals.next_line_at = now.plus_millis(LINK_REFUSAL_LOG_MS);
             tracing::warn!(count, evicted, "refused a connection from {address} at cluster.listen: {error}");
         }
+    }
+}
+
+/// The node from which a connection comes. It is listed among the linked nodes from its greeting until this value is
+/// dropped.
+struct Origin<'a> {
+    versions: &'a Versions,
+    name: String,
+    role: NodeRole,
+    address: SocketAddr,
+    listing: Option<Listing<'a>>,
+}
+
+impl Origin<'_> {
+    /// Lists the node once it has greeted with `hello`. Fails if it does not know the format that is required by now.
+    fn check(&mut self, hello: Option<&Hello>) -> Result<(), LinkError> {
+        if let Some(hello) = hello.filter(|_| self.listing.is_none()) {
+            self.listing = Some(self.versions.list(LinkedNode {
+                name: self.name.clone(),
+                role: self.role,
+                address: self.address,
+                build: hello.build,
+                newest: hello.newest_format(),
+            }));
+        }
+        self.versions.check(hello)
     }
 }
 
@@ -191,6 +231,7 @@ impl EdgeLink for Queue {
 struct FromEdge<'a> {
     config: &'a CoreListenerConfig,
     name: &'a str,
+    origin: Origin<'a>,
     end: CoreEnd,
     queue: &'a Queue,
     /// Scratch buffers for messages to the core (`to_core`) and to the edge (`to_edge`). They are empty between method
@@ -220,6 +261,7 @@ impl End for FromEdge<'_> {
     }
 
     fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {
+        self.origin.check(self.end.edge())?;
         self.submit(now);
         self.end.handle_deadline(now)
     }
@@ -242,6 +284,7 @@ impl End for FromEdge<'_> {
 /// The receiving end of a connection from another core.
 struct FromCore<'a> {
     config: &'a CoreListenerConfig,
+    origin: Origin<'a>,
     end: BetweenCores,
 }
 
@@ -251,6 +294,7 @@ impl End for FromCore<'_> {
     }
 
     fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {
+        self.origin.check(self.end.other())?;
         self.end.handle_deadline(now)
     }
 

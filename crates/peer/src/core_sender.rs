@@ -176,6 +176,7 @@ impl End for ToCore<'_> {
     }
 
     fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {
+        self.shared.node.versions.check(self.end.other())?;
         self.end.handle_deadline(now)
     }
 

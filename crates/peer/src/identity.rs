@@ -16,6 +16,8 @@ use crate::names::{NodeNames, NodeRole};
 pub const ALPN_OF_EDGES: &[u8] = b"iris-peer/1";
 /// Protocol name (ALPN) in the TLS handshake of a connection from a core to another one.
 pub const ALPN_OF_CORES: &[u8] = b"iris-cores/1";
+/// Protocol name (ALPN) in the TLS handshake of a connection on which a core asks another one a single question.
+pub(crate) const ALPN_OF_QUESTIONS: &[u8] = b"iris-question/1";
 
 /// Certificate and key of this node, and the authorities that it trusts. Clones share them, so [`Self::replace`] applies to
 /// all clones.
@@ -79,7 +81,8 @@ impl Identity {
             .with_protocol_versions(&[&TLS13])?
             .with_client_cert_verifier(verifier)
             .with_single_cert(chain, key)?;
-        server.alpn_protocols = vec![ALPN_OF_EDGES.to_vec(), ALPN_OF_CORES.to_vec()];
+        // The first of these that the other end offers is chosen.
+        server.alpn_protocols = [ALPN_OF_QUESTIONS, ALPN_OF_EDGES, ALPN_OF_CORES].map(<[u8]>::to_vec).into();
         server.session_storage = Arc::new(NoServerSessionStorage {});
         server.send_tls13_tickets = 0;
         Ok(Self(Arc::new(RwLock::new(Arc::new(Settings { names, server: Arc::new(server), edge, core })))))
@@ -104,6 +107,14 @@ impl Identity {
 }
 
 impl Settings {
+    /// Returns the TLS settings with which this core asks another one a question. They also offer the protocol between
+    /// cores, so that a core of release 0.2 completes the handshake, and thereby proves its name.
+    pub(crate) fn client_for_questions(&self) -> Arc<ClientConfig> {
+        let mut client = ClientConfig::clone(&self.core);
+        client.alpn_protocols.insert(0, ALPN_OF_QUESTIONS.to_vec());
+        Arc::new(client)
+    }
+
     /// Returns the TLS settings with which this node connects to a core: as an edge or as a core, by `role`.
     pub(crate) fn client(&self, role: NodeRole) -> Arc<ClientConfig> {
         Arc::clone(match role {

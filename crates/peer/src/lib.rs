@@ -5,8 +5,9 @@
 //! - [`EdgeLinks`]: the links of an edge to all cores of a cell. [`CellLinks`]: those to all cells.
 //! - [`CoreListener`]: accepts the connections of edges and of other cores.
 //! - [`CoreSender`]: sends messages from one core to others.
+//! - [`ask`]: puts one question to another core. [`Versions`]: the versions of this node and of the connected ones.
 //!
-//! Each of the last three has one thread, which ends when the value is dropped.
+//! Links, listener and sender each have one thread, which ends when the value is dropped.
 
 mod cell_links;
 mod connection;
@@ -17,6 +18,8 @@ mod handshakes;
 mod identity;
 mod names;
 mod node;
+mod question;
+mod versions;
 mod write_pace;
 
 pub use cell_links::CellLinks;
@@ -26,3 +29,5 @@ pub use edge_links::{EdgeLinks, LinkStatus};
 pub use identity::{ALPN_OF_CORES, ALPN_OF_EDGES, Identity, IdentityError};
 pub use names::{NodeNames, NodeRole};
 pub use node::Node;
+pub use question::{QuestionHandler, Reply, ask};
+pub use versions::{LinkedNode, Versions};

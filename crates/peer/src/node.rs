@@ -12,6 +12,7 @@ use tokio::sync::oneshot;
 use tokio::task::AbortHandle;
 
 use crate::identity::Identity;
+use crate::versions::Versions;
 
 /// This process as a node of a cluster: the identity, clocks and failure handler that all its connections share.
 #[derive(Clone)]
@@ -22,6 +23,7 @@ pub struct Node {
     /// Id of the cluster, whose nodes alone get connections. A core sets it from its data before it connects or listens.
     /// An edge without a core takes that of the first core that greets it.
     pub cluster: Arc<OnceLock<[u8; 8]>>,
+    pub versions: Arc<Versions>,
     /// Function that reads both clocks of the system: the wall clock and the monotonic clock.
     pub clock: Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>,
     /// Callback that gets a description when a task of this crate panics. It has to make the process exit.
@@ -34,7 +36,12 @@ impl Node {
     }
 
     pub(crate) fn greeter(&self) -> Greeter {
-        Greeter { process: self.process, cluster: self.cluster.get().copied() }
+        Greeter {
+            process: self.process,
+            cluster: self.cluster.get().copied(),
+            format: self.versions.required(),
+            build: Some(self.versions.build),
+        }
     }
 
     /// Logs a warning if the wall clock in the greeting `hello` differs from this node's by more than

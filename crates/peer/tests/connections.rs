@@ -6,17 +6,20 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
 
+use iris_cluster::frame::hello::Build;
 use iris_cluster::{CoreLink, EdgeLink, LinkedCore, Routed, ToCore, ToEdge};
 use iris_peer::{
-    CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Identity, Node, NodeNames, NodeRole,
+    CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Identity, Node, NodeNames, NodeRole, Versions,
+    ask,
 };
-use iris_types::limits::CORE_MESSAGE_BYTES_MAX;
+use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, CORE_QUESTION_BYTES_MAX};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Request, RequestId};
-use iris_types::{DeviceId, Epoch, Monotonic, Timestamp, UserId, VnodeId};
+use iris_types::{DeviceId, Epoch, Format, Monotonic, Timestamp, UserId, VnodeId};
 use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair};
 
 const PATIENCE: Duration = Duration::from_secs(30);
+const BUILD: Build = Build { version: [0, 3, 0], fingerprint: [7; 4] };
 
 fn next<T>(receiver: &Receiver<T>) -> T {
     receiver.recv_timeout(PATIENCE).unwrap()
@@ -39,6 +42,7 @@ fn node() -> Node {
         identity: identity.unwrap(),
         process: [1; 16],
         cluster: Arc::default(),
+        versions: Arc::new(Versions::new(BUILD)),
         clock: Arc::new(move || (Timestamp(1), Monotonic(start.elapsed().as_millis() as u64))),
         on_failure: Arc::new(|reason| eprintln!("{reason}")),
     }
@@ -83,6 +87,7 @@ fn core(node: &Node, address: &str) -> Core {
         vnodes: VnodeCount::new(1).unwrap(),
         core: Arc::new(Workers { edges: edges.0, disconnected: disconnected.0, routed: routed.0 }),
         on_message: Arc::new(move |message| drop(messages.0.send(message))),
+        on_question: Arc::new(|question| question.repeat(2)),
     };
     let address = socket.local_addr().unwrap().to_string();
     let listener = CoreListener::start(socket, config).unwrap();
@@ -182,4 +187,40 @@ fn messages_reach_another_core_in_order_and_its_end_is_reported() {
     let other = core(&node, &address);
     sender.send(&address, vec![2]);
     assert_eq!(next(&other.messages), [2]);
+}
+
+#[test]
+fn question_gets_its_answer_up_to_the_limit() {
+    let node = node();
+    let core = core(&node, "127.0.0.1:0");
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let half = vec![7; CORE_QUESTION_BYTES_MAX as usize / 2];
+    let reply = runtime.block_on(ask(&node, &core.address, &half)).unwrap();
+    assert!(reply.name == "one" && reply.answer == Some(half.repeat(2)));
+    let error = runtime.block_on(ask(&node, &core.address, &[&half[..], &[7]].concat())).unwrap_err();
+    assert!(error.to_string().contains("too long"), "{error}");
+}
+
+#[test]
+fn linked_node_is_listed_and_loses_its_link_when_a_format_is_required_that_it_does_not_know() {
+    let node = node();
+    let core = core(&node, "127.0.0.1:0");
+    let other = Node { versions: Arc::new(Versions::new(BUILD)), ..node.clone() };
+    let (ended, has_ended) = channel();
+    let sender = CoreSender::start(other, Arc::new(move |_| _ = ended.send(()))).unwrap();
+    // The second message is read after the greeting was processed.
+    for _ in 0..2 {
+        sender.send(&core.address, vec![1]);
+        next(&core.messages);
+    }
+    let [linked] = &node.versions.linked()[..] else { panic!("{:?}", node.versions) };
+    assert_eq!((&*linked.name, linked.role), ("one", NodeRole::Core));
+    assert_eq!((linked.build, linked.newest), (Some(BUILD), Format::NEWEST));
+
+    node.versions.require(Format(Format::NEWEST.0 + 1));
+    next(&has_ended);
+    // The listener's only thread has dropped the entry before it answers this.
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    runtime.block_on(ask(&node, &core.address, b"")).unwrap();
+    assert_eq!(node.versions.linked(), []);
 }

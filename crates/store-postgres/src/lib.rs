@@ -11,7 +11,7 @@
 //! - [`Config`], [`ServerAddress`]: the servers of the database, and how to log in.
 //! - [`OpenError`], [`Problem`]: the reason for which a database is not used, with what to do about it.
 //! - [`RecoveryCopy`]: tells how far the standby in another region is. [`StandbyServer`]: watches and promotes it there.
-//! - [`SCHEMA`]: the tables, as SQL.
+//! - [`SCHEMA`]: the first tables, as SQL. [`Migration`]: a later addition to them.
 //!
 //! To understand the code, read first `session.rs` and `proof.rs` (when an answer of the database can be trusted),
 //! then `schema.sql` and `logs.rs`.
@@ -25,6 +25,7 @@ mod error;
 mod kept;
 mod lease;
 mod logs;
+mod migrations;
 mod patience;
 mod pool;
 mod pooler;
@@ -44,5 +45,6 @@ pub use copies::RecoveryCopy;
 pub use engine::PostgresEngine;
 pub use error::OpenError;
 pub use lease::{Lease, Replication};
+pub use migrations::{Migration, whole_schema};
 pub use schema::SCHEMA;
 pub use standby::{StandbyServer, StandbyState};

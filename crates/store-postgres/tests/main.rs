@@ -2,6 +2,7 @@
 
 mod conformance;
 mod faults;
+mod migrations;
 mod poolers;
 mod refusals;
 mod support;

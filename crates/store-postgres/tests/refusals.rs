@@ -35,8 +35,8 @@ fn database_that_could_lose_data_is_refused() {
     let late = Arc::new(|| wall().plus_millis(5_000));
     assert!(matches!(problem(Config { clock: late, ..config(&[&server]) }), Problem::Clock(4_000..=5_000)));
     open(config(&[&server]));
-    server.query("UPDATE iris.version SET version = 2");
-    assert_eq!(problem(config(&[&server])), Problem::OtherVersion { found: 2, wanted: 1 });
+    server.query("UPDATE iris.version SET version = 3");
+    assert_eq!(problem(config(&[&server])), Problem::OtherVersion { found: 3, wanted: 2 });
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests all ends of links between processes. No input causes a panic or a large allocation, and each message that was
 //! read can be written and read again.
 
-use iris_cluster::frame::hello::{Hello, VERSIONS};
+use iris_cluster::frame::hello::{Build, Hello, VERSIONS};
 use iris_cluster::frame::to_core::{FromEdge, put_message, read_message};
 use iris_cluster::frame::to_edge::{MessageReader, Writer};
 use iris_cluster::frame::{Envelope, kind, put_frame, split};
@@ -20,6 +20,7 @@ const HELLO: Hello = Hello {
     event_loops: 1,
     vnodes: 1,
     cluster: Some([1; 8]),
+    build: Some(Build { version: [0, 3, 0], fingerprint: [1; 4] }),
 };
 
 pub(crate) fn run(input: &[u8]) {

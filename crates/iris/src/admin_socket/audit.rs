@@ -86,7 +86,9 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         AdminRequest::ListDevices { .. }
         | AdminRequest::Status
         | AdminRequest::ListIsolations
+        | AdminRequest::Upgrade { finish: false }
         | AdminRequest::Audit(_) => return None,
+        AdminRequest::Upgrade { finish: true } => Action::new("upgrade"),
         AdminRequest::Organisation(request) => return super::organisation::action(request),
         AdminRequest::Homes(request) => return super::homes::action(request),
         AdminRequest::Salvage(request) => return super::salvage::action(request),

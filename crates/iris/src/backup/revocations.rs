@@ -23,6 +23,7 @@ use iris_worker::{AdminAnswer, Revocation, Revoked};
 use tokio::sync::oneshot;
 
 use super::since::Since;
+use super::upgrade::is_beside_data;
 use crate::management::finish_erasure;
 use crate::storage::Storage;
 
@@ -174,7 +175,9 @@ fn write(
 fn directories(engine: &Engine) -> Result<Vec<PathBuf>> {
     let bytes = engine.registers.read(DIRECTORIES)?.map(|value| value.bytes).unwrap_or_default();
     let paths = bytes.split(|byte| *byte == 0).filter(|path| !path.is_empty());
-    Ok(paths.map(|path| PathBuf::from(OsStr::from_bytes(path))).collect())
+    let paths = paths.map(|path| PathBuf::from(OsStr::from_bytes(path)));
+    // Any other directory that is missing may be on a disk that is away, which has to be reported.
+    Ok(paths.filter(|path| !is_beside_data(path) || path.exists()).collect())
 }
 
 /// Makes the server record later revocations in a directory of backups. The path has to be absolute.

@@ -6,49 +6,76 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::write_private;
+use iris_types::Format;
+use iris_types::limits::UPGRADE_BACKUPS_MAX;
 
 use super::directory::BackupDirectory;
 use super::{Source, Written, listed};
+use crate::version::THIS_BUILD;
 
-/// Name of the file in the data directory that names the version of Iris that has served the data last.
+/// Name of the file in the data directory that names the build of Iris that has served the data last.
 const FILE: &str = "version";
 /// Name of the file in the data directory that says where its last finished backup is. It has the path of the data
 /// directory, a zero byte, and the path of the backup directory. No backup contains it, and it does not count at another
 /// path, so that a copy of the data never adds to the backups of the original by itself.
 const LAST_BACKUP: &str = "last-backup";
-const THIS_VERSION: &str = env!("CARGO_PKG_VERSION");
+/// Name of the folder in the data directory that takes the backup before an upgrade if the server knows no other place.
+/// It is the only place that is certain to be writable, private, and on a disk that lasts as long as the data.
+const OWN_BACKUPS: &str = "upgrade-backups";
 
 impl Source {
-    /// Makes a backup if another version has served the data last, and then records this version. The
-    /// backup goes to the directory of the latest one, so it copies only what is new. If there has never been a backup,
-    /// only logs a warning. `scheduled` is the directory of `[backup]`. It counts if the data do not know their backups,
-    /// as after a restore.
+    /// Makes a backup if another build has served the data last, or if their format is about to rise from `outdated`.
+    /// Then records this build. Returns `true` if it has made a backup.
+    ///
+    /// The backup goes to the directory of the latest one, so it copies only what is new. `scheduled` is the directory of
+    /// `[backup]`. It counts if the data do not know their backups, as after a restore. Without either, the backup goes
+    /// to `OWN_BACKUPS`.
     ///
     /// # Errors
-    /// The backup has failed. The earlier version stays recorded, so the next start tries again.
-    pub(crate) fn back_up_before_upgrade(&self, scheduled: Option<&Path>) -> Result<()> {
+    /// Another build has served the data, and the backup in the operator's directory has failed. That build stays
+    /// recorded, so the next start tries again. Other failures are only logged.
+    pub(crate) fn back_up_before_upgrade(
+        &self,
+        scheduled: Option<&Path>,
+        outdated: Option<Format>,
+    ) -> Result<bool> {
         let file = self.directory.join(FILE);
-        match last_version(&file) {
-            Some(last) if last == THIS_VERSION => return Ok(()),
-            Some(last) => self.back_up_data_of(&last, scheduled).with_context(|| {
-                format!(
-                    "version {last} has served these data, and version {THIS_VERSION} starts only after a backup\n  \
-                     make one with `iris backup --config FILE --to DIRECTORY`, and start again; to start without one, remove {}",
-                    file.display()
-                )
-            })?,
-            // The data are new, restored or imported, or the file is damaged.
-            None => {}
-        }
+        let this = THIS_BUILD.to_string();
+        // There is none if the data are new, restored or imported, or if the file is damaged.
+        let last = last_version(&file);
+        let has_backup = match (last.as_ref().filter(|last| **last != this), outdated) {
+            (Some(other), _) => {
+                let state = format!("as version {other} left them");
+                match self.known_backups(scheduled) {
+                    Some(to) => self.back_up_into(&to, &state).map(|()| true).with_context(|| {
+                        format!(
+                            "version {other} has served these data, and version {this} starts only after a backup\n  \
+                             make one with `iris backup --config FILE --to DIRECTORY`, and start again; to start without one, remove {}",
+                            file.display()
+                        )
+                    })?,
+                    None => self.try_to_back_up(None, &state),
+                }
+            }
+            (None, Some(format)) => {
+                self.try_to_back_up(self.known_backups(scheduled), &format!("in format {format}"))
+            }
+            (None, None) => false,
+        };
         // A server on a full disk has to start, because it still serves reads.
-        if let Err(error) = write_private(&file, format!("{THIS_VERSION}\n").as_bytes()) {
+        if last.as_ref() != Some(&this)
+            && let Err(error) = write_private(&file, format!("{this}\n").as_bytes())
+        {
             tracing::warn!("the version of Iris is not recorded beside the data: {error:#}");
         }
-        Ok(())
+        Ok(has_backup)
     }
 
     /// Records that a backup in the directory `to` was finished. A failure is only logged, because the backup is good.
     pub(super) fn record_last_backup(&self, to: &Path) {
+        if is_beside_data(to) {
+            return; // The next upgrade must not miss this directory.
+        }
         let record = || {
             let paths = [self.directory.canonicalize()?, std::path::absolute(to)?];
             let bytes = paths.each_ref().map(|path| path.as_os_str().as_bytes()).join(&0);
@@ -67,31 +94,82 @@ impl Source {
         (data == self.directory.canonicalize().ok()?).then_some(to)
     }
 
-    fn back_up_data_of(&self, version: &str, scheduled: Option<&Path>) -> Result<()> {
+    /// Returns the directory in which the operator keeps the backups of these data, if there is one.
+    fn known_backups(&self, scheduled: Option<&Path>) -> Option<PathBuf> {
         let has_backups = |to: &&Path| {
             BackupDirectory::open(to).and_then(|all| all.newest_whole()).is_ok_and(|newest| newest.is_some())
         };
-        let Some(to) = self.last_backup().or_else(|| scheduled.filter(has_backups).map(Path::to_owned))
-        else {
-            tracing::warn!("version {version} has served these data, and there is no backup to go back to");
-            return Ok(());
-        };
+        self.last_backup().or_else(|| scheduled.filter(has_backups).map(Path::to_owned))
+    }
+
+    /// Makes a backup in `known`, or else in `OWN_BACKUPS`. Returns `false` after a failure, which it logs.
+    fn try_to_back_up(&self, known: Option<PathBuf>, state: &str) -> bool {
+        let result =
+            known.map_or_else(|| self.back_up_beside_data(state), |to| self.back_up_into(&to, state));
+        if let Err(error) = &result {
+            tracing::warn!(
+                "there is no backup to go back to: {error:#}; make one with `iris backup --config FILE --to DIRECTORY`"
+            );
+        }
+        result.is_ok()
+    }
+
+    fn back_up_into(&self, to: &Path, state: &str) -> Result<()> {
         // An empty directory may be the mount point of a disk that is away. A full copy could fill the disk below it.
-        if BackupDirectory::open(&to)?.names(true)?.is_empty() {
+        if BackupDirectory::open(to)?.names(true)?.is_empty() {
             bail!("the earlier backups are not in {}", to.display());
         }
-        tracing::info!("version {version} has served these data: making a backup in {}", to.display());
-        let (_, Written { name, copied, lost }) = self.write_next(&to)?;
-        tracing::info!(
-            "backup {name} in {} has the data as version {version} left them: {copied}",
+        self.write_and_log(to, state)
+    }
+
+    /// Makes a backup in `OWN_BACKUPS`, if that takes at most half of the room that the server has left.
+    fn back_up_beside_data(&self, state: &str) -> Result<()> {
+        let space = self.engine.free_space()?;
+        let room = space.free_bytes.saturating_sub(space.reserve_bytes);
+        let needed = bytes_in(&self.directory.join("runs"))? + bytes_in(&self.directory.join("logs"))?;
+        if needed > room / 2 {
+            bail!(
+                "the server knows no directory for backups, and a copy of {} MiB would take more than half of the room on its own disk",
+                needed.div_ceil(1 << 20)
+            );
+        }
+        let to = std::path::absolute(self.directory.join(OWN_BACKUPS))?;
+        let written = self.write_and_log(&to, state);
+        // This also removes the run files that a failed backup has copied.
+        if let Err(error) =
+            BackupDirectory::make(&to).and_then(|all| all.prune(UPGRADE_BACKUPS_MAX, &self.key))
+        {
+            tracing::warn!("older backups in {} are not removed: {error:#}", to.display());
+        }
+        written?;
+        tracing::warn!(
+            "this backup is on the disk of the data, because the server knows no other place; when the new version works, remove it: rm -r {}",
             to.display()
         );
+        Ok(())
+    }
+
+    /// Adds a backup to the directory `to`. `state` describes the data for the log.
+    fn write_and_log(&self, to: &Path, state: &str) -> Result<()> {
+        tracing::info!("making a backup of the data {state} in {}", to.display());
+        let (_, Written { name, copied, lost }) = self.write_next(to)?;
+        tracing::info!("backup {name} in {} has the data {state}: {copied}", to.display());
         // Damage that harms some users must not keep the server from serving the others.
         if !lost.is_empty() {
             tracing::error!("the backup {name} lacks what the server has lost:{}", listed(&lost));
         }
         Ok(())
     }
+}
+
+/// Returns `true` if `directory` has backups that a server has put beside its data. An operator may remove it at any time.
+pub(super) fn is_beside_data(directory: &Path) -> bool {
+    directory.ends_with(OWN_BACKUPS)
+}
+
+/// Returns the total length of the files in a folder.
+fn bytes_in(folder: &Path) -> std::io::Result<u64> {
+    std::fs::read_dir(folder)?.map(|entry| Ok(entry?.metadata()?.len())).sum()
 }
 
 /// Returns the version that `file` names. Returns `None` if the file is missing, unreadable or names no version.

@@ -10,16 +10,18 @@ use anyhow::{Context, Result};
 use iris_cluster::Generations;
 use iris_core::{Core, CoreClock, Member};
 use iris_edge::{CoreLink, EdgeLink, FailureHandler};
-use iris_peer::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node};
+use iris_peer::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node, Versions};
 use iris_server_files::random;
 use iris_types::CellId;
 use iris_types::limits::HEARTBEAT_MS;
 use iris_worker::{Cell, MemberConfig, member_index};
 
+use super::parts::Parts;
 use super::regions::Regions;
 use crate::config::{Cluster, Config};
 use crate::credentials::Credentials;
 use crate::storage::Storage;
+use crate::version::THIS_BUILD;
 
 /// This process as a node of a cluster, before its core and its edge have started.
 pub(super) struct ClusterNode {
@@ -66,7 +68,15 @@ impl ClusterNode {
         let (Some(cluster), Some(identity)) = (&config.cluster, credentials.identity()) else {
             return Ok(None);
         };
-        let node = Node { identity, process: *random::<16>()?, cluster: Arc::default(), clock, on_failure };
+        let versions = Arc::new(Versions::new(*THIS_BUILD));
+        let node = Node {
+            identity,
+            process: *random::<16>()?,
+            cluster: Arc::default(),
+            versions,
+            clock,
+            on_failure,
+        };
         let count = if config.is_member() { config.worker.workers } else { 1 };
         let endpoints = match cluster.listen.filter(|_| config.role.has_core()) {
             Some(listen) => (0..count).map(|worker| Endpoint::open(&node, cluster, listen, worker)).collect(),
@@ -75,8 +85,12 @@ impl ClusterNode {
         Ok(Some(Self { node, endpoints, cores: cluster.cores.clone(), generations: OnceLock::new() }))
     }
 
-    /// Records the cluster to which the data of this process's core belong. Nodes of other clusters are refused.
-    /// Returns the way to the other regions, if there are any.
+    pub(super) fn node(&self) -> Node {
+        self.node.clone()
+    }
+
+    /// Records the cluster to which the data of this process's core belong. Nodes of other clusters are refused, and so
+    /// are those that do not know the format of the data. Returns the way to the other regions, if there are any.
     pub(super) fn enter_cell(
         &self,
         config: &Config,
@@ -84,6 +98,7 @@ impl ClusterNode {
         storage: &Storage,
     ) -> Result<Option<Regions>> {
         self.node.cluster.get_or_init(|| cell.region.unwrap_or(cell.cluster).0);
+        self.node.versions.require(cell.format);
         let regions =
             (cell.cells > 1).then(|| Regions::enter(config, &self.node, (cell, storage))).transpose()?;
         Ok(regions.inspect(|regions| _ = self.generations.set(Arc::clone(&regions.generations))))
@@ -106,12 +121,13 @@ impl ClusterNode {
     pub(super) fn link(
         self,
         config: &Config,
-        parts: &[Arc<Core>],
+        parts: Option<&Parts>,
         inboxes: Vec<Arc<dyn EdgeLink>>,
     ) -> Result<Links> {
         let Self { node, endpoints, mut cores, generations } = self;
         let mut links = Links::default();
-        for (endpoint, core) in endpoints.into_iter().zip(parts) {
+        let gated = parts.into_iter().flat_map(|parts| parts.all.iter().map(|core| (core, &parts.gate)));
+        for (endpoint, (core, gate)) in endpoints.into_iter().zip(gated) {
             endpoint.core.get_or_init(|| Arc::downgrade(core));
             let (receiver, generations) = (Arc::clone(core), generations.get().cloned());
             let on_message = move |message| {
@@ -126,6 +142,7 @@ impl ClusterNode {
                 vnodes: core.vnodes(),
                 core: Arc::clone(core) as _,
                 on_message: Arc::new(on_message),
+                on_question: gate.handler(),
             };
             cores.push(endpoint.advertised.clone());
             links.listeners.push((CoreListener::start(endpoint.socket, listener)?, endpoint.advertised));

@@ -6,20 +6,21 @@ use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::{Context, Result};
-use iris_core::Core;
 
+use super::parts::Parts;
 use crate::admin_socket::AdminSocket;
 use crate::backup::Recorder;
 use crate::config::Config;
 use crate::health::{self, Health};
 use crate::storage::Storage;
+use crate::upgrade::Deployment;
 
 /// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
 /// the pages.
 pub(super) async fn serve(
     config: &Config,
-    health: Health,
-    data: Option<(&Arc<Core>, &Storage)>,
+    health: &Health,
+    data: Option<(&Parts, &Storage)>,
     recorder: &Recorder,
 ) -> Result<SocketAddr> {
     let listener = tokio::net::TcpListener::bind(config.admin.listen)
@@ -27,11 +28,9 @@ pub(super) async fn serve(
         .with_context(|| format!("cannot listen on {} (admin.listen)", config.admin.listen))?;
     let (address, credentials, status) =
         (listener.local_addr()?, Arc::clone(&health.credentials), Arc::clone(&health.status));
-    start_task(
-        "HTTP listener for operators",
-        async move { axum::serve(listener, health::router(health)).await },
-    );
-    if let Some((core, storage)) = data {
+    let router = health::router(health.clone());
+    start_task("HTTP listener for operators", async move { axum::serve(listener, router).await });
+    if let Some((parts, storage)) = data {
         let socket = bind_admin_socket(&config.admin.socket)?;
         let admin = AdminSocket {
             credentials,
@@ -40,7 +39,8 @@ pub(super) async fn serve(
             recorder: recorder.clone(),
             configured: config.limits,
             regions: config.regions.iter().map(|region| region.name.clone()).collect(),
-            core: Arc::clone(core),
+            deployment: Deployment::new(config, Arc::clone(&parts.gate)),
+            core: Arc::clone(&parts.first),
             backup: storage.backup_source(true).map(Arc::new),
         };
         start_task("socket of `iris admin`", admin.serve(socket));

@@ -6,6 +6,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use iris_core::{Core, CoreEvent, EventHandler};
 
 use super::regions::Regions;
+use crate::storage::Maintenance;
+use crate::upgrade::Gate;
 
 /// The parts of a core. Their threads stop when this value is dropped, also after an error.
 pub(super) struct Parts {
@@ -13,13 +15,22 @@ pub(super) struct Parts {
     pub(super) first: Arc<Core>,
     /// All parts, beginning with `first`.
     pub(super) all: Vec<Arc<Core>>,
+    pub(super) gate: Arc<Gate>,
     /// Way to the other regions, whose threads have to run as long as the parts.
     pub(super) regions: Option<Regions>,
+    /// Thread that watches the format of the data.
+    pub(super) watch: Maintenance,
 }
 
 impl Parts {
-    pub(super) fn new(first: Arc<Core>) -> Self {
-        Self { all: vec![Arc::clone(&first)], first, regions: None }
+    pub(super) fn new(first: Arc<Core>, gate: Arc<Gate>) -> Self {
+        gate.add(&first);
+        Self { all: vec![Arc::clone(&first)], first, gate, regions: None, watch: Maintenance::default() }
+    }
+
+    pub(super) fn add(&mut self, part: Arc<Core>) {
+        self.gate.add(&part);
+        self.all.push(part);
     }
 }
 

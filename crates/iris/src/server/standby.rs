@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_cluster::{LossDetector, Observation, Verdict};
-use iris_peer::{CoreSender, Node};
+use iris_peer::{CoreSender, Node, Versions};
 use iris_server_files::random;
 use iris_store_postgres::{StandbyServer, StandbyState};
 use iris_types::limits::{COPY_BEHIND_MS_MAX, STANDBY_LOOK_MS};
@@ -16,6 +16,7 @@ use super::{clock_of_the_core, systemd};
 use crate::config::Config;
 use crate::credentials::Credentials;
 use crate::storage::database;
+use crate::version::THIS_BUILD;
 
 /// Returns when this process may serve. If it is configured to take its region over, that is after the loss of the region,
 /// or after an operator has promoted the copy. Nothing is written before, so a signal may end the process.
@@ -54,6 +55,7 @@ impl Standby {
                 .context("a standby needs the section [cluster]")?,
             process: *random::<16>()?,
             cluster: Arc::default(),
+            versions: Arc::new(Versions::new(*THIS_BUILD)),
             clock: clock_of_the_core(),
             // A connection that has failed in this way would look like the loss of a region.
             on_failure: Arc::new(|reason| super::fail(&iris_worker::StopReason::Defect(reason))),

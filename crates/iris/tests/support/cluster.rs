@@ -9,7 +9,7 @@ use rustix::process::{Pid, Signal, kill_process};
 
 use super::configured::Configured;
 use super::watch::Watch;
-use super::{Chat, PATIENCE, iris, lines_of, run, wait};
+use super::{Chat, PATIENCE, iris, lines_of, run, this_program, wait};
 
 const DOCUMENT: &str = include_str!("../../../../docs/how-to/run-edges-apart.md");
 
@@ -27,6 +27,8 @@ pub struct Node {
     directory: PathBuf,
     pub role: &'static str,
     pub configuration: String,
+    /// Binary for the next start.
+    pub program: PathBuf,
     child: Option<(Child, Receiver<String>)>,
     /// Addresses that the node has printed when it was ready. The last one is for operators.
     pub addresses: Vec<SocketAddr>,
@@ -124,7 +126,7 @@ impl Node {
     /// Creates the node's directory, without starting the node.
     pub fn new(directory: PathBuf, role: &'static str, configuration: String) -> Self {
         std::fs::create_dir(&directory).unwrap();
-        Self { directory, role, configuration, child: None, addresses: Vec::new() }
+        Self { directory, role, configuration, program: this_program(), child: None, addresses: Vec::new() }
     }
 
     pub fn file(&self, name: &str) -> PathBuf {
@@ -134,7 +136,7 @@ impl Node {
     /// Writes the configuration, and returns the command that starts the node.
     pub fn command(&self) -> Command {
         std::fs::write(self.file("iris.toml"), &self.configuration).unwrap();
-        let mut command = iris();
+        let mut command = Command::new(&self.program);
         command.args(["serve", "--role", self.role, "--config"]).arg(self.file("iris.toml"));
         command
     }

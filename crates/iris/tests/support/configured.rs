@@ -7,10 +7,11 @@ use std::process::{Child, Stdio};
 use std::sync::mpsc::Receiver;
 use std::time::{Duration, SystemTime};
 
+use iris_testkit::postgres::PostgresServer;
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair, SanType};
 
 use super::watch::Watch;
-use super::{Chat, PATIENCE, iris, lines_of, reserve, run, wait, write_private};
+use super::{Chat, PATIENCE, iris, lines_of, reserve, run, this_program, wait, write_private};
 
 const DAY: Duration = Duration::from_secs(86_400);
 
@@ -23,6 +24,8 @@ pub struct Configured {
     authority: Issuer<'static, KeyPair>,
     /// Environment variables for the next start.
     pub environment: Vec<(&'static str, String)>,
+    /// Binary for the next start.
+    pub program: PathBuf,
     child: Option<Child>,
     lines: Option<Receiver<String>>,
     /// Addresses for clients, for browsers and for operators. They are known when the server is ready.
@@ -57,6 +60,7 @@ impl Configured {
             configuration: text,
             authority: Issuer::new(params, key),
             environment: Vec::new(),
+            program: this_program(),
             child: None,
             lines: None,
             addresses: [nowhere; 3],
@@ -68,6 +72,15 @@ impl Configured {
         server.renew_certificate(90);
         server.write_configuration(&server.configuration);
         server
+    }
+
+    /// Writes all files of a server that has its data in `database`, and logs in as `role`.
+    pub fn on_database(directory: &Path, database: &PostgresServer, role: &str) -> Self {
+        let section = format!(
+            "[storage.postgres]\nservers = ['{}']\ndatabase = 'postgres'\nuser = '{role}'\nsingle_database = true\n[admin]",
+            database.socket().display()
+        );
+        Self::new(directory, &[("directory = \"data\"\n", ""), ("[admin]", &section)])
     }
 
     /// Writes a configuration with the name `localhost`, free ports and the section `source`. Then runs `iris setup` with
@@ -133,7 +146,7 @@ impl Configured {
     pub fn launch(&mut self) -> Receiver<String> {
         self.write_configuration(&self.configuration);
         let log = std::fs::OpenOptions::new().create(true).append(true).open(self.file("log")).unwrap();
-        let mut command = iris();
+        let mut command = std::process::Command::new(&self.program);
         command.args(["serve", "--config"]).arg(self.file("iris.toml")).envs(self.environment.clone());
         let mut child = command.stdout(Stdio::piped()).stderr(log).spawn().unwrap();
         let lines = lines_of(child.stdout.take().unwrap());

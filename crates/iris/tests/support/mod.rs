@@ -44,9 +44,14 @@ const PLAIN_TESTS: &[&str] = &[
     "web",
 ];
 
+/// Returns the path of the tested binary.
+pub fn this_program() -> PathBuf {
+    env!("CARGO_BIN_EXE_iris").into()
+}
+
 /// Returns a command that runs the tested binary.
 pub fn iris() -> Command {
-    Command::new(env!("CARGO_BIN_EXE_iris"))
+    Command::new(this_program())
 }
 
 /// Binds a socket beside a running server without listening, so that the system gives the port to no other test while that

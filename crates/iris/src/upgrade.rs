@@ -1,0 +1,103 @@
+//! Upgrades of the format, and `iris upgrade`.
+//!
+//! A new version writes the format that the data have, until the upgrade is finished. A single server on files finishes
+//! it at its start, after a backup. Everywhere else an operator does: the core that gets the command asks all cores of
+//! all regions (`survey.rs`), decides from their answers (`report.rs`), and lets each raise its format (`gate.rs`).
+
+mod gate;
+mod question;
+mod report;
+mod survey;
+
+use anyhow::{Result, bail};
+use iris_store::Engine;
+use iris_store_postgres::{Migration, PostgresEngine};
+use iris_types::Format;
+use iris_worker::Cell;
+
+pub(crate) use self::gate::Gate;
+pub(crate) use self::survey::Deployment;
+use crate::admin::{self, AdminRequest};
+use crate::backup::Source;
+use crate::cli;
+use crate::config::Config;
+use crate::storage::Storage;
+
+/// Runs `iris upgrade`.
+pub(crate) fn run(arguments: &cli::Upgrade) -> Result<()> {
+    match admin::run_request(&arguments.server, &AdminRequest::Upgrade { finish: arguments.finish }) {
+        Err(error) if error.to_string().starts_with(admin::NOT_A_REQUEST) => bail!(
+            "the server still runs a version without this command: restart it, or ask a core that is upgraded"
+        ),
+        result => result,
+    }
+}
+
+/// Prepares the store of a server for this version, before any worker runs.
+///
+/// # Errors
+/// The server must not start without a backup or a migration.
+pub(crate) fn prepare(config: &Config, storage: &Storage) -> Result<()> {
+    if let Some(source) = storage.backup_source(false) {
+        prepare_files(config, &source)?;
+    }
+    if let Some(database) = storage.database() {
+        prepare_database(database, &storage.engine())?;
+    }
+    let format = format_of(&storage.engine())?;
+    if format < Format::NEWEST {
+        tracing::warn!(
+            "the data keep format {format}, so that the version before can use them: `iris upgrade` says what remains to do"
+        );
+    }
+    Ok(())
+}
+
+/// Makes a backup if another version has served the data last. Then finishes the upgrade, unless there are other nodes,
+/// or the backup has failed.
+fn prepare_files(config: &Config, source: &Source) -> Result<()> {
+    let stored = format_of(&source.encrypted)?;
+    let outdated = Some(stored).filter(|stored| *stored < Format::NEWEST && config.cluster.is_none());
+    let scheduled = config.backup.as_ref().map(|backup| backup.directory.as_path());
+    let has_backup = source.back_up_before_upgrade(scheduled, outdated)?;
+    if has_backup && outdated.is_some() {
+        match Cell::raise_format(&source.encrypted) {
+            Ok(()) => log_format(Format::NEWEST),
+            // A server on a full disk has to start, because it still serves reads.
+            Err(error) => {
+                tracing::warn!("the upgrade is not finished, and the next start tries again: {error}")
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Applies the migrations, or logs them if the role has no right to. Fails if the format of the data needs one of those.
+fn prepare_database(database: &PostgresEngine, engine: &Engine) -> Result<()> {
+    let missing = database.migrate()?;
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let advice = advice_about_migrations(&Migration::script(&missing));
+    let format = format_of(engine)?;
+    if missing.iter().any(|migration| migration.format <= format) {
+        bail!("{advice}");
+    }
+    tracing::warn!("the upgrade cannot be finished yet, because {advice}");
+    Ok(())
+}
+
+/// Returns the format of the data in `engine`, or that with which they will begin.
+fn format_of(engine: &Engine) -> Result<Format> {
+    Ok(Cell::read(engine)?.map_or(Format::NEWEST, |cell| cell.format))
+}
+
+fn advice_about_migrations(script: &str) -> String {
+    format!(
+        "the database lacks tables that the role may not create; give this to psql as its owner:\n{script}"
+    )
+}
+
+fn log_format(format: Format) {
+    tracing::info!("the upgrade is finished: the data have format {format}, which earlier versions refuse");
+}

@@ -1,0 +1,186 @@
+//! Two cores on PostgreSQL and two edges.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use iris_testkit::postgres::PostgresServer;
+use rustix::process::Signal;
+use tempfile::TempDir;
+
+use super::{Traffic, command, documented, previous};
+use crate::support::cluster::Node;
+use crate::support::configured::Configured;
+use crate::support::{run, this_program};
+
+const NAMES: [&str; 4] = ["core-1", "core-2", "edge-1", "edge-2"];
+const CORE_1: usize = 0;
+const CORE_2: usize = 1;
+const EDGE_1: usize = 2;
+const EDGE_2: usize = 3;
+
+/// A cluster that the release has created, and its users.
+struct Cluster {
+    traffic: Traffic,
+    nodes: [Node; 4],
+    database: PostgresServer,
+    _folder: TempDir,
+}
+
+/// Prepares a node with the release's own commands. Nodes listen on fixed ports of an address that no other test has.
+fn node(index: usize, folder: &Path, secrets: &Configured, database: &PostgresServer) -> Node {
+    let name = NAMES[index];
+    let host = secrets.proxy;
+    let role = if index < EDGE_1 { "core" } else { "edge" };
+    let common = format!(
+        "tokens.secret_file = 'tokens.secret'\nadmin.listen = '127.0.0.1:0'\n[cluster]\nnode = '{name}'\n\
+         ca_file = '../certs/ca.pem'\ncertificate_file = '../certs/nodes/{name}.pem'\nkey_file = '../certs/nodes/{name}.key'\n"
+    );
+    let own = if role == "core" {
+        format!(
+            "listen = '{host}:1745{index}'\n[worker]\nvnodes = 16\n[storage]\nmaster_key_file = 'master.key'\n\
+             [storage.postgres]\nservers = ['{}']\ndatabase = 'postgres'\nuser = 'postgres'\nsingle_database = true\n",
+            database.socket().display()
+        )
+    } else {
+        format!(
+            "cores = ['{host}:17450', '{host}:17451']\n[server]\nlisten = '{host}:1744{index}'\n\
+             [tls]\ncertificate_file = 'server.pem'\nkey_file = 'server.key'\n"
+        )
+    };
+    let mut node = Node::new(folder.join(name), role, format!("admin.socket = 'admin.sock'\n{common}{own}"));
+    node.program = previous();
+    let issue = ["admin", "certs", "issue", "--role", role, "--node", name, "--dir"];
+    assert_eq!(run(Command::new(previous()).args(issue).arg(folder.join("certs"))).0, Some(0));
+    for file in ["tokens.secret", "master.key", "server.pem", "server.key"] {
+        std::fs::copy(secrets.file(file), node.file(file)).unwrap();
+    }
+    node
+}
+
+impl Cluster {
+    fn start() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let database = PostgresServer::start("");
+        let secrets = Configured::new(&folder.path().join("secrets"), &[]);
+        let init = ["admin", "certs", "init", "--dir"];
+        assert_eq!(run(Command::new(previous()).args(init).arg(folder.path().join("certs"))).0, Some(0));
+        let mut nodes = std::array::from_fn(|index| node(index, folder.path(), &secrets, &database));
+        nodes.iter_mut().for_each(Node::start);
+        let edges = [EDGE_1, EDGE_2].map(|edge| nodes[edge].addresses[0]);
+        let traffic = Traffic::start(&secrets, &["alice", "bob", "carol", "dave"], &edges);
+        let mut cluster = Self { traffic, nodes, database, _folder: folder };
+        cluster.settle(CORE_1);
+        cluster.traffic.check();
+        cluster
+    }
+
+    fn configuration(&self, node: usize) -> PathBuf {
+        self.nodes[node].file("iris.toml")
+    }
+
+    /// Waits until all vnodes are where they belong.
+    fn settle(&self, core: usize) {
+        documented("admin status --until-settled", &self.configuration(core)).unwrap();
+    }
+
+    /// Restarts the nodes one by one with another program, while messages are on their way.
+    fn replace(&mut self, order: &[usize], program: &Path) {
+        for &index in order {
+            self.traffic.send();
+            assert_eq!(self.nodes[index].stop(), Some(0), "{}", self.nodes[index].log());
+            self.traffic.send();
+            program.clone_into(&mut self.nodes[index].program);
+            self.nodes[index].start();
+            self.traffic.send();
+            if index < EDGE_1 {
+                self.settle(index);
+            }
+            self.traffic.check();
+        }
+    }
+
+    fn finish(&self) -> Result<String, String> {
+        documented("upgrade --finish", &self.configuration(CORE_1))
+    }
+
+    /// Checks that the upgrade cannot be finished because of exactly these nodes.
+    fn check_old(&self, names: &str) {
+        let refusal = self.finish().unwrap_err();
+        assert!(refusal.trim_end().ends_with(&format!("do not know format 2: {names}")), "{refusal}");
+        assert_eq!(self.database.query("SELECT version FROM iris.version"), "1");
+    }
+}
+
+#[test]
+fn cluster_is_upgraded_taken_back_upgraded_again_and_finished_under_traffic() {
+    let mut cluster = Cluster::start();
+    assert!(cluster.finish().unwrap_err().contains("still runs a version without this command"));
+
+    // The cores go first.
+    cluster.replace(&[CORE_1], &this_program());
+    cluster.check_old("core-2, edge-1, edge-2");
+    cluster.replace(&[CORE_2, EDGE_1], &this_program());
+    cluster.check_old("edge-2");
+    cluster.replace(&[EDGE_2], &this_program());
+    let report = documented("upgrade", &cluster.configuration(CORE_2)).unwrap();
+    assert!(
+        report.contains("The data have format 1.") && report.contains("All nodes know format 2"),
+        "{report}"
+    );
+    assert_eq!(report.matches(env!("CARGO_PKG_VERSION")).count(), NAMES.len(), "{report}");
+
+    // A node that is taken back counts as old again.
+    cluster.replace(&[EDGE_1, CORE_2], &previous());
+    cluster.check_old("core-2, edge-1");
+    cluster.replace(&[CORE_1, EDGE_2], &previous());
+
+    // The edges go first.
+    cluster.replace(&[EDGE_1, EDGE_2, CORE_1], &this_program());
+    cluster.check_old("core-2");
+    cluster.replace(&[CORE_2], &this_program());
+    cluster.traffic.send();
+    cluster.finish().unwrap();
+    cluster.traffic.check();
+    assert_eq!(cluster.database.query("SELECT version FROM iris.version"), "2");
+    let report = documented("upgrade", &cluster.configuration(CORE_2)).unwrap();
+    assert!(report.ends_with("The data have format 2.\nNothing remains to do.\n"), "{report}");
+
+    for index in [CORE_2, EDGE_2] {
+        assert_eq!(cluster.nodes[index].stop(), Some(0));
+        cluster.nodes[index].program = previous();
+    }
+    let refusal =
+        command(&previous(), &["serve", "--role", "core"], &cluster.configuration(CORE_2)).unwrap_err();
+    assert!(refusal.contains("are for another version of Iris"), "{refusal}");
+    cluster.nodes[EDGE_2].launch();
+    cluster.nodes[EDGE_2].wait_for_log("speaks only the versions 2 to 2", 1);
+    cluster.traffic.check();
+    cluster.traffic.check_history();
+}
+
+/// A frozen node has passed all checks of its start, like one that starts in the moment in which the upgrade is finished.
+#[test]
+fn old_nodes_that_the_check_has_missed_are_shut_out() {
+    let mut cluster = Cluster::start();
+    cluster.replace(&[CORE_1, EDGE_1], &this_program());
+    cluster.traffic.send();
+    for index in [CORE_2, EDGE_2] {
+        let ended = format!("the connection of the {} {}", cluster.nodes[index].role, NAMES[index]);
+        let before = cluster.nodes[CORE_1].log().matches(&ended).count();
+        cluster.nodes[index].signal(Signal::STOP);
+        cluster.nodes[CORE_1].wait_for_log(&ended, before + 1);
+    }
+    cluster.settle(CORE_1);
+    cluster.finish().unwrap();
+
+    cluster.nodes.iter().for_each(|node| node.signal(Signal::CONT));
+    cluster.traffic.send();
+    cluster.nodes[CORE_2].wait_for_log("member/65535: malformed record of a member", 1);
+    cluster.nodes[EDGE_2].wait_for_log("speaks only the versions 2 to 2", 1);
+    // Until it gives them up, the old edge holds the requests of its clients.
+    cluster.nodes[EDGE_2].kill();
+    cluster.traffic.check();
+    let status = documented("admin status --until-settled", &cluster.configuration(CORE_1)).unwrap();
+    assert!(status.lines().any(|line| line.starts_with("core-2") && line.contains("failed")), "{status}");
+    cluster.traffic.check_history();
+}

@@ -1,0 +1,86 @@
+//! A single server, on files and on PostgreSQL.
+
+use std::path::Path;
+
+use iris_testkit::postgres::PostgresServer;
+use serde_json::json;
+
+use super::{DOCUMENT, Traffic, command, documented, old_client, previous};
+use crate::support::configured::Configured;
+use crate::support::this_program;
+
+/// Starts the release. The server keeps its address, so that clients find it after a restart.
+fn start_release(server: &mut Configured) -> Traffic {
+    server.reconfigure("127.0.0.1:0", &format!("{}:17443", server.proxy));
+    start(server, &previous());
+    let mut traffic = Traffic::start(server, &["alice", "bob", "carol"], &[server.addresses[0]]);
+    traffic.check();
+    traffic
+}
+
+fn start(server: &mut Configured, program: &Path) {
+    program.clone_into(&mut server.program);
+    server.start();
+}
+
+#[test]
+fn server_on_files_upgrades_by_itself_and_the_release_restores_its_backup() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = Configured::new(folder.path(), &[]);
+    let configuration = server.file("iris.toml");
+    let mut traffic = start_release(&mut server);
+    let before = traffic.sent;
+    server.kill();
+    traffic.send();
+    start(&mut server, &this_program());
+    traffic.check();
+    traffic.check_history();
+    assert!(documented("upgrade", &configuration).unwrap().contains("The data have format 2."));
+    command(&this_program(), &["admin", "revoke", "--user", "carol", "--device", "d"], &configuration)
+        .unwrap();
+    let group = traffic.group.clone();
+    drop(traffic);
+    assert_eq!(server.stop(), Some(0));
+    let refusal = command(&previous(), &["serve"], &configuration).unwrap_err();
+    assert!(refusal.contains("the data have format 2"), "{refusal}");
+
+    assert!(DOCUMENT.contains("iris restore /var/lib/iris/data-upgraded/upgrade-backups --at NAME --config"));
+    let log = server.log();
+    let line = log.lines().find(|line| line.contains("has the data as version 0.1.0 left them")).unwrap();
+    let name = line.split(' ').skip_while(|word| *word != "backup").nth(1).unwrap();
+    std::fs::rename(server.file("data"), server.file("data-upgraded")).unwrap();
+    let backups = server.file("data-upgraded/upgrade-backups");
+    command(&previous(), &["restore", backups.to_str().unwrap(), "--at", name], &configuration).unwrap();
+    start(&mut server, &previous());
+    let mut bob = old_client(&server, "bob", &[server.addresses[0]]);
+    bob.wait_for("synced");
+    let from = bob.seen.len();
+    bob.ask("history", json!({"group": group, "limit": 100}), "history_end");
+    let messages = bob.seen[from..].iter().map(|event| &event["message"]);
+    let old = messages.filter(|message| message["history"] == true);
+    let texts: Vec<&str> = old.filter_map(|message| message["text"].as_str()).collect();
+    assert_eq!(texts, (0..before).map(|number| format!("group {number}")).collect::<Vec<_>>());
+    let mut carol = old_client(&server, "carol", &[server.addresses[0]]);
+    assert_eq!(carol.wait_for("error")["name"], "device_revoked");
+}
+
+#[test]
+fn server_on_postgresql_can_be_taken_back_until_the_operator_finishes() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    let mut server = Configured::on_database(folder.path(), &database, "postgres");
+    let configuration = server.file("iris.toml");
+    let mut traffic = start_release(&mut server);
+    for program in [this_program(), previous(), this_program()] {
+        traffic.send();
+        server.kill();
+        start(&mut server, &program);
+        traffic.check();
+    }
+    documented("upgrade --finish", &configuration).unwrap();
+    traffic.check();
+    traffic.check_history();
+    assert_eq!(server.stop(), Some(0));
+    let refusal = command(&previous(), &["serve"], &configuration).unwrap_err();
+    assert!(refusal.contains("are for another version of Iris"), "{refusal}");
+}

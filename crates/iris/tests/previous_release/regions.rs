@@ -1,0 +1,75 @@
+//! Two regions, one of them with a standby core.
+
+use iris_testkit::postgres::PostgresServer;
+
+use super::{Traffic, documented, previous};
+use crate::support::cluster::Node;
+use crate::support::regions::{Deployment, user_in};
+use crate::support::this_program;
+
+const VERSION: &str = "SELECT version FROM iris.version";
+
+fn upgrade(node: &mut Node) {
+    node.stop();
+    node.program = this_program();
+    node.launch();
+}
+
+#[test]
+fn one_command_finishes_all_regions_once_their_cores_and_standby_cores_are_upgraded() {
+    let folder = tempfile::tempdir().unwrap();
+    let deployment = Deployment::new(folder.path());
+    let eu_data = PostgresServer::start("");
+    let us_data = PostgresServer::start("");
+    let us_copy = us_data.standby("us-copy");
+    let mut eu = deployment.machine("eu-1", &eu_data);
+    let mut us = deployment.machine("us-1", &us_data);
+    let mut spare = deployment.machine("us-spare", &us_copy);
+    eu.configuration = eu.configuration.replace("recovery_standby", "# recovery_standby");
+    // The standby core must not take the region over while its only core is stopped.
+    spare.configuration = spare.configuration.replace("seconds = 30", "seconds = 600");
+    for node in [&mut eu, &mut us, &mut spare] {
+        node.program = previous();
+        node.launch();
+    }
+    eu.wait_until_ready();
+    us.wait_until_ready();
+    let users = [user_in(0, "anna"), user_in(1, "bert"), user_in(1, "cora")];
+    let edges = [eu.addresses[0], us.addresses[0]];
+    let mut traffic = Traffic::start(&deployment.secrets, &users.each_ref().map(String::as_str), &edges);
+    traffic.check();
+    let configuration = eu.file("iris.toml");
+    let finish = || documented("upgrade --finish", &configuration);
+    let restart = |node: &mut Node, traffic: &mut Traffic| {
+        traffic.send();
+        upgrade(node);
+        node.wait_until_ready();
+        traffic.check();
+    };
+
+    restart(&mut eu, &mut traffic);
+    let refusal = finish().unwrap_err();
+    assert!(refusal.contains("do not know format 2: us-1, us-spare\n"), "{refusal}");
+    restart(&mut us, &mut traffic);
+    let refusal = finish().unwrap_err();
+    assert!(refusal.contains("do not know format 2: us-spare\n"), "{refusal}");
+    let connections = eu.log().matches("the core us-spare at").count();
+    upgrade(&mut spare);
+    // One line says that the old connection has ended, and one that the new one is there.
+    eu.wait_for_log("the core us-spare at", connections + 2);
+
+    assert_eq!(us.stop(), Some(0));
+    let refusal = finish().unwrap_err();
+    assert!(refusal.contains("no core of us answers"), "{refusal}");
+    assert_eq!([eu_data.query(VERSION), us_data.query(VERSION)], ["1", "1"]);
+    us.start();
+    traffic.check();
+
+    traffic.send();
+    finish().unwrap();
+    traffic.check();
+    assert_eq!([eu_data.query(VERSION), us_data.query(VERSION)], ["2", "2"]);
+    let report = documented("upgrade", &us.file("iris.toml")).unwrap();
+    assert!(report.contains("us-spare") && report.ends_with("Nothing remains to do.\n"), "{report}");
+    traffic.check_history();
+}
