@@ -26,6 +26,8 @@ use crate::{example_accounts, example_key_log, example_user_keys};
 /// Hash of the examples of each released format.
 const RELEASED: [(Format, u64); 1] = [(Format::FIRST, 2_025_891_254_502_064_576)];
 const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
+/// Text of the messages whose ids another author has used before in their conversation.
+const SHARED_ID: &str = "with the id of another";
 /// File with what the users see of a data directory.
 const SEEN: &str = "seen.txt";
 pub(crate) const CELL: Cell = Cell {
@@ -81,6 +83,7 @@ fn write(disk: &SimDisk) {
         server.ask("dave", Request::BlockUser(BlockUser { user: user("carol"), on: true })),
         Answer::Done
     );
+    server.send("bob", "alice", id(2), SHARED_ID);
     server.acknowledge("alice", 2);
     example_accounts::write_before_flush(&mut server);
     example_user_keys::write_before_flush(&mut server);
@@ -91,6 +94,7 @@ fn write(disk: &SimDisk) {
     server.send("alice", "carol", id(6), "only in the log");
     server.send("bob", "dave", id(10), &"no copy for its author, ".repeat(4));
     sent(server.ask("dave", Request::SendMessage(to_group(7, "I do")))).unwrap();
+    server.send("alice", "bob", id(3), SHARED_ID);
     example_accounts::write_after_flush(&mut server);
     example_user_keys::write_after_flush(&mut server);
     example_key_log::write_after_flush(&mut server);
@@ -279,6 +283,10 @@ fn data_of_every_format_is_read_and_continued() {
         // Retries are recognised, and new messages follow on the old ones.
         let again = sent(server.ask("alice", message(id(6), "carol", "only in the log"))).unwrap();
         assert_eq!(again.seq, Seq(1));
+        if format >= Format::AUTHOR_IDS {
+            assert_eq!(server.send("bob", "alice", id(2), SHARED_ID).seq, Seq(3));
+            assert_eq!(server.send("alice", "bob", id(3), SHARED_ID).seq, Seq(4));
+        }
         assert_eq!(server.send("carol", "alice", id(8), "new").seq, Seq(2));
         let to_suspended = sent(server.ask("alice", message(id(9), "heidi", "refused")));
         assert_eq!(to_suspended.err(), Some(iris_types::ErrorCode::UnknownUser));

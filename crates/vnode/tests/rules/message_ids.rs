@@ -68,6 +68,11 @@ fn seq_of(rows: &MemTable, author: &str) -> Option<u64> {
     if let IdUse::Accepted(accepted) = look_up(rows, author).0 { Some(accepted.seq.0) } else { None }
 }
 
+/// Returns the events that only a later use of an id writes.
+pub(crate) fn sample_events() -> Vec<Event> {
+    vec![Event::Message(message("b", 2, IdKey::Author)), refusal(Some("c"), IdKey::Author)]
+}
+
 #[test]
 fn each_author_finds_the_own_message_or_refusal() {
     let rows = replayed(&[
