@@ -23,13 +23,12 @@ fn back_up(server: &Configured, to: &Path) {
 }
 
 fn send(server: &Configured, text: &str) {
-    let mut alice = server.plain_chat_at(server.addresses[0], "alice");
-    alice.ask("send", json!({"to": "bob", "text": text}), "sent");
+    server.chat("alice", "a").ask("send", json!({"to": "bob", "text": text}), "sent");
 }
 
 /// Returns the texts that bob gets at his first login.
 fn texts(server: &Configured) -> Vec<String> {
-    server.plain_chat_at(server.addresses[0], "bob").texts()
+    server.chat("bob", "b").texts()
 }
 
 /// Returns a stopped server with one message, and with a backup in its folder `backups`.
@@ -146,7 +145,7 @@ fn server_without_any_backup_keeps_the_last_two_beside_its_data_until_they_are_r
     assert!(server.log().contains(&format!("rm -r {}\n", backups.display())), "{}", server.log());
 
     std::fs::remove_dir_all(&backups).unwrap();
-    let (code, text) = command(&server, &["admin", "revoke", "--user", "alice", "--device", "d"]);
+    let (code, text) = command(&server, &["admin", "revoke", "--user", "alice", "--device", "a"]);
     assert!(code == Some(0) && !text.contains("warning"), "{text}");
     assert_eq!(upgrade(&mut server), 1);
 }

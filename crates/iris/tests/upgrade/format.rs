@@ -9,6 +9,7 @@ use iris_store_local::{Config, LocalEngine, RealDisk};
 use iris_store_postgres::SCHEMA;
 use iris_testkit::postgres::PostgresServer;
 use iris_types::Format;
+use serde_json::json;
 
 use super::{back_up, command, names, record_earlier_version, send, texts};
 use crate::support::cluster::Cluster;
@@ -96,7 +97,10 @@ fn core_with_edges_keeps_the_format_until_the_command() {
     lower_format(&cluster.core.file("data"));
     cluster.core.start();
     cluster.edges[0].start();
-    let mut alice = cluster.chat("alice", &[&cluster.edges[0]]);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|user| cluster.chat(user, &[&cluster.edges[0]]));
+    let id = alice.ask("send", json!({"to": "bob", "text": "first"}), "sent")["id"].clone();
+    let mut reuse_id = || bob.ask("send", json!({"to": "alice", "text": "second", "id": id}), "sent");
+    assert_eq!(reuse_id()["name"], "id_conflict");
     let upgrade = |more: &[&str]| {
         run(iris().arg("upgrade").args(more).arg("--config").arg(cluster.core.file("iris.toml")))
     };
@@ -108,7 +112,7 @@ fn core_with_edges_keeps_the_format_until_the_command() {
         assert_eq!(upgrade(&["--finish"]).0, Some(0));
         assert!(upgrade(&[]).1.ends_with(FINISHED));
     }
-    alice.ask("devices", serde_json::json!({}), "devices");
+    assert_eq!(reuse_id()["seq"], 2, "the workers write the new format without a restart");
     assert!(!cluster.core.log().contains("has ended"), "the edge keeps its link: {}", cluster.core.log());
 }
 
