@@ -12,7 +12,7 @@ use crate::support::this_program;
 /// Starts the release. The server keeps its address, so that clients find it after a restart.
 fn start_release(server: &mut Configured) -> Traffic {
     server.reconfigure("127.0.0.1:0", &format!("{}:17443", server.proxy));
-    start(server, &previous());
+    server.start();
     let mut traffic = Traffic::start(server, &["alice", "bob", "carol"], &[server.addresses[0]]);
     traffic.check();
     traffic
@@ -26,7 +26,7 @@ fn start(server: &mut Configured, program: &Path) {
 #[test]
 fn server_on_files_upgrades_by_itself_and_the_release_restores_its_backup() {
     let folder = tempfile::tempdir().unwrap();
-    let mut server = Configured::new(folder.path(), &[]);
+    let mut server = Configured::of_program(previous(), folder.path(), &[]);
     let configuration = server.file("iris.toml");
     let mut traffic = start_release(&mut server);
     let before = traffic.sent;
@@ -68,7 +68,7 @@ fn server_on_files_upgrades_by_itself_and_the_release_restores_its_backup() {
 fn server_on_postgresql_can_be_taken_back_until_the_operator_finishes() {
     let folder = tempfile::tempdir().unwrap();
     let database = PostgresServer::start("");
-    let mut server = Configured::on_database(folder.path(), &database, "postgres");
+    let mut server = Configured::on_database(previous(), folder.path(), &database, "postgres");
     let configuration = server.file("iris.toml");
     let mut traffic = start_release(&mut server);
     for program in [this_program(), previous(), this_program()] {

@@ -40,8 +40,13 @@ impl Configured {
     /// Writes all files that the server needs. `more` contains texts of the printed configuration and their
     /// replacements.
     pub fn new(directory: &Path, more: &[(&str, &str)]) -> Self {
+        Self::of_program(this_program(), directory, more)
+    }
+
+    /// Does the same as [`Self::new`] for the binary `program`, with the configuration that it prints.
+    pub fn of_program(program: PathBuf, directory: &Path, more: &[(&str, &str)]) -> Self {
         std::fs::create_dir_all(directory).unwrap();
-        let (code, mut text, _) = run(iris().args(["serve", "--print-config"]));
+        let (code, mut text, _) = run(std::process::Command::new(&program).args(["serve", "--print-config"]));
         assert_eq!(code, Some(0));
         let ports = [("0.0.0.0:7443", "127.0.0.1:0"), ("127.0.0.1:7480", "127.0.0.1:0")];
         for (printed, wanted) in ports.iter().chain(more) {
@@ -60,7 +65,7 @@ impl Configured {
             configuration: text,
             authority: Issuer::new(params, key),
             environment: Vec::new(),
-            program: this_program(),
+            program,
             child: None,
             lines: None,
             addresses: [nowhere; 3],
@@ -75,12 +80,12 @@ impl Configured {
     }
 
     /// Writes all files of a server that has its data in `database`, and logs in as `role`.
-    pub fn on_database(directory: &Path, database: &PostgresServer, role: &str) -> Self {
+    pub fn on_database(program: PathBuf, directory: &Path, database: &PostgresServer, role: &str) -> Self {
         let section = format!(
             "[storage.postgres]\nservers = ['{}']\ndatabase = 'postgres'\nuser = '{role}'\nsingle_database = true\n[admin]",
             database.socket().display()
         );
-        Self::new(directory, &[("directory = \"data\"\n", ""), ("[admin]", &section)])
+        Self::of_program(program, directory, &[("directory = \"data\"\n", ""), ("[admin]", &section)])
     }
 
     /// Writes a configuration with the name `localhost`, free ports and the section `source`. Then runs `iris setup` with

@@ -14,7 +14,7 @@ use serde_json::json;
 use super::{back_up, command, names, record_earlier_version, send, texts};
 use crate::support::cluster::Cluster;
 use crate::support::configured::Configured;
-use crate::support::{iris, run};
+use crate::support::{iris, run, this_program};
 
 const FINISHED: &str = "The data have format 2.\nNothing remains to do.\n";
 const UNFINISHED: &str = "The data have format 1.\n";
@@ -125,7 +125,8 @@ fn import_keeps_the_format_and_the_finish_waits_for_migrations_that_the_role_may
     let database = PostgresServer::start("");
     let grants = SCHEMA.lines().filter_map(|line| line.strip_prefix("--   ")).collect::<String>();
     database.query(&format!("CREATE ROLE iris LOGIN; {SCHEMA} {grants}"));
-    let mut server = Configured::on_database(&folder.path().join("database"), &database, "iris");
+    let mut server =
+        Configured::on_database(this_program(), &folder.path().join("database"), &database, "iris");
     let (code, text) = command(&server, &["admin", "import", "--from", export.to_str().unwrap()]);
     assert_eq!(code, Some(0), "{text}");
     server.start();
