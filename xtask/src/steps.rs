@@ -9,8 +9,8 @@ use crate::outcome::Outcome;
 use crate::report::{self, Finished};
 use crate::tier::Tier::{self, Full, Quick, Standard};
 use crate::{
-    build, chaos, dependencies, fuzz, interface, lints, package, prerequisites, process, processor_time, python,
-    rust_tests, seeds, soak, tidy, web, web_tests,
+    build, chaos, dependencies, fuzz, interface, lints, package, prerequisites, process, processor_time,
+    python, rust_tests, seeds, soak, tidy, web, web_tests,
 };
 
 /// Work that a step does. It limits the time of each command that it runs.

@@ -110,10 +110,8 @@ async fn serve(
     finish_restore(config, storage.as_ref().filter(|storage| storage.local().is_some())).await?;
     // In a cluster, the edge reaches the core of its own process like any other.
     let direct: Vec<_> = if node.is_none() { inboxes.queues() } else { Vec::new() };
-    let running = storage
-        .as_ref()
-        .map(|storage| start_core(config, storage, (&direct, node.as_ref()), reports))
-        .transpose()?;
+    let start_own = |storage| start_core(config, storage, (&direct, node.as_ref()), reports);
+    let running = storage.as_ref().map(start_own).transpose()?;
     storage.iter().try_for_each(|storage| witness::record(config, storage))?;
     let own = running.as_ref();
     let core = own.map(|own| &own.first);

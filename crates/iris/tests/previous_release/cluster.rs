@@ -17,6 +17,7 @@ const CORE_1: usize = 0;
 const CORE_2: usize = 1;
 const EDGE_1: usize = 2;
 const EDGE_2: usize = 3;
+const FAILURE_OF_CORE_2: &str = "the core core-2 writes no heartbeats";
 
 /// A cluster that the release has created, and its users.
 struct Cluster {
@@ -183,4 +184,18 @@ fn old_nodes_that_the_check_has_missed_are_shut_out() {
     let status = documented("admin status --until-settled", &cluster.configuration(CORE_1)).unwrap();
     assert!(status.lines().any(|line| line.starts_with("core-2") && line.contains("failed")), "{status}");
     cluster.traffic.check_history();
+}
+
+#[test]
+fn upgraded_core_that_misses_the_command_reads_the_format_from_the_data() {
+    let mut cluster = Cluster::start();
+    cluster.replace(&[EDGE_1, EDGE_2, CORE_1, CORE_2], &this_program());
+    let failures = cluster.nodes[CORE_1].log().matches(FAILURE_OF_CORE_2).count();
+    cluster.nodes[CORE_2].signal(Signal::STOP);
+    cluster.nodes[CORE_1].wait_for_log(FAILURE_OF_CORE_2, failures + 1);
+    cluster.finish().unwrap();
+    cluster.nodes[CORE_2].signal(Signal::CONT);
+    cluster.nodes[CORE_2].wait_for_log("the upgrade is finished", 1);
+    cluster.settle(CORE_2);
+    cluster.traffic.check();
 }

@@ -65,6 +65,15 @@ fn one_command_finishes_all_regions_once_their_cores_and_standby_cores_are_upgra
     us.start();
     traffic.check();
 
+    // The command is interrupted after it has changed only one region.
+    us_data.query("ALTER TABLE iris.register ADD CONSTRAINT fault CHECK (key <> 'cell') NOT VALID");
+    assert!(finish().unwrap_err().contains("take no node back, and run this command again"));
+    traffic.check();
+    assert_eq!([eu_data.query(VERSION), us_data.query(VERSION)], ["2", "1"]);
+    let report = documented("upgrade", &us.file("iris.toml")).unwrap();
+    assert!(report.contains("The upgrade is finished only in part"), "{report}");
+    us_data.query("ALTER TABLE iris.register DROP CONSTRAINT fault");
+
     traffic.send();
     finish().unwrap();
     traffic.check();
