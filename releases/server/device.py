@@ -99,8 +99,9 @@ class Device:
     def inbox(self, after: int, at_least: int) -> list[Frame]:
         """Returns the entries and gaps after an offset. Waits until the inbox has `at_least`."""
         self.others = []
-        while not (end := self.ask("Sync", after=after))["live"]:
-            after = end["last"]
+        end = self.ask("Sync", after=after)
+        if not end.get("live"):
+            raise ValueError(f"the inbox of {self.name} does not fit one page: {end}")
         while max([end["last"], *(frame.get("offset", 0) for frame in self.others)]) < at_least:
             self.others += self._read()
         return [frame for frame in self.others if "offset" in frame or frame.name == "Gap"]
