@@ -308,7 +308,7 @@ fn push_that_is_not_the_next_entry_is_not_sent() {
     pair.receive(2, "too early");
     pair.server.push(&skipped);
     pair.settle();
-    assert_eq!(pair.given(), []);
+    assert!(pair.given().is_empty());
     assert_eq!(pair.events, [ClientEvent::SyncNeeded]);
     pair.client.sync(SYNC, Offset(0));
     pair.settle();

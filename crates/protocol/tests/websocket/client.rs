@@ -17,7 +17,8 @@ use tungstenite::protocol::CloseFrame;
 use tungstenite::protocol::frame::coding::CloseCode;
 use tungstenite::{Bytes, Message};
 
-use super::{NOW, scripted};
+use super::NOW;
+use crate::scripted;
 
 /// The server's state machines in the order in which a connection uses them.
 struct Server {

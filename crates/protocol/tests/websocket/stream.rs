@@ -120,7 +120,7 @@ fn nothing_is_sent_after_the_close_frame() {
     let mut socket = WebSocket::new();
     receive(&mut socket, &frame(PING, b"before"));
     socket.close();
-    assert_eq!(receive(&mut socket, &frame(BINARY, &iris(9))), [], "nothing is heard any more");
+    assert_eq!(receive(&mut socket, &frame(BINARY, &iris(9))), [0_u8; 0], "nothing is heard any more");
     let last = iris(8);
     assert_eq!(
         transmitted(&mut socket, &last),
