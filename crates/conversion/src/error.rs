@@ -18,7 +18,7 @@ pub enum ConversionError {
     Damaged(String),
     #[error(
         "a log was cut with `iris admin quarantine`, and no server has started since\n  nothing was changed: start and \
-         stop 0.1 once, which repairs what depends on that log"
+         stop 0.1 once with one worker, which repairs what depends on that log"
     )]
     CutLog,
     #[error(
