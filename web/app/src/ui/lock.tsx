@@ -53,9 +53,10 @@ export function Lock({ app, chat }: Props) {
   useEffect(() => void app.keys.readConversation(chat), causes);
   const { icon, title } = protectionOf(app, chat);
   const toggle = () => (app.panel.value = app.panel.value === 'encryption' ? 'none' : 'encryption');
-  if (icon !== 'unlocked') return <IconButton icon={icon} label={title} class="lock" onClick={toggle} />;
+  // Encryption that was never turned on is no alarm.
+  if (icon !== 'unlocked' || !app.keys.isOn) return <IconButton icon={icon} label={title} class="lock" onClick={toggle} />;
   return (
-    <button type="button" class={`lock lock-open${app.keys.isOn ? '' : ' is-off'}`} onClick={toggle}>
+    <button type="button" class="lock lock-open" onClick={toggle}>
       <Icon name={icon} size={16} /> {title}
     </button>
   );
