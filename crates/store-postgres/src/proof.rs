@@ -4,14 +4,14 @@
 //! standbys, and reports success without a warning. The setting may be back before anybody looks. Commits also do not
 //! wait just after it is set, until the checkpointer has read it, which a checkpoint can delay for seconds.
 //!
-//! So one more query follows on the same connection. It accepts either of two proofs:
-//! - As many synchronous standbys as the setting now asks for have flushed all that the primary has flushed.
-//! - The server is known to make commits wait, and has not reloaded its configuration since that was seen. This saves a
-//!   busy server from waiting for the later commits of others. The server signals a reload to its sessions before the
-//!   checkpointer, so a session whose wait was ended by a reload knows of it.
+//! So one more query follows on the same connection, and is repeated until as many synchronous standbys as the setting
+//! now asks for have flushed all that the primary had flushed. No setting is a proof: the checkpointer, which switches the
+//! waits on and off, reads the configuration later than the sessions, and the file may have changed in between.
 //!
-//! A role without `pg_read_all_stats` cannot see the standbys. After a reload it tests that commits wait, and then commits
-//! once more, because the wait of a commit covers all earlier ones.
+//! A role without `pg_read_all_stats` cannot see the standbys, and has a weaker proof: the server is known to make commits
+//! wait, and the session has not reloaded its configuration since that was seen. After a reload it tests that commits wait,
+//! and then commits once more, because the wait of a commit covers all earlier ones. It misses a checkpointer that reads an
+//! emptied setting after that test.
 
 use std::time::Duration;
 
@@ -38,8 +38,6 @@ SELECT current_setting('iris.session', true),
     WHERE sync_state IN ('sync', 'quorum') AND flush_lsn <= sent_lsn
   ) END";
 
-const IS_A_COMMIT_WAITING: &str = "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep')";
-
 /// Statement that commits dummy writes until its `statement_timeout` is over. If that happens while a commit waits for a
 /// standby, the server ends the wait with a warning. At any other moment it ends the statement with an error.
 const COMMIT_UNTIL_CANCELLED: &str = "
@@ -52,15 +50,17 @@ END $$";
 
 /// First `statement_timeout` of [`COMMIT_UNTIL_CANCELLED`]. Each further attempt has twice as long, up to [`LONGEST_PAUSE`].
 const FIRST_TIMEOUT: Duration = Duration::from_millis(4);
-/// First pause between two queries for the standbys. Each further pause is twice as long, up to [`LONGEST_PAUSE`].
-const FIRST_PAUSE: Duration = Duration::from_millis(1);
+/// First pause between two queries for the standbys, which are usually only a moment behind. Each further pause is twice as
+/// long, up to [`LONGEST_PAUSE`].
+const FIRST_PAUSE: Duration = Duration::from_micros(100);
 /// Longest pause between two queries for the standbys.
 const LONGEST_PAUSE: Duration = Duration::from_millis(32);
 
 /// State with which one connection proves its commits.
 #[derive(Default)]
 pub(crate) struct Prover {
-    /// Load time of the configuration under which commits are known to wait for the standbys.
+    /// Load time of the configuration under which commits are known to wait for the standbys. Only a role that cannot see
+    /// them needs it.
     waits_under: Option<String>,
 }
 
@@ -92,33 +92,15 @@ impl Prover {
 
     fn find_proof(&mut self, connection: &Tagged, is_single: bool) -> Result<(), Failure> {
         let found = Replicated::read(connection, is_single)?;
-        if is_single || self.waits_under.as_ref() == Some(&found.loaded) {
-            return Ok(());
-        }
-        if found.standbys.is_some() {
-            self.await_standbys(connection, found)
+        if is_single {
+            Ok(())
+        } else if found.standbys.is_some() {
+            await_standbys(connection, found)
+        } else if self.waits_under.as_ref() == Some(&found.loaded) {
+            Ok(())
         } else {
             self.commit_again(connection, found)
         }
-    }
-
-    /// Waits until enough standbys have reached the position that the primary has in `found`.
-    fn await_standbys(&mut self, connection: &Tagged, mut found: Replicated) -> Result<(), Failure> {
-        let target = found.primary;
-        let deadline = now() + connection.session.time_limit();
-        let mut pause = FIRST_PAUSE;
-        while !found.has_quorum_at(target) {
-            if now() >= deadline {
-                return Err(connection.session.time_out("no standby has flushed the commit in time"));
-            }
-            if is_a_commit_waiting(&connection.session)? {
-                self.waits_under = Some(found.loaded);
-            }
-            std::thread::park_timeout(pause);
-            pause = (2 * pause).min(LONGEST_PAUSE);
-            found = Replicated::read(connection, false)?;
-        }
-        Ok(())
     }
 
     /// Commits a dummy write once commits wait, and checks that the configuration has been that of `found` all the time.
@@ -155,8 +137,20 @@ impl Replicated {
     }
 }
 
-fn is_a_commit_waiting(session: &Session) -> Result<bool, Failure> {
-    get(&session.query_prepared(IS_A_COMMIT_WAITING)?, 0)
+/// Waits until enough standbys have reached the position that the primary has in `found`.
+fn await_standbys(connection: &Tagged, mut found: Replicated) -> Result<(), Failure> {
+    let target = found.primary;
+    let deadline = now() + connection.session.time_limit();
+    let mut pause = FIRST_PAUSE;
+    while !found.has_quorum_at(target) {
+        if now() >= deadline {
+            return Err(connection.session.time_out("no standby has flushed the commit in time"));
+        }
+        std::thread::park_timeout(pause);
+        pause = (2 * pause).min(LONGEST_PAUSE);
+        found = Replicated::read(connection, false)?;
+    }
+    Ok(())
 }
 
 /// Returns when the server has cancelled the wait of a dummy commit for a standby, which shows that commits wait. After an
@@ -230,7 +224,9 @@ mod tests {
             let connection = connect(&runtime, &server, user);
             let waits_under = Some(Replicated::read(&connection, false).unwrap().loaded);
             let mut prover = Prover { waits_under };
-            prover.prove(&connection, false).unwrap();
+            if user == "plain" {
+                prover.prove(&connection, false).unwrap();
+            }
             server.set_standby_names(weaker);
             let minute = 60 << 20;
             connection.session.query_proven("SELECT 1", &[], minute).unwrap();
@@ -240,6 +236,25 @@ mod tests {
             assert!(matches!(proven, Err(Failure::InDoubt(_))), "{user}, {weaker}: {proven:?}");
             server.resume();
         }
+    }
+
+    /// The sessions keep their setting and their load time, so only the positions of the standbys show the loss.
+    #[test]
+    fn commit_is_not_proven_after_only_the_checkpointer_has_read_an_emptied_setting() {
+        let server = PostgresServer::start("");
+        server.query(crate::SCHEMA);
+        let runtime = Runtime::start().unwrap();
+        server.freeze_checkpointer();
+        server.set_standby_names("absent");
+        let connection = connect(&runtime, &server, "postgres");
+        let waits_under = Some(Replicated::read(&connection, false).unwrap().loaded);
+        server.query("ALTER SYSTEM SET synchronous_standby_names = ''");
+        server.resume();
+        let minute = 60 << 20;
+        connection.session.query_proven("SELECT 1", &[], minute).unwrap();
+        assert_eq!(Some(Replicated::read(&connection, false).unwrap().loaded), waits_under);
+        let proven = Prover { waits_under }.prove(&connection, false);
+        assert!(matches!(proven, Err(Failure::InDoubt(_))), "{proven:?}");
     }
 
     #[test]
