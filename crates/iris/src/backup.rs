@@ -109,7 +109,7 @@ impl Source {
         backups.remove_unfinished()?;
         Since::of(to).make()?;
         // This comes first, so that each revocation is in the backup, or is recorded beside it.
-        if let Err(error) = revocations::record_in(&self.encrypted, to) {
+        if let Err(error) = revocations::record_in(&self.encrypted, &self.directory, to) {
             // A server that cannot write its own disk needs a backup most.
             tracing::error!("revocations are not recorded in {}: {error:#}", to.display());
         }

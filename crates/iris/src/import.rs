@@ -11,13 +11,14 @@ use iris_console::print_line;
 use iris_store::{Change, Compared, Engine, NewRun, RunInfo};
 use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{BlockRef, RunName};
+use iris_worker::Cell;
 
 use crate::cli::ServerSelection;
 use crate::config::{self, Config};
 use crate::export::contents::{Contents, Origin, StoppedServer};
 use crate::export::file::{Export, is_export};
 use crate::storage::import_mark::{REGISTER, UNFINISHED, WHOLE, unfinished_origin};
-use crate::storage::{Storage, master_key};
+use crate::storage::{Storage, master_key, witness};
 
 /// Greatest number of registers that an import writes with one compare-and-set.
 const REGISTERS_PER_CHANGE: usize = 32;
@@ -49,13 +50,17 @@ pub(crate) fn run(from: &Path, master_key_file: Option<&Path>, to: &ServerSelect
     Ok(())
 }
 
-/// Copies `contents` to the store of the server `to`, and returns a line about it for the operator.
-fn copy(contents: &Contents, read_run: &dyn Fn(RunName) -> Result<NewRun>, to: &Config) -> Result<String> {
+/// Copies `contents` to the store of the server `config`, and records its witness. Returns a line for the operator.
+fn copy(
+    contents: &Contents,
+    read_run: &dyn Fn(RunName) -> Result<NewRun>,
+    config: &Config,
+) -> Result<String> {
     let Contents { origin, runs, registers } = contents;
-    if origin.vnodes != to.worker.vnodes {
+    if origin.vnodes != config.worker.vnodes {
         bail!("the number of vnodes can never be changed: set vnodes = {} in [worker]", origin.vnodes);
     }
-    let target = Storage::open_unfinished(&to.storage).context("cannot write the data")?;
+    let target = Storage::open_unfinished(&config.storage).context("cannot write the data")?;
     let to = &target.engine();
     begin(to, *origin)?;
     let mut copy = Copy { to, found: BTreeMap::new(), waiting: Vec::new(), bytes: 0, written: 0 };
@@ -74,6 +79,9 @@ fn copy(contents: &Contents, read_run: &dyn Fn(RunName) -> Result<NewRun>, to: &
     list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
     compare(&target, runs, registers)?;
     set(to, &[(REGISTER.to_owned(), WHOLE.into())])?;
+    if let Some(cell) = Cell::read(to)? {
+        witness::record(config, &cell);
+    }
     target.close();
     let (vnodes, mib, written) = (origin.vnodes, bytes.div_ceil(1 << 20), copy.written);
     Ok(format!("copied {vnodes} vnodes with {} runs, {mib} MiB ({written} runs were new)", runs.len()))

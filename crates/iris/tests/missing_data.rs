@@ -8,6 +8,7 @@ use serde_json::json;
 
 use crate::support::configured::Configured;
 use crate::support::findings::{advice, check_ok, command};
+use crate::support::regions::Deployment;
 use crate::support::{DevServer, iris, run};
 
 const MISSING: &str = "the data of this server are missing";
@@ -214,4 +215,74 @@ fn import_replaces_missing_data_with_those_of_another_server() {
     let (code, errors) = run_for(&new, &format!("admin import --from {}", old.file("iris.toml").display()));
     assert_eq!(code, Some(0), "{errors}");
     assert_eq!(texts(&mut new, "b"), ["imported"]);
+}
+
+#[test]
+fn disk_that_comes_back_after_a_restore_is_refused_and_later_restores_are_not() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = Configured::new(folder.path(), &[SMALL]);
+    let data = server.file("data");
+    let succeed = |server: &Configured, words: &str, backups: &str| {
+        let (code, errors) = run_for(server, &format!("{words} {}", server.file(backups).display()));
+        assert_eq!(code, Some(0), "{errors}");
+    };
+    send(&mut server, "before");
+    succeed(&server, "backup --to", "backups");
+    fs::rename(&data, server.file("disk")).unwrap();
+    // After the second restore, backups that know of neither would lead to a generation below that of the witness.
+    succeed(&server, "restore", "backups");
+    fs::remove_dir_all(&data).unwrap();
+    succeed(&server, "restore", "backups");
+    send(&mut server, "after");
+
+    fs::remove_dir_all(&data).unwrap();
+    fs::rename(server.file("disk"), &data).unwrap();
+    let error = refusal(&mut server);
+    assert!(error.contains("has generation 0") && error.contains("has run with generation 2"), "{error}");
+    succeed(&server, "backup --to", "other");
+    fs::remove_dir_all(&data).unwrap();
+    succeed(&server, "restore", "other");
+    assert_eq!(texts(&mut server, "b"), ["before"]);
+    assert!(fs::read_to_string(server.file(WITNESS)).unwrap().contains(" 3\n"));
+}
+
+#[test]
+fn import_into_a_database_is_witnessed_and_so_is_its_generation() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    let mut server = Configured::new(folder.path(), &[SMALL]);
+    send(&mut server, "imported");
+    fs::copy(server.file("iris.toml"), server.file("old.toml")).unwrap();
+    server.reconfigure("directory = \"data\"\n", "");
+    server.reconfigure("\n[admin]", &format!("\n{}", database_section(&database)));
+    let (code, errors) =
+        run_for(&server, &format!("admin import --from {}", server.file("old.toml").display()));
+    assert_eq!(code, Some(0), "{errors}");
+    database.query("CREATE DATABASE wrong");
+    server.reconfigure("\ndatabase = \"postgres\"", "\ndatabase = \"wrong\"");
+    refusal(&mut server);
+    server.reconfigure("\ndatabase = \"wrong\"", "\ndatabase = \"postgres\"");
+
+    let dump = database.socket().join("dump").display().to_string();
+    database.execute("pg_dump", &["--format=custom", "--schema=iris", "--file", &dump, "postgres"]);
+    assert_eq!(run_for(&server, "restore --database --after-generation 1").0, Some(0));
+    send(&mut server, "lost");
+    database.query("DROP SCHEMA iris CASCADE");
+    database.execute("pg_restore", &["--dbname=postgres", &dump]);
+    let error = refusal(&mut server);
+    let (code, _, errors) = run(iris().args(command(&error, "iris restore").split(' ').skip(1)));
+    assert_eq!(code, Some(0), "{errors}");
+    assert_eq!(texts(&mut server, "b"), ["imported"]);
+}
+
+#[test]
+fn standby_core_that_has_served_creates_nothing_in_an_empty_database() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    let spare = Deployment::new(folder.path()).machine("us-spare", &database);
+    fs::create_dir(spare.file("witness")).unwrap();
+    fs::write(spare.file(WITNESS), "postgresql 0123456789abcdef 1\n").unwrap();
+    let (code, _, errors) = run(&mut spare.command());
+    assert!(code == Some(1) && errors.contains(MISSING), "{errors}");
+    assert_eq!(database.query("SELECT count(*) FROM pg_namespace WHERE nspname = 'iris'"), "0");
 }

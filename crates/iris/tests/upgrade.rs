@@ -96,6 +96,7 @@ fn start_is_refused_while_the_backups_are_away_and_both_ways_out_help() {
     let check_refused = |server: &Configured| {
         let (code, text) = command(server, &["serve"]);
         assert!(code == Some(1) && text.contains("starts only after a backup"), "{text}");
+        assert!(text.contains("may write only in /var/backups/iris"), "{text}");
     };
     record_earlier_version(&server);
     std::fs::remove_dir_all(server.file("backups")).unwrap();
@@ -143,11 +144,27 @@ fn server_without_any_backup_keeps_the_last_two_beside_its_data_until_they_are_r
     assert!(!backups.exists());
     assert_eq!([(); 3].map(|()| upgrade(&mut server)), [1, 2, 2]);
     assert!(server.log().contains(&format!("rm -r {}\n", backups.display())), "{}", server.log());
+    assert_eq!(server.log().matches("older backups removed from").count(), 1, "{}", server.log());
 
     std::fs::remove_dir_all(&backups).unwrap();
     let (code, text) = command(&server, &["admin", "revoke", "--user", "alice", "--device", "a"]);
     assert!(code == Some(0) && !text.contains("warning"), "{text}");
     assert_eq!(upgrade(&mut server), 1);
+}
+
+#[test]
+fn directory_of_the_operator_may_have_the_name_of_the_one_beside_the_data() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = with_backup(folder.path());
+    let backups = server.file("upgrade-backups");
+    back_up(&server, &backups);
+    record_earlier_version(&server);
+    server.start();
+    assert_eq!(names(&backups).len(), 2);
+
+    std::fs::remove_dir_all(&backups).unwrap();
+    let (_, text) = command(&server, &["admin", "revoke", "--user", "alice", "--device", "a"]);
+    assert!(text.contains("not recorded beside the backups"), "{text}");
 }
 
 #[test]

@@ -18,7 +18,7 @@ use crate::cli::Restore;
 use crate::clock::date;
 use crate::config;
 use crate::data_key;
-use crate::storage::{REPAIR, Storage, master_key};
+use crate::storage::{REPAIR, Storage, master_key, missing_data, witness};
 use crate::{owner, recovery};
 
 /// Name of a file that exists in the data directory while a restore is under way.
@@ -43,8 +43,8 @@ pub(crate) fn restore(arguments: &Restore) -> Result<()> {
 }
 
 /// Finishes a restore made with PostgreSQL's tools, by giving the data a new generation. The new generation is greater
-/// than the stored one and than the highest that the operator knows from earlier restores. Then repeats the recorded
-/// revocations.
+/// than the stored one, than that of the witness, and than the highest that the operator knows from earlier restores. Then
+/// repeats the recorded revocations.
 fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()> {
     let Some(postgres) = &mut config.storage.postgres else {
         if arguments.recovery_copy {
@@ -55,7 +55,9 @@ fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()
     // No core of a cluster may run meanwhile either.
     postgres.lease = Lease::Exclusive;
     let storage = Storage::open(&config.storage)?;
-    let (engine, used) = (storage.engine(), Generation(arguments.after_generation));
+    let engine = storage.engine();
+    let witnessed = Cell::read(&engine)?.map(|cell| witness::last_generation(&config, &cell));
+    let used = Generation(arguments.after_generation).max(witnessed.unwrap_or_default());
     let (generation, source) = if arguments.recovery_copy {
         let (generation, end) = recovery::continue_with_copy(&engine, used, storage.timeline())?;
         (generation, format!("last commit of the copy, at about {},", date(end)))
@@ -74,6 +76,7 @@ fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()
 /// Does the same as `iris restore --recovery-copy` for a standby core whose copy is promoted, unless that was done and the
 /// copy has been served since.
 pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
+    missing_data::check_before_opening(config)?;
     // Other cores may have joined it meanwhile.
     let storage = Storage::open(&config.storage)?;
     let is_finished = recovery::is_taken_over(&storage.engine(), storage.timeline())?;
@@ -218,16 +221,17 @@ fn finish(
     let (engine, since) = (storage.engine(), Since::of(backups));
     // A backup without the register gets it as at a start. The others need no configuration with their number of vnodes.
     let cell = Cell::read(&engine)?.map_or_else(|| storage.cell(config), Ok)?;
-    let used = used.max(since.last_generation());
+    let used = used.max(since.last_generation()).max(witness::last_generation(config, &cell));
     // Backups on a disk that can only be read are restored, too.
     let used = since.reserve_generation(&cell, used).unwrap_or_else(|error| {
         print_error!("iris: {error:#}\n  give another restore of these backups --after-generation");
         used
     });
     let generation = Cell::take_next_generation(&engine, used)?;
-    revocations::record_in(&engine, &std::path::absolute(backups)?)?;
+    let data = config.storage.directory()?;
+    revocations::record_in(&engine, data, &std::path::absolute(backups)?)?;
     revocations::store(&engine, revocations)?;
-    let disk = RealDisk::open(config.storage.directory()?)?;
+    let disk = RealDisk::open(data)?;
     disk.remove(UNFINISHED)?;
     disk.sync_directory("")?;
     Ok(generation)

@@ -50,7 +50,11 @@ impl Destination {
     fn of(storage: &Storage) -> Option<Self> {
         if let Some(source) = storage.backup_source(true) {
             let engine = source.encrypted;
-            return Some(Self { directories: Box::new(move || directories(&engine)), key: source.key });
+            let data = source.directory;
+            return Some(Self {
+                directories: Box::new(move || directories(&engine, &data)),
+                key: source.key,
+            });
         }
         let (directory, key) = storage.revocations_directory()?;
         // The directory itself is not created, because its disk may not be mounted.
@@ -172,19 +176,21 @@ fn write(
     Ok(problems)
 }
 
-fn directories(engine: &Engine) -> Result<Vec<PathBuf>> {
+/// Returns the directories in which the server with the data directory `data` records revocations.
+fn directories(engine: &Engine, data: &Path) -> Result<Vec<PathBuf>> {
     let bytes = engine.registers.read(DIRECTORIES)?.map(|value| value.bytes).unwrap_or_default();
     let paths = bytes.split(|byte| *byte == 0).filter(|path| !path.is_empty());
     let paths = paths.map(|path| PathBuf::from(OsStr::from_bytes(path)));
     // Any other directory that is missing may be on a disk that is away, which has to be reported.
-    Ok(paths.filter(|path| !is_beside_data(path) || path.exists()).collect())
+    Ok(paths.filter(|path| !is_beside_data(path, data) || path.exists()).collect())
 }
 
-/// Makes the server record later revocations in a directory of backups. The path has to be absolute.
-pub(super) fn record_in(engine: &Engine, directory: &Path) -> Result<()> {
+/// Makes the server record later revocations in a directory of backups. Its path has to be absolute. `data` is the
+/// data directory.
+pub(super) fn record_in(engine: &Engine, data: &Path, directory: &Path) -> Result<()> {
     loop {
         let stored = engine.registers.read(DIRECTORIES)?;
-        let others = directories(engine)?;
+        let others = directories(engine, data)?;
         let all = std::iter::once(directory)
             .chain(others.iter().map(PathBuf::as_path).filter(|one| *one != directory));
         let paths: Vec<&[u8]> =

@@ -50,7 +50,9 @@ impl Source {
                     Some(to) => self.back_up_into(&to, &state).map(|()| true).with_context(|| {
                         format!(
                             "version {other} has served these data, and version {this} starts only after a backup\n  \
-                             make one with `iris backup --config FILE --to DIRECTORY`, and start again; to start without one, remove {}",
+                             make one with `iris backup --config FILE --to DIRECTORY`, and start again; the server has to be able to \
+                             write there too, and the service of the package may write only in /var/backups/iris\n  \
+                             to start without a backup, remove {}",
                             file.display()
                         )
                     })?,
@@ -73,7 +75,7 @@ impl Source {
 
     /// Records that a backup in the directory `to` was finished. A failure is only logged, because the backup is good.
     pub(super) fn record_last_backup(&self, to: &Path) {
-        if is_beside_data(to) {
+        if is_beside_data(to, &self.directory) {
             return; // The next upgrade must not miss this directory.
         }
         let record = || {
@@ -136,10 +138,13 @@ impl Source {
         let to = std::path::absolute(self.directory.join(OWN_BACKUPS))?;
         let written = self.write_and_log(&to, state);
         // This also removes the run files that a failed backup has copied.
-        if let Err(error) =
-            BackupDirectory::make(&to).and_then(|all| all.prune(UPGRADE_BACKUPS_MAX, &self.key))
-        {
-            tracing::warn!("older backups in {} are not removed: {error:#}", to.display());
+        match BackupDirectory::make(&to).and_then(|all| all.prune(UPGRADE_BACKUPS_MAX, &self.key)) {
+            Ok(0) => {}
+            Ok(removed) => tracing::info!(
+                "older backups removed from {}, which keeps the last {UPGRADE_BACKUPS_MAX}: {removed}",
+                to.display()
+            ),
+            Err(error) => tracing::warn!("older backups in {} are not removed: {error:#}", to.display()),
         }
         written?;
         tracing::warn!(
@@ -162,9 +167,13 @@ impl Source {
     }
 }
 
-/// Returns `true` if `directory` has backups that a server has put beside its data. An operator may remove it at any time.
-pub(super) fn is_beside_data(directory: &Path) -> bool {
-    directory.ends_with(OWN_BACKUPS)
+/// Returns `true` if `directory` is `OWN_BACKUPS` in the data directory `data`. An operator may remove it at any time.
+pub(super) fn is_beside_data(directory: &Path, data: &Path) -> bool {
+    let is_data = |parent: &Path| match (parent.canonicalize(), data.canonicalize()) {
+        (Ok(parent), Ok(data)) => parent == data,
+        _ => false,
+    };
+    directory.ends_with(OWN_BACKUPS) && directory.parent().is_some_and(is_data)
 }
 
 /// Returns the total length of the files in a folder.

@@ -34,7 +34,8 @@ pub(crate) fn check_before_opening(config: &Config) -> Result<()> {
     if is_absent { Ok(check_first_start(config)?) } else { Ok(()) }
 }
 
-/// Refuses an open store that is empty although the server has run before, or that has other data than it has run with.
+/// Refuses an open store that is empty although the server has run before, or that has other data than it has run with,
+/// or an earlier generation of them.
 pub(super) fn check_opened(config: &Config, engine: &Engine) -> Result<()> {
     let Some(cell) = Cell::read(engine)? else {
         if engine.registers.scan("vnode/")?.is_empty() {
@@ -44,7 +45,7 @@ pub(super) fn check_opened(config: &Config, engine: &Engine) -> Result<()> {
         return Ok(());
     };
     if !expected(config).is_some_and(|witness| witness.contradicts(cell.cluster)) {
-        return Ok(());
+        return Ok(check_generation(config, &cell)?);
     }
     // An operator has put such data here on purpose.
     if cell.generation > Generation(0) || engine.registers.read(import_mark::REGISTER)?.is_some() {
@@ -56,6 +57,35 @@ pub(super) fn check_opened(config: &Config, engine: &Engine) -> Result<()> {
         advice: format!("{}; to go on with the other data on purpose, remove {files}", how_to_find(config)),
     }
     .into())
+}
+
+/// Refuses data that a restore has replaced, such as those on a disk that comes back and hides the restored ones.
+fn check_generation(config: &Config, cell: &Cell) -> Result<(), MissingData> {
+    let last = witness::last_generation(config, cell);
+    if cell.generation >= last {
+        return Ok(());
+    }
+    let files = listed(&witness::existing_files(config));
+    let server = server_arguments(config);
+    let advice = if config.storage.postgres.is_some() {
+        format!(
+            "{}; to go on with these older data, run `iris restore --database {server}`",
+            how_to_find(config)
+        )
+    } else {
+        format!(
+            "if a disk has come back and hides the restored data, unmount it; to go on with these older data, run \
+             `iris backup --to BACKUPS {server}`, move them away, and run `iris restore BACKUPS {server}`"
+        )
+    };
+    Err(MissingData {
+        problem: format!(
+            "{MISSING}: {} has generation {}, but {files} shows that the server has run with generation {last} after a restore",
+            place(config),
+            cell.generation
+        ),
+        advice,
+    })
 }
 
 /// Returns the error with which a start would be refused, for `iris doctor`. Creates nothing, and does not open a data

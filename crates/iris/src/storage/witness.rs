@@ -1,16 +1,15 @@
 //! The witness: a small file apart from the data, which shows that a server has run with them.
 //!
-//! Its first line names the engine and the cluster id, like `files 0123456789abcdef`. It is kept beside the configuration,
-//! because no server starts without the disk that has its configuration.
+//! Its first line names the engine, the cluster id and the generation, like `files 0123456789abcdef 0`. It is kept beside
+//! the configuration, because no server starts without the disk that has its configuration.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use iris_server_files::write_new;
-use iris_worker::ClusterId;
+use iris_worker::{Cell, ClusterId, Generation};
 
-use super::Storage;
 use crate::config::Config;
 
 const FILES: &str = "files";
@@ -18,18 +17,22 @@ const POSTGRESQL: &str = "postgresql";
 const EXPLANATION: &str =
     "Iris does not start without these data. To begin anew on purpose, remove this file.";
 
-/// Contents of a witness. Both are empty if the file is damaged or cannot be read: it is a witness all the same.
+/// Contents of a witness. They are empty if the file is damaged or cannot be read: it is a witness all the same.
 pub(super) struct Witness {
     engine: String,
     cluster: String,
+    generation: Generation,
 }
 
 impl Witness {
     /// Reads the witness of a server. Returns `None` if it has none.
     pub(super) fn read(config: &Config) -> Option<Self> {
         let text = fs::read_to_string(existing_files(config).first()?).unwrap_or_default();
-        let (engine, cluster) = text.lines().next().and_then(|line| line.split_once(' ')).unwrap_or_default();
-        Some(Self { engine: engine.to_owned(), cluster: cluster.to_owned() })
+        let mut words = text.lines().next().unwrap_or_default().split(' ');
+        let engine = words.next().unwrap_or_default().to_owned();
+        let cluster = words.next().unwrap_or_default().to_owned();
+        let generation = words.next().and_then(|word| word.parse().ok()).map(Generation).unwrap_or_default();
+        Some(Self { engine, cluster, generation })
     }
 
     pub(super) fn is_of_files(&self) -> bool {
@@ -42,29 +45,33 @@ impl Witness {
     }
 }
 
+/// Returns the generation with which the server has last run on the data `cell`, or 0 if its witness does not name them.
+pub(crate) fn last_generation(config: &Config, cell: &Cell) -> Generation {
+    let witness = Witness::read(config).filter(|witness| !witness.contradicts(cell.cluster));
+    witness.map(|witness| witness.generation).unwrap_or_default()
+}
+
 /// Returns the files of a server's witness that exist.
 pub(super) fn existing_files(config: &Config) -> Vec<PathBuf> {
     [proper_file(config), fallback_file(config)].into_iter().filter(|file| file.exists()).collect()
 }
 
-/// Records that the server runs with the data in `storage`. A failure to write the witness is only logged, because servers
+/// Records that the server runs with the data `cell`. A failure to write the witness is only logged, because servers
 /// with a read-only configuration or a full disk have to start.
-pub(crate) fn record(config: &Config, storage: &Storage) -> Result<()> {
-    let cluster = storage.cell(config)?.cluster;
+pub(crate) fn record(config: &Config, cell: &Cell) {
     let engine = if config.storage.postgres.is_some() { POSTGRESQL } else { FILES };
-    let text = format!("{engine} {cluster}\n{EXPLANATION}\n");
+    let text = format!("{engine} {} {}\n{EXPLANATION}\n", cell.cluster, cell.generation.0);
     let fallback = fallback_file(config);
     let Err(error) = write(&proper_file(config), &text) else {
         // Usually there is none. One that stays only repeats the witness.
         let _ = fs::remove_file(fallback);
-        return Ok(());
+        return;
     };
     let consequence = match write(&fallback, &text) {
         Ok(()) => format!("only if {} is still there", fallback.display()),
         Err(_) => "only by its backups".to_owned(),
     };
     tracing::warn!("{error:#}; a later start notices that the data are missing {consequence}");
-    Ok(())
 }
 
 /// Returns the directory that a server has to be able to write, if it keeps its witness elsewhere for lack of that.

@@ -51,6 +51,8 @@ fn server_on_files_upgrades_by_itself_and_the_release_restores_its_backup() {
     std::fs::rename(server.file("data"), server.file("data-upgraded")).unwrap();
     let backups = server.file("data-upgraded/upgrade-backups");
     command(&previous(), &["restore", backups.to_str().unwrap(), "--at", name], &configuration).unwrap();
+    assert!(DOCUMENT.contains("runuser -u iris -- mkdir -p /var/lib/iris/data/upgrade-backups/since"));
+    std::fs::create_dir_all(server.file("data/upgrade-backups/since")).unwrap();
     start(&mut server, &previous());
     let mut bob = old_client(&server, "bob", &[server.addresses[0]]);
     bob.wait_for("synced");
@@ -62,6 +64,12 @@ fn server_on_files_upgrades_by_itself_and_the_release_restores_its_backup() {
     assert_eq!(texts, (0..before).map(|number| format!("group {number}")).collect::<Vec<_>>());
     let mut carol = old_client(&server, "carol", &[server.addresses[0]]);
     assert_eq!(carol.wait_for("error")["name"], "device_revoked");
+    command(&previous(), &["admin", "revoke", "--user", "bob", "--device", "d"], &configuration).unwrap();
+    assert!(!server.log().contains("not recorded beside the backups"), "{}", server.log());
+
+    assert_eq!(server.stop(), Some(0));
+    start(&mut server, &this_program());
+    assert!(documented("upgrade", &configuration).unwrap().contains("The data have format 2."));
 }
 
 #[test]
