@@ -245,26 +245,53 @@ fn bodies_of_the_first_layout_keep_their_bytes_and_never_pass_for_decrypted_text
     let open = || Database::open(dir.path(), &user("alice"), &device()).unwrap();
     let body = |kind| Body::new(kind, Bytes::from_static(b"forged")).unwrap();
     let message = |kind| InboxMessage { body: body(kind), origin: Some(device()), ..Choices(1).message(1) };
-    let unsent = |kind| UnsentMessage {
-        number: MessageNumber(1),
+    let (database, _) = open();
+    let kinds =
+        [(1, 1), (2, 223), (7, 7), (239, 239), (240, 224), (250, 234), (253, 237), (254, 238), (255, 239)];
+    let mut expected = Vec::new();
+    for (number, (old, new)) in (1..).zip(kinds) {
+        let offset = Offset(number);
+        let item = |kind| InboxItem::Message(InboxMessage { seq: Seq(number), ..message(BodyKind(kind)) });
+        database.apply(&[StoreOperation::PutReceived { offset, item: item(old) }]).unwrap();
+        expected.push(UndeliveredEntry::Item { offset, item: item(new) });
+    }
+    database.set_layout(first_layout::LAYOUT).unwrap();
+    drop(database);
+    assert_eq!(open().1.undelivered, expected);
+}
+
+#[test]
+fn unsent_messages_of_the_first_layout_fail_if_their_kind_is_reserved() {
+    let dir = tempfile::tempdir().unwrap();
+    let open = || Database::open(dir.path(), &user("alice"), &device()).unwrap();
+    let unsent = |kind: u8| UnsentMessage {
+        number: MessageNumber(kind.into()),
         to: user("bob").into(),
-        body: body(kind),
+        body: Body::new(BodyKind(7), Bytes::from_static(b"\xff is not UTF-8")).unwrap(),
         id: None,
         id_given: false,
-        reference: None,
+        reference: Some(vec![kind].into()),
         durability: iris_types::Durability::Quorum,
         is_queued: false,
     };
+    let failed = |kind| {
+        let UnsentMessage { number, to, id, reference, .. } = unsent(kind);
+        SettledMessage { number, to, id, reference, outcome: Outcome::Failed(ErrorCode::InvalidBody.into()) }
+    };
     let (database, _) = open();
-    let item = InboxItem::Message(message(BodyKind::DECRYPTED_TEXT));
-    let received = StoreOperation::PutReceived { offset: Offset(1), item };
-    database.apply(&[received, StoreOperation::PutUnsent(unsent(BodyKind::DOUBTFUL_TEXT))]).unwrap();
+    let transaction = database.engine.begin_write().unwrap();
+    for kind in [2, 7, 240, 253, 254, 255] {
+        let mut row = crate::row::encode_unsent(&unsent(kind));
+        let at = crate::row::kind_position_in_unsent(&row).unwrap();
+        row[at] = kind;
+        transaction.open_table(UNSENT).unwrap().insert(u64::from(kind), row.as_slice()).unwrap();
+    }
+    transaction.commit().unwrap();
     database.set_layout(first_layout::LAYOUT).unwrap();
     drop(database);
     let (_, restored) = open();
-    let item = InboxItem::Message(message(BodyKind(240)));
-    assert_eq!(restored.undelivered, [UndeliveredEntry::Item { offset: Offset(1), item }]);
-    assert_eq!(restored.unsent, [unsent(BodyKind(240))]);
+    assert_eq!(restored.unsent, [unsent(7)]);
+    assert_eq!(restored.settled, [2, 240, 253, 254, 255].map(failed));
 }
 
 #[test]
