@@ -3,9 +3,10 @@
 
 use std::fs;
 use std::path::PathBuf;
+use std::process::Command;
 
 use crate::support::fixture::Fixture;
-use crate::support::{DevServer, write_private};
+use crate::support::{DevServer, run, write_private};
 
 const CONVERTING: &str = "has data of Iris 0.1: converting them";
 const OLD_FILES: &str = "release-0.1 has the data as Iris 0.1 left them";
@@ -57,12 +58,33 @@ fn data_behind_a_link_are_converted_once_and_in_place() {
     assert!(fixture.server.file("data").is_symlink() && fixture.server.file("disk/lost+found").is_dir());
 }
 
+/// Runs the commands with which the guide goes back to 0.1.
+fn go_back(fixture: &Fixture) {
+    let guide = include_str!("../../../docs/how-to/upgrade-from-0.1.md");
+    let (_, section) = guide.split_once("## Go back").unwrap();
+    let commands = section.split("```").nth(1).unwrap().strip_prefix("sh").unwrap();
+    let (code, _, errors) =
+        run(Command::new("sh").args(["-c", commands]).current_dir(fixture.server.file("data")));
+    assert_eq!(code, Some(0), "{errors}");
+}
+
 #[test]
 fn server_that_has_gone_back_to_0_1_is_converted_again() {
     let mut fixture = Fixture::new("0.1").with("killed");
+    fs::create_dir(fixture.server.file("data/lost+found")).unwrap();
+    let before = fixture.files("data");
     fixture.server.start();
     fixture.server.kill();
-    fixture.server.reconfigure("directory = \"data\"", "directory = \"data/release-0.1\"");
+    go_back(&fixture);
+    let mut after = fixture.files("data");
+    after.retain(|name, _| !name.starts_with("upgraded"));
+    assert!(after == before, "{:?}", after.keys());
+    fixture.server.start();
+    fixture.server.kill();
+    assert_eq!(fixture.server.log().matches(CONVERTING).count(), 2);
+    // The guide lets the operator remove both.
+    fs::remove_dir_all(fixture.server.file("data/release-0.1")).unwrap();
+    fs::remove_dir_all(fixture.server.file("data/upgraded")).unwrap();
     fixture.server.start();
     fixture.assert_contents("contents.json");
 }
@@ -202,7 +224,7 @@ fn backup_of_0_2_is_restored_whole() {
 
 mod long {
     use std::io::{BufRead as _, BufReader};
-    use std::process::{Command, Stdio};
+    use std::process::Stdio;
 
     use super::*;
 

@@ -61,7 +61,9 @@ pub(super) fn deserialize(text: &str) -> Result<Config, Error> {
     }
     let mut config = Config::deserialize(Deserializer::from(table))?;
     config.has_only_keys_of_0_1 = release_0_1::has_only_its_keys(&given);
-    config.limits = config.limits.with_default_logins(&given);
+    if release_0_1::limits_logins_as_it_did(&given) {
+        config.limits = config.limits.with_default_logins(&given);
+    }
     Ok(config)
 }
 

@@ -31,6 +31,16 @@ pub(super) fn has_only_its_keys(given: &toml::Table) -> bool {
     })
 }
 
+/// Returns `true` if a configuration gets the limit of logins that 0.1 had. It may have `accept_unbound`, because the
+/// server asks for that key after the upgrade. Any other later key shows that it was written for a later release.
+pub(super) fn limits_logins_as_it_did(given: &toml::Table) -> bool {
+    let mut given = given.clone();
+    if let Some(tokens) = given.get_mut("tokens").and_then(toml::Value::as_table_mut) {
+        tokens.remove("accept_unbound");
+    }
+    has_only_its_keys(&given)
+}
+
 impl Limits {
     /// Lets a device log in as often as its address may connect, unless the file `given` has `logins_per_minute`. In 0.1
     /// only `connections_per_minute` limited logins, and a script may connect for each message.

@@ -125,3 +125,14 @@ fn configuration_of_0_1_is_recognised_and_lets_devices_log_in_as_often_as_they_c
     assert_eq!(parse("connections_per_minute = 5"), (true, 10));
     assert_eq!(parse("connections_per_minute = 1000\nlogins_per_minute = 3"), (false, 3));
 }
+
+#[test]
+fn later_keys_but_accept_unbound_bring_the_usual_limit_of_logins() {
+    let of_0_1 = include_str!("../../../../releases/0.1/server/iris.toml");
+    let logins = |text: &str| Config::parse(text, Path::new("iris.toml")).unwrap().limits.logins_per_minute;
+    assert_eq!(logins(&of_0_1.replace("[tokens]", "[tokens]\naccept_unbound = false")), 1_000);
+    assert_eq!(logins(&format!("{of_0_1}\n[users]\nrefuse_unknown = true")), 10);
+    assert_eq!(logins("name = 'chat.example.org'\n[limits]\nconnections_per_minute = 1000"), 10);
+    let of_0_2 = include_str!("../../../../releases/0.2/server/iris.toml");
+    assert_eq!(logins(&of_0_2.replace("logins_per_minute = 1000", "")), 10);
+}
