@@ -112,9 +112,7 @@ async fn serve(
     let direct: Vec<_> = if node.is_none() { inboxes.queues() } else { Vec::new() };
     let start_own = |storage| start_core(config, storage, (&direct, node.as_ref()), reports);
     let running = storage.as_ref().map(start_own).transpose()?;
-    if let Some(storage) = &storage {
-        witness::record(config, &storage.cell(config)?);
-    }
+    storage.iter().try_for_each(|storage| storage.cell(config).map(|cell| witness::record(config, &cell)))?;
     let own = running.as_ref();
     let core = own.map(|own| &own.first);
     let parts = own.map_or(&[][..], |own| &own.all);
