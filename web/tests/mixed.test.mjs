@@ -45,7 +45,7 @@ test('a server that cannot encrypt is reported, and gets plain text only with co
 });
 
 test('a member who cannot decrypt is named in a notice, which is no event', LIMIT, async (t) => {
-  const [alice, bob] = [await start(t, 'a2'), await start(t, 'b2', { encryption: false })];
+  const [alice, bob] = [await start(t, 'a2', { waitForOldClients: true }), await start(t, 'b2', { encryption: false })];
   const notice = new Promise((resolve) => alice.onNotice('cannot_read', resolve));
   const names = (async () => {
     const seen = [];
@@ -59,4 +59,15 @@ test('a member who cannot decrypt is named in a notice, which is no event', LIMI
   await alice.encryption.allowPlain({ group }, true);
   assert.equal((await arrived).text, 'at five');
   assert.equal((await names).includes('cannot_read'), false);
+});
+
+test('a program that has not asked to wait is told of such a member, and its message leaves encrypted', LIMIT, async (t) => {
+  const alice = await start(t, 'a3');
+  await start(t, 'b3', { encryption: false });
+  const notice = new Promise((resolve) => alice.onNotice('cannot_read', resolve));
+  const group = await alice.groups.create({ name: 'Tea', members: ['b3'], policy: ['admins_add'] });
+  const sent = next(alice, 'sent');
+  await alice.send({ group, text: 'at five' });
+  await sent;
+  assert.deepEqual([(await notice).users, (await notice).encrypted], [['b3'], true]);
 });

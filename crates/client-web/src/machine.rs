@@ -61,6 +61,7 @@ impl Machine {
         let core = match encryption {
             Some(given) => {
                 ClientCore::with_encryption(config, restored, seed, given.config()?, given.keys_seed)
+                    .waiting_for_old_clients(given.waits_for_old_clients()?)
             }
             None => ClientCore::new(config, restored, seed),
         };

@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 /// Arguments of a [`crate::Machine`] that encrypts.
 #[derive(Clone, Copy)]
 pub struct Encryption<'a> {
-    /// A JSON object with any of `keyBackup`, `identityChanges` and `recoveryKey`.
+    /// A JSON object with any of `keyBackup`, `identityChanges`, `recoveryKey` and `waitForOldClients`.
     pub options: &'a str,
     /// Random bytes from the browser, new at each start.
     pub keys_seed: &'a [u8; 32],
@@ -30,11 +30,23 @@ struct Options {
     key_backup: Option<bool>,
     identity_changes: Option<String>,
     recovery_key: Option<String>,
+    #[serde(default)]
+    wait_for_old_clients: bool,
 }
 
 impl Encryption<'_> {
+    fn parse(&self) -> Result<Options, InvalidOptions> {
+        serde_json::from_str(self.options).map_err(|_| InvalidOptions::Fields)
+    }
+
+    pub(crate) fn waits_for_old_clients(&self) -> Result<bool, InvalidOptions> {
+        let options = self.parse()?;
+        drop(options.recovery_key.map(Zeroizing::new));
+        Ok(options.wait_for_old_clients)
+    }
+
     pub(crate) fn config(&self) -> Result<EncryptionConfig, InvalidOptions> {
-        let options: Options = serde_json::from_str(self.options).map_err(|_| InvalidOptions::Fields)?;
+        let options = self.parse()?;
         let recovery_key = options.recovery_key.map(Zeroizing::new);
         let default = EncryptionConfig::default();
         Ok(EncryptionConfig {

@@ -32,34 +32,38 @@ pub struct Closed {
     pub wait_reasons: Vec<WaitReason>,
 }
 
-impl Client {
-    /// Opens the local database and starts the client. Returns without waiting for the server. The client connects, and
-    /// reconnects after each failure, until [`Self::close`] is called. Needs a tokio runtime with time and IO.
+/// Settings of a client beyond its [`Options`]. [`Client::builder`] makes it.
+#[derive(Debug)]
+#[must_use]
+pub struct ClientBuilder {
+    options: Options,
+    wish: Wish,
+    waits_for_old_clients: bool,
+}
+
+impl ClientBuilder {
+    /// With `true`, ends [`EncryptionMode::KeptPlain`]: the device encrypts from now on, for good. Set it when the user has
+    /// chosen that, because devices that stay in plain text cannot read the conversations in which this one then writes. It
+    /// has no effect with [`Encryption::PlainText`].
+    pub const fn start_encrypting(mut self, starts: bool) -> Self {
+        self.wish = if starts { Wish::OptIn } else { Wish::Default };
+        self
+    }
+
+    /// With `true`, the first encrypted message of a group waits while some of its users have no client that encrypts, because
+    /// it would shut them out. The application then has to ask its user, and to answer with
+    /// [`crate::EncryptionQuery::AllowPlainText`]. [`crate::Notice::CannotRead`] names these users either way.
+    pub const fn wait_for_old_clients(mut self, waits: bool) -> Self {
+        self.waits_for_old_clients = waits;
+        self
+    }
+
+    /// Starts the client, as [`Client::connect`] describes.
     ///
     /// # Errors
-    /// [`ClientError::Connect`] if an option is not valid, [`ClientError::Database`] if the local database cannot be
-    /// used.
-    pub async fn connect(options: Options) -> Result<(Self, Events), ClientError> {
-        Self::open(options, Wish::Default).await
-    }
-
-    /// Starts the client like [`Self::connect`], and ends [`EncryptionMode::KeptPlain`]: the device encrypts from now on,
-    /// for good. Call it when the user has chosen that, because devices that stay in plain text cannot read the
-    /// conversations in which this one then writes. With [`Encryption::PlainText`] it does the same as `connect`.
-    ///
-    /// # Errors
-    /// Those of [`Self::connect`].
-    pub async fn start_encrypting(options: Options) -> Result<(Self, Events), ClientError> {
-        Self::open(options, Wish::OptIn).await
-    }
-
-    /// Returns the protection that this client gives its messages.
-    #[must_use]
-    pub const fn encryption_mode(&self) -> EncryptionMode {
-        self.mode
-    }
-
-    async fn open(options: Options, wish: Wish) -> Result<(Self, Events), ClientError> {
+    /// Those of [`Client::connect`].
+    pub async fn connect(self) -> Result<(Client, Events), ClientError> {
+        let Self { options, wish, waits_for_old_clients } = self;
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
@@ -75,6 +79,7 @@ impl Client {
                 Encryption::EndToEnd(encryption) if mode == EncryptionMode::EndToEnd => {
                     let keys_seed = random().map_err(ConnectError::Tls)?;
                     ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed)
+                        .waiting_for_old_clients(waits_for_old_clients)
                 }
                 _ => ClientCore::new(config, restored, seed),
             };
@@ -85,7 +90,30 @@ impl Client {
         let (commands, inbox) = mpsc::channel(CLIENT_CALLS_MAX);
         let driver = Driver::new(core, Clock::start(), connector, database, Arc::clone(&queue), inbox);
         start(driver);
-        Ok((Self { commands, mode }, Events::new(queue)))
+        Ok((Client { commands, mode }, Events::new(queue)))
+    }
+}
+
+impl Client {
+    /// Opens the local database and starts the client. Returns without waiting for the server. The client connects, and
+    /// reconnects after each failure, until [`Self::close`] is called. Needs a tokio runtime with time and IO.
+    ///
+    /// # Errors
+    /// [`ClientError::Connect`] if an option is not valid, [`ClientError::Database`] if the local database cannot be
+    /// used.
+    pub async fn connect(options: Options) -> Result<(Self, Events), ClientError> {
+        Self::builder(options).connect().await
+    }
+
+    /// Returns a builder, which starts a client like [`Self::connect`] and has further settings.
+    pub const fn builder(options: Options) -> ClientBuilder {
+        ClientBuilder { options, wish: Wish::Default, waits_for_old_clients: false }
+    }
+
+    /// Returns the protection that this client gives its messages.
+    #[must_use]
+    pub const fn encryption_mode(&self) -> EncryptionMode {
+        self.mode
     }
 
     /// Sends a text message. [`Self::send`] describes the details.

@@ -130,7 +130,7 @@ mod tables;
 mod token;
 mod transport;
 
-pub use client::{Client, Closed};
+pub use client::{Client, ClientBuilder, Closed};
 pub use database::delete_database;
 #[allow(deprecated, reason = "programs get the warning where they use a name")]
 pub use deprecated::{

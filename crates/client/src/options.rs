@@ -57,7 +57,7 @@ impl Options {
 #[derive(Clone, Debug)]
 pub enum Encryption {
     /// The device's keys are in the local database. A device that Iris 0.1 has set up is the exception: it stays in plain
-    /// text until [`crate::Client::start_encrypting`].
+    /// text until [`crate::ClientBuilder::start_encrypting`].
     EndToEnd(EncryptionConfig),
     /// The server can read the messages. The client can neither read nor write in encrypted conversations, and refuses
     /// a local database that was used with encryption, unless its server has never been able to encrypt.
@@ -77,7 +77,7 @@ pub enum EncryptionMode {
     EndToEnd,
     /// The options say [`Encryption::PlainText`].
     PlainText,
-    /// The device is older than encryption, and stays in plain text until [`crate::Client::start_encrypting`].
+    /// The device is older than encryption, and stays in plain text until [`crate::ClientBuilder::start_encrypting`].
     #[non_exhaustive]
     KeptPlain {
         /// `true` if this start has converted the local database. An application tells its user then.

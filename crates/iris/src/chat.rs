@@ -87,12 +87,13 @@ fn converse(arguments: &Chat) -> Result<Ended> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
         let state_dir = options.state_dir.clone();
-        // A recovery key has no use without encryption.
-        let (client, events) = if arguments.encrypt || arguments.recovery_file.is_some() {
-            Client::start_encrypting(options).await?
-        } else {
-            Client::connect(options).await?
-        };
+        let has_person = !arguments.json && std::io::stdin().is_terminal();
+        let (client, events) = Client::builder(options)
+            // A recovery key has no use without encryption.
+            .start_encrypting(arguments.encrypt || arguments.recovery_file.is_some())
+            .wait_for_old_clients(has_person)
+            .connect()
+            .await?;
         let plain = client.encryption_mode() != EncryptionMode::EndToEnd;
         let arguments = &Chat { device, plain, ..arguments.clone() };
         if arguments.sign_out {

@@ -124,7 +124,7 @@ fn list_has_the_text_of_an_encrypted_message_also_right_after_a_start() {
 }
 
 #[test]
-fn writer_is_told_who_cannot_read_a_group_and_chooses_plain_text() {
+fn script_writes_plain_text_only_by_choice_and_is_told_who_cannot_read_the_rest() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));
     let mut carol = server.plain_chat("carol", "old");
@@ -132,10 +132,15 @@ fn writer_is_told_who_cannot_read_a_group_and_chooses_plain_text() {
     // Dave has never connected.
     let tea = json!({"name": "Tea", "members": ["carol", "dave"], "policy": ["admins_add"]});
     let group = alice.ask("group_create", tea, "group")["group"].clone();
+    alice.ask("allow_plain", json!({"group": group, "on": true}), "done");
     alice.command(&json!({"send": {"group": group, "text": "at five"}}));
-    assert_eq!(find(&mut alice, "cannot_read", "group", &group)["users"], json!(["carol"]));
-    assert_eq!(find(&mut alice, "send_waits", "name", &json!("no_keys"))["user"], "carol");
-    assert_eq!(carol.ask("send", json!({"group": group, "text": "when?"}), "sent")["seq"], 2);
-    alice.command(&json!({"allow_plain": {"group": group, "on": true}}));
-    assert_eq!(carol.wait_for_text("at five")["seq"], 3);
+    assert_eq!(carol.wait_for_text("at five")["seq"], 2);
+
+    let secret = json!({"name": "Secret", "members": ["carol", "dave"], "policy": ["admins_add"]});
+    let group = alice.ask("group_create", secret, "group")["group"].clone();
+    alice.command(&json!({"send": {"group": group, "text": "at six"}, "ref": "six"}));
+    let notice = find(&mut alice, "cannot_read", "group", &group);
+    assert_eq!(notice["users"], json!(["carol"]));
+    assert_eq!(notice["encrypted"], true);
+    assert_eq!(find(&mut alice, "sent", "ref", &json!("six"))["seq"], 2);
 }

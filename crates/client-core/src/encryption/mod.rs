@@ -181,6 +181,18 @@ impl ClientCore {
         self
     }
 
+    /// Sets what happens before the first encrypted message of a group in which some users have no client that encrypts. By
+    /// default the message leaves, which shuts them out. With `waits`, it waits for them or for
+    /// [`EncryptionQuery::AllowPlainText`], so the application has to ask its user. [`crate::Notice::CannotRead`] names these
+    /// users either way.
+    #[must_use]
+    pub fn waiting_for_old_clients(mut self, waits: bool) -> Self {
+        if let Some(encryption) = &mut self.encryption {
+            encryption.users.waits_for_old_clients = waits;
+        }
+        self
+    }
+
     /// Adds bytes from the operating system's generator, so that a thief of the client's memory cannot compute the keys
     /// that it makes later. A driver calls this for each connection, and about once a minute while there is traffic.
     pub fn add_entropy(&mut self, entropy: &[u8; 32]) {

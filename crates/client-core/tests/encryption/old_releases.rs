@@ -30,6 +30,17 @@ fn add_old(world: &mut World, name: &str) -> usize {
     world.add(name, "old")
 }
 
+/// Returns a world in which each of these users has a device that waits for old clients, as those of people do.
+fn world_of_people(names: &[&str]) -> World {
+    let mut world = world_of(names);
+    for at in 0..names.len() {
+        world.devices[at].waits_for_old_clients = true;
+        world.restart(at);
+    }
+    world.calm();
+    world
+}
+
 fn allow_plain(world: &mut World, with: &Target, is_allowed: bool) {
     world.carry_out(0, EncryptionQuery::AllowPlainText { with: with.clone(), is_allowed });
     world.drain();
@@ -110,7 +121,7 @@ fn server_that_pretends_to_be_old_gets_no_plain_text_and_fails_no_message() {
 
 #[test]
 fn group_stays_open_to_old_clients_and_plain_text_needs_the_writers_choice() {
-    let mut world = world_of(&["alice", "bob"]);
+    let mut world = world_of_people(&["alice", "bob"]);
     let carol = add_old(&mut world, "carol");
     add_old(&mut world, "dave");
     let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob", "carol", "dave"]);
@@ -131,7 +142,7 @@ fn group_stays_open_to_old_clients_and_plain_text_needs_the_writers_choice() {
 
 #[test]
 fn waiting_message_is_encrypted_once_the_last_old_client_is_upgraded() {
-    let mut world = world_of(&["alice"]);
+    let mut world = world_of_people(&["alice"]);
     add_old(&mut world, "carol");
     let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["carol"]);
     say(&mut world, 0, &target, "for all");
@@ -145,7 +156,7 @@ fn waiting_message_is_encrypted_once_the_last_old_client_is_upgraded() {
 
 #[test]
 fn invitation_does_not_shut_out_an_invited_old_client() {
-    let mut world = world_of(&["alice", "bob"]);
+    let mut world = world_of_people(&["alice", "bob"]);
     let carol = add_old(&mut world, "carol");
     let (group, target) = create_group(&mut world, 0, Policy::default(), &["carol"]);
     change(&mut world, 0, group, GroupChange::Invite(user("bob")));
@@ -156,7 +167,7 @@ fn invitation_does_not_shut_out_an_invited_old_client() {
 
 #[test]
 fn writer_can_encrypt_without_an_old_client() {
-    let mut world = world_of(&["alice", "bob"]);
+    let mut world = world_of_people(&["alice", "bob"]);
     add_old(&mut world, "carol");
     let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob", "carol"]);
     say(&mut world, 0, &target, "secret");
@@ -168,7 +179,7 @@ fn writer_can_encrypt_without_an_old_client() {
 
 #[test]
 fn writers_of_an_encrypted_group_are_told_once_of_an_old_client_and_go_on() {
-    let mut world = world_of(&["alice", "bob"]);
+    let mut world = world_of_people(&["alice", "bob"]);
     add_old(&mut world, "carol");
     let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
     world.ask(0, Query::ChangeGroup { group, change: GroupChange::Add(user("carol")) });
@@ -183,10 +194,21 @@ fn writers_of_an_encrypted_group_are_told_once_of_an_old_client_and_go_on() {
 
 #[test]
 fn writer_of_a_direct_message_is_told_of_an_old_client() {
-    let mut world = world_of(&["alice"]);
+    let mut world = world_of_people(&["alice"]);
     add_old(&mut world, "bob");
     say(&mut world, 0, &to("bob"), "waits");
     world.run_for_ms(120_000);
     assert_eq!(world.devices[0].notices, [cannot_read(&to("bob"), &["bob"], false)]);
     assert!(world.server.sends.is_empty());
+}
+
+#[test]
+fn program_that_has_not_asked_to_wait_is_told_of_an_old_client_and_goes_on() {
+    let mut world = world_of(&["alice", "bob"]);
+    add_old(&mut world, "carol");
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob", "carol"]);
+    say(&mut world, 0, &target, "alert");
+    assert_eq!(read(&world, 1, group), ["alert"]);
+    assert_eq!(waits(&world, 0), []);
+    assert_eq!(world.devices[0].notices, [cannot_read(&target, &["carol"], true)]);
 }

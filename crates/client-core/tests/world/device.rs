@@ -66,6 +66,7 @@ impl Device {
         let mut keys_seed = [0; 32];
         fastrand::Rng::with_seed(!seed).fill(&mut keys_seed);
         ClientCore::with_encryption(config, self.database.restored(), seed, encryption, &keys_seed)
+            .waiting_for_old_clients(self.waits_for_old_clients)
     }
 
     pub(super) fn is_quiet(&self) -> bool {

@@ -71,6 +71,7 @@ pub(crate) struct Device {
     /// All events that the application has processed, over all its restarts.
     pub(crate) events: Vec<ClientEvent>,
     pub(crate) notices: Vec<Notice>,
+    pub(crate) waits_for_old_clients: bool,
     /// `true` if the application reports each event as processed at once.
     pub(crate) reports_events: bool,
     /// `true` if the database does not confirm changes.
@@ -157,6 +158,7 @@ impl World {
             session: None,
             events: Vec::new(),
             notices: Vec::new(),
+            waits_for_old_clients: false,
             reports_events: true,
             holds_stores: false,
             skew_ms: 0,

@@ -86,6 +86,7 @@ export class App {
       device,
       token: () => tokens.get(),
       ...encryptionOption(preferences, recovery),
+      waitForOldClients: true,
       wasm: new URL('iris_client_web_bg.wasm', import.meta.url),
       ticker: new URL('ticker.js', import.meta.url),
     }).catch((error: unknown) => {

@@ -1,5 +1,6 @@
-//! Users whose clients do not encrypt. A group's first MLS group would shut them out for good, so it waits for them or for
-//! the writer's choice.
+//! Users whose clients do not encrypt. A group's first MLS group would shut them out for good, so the writer is told. If the
+//! application has asked for that, the MLS group also waits for them or for the writer's choice. Other programs could not
+//! make that choice, and would hang.
 //!
 //! Only the server says who these users are. So its word can hold a message back, but never causes plain text.
 
@@ -25,7 +26,7 @@ impl Conversation {
     /// Halts if the first MLS group of a group would shut out a member, or a user who is or is being invited. Device lists
     /// count if they were read after `since`.
     pub(super) fn wait_for_old_clients(&mut self, w: &mut Work<'_>, roster: &Roster, since: Moment) -> Step {
-        if self.is_encrypted() || self.old_clients.are_left_out || matches!(self.target, Target::User(_)) {
+        if self.leaves_out_old_clients(w) || matches!(self.target, Target::User(_)) {
             return Ok(());
         }
         let invited = self.record.admitting.keys().filter(|user| self.is_admitting(user, roster));
@@ -53,12 +54,18 @@ impl Conversation {
     ) {
         let users: Vec<UserId> = users.filter(|user| w.users.lacks_encryption(user)).cloned().collect();
         if users != self.old_clients.reported && !users.is_empty() {
-            let is_chosen = self.old_clients.are_left_out && matches!(self.target, Target::Group(_));
             let notice =
-                Notice::cannot_read(self.target.clone(), users.clone(), self.is_encrypted() || is_chosen);
+                Notice::cannot_read(self.target.clone(), users.clone(), self.leaves_out_old_clients(w));
             w.cx.outputs.push(Output::Notice(notice));
         }
         self.old_clients.reported = users;
+    }
+
+    /// Returns `true` if messages leave encrypted although some users cannot read them. A direct message that nobody could read
+    /// does not begin the encryption.
+    const fn leaves_out_old_clients(&self, w: &Work<'_>) -> bool {
+        let goes_on = self.old_clients.are_left_out || !w.users.waits_for_old_clients;
+        self.is_encrypted() || goes_on && matches!(self.target, Target::Group(_))
     }
 
     pub(super) const fn is_encrypted(&self) -> bool {

@@ -123,6 +123,8 @@ pub(crate) struct Users {
     prekeys: Prekeys,
     /// Number of one-time prekeys that the device leaves at the server.
     pub(super) prekey_pool: usize,
+    /// `true` if a group's encryption does not begin past users whose clients do not encrypt, unless the writer says so.
+    pub(super) waits_for_old_clients: bool,
     root_keys: RootKeys,
     queries: Vec<Waiting>,
     changes: VecDeque<Change>,
@@ -147,6 +149,7 @@ impl Users {
             removals: Removals::default(),
             prekeys: Prekeys::default(),
             prekey_pool: ONE_TIME_PREKEYS_MAX,
+            waits_for_old_clients: false,
             root_keys: RootKeys::restore(stored),
             queries: Vec::new(),
             changes: VecDeque::new(),
