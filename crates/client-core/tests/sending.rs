@@ -124,8 +124,13 @@ fn send_names_its_unsettled_predecessor() {
 
 #[test]
 fn send_refused_for_good_does_not_block_the_next() {
-    for code in [ErrorCode::InvalidBody, ErrorCode::IdConflict, ErrorCode::DataCorrupt, ErrorCode::NotMember]
-    {
+    for code in [
+        ErrorCode::InvalidBody,
+        ErrorCode::IdConflict,
+        ErrorCode::DataCorrupt,
+        ErrorCode::NotMember,
+        ErrorCode::KeysChanged,
+    ] {
         let (mut world, alice) = connected();
         world.server.refuse_sends.push_back(Some(code.into()));
         let numbers: Vec<MessageNumber> =
