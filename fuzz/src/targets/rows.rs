@@ -126,6 +126,7 @@ fn read_keys(owner: &UserId, key: &[u8], value: &Bytes) -> Result<(), Malformed>
         now: Timestamp(1),
         mono: Monotonic(1),
         generation: 0,
+        requires_encryption: false,
         chunk: ChunkNumber(1),
         refuses_unknown: true,
         write_refusal: None,

@@ -167,7 +167,7 @@ fn ed25519_agrees_with_aws_lc() {
     for seed in patterns(32) {
         let reference = Ed25519KeyPair::from_seed_unchecked(&seed).unwrap();
         let public = suite().signature_key_derive_public(&seed.clone().into()).unwrap();
-        assert_eq!(*public, reference.public_key().as_ref());
+        assert_eq!(&*public, reference.public_key().as_ref());
         for message in LENGTHS.map(|length| noise(1, length)) {
             let signature = suite().sign(&seed.clone().into(), &message).unwrap();
             assert_eq!(signature, reference.sign(&message).as_ref());

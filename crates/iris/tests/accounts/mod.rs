@@ -1,4 +1,5 @@
 //! Accounts and sessions with the real binary: the commands of `docs/accounts.md`, and the HTTP API.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
 mod console;
 mod matrix;
