@@ -21,6 +21,12 @@ export interface Options {
      * A device whose database is from release 0.1 stays in plain text until it is once given options, if only `{}`.
      */
     encryption?: EncryptionOptions | false;
+    /**
+     * `true`: the first encrypted message of a group waits while some of its users have no client that encrypts, because it would
+     * shut them out. The app then has to ask its user, and to answer with {@link Encryption.allowPlain}. The notice `cannot_read`
+     * names these users either way.
+     */
+    waitForOldClients?: boolean;
     /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
     wasm?: BufferSource | URL | string;
     /** Address of `ticker.js`. The default is the file beside this one. */

@@ -69,14 +69,17 @@ async function refuseReservedKinds(transaction) {
         const error = { ...target, ...INVALID_BODY };
         transaction.objectStore('unsent').delete(number);
         transaction.objectStore('failed').put({ unsent, refusal: error });
-        transaction.objectStore('settled').put({ number, event: { error: { ...error, ...(ref && { ref }) } } });
+        const outcome = { error: { ...error, ...(ref && { ref }) } };
+        transaction.objectStore('settled').put({ number, event: outcome });
+        if (ref?.key !== undefined)
+            transaction.objectStore('sends').put({ number, key: ref.key, outcome });
     }
 }
 /** Returns true for the kinds that 0.1 left to applications, and that belong to encryption now. */
 function isReserved(kind) {
     return kind !== undefined && (kind === 2 || kind >= 240);
 }
-/** Moves a reserved kind to 223 to 239, as the server does, so that its message cannot pass for a decrypted one. */
+/** Moves a reserved kind to 223 to 239, as the server usually does, so that its message cannot pass for a decrypted one. */
 function freeKind(kind) {
     if (!isReserved(kind))
         return kind;

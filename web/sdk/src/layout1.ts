@@ -151,7 +151,9 @@ async function refuseReservedKinds(transaction: IDBTransaction): Promise<void> {
     const error = { ...target, ...INVALID_BODY };
     transaction.objectStore('unsent').delete(number);
     transaction.objectStore('failed').put({ unsent, refusal: error } satisfies FailedSend);
-    transaction.objectStore('settled').put({ number, event: { error: { ...error, ...(ref && { ref }) } } } satisfies Settled);
+    const outcome = { error: { ...error, ...(ref && { ref }) } };
+    transaction.objectStore('settled').put({ number, event: outcome } satisfies Settled);
+    if (ref?.key !== undefined) transaction.objectStore('sends').put({ number, key: ref.key, outcome } satisfies KnownSend);
   }
 }
 
@@ -160,7 +162,7 @@ function isReserved(kind: number | undefined): boolean {
   return kind !== undefined && (kind === 2 || kind >= 240);
 }
 
-/** Moves a reserved kind to 223 to 239, as the server does, so that its message cannot pass for a decrypted one. */
+/** Moves a reserved kind to 223 to 239, as the server usually does, so that its message cannot pass for a decrypted one. */
 function freeKind(kind: number): number {
   if (!isReserved(kind)) return kind;
   return kind === 2 ? 223 : kind - 16;

@@ -43,6 +43,7 @@ const ACTIONS: Record<string, string> = {
   lift: 'End of an isolation',
   home: 'Move to another region',
   salvage: 'Salvage from a lost region',
+  upgrade: 'End of an upgrade',
 };
 
 const OUTCOMES = { done: '', refused: 'Refused', unknown: 'Result unknown' };
