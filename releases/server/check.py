@@ -113,7 +113,8 @@ def continue_conversations(server: Server) -> Iterator[str]:
     """Writes in each conversation of alice, and yields a line for each seq or offset that is off."""
     alice = Device(server, "alice/laptop")
     bob = Device(server, "bob/laptop")
-    offset = bob.inbox(bob.ready["cursor"], 0)[-1]["offset"]
+    newest = bob.inbox(bob.ready["cursor"], 0)[-1]
+    offset = newest["last" if newest.name == "Gap" else "offset"]
     for item in bob.ask("ListConversations", after=None, limit=256)["items"]:
         is_group = isinstance(item["with"], dict)
         if item["standing"] != 0 or not (is_group or item["with"] == "alice"):

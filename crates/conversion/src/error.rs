@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use iris_store::StoreError;
 use iris_store_local::{DiskError, OpenError};
+use iris_types::RunName;
 use iris_vnode::Malformed;
 
 /// Reason for which a conversion has stopped. The second line of each text says what to do.
@@ -21,6 +22,12 @@ pub enum ConversionError {
          stop 0.1 once with one worker, which repairs what depends on that log"
     )]
     CutLog,
+    #[error(
+        "the run {0} is in the quarantine, and has state of users and conversations: without it revoked tokens could be \
+         valid again, and messages could get numbers that were used before\n  nothing was changed: put an intact copy of \
+         its file into the directory `runs`, or go on with 0.1"
+    )]
+    StateLost(RunName),
     #[error(
         "the disk has too little free space\n  nothing was changed: make room for a second copy of the directory `runs`, \
          beside `reserve_bytes`"

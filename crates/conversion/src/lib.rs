@@ -26,7 +26,7 @@ use iris_store::Change;
 use iris_store::encryption::Randomness;
 use iris_store::keys::DataKey;
 use iris_store_local::{Disk as _, RealDisk};
-use iris_types::Timestamp;
+use iris_types::{RunName, Timestamp};
 
 pub use directory::OLD_FILES;
 pub use error::ConversionError;
@@ -51,11 +51,22 @@ pub struct Options<'a> {
     pub report: &'a dyn Fn(Progress),
 }
 
+/// A run that the operator has given up, by moving its file to the quarantine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LostRun {
+    pub name: RunName,
+    pub rows: u64,
+    /// Name of its rows for the operator, in the plural.
+    pub contents: &'static str,
+}
+
 /// An event of a conversion that its operator should know of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// Messages of a kind that is reserved today get another one.
     KindMoved(MovedKind),
+    /// The conversion goes on without a run.
+    RunLost(LostRun),
     /// The rows of `done` of the `all` vnodes are converted.
     Vnodes { done: usize, all: usize },
     /// The new store is complete, and was read again.
@@ -97,6 +108,7 @@ pub fn convert(directory: &Path, options: &Options<'_>) -> Result<(), Conversion
 
 fn write_new_store(from: &Path, to: &Path, options: &Options<'_>) -> Result<(), ConversionError> {
     let old = OldStore::open(from, options.old_key)?;
+    old.lost_runs()?.into_iter().for_each(|run| (options.report)(Progress::RunLost(run)));
     let kinds = choose_kinds(&old)?;
     kinds.moved().for_each(|moved| (options.report)(Progress::KindMoved(moved)));
     let mut new = NewStore::create(to, options)?;

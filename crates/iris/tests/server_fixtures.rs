@@ -155,6 +155,68 @@ fn damaged_data_of_0_1_are_refused_and_not_changed() {
     }
 }
 
+/// Copies each run file of 0.1 to the quarantine, and renames the runs that `is_lost` chooses in the original. That is the
+/// state after a quarantine of a file that has only these runs, as merges leave them.
+fn give_up_runs(is_lost: impl Fn(&str) -> bool) -> Fixture {
+    let fixture = Fixture::new("0.1").with("stopped");
+    for (name, mut bytes) in fixture.files("data/runs") {
+        fs::write(fixture.server.file("data/quarantine").join(&name), &bytes).unwrap();
+        let number =
+            |bytes: &[u8], at: usize| u32::from_be_bytes(bytes[at..at + 4].try_into().unwrap()) as usize;
+        let mut at = 56;
+        for _ in 0..number(&bytes, 32) {
+            let run = iris_types::RunName(bytes[at + 2..at + 18].try_into().unwrap());
+            bytes[at + 2] ^= u8::from(is_lost(&run.to_string()));
+            at += 22 + 8 * number(&bytes, at + 18);
+        }
+        for (covered, checksum) in [(56..at, 48..52), (0..52, 52..56)] {
+            let value = crc32c::crc32c(&bytes[covered]);
+            bytes[checksum].copy_from_slice(&value.to_be_bytes());
+        }
+        fs::write(fixture.server.file("data/runs").join(name), bytes).unwrap();
+    }
+    fixture
+}
+
+/// Returns a log with a line for each run of 0.1 whose loss the conversion accepts.
+fn log_of_dispensable_runs() -> String {
+    let mut refusals = String::new();
+    loop {
+        let mut fixture = give_up_runs(|run| !refusals.contains(run));
+        // The server prints a line once it is ready, and none if it refuses the data.
+        let _ = fixture.server.launch().recv();
+        let text = fixture.server.log();
+        let Some(refusal) = text.lines().find(|line| line.contains("has state of users")) else {
+            return text;
+        };
+        refusals += refusal;
+    }
+}
+
+#[test]
+fn data_of_0_1_are_converted_without_the_rows_that_were_given_up() {
+    let log = log_of_dispensable_runs();
+    for lost in ["messages", "inbox entries", "message ids"] {
+        let mut fixture =
+            give_up_runs(|run| log.lines().any(|line| line.contains(run) && line.ends_with(lost)));
+        fixture.server.start();
+        assert!(fixture.server.log().contains("going on without its"), "{lost}: {log}");
+        fixture.assert_contents_without(lost);
+    }
+}
+
+#[test]
+fn data_of_0_1_are_refused_if_revocations_and_counters_were_given_up() {
+    let fixture = Fixture::new("0.1").with("stopped");
+    let (name, _) = fixture.files("data/runs").pop_last().unwrap();
+    let file = |directory| fixture.server.file(directory).join(&name);
+    fs::rename(file("data/runs"), file("data/quarantine")).unwrap();
+    let before = fixture.files("data");
+    let (code, text) = fixture.command("serve");
+    assert!(code == Some(1) && text.contains("revoked tokens could be valid again"), "{text}");
+    assert!(fixture.files("data") == before);
+}
+
 #[test]
 fn wrong_master_key_changes_no_data_of_0_1() {
     let fixture = Fixture::new("0.1").with("killed");

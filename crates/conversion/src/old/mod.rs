@@ -26,7 +26,7 @@ use iris_vnode::Malformed;
 use iris_vnode::codec::Reader;
 use iris_worker::ClusterId;
 
-use crate::ConversionError;
+use crate::{ConversionError, LostRun};
 pub(crate) use events::read_recipient;
 use events::{Event, EventReader};
 use read_only::{ReadOnlyDisk, ReadOnlyRegisters};
@@ -122,6 +122,26 @@ impl OldStore {
         ClusterId(std::array::from_fn(|index| self.id[index]))
     }
 
+    /// Returns the runs that the operator has given up. The rows of all other runs are converted.
+    ///
+    /// # Errors
+    /// One of them is of the table Head. Older rows would count again, so that revoked tokens would be valid, and seqs
+    /// and offsets would be used twice. Rows of the other tables never change.
+    pub(crate) fn lost_runs(&self) -> Result<Vec<LostRun>, ConversionError> {
+        let runs = self.entries.values().flat_map(BTreeMap::values).flat_map(|entry| &entry.runs);
+        let describe = |run: &Run| {
+            let contents = match run.table {
+                Table::History => "messages",
+                Table::Inbox => "inbox entries",
+                Table::Dedup => "message ids",
+                Table::Stream => "forwards",
+                Table::Head => return Err(ConversionError::StateLost(run.name)),
+            };
+            Ok(LostRun { name: run.name, rows: run.rows, contents })
+        };
+        runs.filter(|run| self.files.is_given_up(run.name)).map(describe).collect()
+    }
+
     pub(crate) fn vnode_count(&self) -> usize {
         self.entries.values().map(BTreeMap::len).sum()
     }
@@ -176,6 +196,11 @@ impl OldStore {
 }
 
 impl<'a> OldVnode<'a> {
+    /// Returns `true` if the operator has given up a run of a table.
+    pub(crate) fn has_lost(&self, table: Table) -> bool {
+        self.runs.iter().any(|run| run.table == table && self.store.files.is_given_up(run.name))
+    }
+
     /// Returns the newest row of each key of a table, ascending by key. Call it once for each table.
     pub(crate) fn rows(
         &mut self,
@@ -183,6 +208,7 @@ impl<'a> OldVnode<'a> {
     ) -> Result<impl Iterator<Item = Result<Row, ConversionError>> + use<'a>, ConversionError> {
         let store = self.store;
         let mut runs: Vec<&Run> = self.runs.iter().filter(|run| run.table == table).collect();
+        runs.retain(|run| !store.files.is_given_up(run.name));
         runs.sort_by_key(|run| std::cmp::Reverse(run.age));
         let tail = self.tail.remove(&table).unwrap_or_default();
         let mut sources: Vec<runs::Source<'a>> = vec![Box::new(tail.into_iter().map(Ok))];

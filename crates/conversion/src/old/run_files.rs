@@ -6,7 +6,7 @@
 //! Index, for each run: vnode 2, name 16, number of blocks 4, and for each block: length 4, CRC32C 4. The checksums of
 //! blocks are not needed, because decryption verifies a block, its run and its number.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use iris_store::{NewRun, RunInfo, Runs, StoreError};
@@ -20,6 +20,7 @@ use super::read_only::refused;
 use crate::ConversionError;
 
 pub(super) const RUNS: &str = "runs";
+const QUARANTINE: &str = "quarantine";
 const HEADER_BYTES: usize = 56;
 
 /// All run files of a data directory.
@@ -28,6 +29,15 @@ pub(super) struct RunFiles {
     runs: BTreeMap<RunName, Place>,
     /// Files whose index cannot be read, each with the reason. They do harm only if a run is missing.
     unreadable: Vec<String>,
+    quarantined: Quarantined,
+}
+
+/// The runs of the files in the quarantine.
+#[derive(Default)]
+struct Quarantined {
+    names: BTreeSet<RunName>,
+    /// `true` if the index of one of the files cannot be read, so that it may have had any run.
+    is_partly_unknown: bool,
 }
 
 /// The file of a run, and the offsets at which its blocks begin, followed by the end of the last.
@@ -49,7 +59,15 @@ impl RunFiles {
                 Err(error) => unreadable.push(format!("{name}: {error}")),
             }
         }
-        Ok(Self { disk, runs, unreadable })
+        let quarantined = read_quarantine(&disk)?;
+        Ok(Self { disk, runs, unreadable, quarantined })
+    }
+
+    /// Returns `true` if a run is missing because the operator has moved its file to the quarantine.
+    pub(super) fn is_given_up(&self, run: RunName) -> bool {
+        // If a file in `runs` is unreadable, too, the run may be in that one, whose loss nobody has accepted.
+        let is_in_unknown_file = self.quarantined.is_partly_unknown && self.unreadable.is_empty();
+        !self.runs.contains_key(&run) && (self.quarantined.names.contains(&run) || is_in_unknown_file)
     }
 
     /// Returns the name of the file that has a run.
@@ -92,6 +110,19 @@ impl Runs for RunFiles {
     fn drop_runs(&self, _names: &[RunName]) -> Result<(), StoreError> {
         Err(refused())
     }
+}
+
+/// Finds the runs of the files in the quarantine. A number follows the name of a file there if the name was taken.
+fn read_quarantine(disk: &RealDisk) -> Result<Quarantined, DiskError> {
+    let mut found = Quarantined::default();
+    for short in disk.list(QUARANTINE)?.iter().filter(|short| short.split('.').nth(1) == Some("runs")) {
+        let name = format!("{QUARANTINE}/{short}");
+        match read_index(&*disk.open(&name)?, &name) {
+            Ok(runs) => found.names.extend(runs.into_iter().map(|(run, _)| run)),
+            Err(_) => found.is_partly_unknown = true,
+        }
+    }
+    Ok(found)
 }
 
 fn read_index(file: &dyn DiskFile, name: &str) -> Result<Vec<(RunName, Place)>, Box<dyn std::error::Error>> {

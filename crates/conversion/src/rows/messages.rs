@@ -107,7 +107,7 @@ impl IdUse {
 }
 
 /// Reads an author: the side of a direct conversation (0 or 1), or 2 and a name.
-fn read_author(reader: &mut Reader) -> Result<Author, Malformed> {
+pub(super) fn read_author(reader: &mut Reader) -> Result<Author, Malformed> {
     match reader.u8()? {
         2 => reader.user().map(Author::Member),
         side => Side::from_number(side).map(Author::Side).ok_or(reader.malformed()),

@@ -16,6 +16,7 @@
 
 mod conversations;
 mod inboxes;
+mod losses;
 mod messages;
 mod streams;
 mod users;
@@ -25,6 +26,7 @@ use iris_vnode::Malformed;
 use iris_vnode::codec::Reader;
 use iris_vnode::stream_ends::StreamEnds;
 
+use losses::{InboxGaps, RestoredIds};
 pub(crate) use messages::kind_of_message;
 
 use crate::ConversionError;
@@ -38,20 +40,21 @@ pub(crate) fn convert(
     kinds: &Kinds,
     to: &mut VnodeWriter<'_, '_>,
 ) -> Result<StreamEnds, ConversionError> {
-    for row in vnode.rows(Table::History)? {
-        let (key, value) = row?;
-        messages::convert_message(&key, value, kinds, to)?;
-    }
-    let requests = messages::convert_ids(vnode.rows(Table::Dedup)?, to)?;
+    let requests = convert_messages(vnode, kinds, to)?;
+    let has_gaps = vnode.has_lost(Table::Inbox);
+    let mut gaps = InboxGaps::default();
     for row in vnode.rows(Table::Inbox)? {
         let (key, value) = row?;
+        if has_gaps {
+            gaps.note_entry(&key)?;
+        }
         inboxes::convert_entry(&key, value, kinds, to)?;
     }
     let mut stream_ends = StreamEnds::default();
     for row in vnode.rows(Table::Head)? {
         let (key, value) = row?;
         let mut key = Reader::new(key, "key of a head row");
-        let value = Reader::new(value, "head row");
+        let mut value = Reader::new(value, "head row");
         match key.u8()? {
             b'c' => conversations::convert_head(key.conversation()?, value, to)?,
             b'k' => conversations::convert_direct_members(key.conversation()?, value, to)?,
@@ -59,11 +62,39 @@ pub(crate) fn convert(
             b'x' => inboxes::convert_list_row(&key.rest(), value, kinds, to)?,
             b's' => stream_ends.record(streams::read_outgoing(key.vnode()?, value)?),
             b'w' => stream_ends.record(streams::read_incoming(key.vnode()?, value)?),
-            letter => users::convert(letter, &user(&key.rest())?, value, to)?,
+            b't' if has_gaps => gaps.note_trimmed(user(&key.rest())?, value.u64()?),
+            letter => {
+                let owner = user(&key.rest())?;
+                if has_gaps && letter == b'o' {
+                    gaps.note_last(owner.clone(), value.clone().u64()?);
+                }
+                users::convert(letter, &owner, value, to)?;
+            }
         }
     }
+    gaps.write(to)?;
     streams::convert_forwards(vnode.rows(Table::Stream)?, &stream_ends, kinds, to)?;
     Ok(stream_ends)
+}
+
+/// Converts the messages of a vnode, and their ids.
+fn convert_messages(
+    vnode: &mut OldVnode<'_>,
+    kinds: &Kinds,
+    to: &mut VnodeWriter<'_, '_>,
+) -> Result<messages::Requests, ConversionError> {
+    let mut restored = vnode.has_lost(Table::Dedup).then(RestoredIds::default);
+    for row in vnode.rows(Table::History)? {
+        let (key, value) = row?;
+        if let Some(restored) = &mut restored {
+            restored.add(&key, &value, vnode.dedup_horizon)?;
+        }
+        messages::convert_message(&key, value, kinds, to)?;
+    }
+    let remaining = vnode.rows(Table::Dedup)?;
+    let Some(RestoredIds(mut ids)) = restored else { return messages::convert_ids(remaining, to) };
+    ids.extend(remaining.collect::<Result<Vec<_>, _>>()?);
+    messages::convert_ids(ids.into_iter().map(Ok), to)
 }
 
 fn user(name: &[u8]) -> Result<UserId, Malformed> {

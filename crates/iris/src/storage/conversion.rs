@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
-use iris_conversion::{MovedKind, OLD_FILES, Options, Progress};
+use iris_conversion::{LostRun, MovedKind, OLD_FILES, Options, Progress};
 use iris_store::keys::MasterKey;
 
 use super::{files, master_key, origin, randomness};
@@ -78,6 +78,9 @@ fn log_progress(progress: Progress) {
             tracing::warn!(
                 "the body kind {from} is reserved now: {messages} messages get the kind {to}{shared}"
             );
+        }
+        Progress::RunLost(LostRun { name, rows, contents }) => {
+            tracing::warn!("the run {name} is in the quarantine: going on without its {rows} {contents}");
         }
         Progress::Vnodes { done, all } if done * 10 / all > (done - 1) * 10 / all => {
             tracing::info!("converted {done} of {all} vnodes");

@@ -55,9 +55,20 @@ impl Fixture {
     /// Asserts that the running server has all that the release has reported in the file `expected`, that it recognises
     /// retries, and that its conversations go on.
     pub fn assert_contents(&self, expected: &str) {
+        self.assert_script(&["check.py"], expected);
+    }
+
+    /// Asserts that the running server has all of `contents.json` but some of the `lost` rows, and tells what is missing.
+    pub fn assert_contents_without(&self, lost: &str) {
+        self.assert_script(&["check_loss.py", lost], "contents.json");
+    }
+
+    /// Runs a script of `releases/server` against the server. `command` is its name and its first arguments.
+    fn assert_script(&self, command: &[&str], expected: &str) {
         let [clients, browsers, _] = self.server.addresses;
         let mut check = Command::new("python3");
-        check.arg("-B").arg(repository().join("releases/server/check.py")).arg(self.release.join(expected));
+        check.arg("-B").arg(repository().join("releases/server").join(command[0]));
+        check.args(&command[1..]).arg(self.release.join(expected));
         check.args([clients.to_string(), browsers.to_string()]).arg(self.server.file("server.pem"));
         check.env("PYTHONPATH", repository().join("examples/python")).envs(self.server.environment.clone());
         let (code, _, faults) = run(&mut check);
