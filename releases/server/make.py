@@ -44,6 +44,9 @@ SETTINGS = {
     "linger_ms": 100,
 }
 
+# Seconds after which the timers of a release have sent all receipts. No event tells when none is left.
+RECEIPTS_DUE_S = 3
+
 
 class Site:
     """A folder with the configuration, the secrets and the data of a server."""
@@ -135,13 +138,13 @@ def make_states(site: Site) -> dict[str, Any]:
         story.chapter(server, 1)
     with site.serving(signal.SIGKILL) as server:
         story.chapter(server, 2)
-        time.sleep(3)
+        time.sleep(RECEIPTS_DUE_S)
         site.keep("torn")
         story.send(story.alice, story.tea, "the last message before the crash, " * 30)
     site.keep("killed")
     tear(site.folder / "torn/data", site.data)
     with site.serving(signal.SIGTERM):
-        time.sleep(3)
+        time.sleep(RECEIPTS_DUE_S)
     site.keep("stopped")
     return fixture | {"requests": story.requests}
 
@@ -189,7 +192,7 @@ def main() -> None:
             pack(site.folder / state, "data", options.to / f"{state}.tar.gz")
             site.put_back(state)
             with site.serving(signal.SIGKILL) as server:
-                time.sleep(3)
+                time.sleep(RECEIPTS_DUE_S)
                 reports[state] = report(server, fixture, {})
         assert reports["stopped"] == reports["killed"] != reports["torn"]
         write_json(options.to / "contents.json", reports["stopped"])

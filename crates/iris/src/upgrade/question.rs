@@ -1,4 +1,4 @@
-//! What cores ask each other about an upgrade, and what they answer, as JSON.
+//! The questions about an upgrade that cores ask each other, and their answers, as JSON.
 //!
 //! Cores of different versions exchange these values. So readers ignore unknown fields, and a new field needs a default.
 
