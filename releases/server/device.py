@@ -69,6 +69,8 @@ class Device:
         self._link = Link(settings, now_ms())
         self.ready: Frame = self._link.ready
         self._request = 0
+        self._offset = 0
+        self._needs_sync = False
         self.others: list[Frame] = []
 
     def ask(self, name: str, /, **fields: Any) -> Frame:
@@ -99,29 +101,43 @@ class Device:
     def inbox(self, after: int, at_least: int) -> list[Frame]:
         """Returns the entries and gaps after an offset. Waits until the inbox has `at_least`."""
         self.others = []
-        end = self.ask("Sync", after=after)
-        if not end.get("live"):
-            raise ValueError(f"the inbox of {self.name} does not fit one page: {end}")
-        while max([end["last"], *(frame.get("offset", 0) for frame in self.others)]) < at_least:
-            self.others += self._read()
+        self._sync(after)
+        while self._offset < at_least:
+            self._receive()
         return [frame for frame in self.others if "offset" in frame or frame.name == "Gap"]
 
     def next_entry(self) -> Frame:
-        """Waits for an entry that the server pushes after `inbox`."""
-        while True:
-            for frame in self._read():
-                if "offset" in frame:
-                    return frame
+        """Waits for an entry that the server has after those of `inbox`."""
+        self.others = []
+        while not (entries := [frame for frame in self.others if "offset" in frame]):
+            self._receive()
+        return entries[0]
 
     def acknowledge_all(self) -> None:
         entries = self.inbox(0, 0)
         self._link.write(Frame("Acknowledge", up_to=entries[-1]["offset"]))
         self.ask("ReadSettings")
 
+    def _sync(self, after: int) -> None:
+        self._needs_sync = False
+        end = self.ask("Sync", after=after)
+        if not end.get("live"):
+            raise ValueError(f"the inbox of {self.name} does not fit one page: {end}")
+        self._offset = max(self._offset, end["last"])
+
+    def _receive(self) -> None:
+        """Adds further frames to `others`: pushed ones, or a page if the server has asked for a sync."""
+        if self._needs_sync:
+            self._sync(self._offset)
+        else:
+            self.others += self._read()
+
     def _read(self) -> list[Frame]:
         frames = list(self._link.read(WAIT_S))
         if not frames:
             raise TimeoutError(f"{self.name} gets no frame")
+        self._offset = max(self._offset, *(frame.get("offset", 0) for frame in frames))
+        self._needs_sync |= any(frame.name == "SyncNeeded" for frame in frames)
         return frames
 
 

@@ -209,14 +209,17 @@ fn advice_about_a_damaged_log_helps_after_a_kill() {
     damage(&log(&server), 600, 20_000);
     let (code, advice) = verify(&server);
     assert_eq!(code, Some(1), "{advice}");
+    let witness = std::fs::read(server.file("witness.txt")).unwrap();
     let away = move_away(&server);
     follow(&advice, "restore", &backups);
     server.restart();
     assert_eq!(served(&server, "restored"), PEOPLE, "{advice}");
     check_healthy(&mut server);
 
+    // The other advice is tried on the machine as it was before the restore.
     std::fs::remove_dir_all(server.data()).unwrap();
     std::fs::rename(away, server.data()).unwrap();
+    std::fs::write(server.file("witness.txt"), witness).unwrap();
     follow(&advice, "admin quarantine", &backups);
     server.restart();
     assert_eq!(served(&server, "cut"), PEOPLE, "{advice}");
