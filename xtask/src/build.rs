@@ -14,10 +14,12 @@ use crate::{process, tools};
 
 /// Arguments of cargo that select all packages except the simulator. Only the simulator has the feature `planted-bugs`.
 pub(crate) const PRODUCT: [&str; 4] = ["--workspace", "--exclude", "iris-sim", "--locked"];
+/// Settings that optimise the crates of this repository in the profile `dev`.
+const OPTIMISED_PROFILE: &str = ".config/optimised.toml";
 /// Arguments of cargo that optimise the crates of this repository, and take the libraries from the debug build. They
 /// select all packages and a test program, because only then the libraries have the features of that build.
 pub(crate) const OPTIMISED: [&str; 6] =
-    ["--config", ".config/optimised.toml", "--workspace", "--test", "seeds", "--locked"];
+    ["--config", OPTIMISED_PROFILE, "--workspace", "--test", "seeds", "--locked"];
 /// Commit of the latest release. Tests upgrade a cluster of that release to this tree.
 const PREVIOUS_RELEASE: &str = "dea595cf";
 
@@ -84,13 +86,13 @@ fn shipped(root: &Path) -> Result<Outcome> {
     process::run(command, LIMIT)
 }
 
-/// Builds the fuzz targets with libFuzzer. Only the crates of this repository are compiled again with instrumentation.
-/// The libraries are those of the debug build.
+/// Builds the fuzz targets with libFuzzer. Only the crates of this repository get instrumentation. No other program may
+/// be selected, because instrumented code links only with libFuzzer.
 fn fuzz_targets(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
     command.env("RUSTC_WORKSPACE_WRAPPER", root.join("fuzz/instrument.sh"));
-    command.args(["build", "--quiet", "--bin", "iris-fuzz"]).args(OPTIMISED);
-    command.args(["--features", "iris-fuzz/libfuzzer"]);
+    command.args(["build", "--quiet", "--locked", "--config", OPTIMISED_PROFILE]);
+    command.args(["--package", "iris-fuzz", "--bin", "iris-fuzz", "--features", "libfuzzer"]);
     process::run(command, LIMIT)
 }
 

@@ -209,7 +209,8 @@ fn advice_about_a_damaged_log_helps_after_a_kill() {
     damage(&log(&server), 600, 20_000);
     let (code, advice) = verify(&server);
     assert_eq!(code, Some(1), "{advice}");
-    let witness = std::fs::read(server.file("witness.txt")).unwrap();
+    let witness_file = server.data().with_file_name("witness.txt");
+    let witness = std::fs::read(&witness_file).unwrap();
     let away = move_away(&server);
     follow(&advice, "restore", &backups);
     server.restart();
@@ -219,7 +220,7 @@ fn advice_about_a_damaged_log_helps_after_a_kill() {
     // The other advice is tried on the machine as it was before the restore.
     std::fs::remove_dir_all(server.data()).unwrap();
     std::fs::rename(away, server.data()).unwrap();
-    std::fs::write(server.file("witness.txt"), witness).unwrap();
+    std::fs::write(witness_file, witness).unwrap();
     follow(&advice, "admin quarantine", &backups);
     server.restart();
     assert_eq!(served(&server, "cut"), PEOPLE, "{advice}");
