@@ -13,6 +13,8 @@ pub struct Format(pub u16);
 impl Format {
     /// The format of release 0.2.
     pub const FIRST: Self = Self(1);
+    /// Accounts have derived passwords, and wraps of the recovery key.
+    pub const WRAPS: Self = Self(2);
     /// Several authors may use one message id in a conversation.
     pub const AUTHOR_IDS: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.

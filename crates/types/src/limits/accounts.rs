@@ -29,8 +29,16 @@ pub const PASSWORD_CHARACTERS_MAX: usize = 256;
 pub const PASSWORD_HASH_KIB: u32 = 19 * 1_024;
 /// Passes of Argon2id over its memory.
 pub const PASSWORD_HASH_PASSES: u32 = 2;
-/// Maximum number of passwords that wait to be hashed: about two seconds of work. Further ones get `busy`.
+/// Memory in KiB with which Argon2id derives the sign-in secret and the wrapping key from a password. The web client has
+/// the same value, and another one would end all passwords.
+pub const PASSWORD_DERIVATION_KIB: u32 = 64 * 1_024;
+/// Passes of that derivation over its memory.
+pub const PASSWORD_DERIVATION_PASSES: u32 = 3;
+/// Maximum number of passwords that wait to be hashed: about two seconds of work. As many may wait for the derivation,
+/// which takes five times as long. Further ones get `busy`.
 pub const PASSWORDS_WAITING_MAX: usize = 64;
+/// Maximum length in bytes of a wrap. It has the recovery key, and the one before while that is being replaced.
+pub const WRAP_BYTES_MAX: usize = 256;
 /// Wrong passwords per hour for one account from all addresses, and from one address for all accounts, as a multiple
 /// of [`super::FAILED_LOGINS_PER_HOUR`]. That limit itself applies to one account from one address, so that a single
 /// address cannot lock a user out.
