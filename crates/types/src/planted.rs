@@ -140,6 +140,12 @@ pub enum Bug {
     PlainTextSent,
     /// Planted bug: the client does not compare the transcript hashes of messages.
     TranscriptIgnored,
+    /// Planted bug: the client neither repeats nor reports the messages that a restore of the server has lost.
+    LostMessageForgotten,
+    /// Planted bug: the client repeats a lost message although it has a reader who was none before.
+    RepeatedForNewReader,
+    /// Planted bug: the client does not repeat the removals that a restore of the server has lost.
+    LostRemovalForgotten,
     /// Planted bug: a device without state writes to the first admitted users that the server shows it.
     FirstAdmissionsTrusted,
     /// Planted bug: the client writes to a user whose removal the chat has shown, if the key log lacks it.
