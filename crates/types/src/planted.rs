@@ -130,6 +130,10 @@ pub enum Bug {
     TransactionSplit,
     /// Planted bug: the client does not answer requests for old root keys.
     RootKeysNotShared,
+    /// Planted bug: the client writes in a key epoch that has no box for a member's user key.
+    MissingBoxIgnored,
+    /// Planted bug: the client goes on making boxes for a user key whose secret a lost device knows.
+    LostUserKeyUsed,
     /// Planted bug: the client encrypts a message again after a restart.
     RetryEncryptedAnew,
     /// Planted bug: the client stores a ciphertext without the sender key that follows its own.

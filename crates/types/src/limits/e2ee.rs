@@ -12,6 +12,13 @@ pub const MLS_GROUP_DEVICES_MAX: usize = 2_048;
 pub const MLS_LEAF_BYTES_MAX: usize = 1_024;
 /// Maximum size in bytes of one device's encrypted Welcome. Ours have about 1,600.
 pub const WELCOME_BYTES_MAX: usize = 8 * 1_024;
+/// Maximum number of earlier root keys in a box. Such a box is smaller than [`WELCOME_BYTES_MAX`].
+pub const BOX_EARLIER_ROOT_KEYS_MAX: usize = 127;
+/// Milliseconds for which a writer uses an invitation key, from its own first use (30 days).
+pub const INVITATION_KEY_USED_MS: u64 = 30 * 24 * 3_600_000;
+/// Milliseconds after which a writer reads an invitation key again, or a user key that the server has not returned.
+/// Nothing announces a change of these.
+pub const USER_KEY_REREAD_MS: u64 = 10 * 60_000;
 /// Maximum number of messages that one device encrypts in one key epoch. It bounds the keys that a reader derives for
 /// one message, which takes a few milliseconds at most.
 pub const GENERATIONS_MAX: u32 = 4_096;
