@@ -17,6 +17,8 @@ impl Format {
     pub const WRAPS: Self = Self(2);
     /// Several authors may use one message id in a conversation.
     pub const AUTHOR_IDS: Self = Self(2);
+    /// An account may have an invitation key, and the server may hold the secret of one.
+    pub const INVITATION_KEYS: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self::AUTHOR_IDS;
     /// The newest format that a release has written. It and all earlier ones never change.

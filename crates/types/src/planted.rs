@@ -134,6 +134,10 @@ pub enum Bug {
     MissingBoxIgnored,
     /// Planted bug: the client goes on making boxes for a user key whose secret a lost device knows.
     LostUserKeyUsed,
+    /// Planted bug: a user's first device leaves the secret of its invitation key out of the key backup.
+    InvitationSecretDropped,
+    /// Planted bug: a user's first device adds no secret of its own to that of its invitation key.
+    InvitationSecretKeptInUse,
     /// Planted bug: the client encrypts a message again after a restart.
     RetryEncryptedAnew,
     /// Planted bug: the client stores a ciphertext without the sender key that follows its own.

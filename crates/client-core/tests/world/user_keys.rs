@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use bytes::Bytes;
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyNotice,
-    KeyRequest, PrekeyCount, PutPrekeys, ReadKeyBackup, SharedValue, SharedValuePage,
+    KeyRequest, PrekeyCount, PutPrekeys, ReadKeyBackup, SharedValue, SharedValuePage, USER_KEY_VALUE,
 };
 use iris_types::limits::{ONE_TIME_PREKEYS_MAX, SHARED_VALUES_MAX};
 use iris_types::request::Answer;
@@ -28,6 +28,8 @@ pub(crate) struct UserKeys {
     pub(crate) drops_entries: bool,
     /// `true` if the server knows of a device that does not encrypt.
     pub(crate) uses_plain_text: bool,
+    /// The invitation that the server gives out while the user has no device list.
+    pub(crate) invitation: Option<Bytes>,
     /// Number of the user's requests about keys so far.
     pub(crate) requests: usize,
 }
@@ -138,10 +140,12 @@ impl UserKeys {
     fn page(&self, after: Option<u32>, page_items: usize) -> KeyAnswer {
         let last = self.entries.len() as u32;
         let after = after.unwrap_or(self.identity.saturating_sub(1)).min(last);
-        let entries = self.entries.iter().skip(after as usize).take(page_items).cloned().collect();
+        let entries: Vec<Bytes> =
+            self.entries.iter().skip(after as usize).take(page_items).cloned().collect();
         let active = self.sessions.iter().filter(|device| self.is_active(device)).cloned().collect();
         let identity = self.identity.min(last);
         let lacks_encryption = self.uses_plain_text && last == 0;
+        let ends_list = last > 0 && after as usize + entries.len() == self.entries.len();
         KeyAnswer::DeviceList(DeviceListPage {
             identity,
             last,
@@ -150,6 +154,8 @@ impl UserKeys {
             active,
             is_known: true,
             lacks_encryption,
+            user_key: self.values.get(USER_KEY_VALUE.as_bytes()).filter(|_| ends_list).cloned(),
+            invitation: self.invitation.clone().filter(|_| last == 0 && !lacks_encryption),
         })
     }
 

@@ -2,6 +2,9 @@
 
 /// Milliseconds for which an invitation link is valid: a week, so that it outlasts a short holiday.
 pub const INVITATION_LINK_MS: u64 = 7 * 24 * 3_600_000;
+/// Milliseconds for which the server gives out the key of an invitation link after the link was last sent (30 days). It is
+/// more than the link's own time, because an expired link can be sent again.
+pub const INVITATION_KEY_OFFERED_MS: u64 = 30 * 24 * 3_600_000;
 /// Milliseconds for which a recovery link is valid. It is shorter than an invitation, because it opens an account that
 /// has messages.
 pub const RECOVERY_LINK_MS: u64 = 24 * 3_600_000;

@@ -95,7 +95,10 @@ pub const DEVICE_LIST_ENTRY_BYTES_MAX: usize = 1_024;
 pub const SIGNED_PREKEY_BYTES_MAX: usize = 4 * 1_024;
 /// Maximum number of entries in a page of a device list, so that the page fits one frame.
 pub const DEVICE_LIST_PAGE_MAX: usize = 40;
-/// Milliseconds without a login after which a device is idle, and its prekeys are not given out (30 days).
+/// Maximum size in bytes of the user key or the invitation in a page of a device list. Ours have under 1,500.
+pub const USER_KEY_BYTES_MAX: usize = 2 * 1_024;
+/// Milliseconds by which a device's last login may lie before that of the user's other devices (30 days). After that the
+/// device is idle, and its prekeys are not given out.
 pub const DEVICE_IDLE_MS: u64 = 30 * 24 * 3_600_000;
 /// Milliseconds after its first login within which a device that encrypts has made its user's device list.
 pub const DEVICE_SETUP_MS: u64 = 60_000;

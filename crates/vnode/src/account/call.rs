@@ -4,7 +4,7 @@
 //! and withdraws nothing that the first has not.
 
 use bytes::Bytes;
-use iris_types::{ConversationId, DeviceId, MessageId, Refusal, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, Format, MessageId, Refusal, Timestamp, UserId};
 
 use super::audit::{AuditEntry, AuditId};
 use super::directory::DirectoryEntry;
@@ -23,6 +23,10 @@ pub enum AccountCall {
     Invite { name: Option<DisplayName>, link: SecretHash },
     /// Gives an existing account a recovery link. Credentials and sessions stay valid until it is used.
     Recover { link: SecretHash, maker: Option<LinkMaker> },
+    /// Gives the invitation link with this secret its public key. It is ignored if the user has a device list.
+    SetInvitationKey { link: SecretHash, invitation: Bytes },
+    /// Makes the invitation link with this secret valid for its full time again, even if it has expired.
+    ExtendLink { link: SecretHash, maker: Option<LinkMaker> },
     /// Refuses all sign-ins and tokens of the user, ends all sessions, and removes the link.
     Suspend,
     /// Lifts a suspension. The credentials work again, but no earlier session, token or link does.
@@ -243,6 +247,16 @@ pub enum AccountRefusal {
 }
 
 impl AccountCall {
+    /// Returns the first format in which this call exists. Workers refuse it before, because other cores may not know it.
+    #[must_use]
+    pub fn format(&self) -> Format {
+        match self {
+            Self::OnBehalf { call, .. } => call.format(),
+            Self::SetInvitationKey { .. } | Self::ExtendLink { .. } => Format::INVITATION_KEYS,
+            _ => Format::FIRST,
+        }
+    }
+
     /// Returns `true` if only an operator may make this call. A core accepts it from an edge only inside
     /// [`Self::OnBehalf`].
     #[must_use]
@@ -254,6 +268,8 @@ impl AccountCall {
             self,
             Self::Invite { .. }
                 | Self::Recover { .. }
+                | Self::SetInvitationKey { .. }
+                | Self::ExtendLink { .. }
                 | Self::Suspend
                 | Self::Resume
                 | Self::List { .. }
@@ -302,6 +318,8 @@ impl AccountCall {
             self,
             Self::Invite { .. }
                 | Self::Recover { .. }
+                | Self::SetInvitationKey { .. }
+                | Self::ExtendLink { .. }
                 | Self::Notifications(NotificationCall::Subscribe { .. })
                 | Self::UseLink { .. }
                 | Self::SignIn { .. }

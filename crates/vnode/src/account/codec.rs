@@ -3,7 +3,8 @@
 //! ```text
 //! account     name · suspended 1 · changed-at · resumed-at · optional link · credentials · credentials-at ·
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
-//!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at
+//!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at;
+//!             6: optional invitation
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key
 //! session     device · hash of the secret 32 · id of its tokens 16 · created-at · used-at ·
@@ -156,7 +157,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 });
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
-    tagged role, role_at, is_erased);
+    tagged role, role_at, is_erased, invitation);
 record!(Link: secret, created_at, expires_at; tagged maker);
 record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
@@ -221,7 +222,9 @@ variants!(AccountCall:
     44 ReadGroup { group, after },
     45 HandOverGroup { group, id, successor },
     46 ReadSettings,
-    47 ChangeSettings { changes }
+    47 ChangeSettings { changes },
+    48 SetInvitationKey { link, invitation },
+    49 ExtendLink { link, maker }
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -282,6 +285,7 @@ impl Account {
         while subscriptions.pop_if(|one| one.is_none()).is_some() {}
         put_unless_default(&mut bytes, 4, &subscriptions);
         put_unless_default(&mut bytes, 5, &self.link.as_ref().and_then(|link| link.maker.clone()));
+        put_unless_default(&mut bytes, 6, &self.invitation);
         bytes.into()
     }
 
@@ -304,6 +308,7 @@ impl Account {
         if let Some(link) = &mut account.link {
             link.maker = maker;
         }
+        account.invitation = read_or_default(&mut tagged, 6)?;
         tagged.end()?;
         Ok(account)
     }

@@ -4,6 +4,7 @@
 //! refused call changes nothing.
 
 mod credentials;
+mod invitation;
 mod notifications;
 mod roles;
 
@@ -59,6 +60,10 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         }
         AccountCall::Invite { name, link } => deciding.invite(name, link, None).map(done),
         AccountCall::Recover { link, maker } => deciding.set_link(link, maker, RECOVERY_LINK_MS).map(done),
+        AccountCall::SetInvitationKey { link, invitation } => {
+            deciding.set_invitation_key(link, invitation).map(done)
+        }
+        AccountCall::ExtendLink { link, maker } => deciding.extend_link(link, maker).map(done),
         AccountCall::Suspend => {
             deciding.suspend();
             Ok(done(()))
@@ -148,6 +153,10 @@ impl Deciding<'_> {
         let account = self.active_account()?;
         let created_at = account.next_change(now);
         let link = Link { secret, created_at, expires_at: now.plus_millis(lifetime_ms), maker };
+        // A repeated call keeps the key of its link.
+        if account.link.as_ref().is_none_or(|before| before.secret != secret) {
+            account.invitation = None;
+        }
         if account.link.replace(link).is_some() {
             self.report(created_at, Revoked::Link);
         }

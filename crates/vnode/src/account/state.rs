@@ -3,7 +3,10 @@
 use std::fmt;
 
 use bytes::Bytes;
-use iris_types::limits::{DISPLAY_NAME_BYTES_MAX, FRESH_SESSION_MS, LOGIN_SKEW_MS_MAX};
+use iris_types::limits::{
+    DISPLAY_NAME_BYTES_MAX, FRESH_SESSION_MS, INVITATION_KEY_OFFERED_MS, INVITATION_LINK_MS,
+    LOGIN_SKEW_MS_MAX,
+};
 use iris_types::{DeviceId, Timestamp, UserId};
 
 use super::role::Role;
@@ -23,6 +26,8 @@ pub struct Account {
     pub resumed_at: Timestamp,
     /// The link that has not been used yet. A new link replaces it.
     pub link: Option<Link>,
+    /// The public invitation key of the last link. It stays after the link is used, until the user has a device list.
+    pub invitation: Option<Bytes>,
     /// Credentials with which the user signs in. Empty until a link is used.
     pub credentials: Vec<Credential>,
     /// Date at which `credentials` were set. A sign-in names it, to prove that it has checked the present ones.
@@ -160,6 +165,7 @@ impl Account {
             changed_at: Timestamp(0),
             resumed_at: Timestamp(0),
             link: None,
+            invitation: None,
             credentials: Vec::new(),
             credentials_at: Timestamp(0),
             last_challenge: Timestamp(0),
@@ -181,6 +187,16 @@ impl Account {
         self.resumed_at.max(self.credentials_at)
     }
 
+    /// Returns the invitation key that writers get. There is none once its link is withdrawn, or was last sent long ago.
+    pub(crate) fn offered_invitation(&self, now: Timestamp) -> Option<&Bytes> {
+        let sent_at =
+            self.link.as_ref().map(|link| Timestamp(link.expires_at.0.saturating_sub(INVITATION_LINK_MS)));
+        let used_at = (!self.credentials.is_empty()).then_some(self.credentials_at);
+        let is_offered =
+            sent_at.or(used_at).is_some_and(|at| now.millis_since(at) < INVITATION_KEY_OFFERED_MS);
+        self.invitation.as_ref().filter(|_| is_offered)
+    }
+
     /// Advances [`Self::changed_at`], and returns it as the date of a change that is made at `now`.
     pub(super) fn next_change(&mut self, now: Timestamp) -> Timestamp {
         self.changed_at = now.max(self.changed_at.plus_millis(1));
@@ -194,6 +210,7 @@ impl Account {
         let subscribed: usize = subscriptions.map(|one| 256 + one.endpoint.len() + one.contact.len()).sum();
         size_of::<Self>()
             + self.name.0.len()
+            + self.invitation.as_ref().map_or(0, Bytes::len)
             + self.credentials.len() * 256
             + self.sessions.len() * 128
             + subscribed

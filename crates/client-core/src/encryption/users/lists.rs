@@ -258,7 +258,7 @@ impl Reading {
     }
 
     fn ask(&self, user: &UserId, cx: &mut Context<'_>) {
-        let read = ReadDeviceList { user: user.clone(), after: Some(self.after()) };
+        let read = ReadDeviceList { user: user.clone(), after: Some(self.after()), wants_first_key: false };
         cx.requests.ask(Tag::DeviceList(user.clone()), KeyRequest::ReadDeviceList(read));
     }
 
