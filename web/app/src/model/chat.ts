@@ -74,6 +74,19 @@ export class Chat {
     return this.unreadTold.value ?? Math.max(0, this.lastSeq.value - this.read.value);
   }
 
+  get isEncrypted(): boolean {
+    return typeof this.encryption.value?.encrypted_from === 'number';
+  }
+
+  /**
+   * Returns `true` for a text that has passed the server without encryption. Neither fact is enough alone: a new device knows
+   * only since when it has seen encryption, and the page's copy of a message that it has just sent lacks `encrypted`.
+   */
+  isPlain(entry: Entry): boolean {
+    if ('change' in entry || entry.text === undefined || entry.encrypted) return false;
+    return entry.seq < (this.encryption.value?.encrypted_from ?? Number.POSITIVE_INFINITY);
+  }
+
   /** Those of {@link cannotRead} who still have no keys. */
   get shutOut(): string[] {
     return this.cannotRead.value.filter((user) => this.encryption.value?.without_keys.includes(user));
@@ -172,6 +185,12 @@ export class Chat {
   replace(entry: Entry): void {
     if (this.lacksPreview && this.last.value?.seq === entry.seq) this.last.value = { seq: entry.seq, ...lastOf(entry) };
     if (this.timeline.replace(entry)) this.touch();
+  }
+
+  /** Takes a message that was read again, if it has gained or lost its mark as doubtful. */
+  updateMark(entry: Entry): void {
+    if (this.last.value?.seq === entry.seq && !isUndecrypted(entry)) this.last.value = { seq: entry.seq, ...lastOf(entry) };
+    if (this.timeline.updateMark(entry)) this.touch();
   }
 
   /** As the server counts. It may not have heard yet what was read here. */

@@ -58,7 +58,14 @@ export class Keys {
       chat.cannotRead.value = notice.users;
       changed();
     });
-    iris.on('encrypted', changed);
+    iris.on('encrypted', ({ seq, ...of }) => {
+      // The first encrypted message may be shown before the state has been read again.
+      const { encryption } = 'with' in of ? app.chatWith(of.with) : app.chatIn(of.group);
+      if (encryption.value) encryption.value = { ...encryption.value, encrypted_from: seq };
+      changed();
+    });
+    iris.on('contact_changed', ({ user, removed }) => (removed.length > 0 ? void this.#updateMarks(user) : undefined));
+    iris.on('devices_changed', ({ removed }) => (removed.length > 0 ? void this.#updateMarks(app.user) : undefined));
     iris.on('members_confirmed', changed);
     iris.on('member', changed);
     iris.on('send_waits', (wait) => {
@@ -133,6 +140,21 @@ export class Keys {
     chat.encryption.value = await this.#app.iris.encryption.conversation(chat.with).catch(() => chat.encryption.value);
   }
 
+  /**
+   * Returns `true` if the user may choose plain text in a chat. Only a server that accepts plain text names users whose clients do
+   * not encrypt, so the page never offers what the server would refuse.
+   */
+  offersPlainText(chat: Chat): boolean {
+    const state = chat.encryption.value;
+    return state?.encrypted_from === null && (state.allows_plain || this.isServerOld || chat.shutOut.length > 0);
+  }
+
+  /** Accepts a contact's new identity, which sends the waiting messages and takes the marks off theirs. */
+  async accept(user: string): Promise<void> {
+    await this.change(() => this.#app.iris.encryption.accept(user));
+    await this.#updateMarks(user);
+  }
+
   /** Does something that changes the keys of a contact or a conversation, and says so if it fails. */
   async change(work: () => Promise<unknown>, done = ''): Promise<void> {
     await this.#app.run(work, done);
@@ -143,6 +165,10 @@ export class Keys {
   async #sessions(): Promise<DeviceKeys[]> {
     const sessions = await this.#app.iris.devices.list();
     return sessions.map((session) => ({ device: session.device, state: 'without_keys', current: session.current, session }));
+  }
+
+  async #updateMarks(user: string): Promise<void> {
+    for (const chat of this.#app.chats.value.values()) await this.#app.pages.updateMarks(chat, user);
   }
 
   async #readWaits(): Promise<void> {

@@ -5,7 +5,7 @@ import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { isLost, placeholderOf } from '../model/entry.js';
+import { isLost, previewOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
 import { ConsoleLink, InviteLink } from './administration.js';
@@ -151,7 +151,7 @@ function Preview({ app, chat }: { app: App; chat: Chat }) {
     <span class="chat-row-preview">
       {own && <Ticks state={tickOf(chat, last.seq)} />}
       {chat.isGroup && !own && <span class="chat-row-from">{displayName(last.from)}: </span>}
-      {last.text === null ? placeholderOf(last.kind) : last.text.trimStart()}
+      {previewOf(last)}
     </span>
   );
 }

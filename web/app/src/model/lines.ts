@@ -1,0 +1,58 @@
+/** The lines about encryption that stand between the messages of a chat. */
+
+import type { Chat } from './chat.js';
+import { authorOf } from './entry.js';
+import { cannotReadText, isAlarm, type Warning, warningText } from './warnings.js';
+
+/** A line between two messages. */
+export interface Line {
+  text: string;
+  isAlarm: boolean;
+  /** Label of a button that opens the lock's panel. */
+  button?: string;
+}
+
+/** A line, and the index of the loaded entry before which it stands. */
+interface Placed extends Line {
+  at: number;
+}
+
+/** Returns the lines of a chat, by the index of the loaded entry before which they stand. */
+export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): Map<number, Line[]> {
+  const lines = new Map<number, Line[]>();
+  for (const { at, ...line } of [...plainTextLines(chat), ...warningLines(chat, warnings, me)]) {
+    lines.set(at, [...(lines.get(at) ?? []), line]);
+  }
+  return lines;
+}
+
+/** Says where the plain text of an encrypted chat ends, and names the members who are left out since. */
+function plainTextLines(chat: Chat): Placed[] {
+  if (!chat.isEncrypted) return [];
+  const { entries } = chat.timeline;
+  const lines: Placed[] = [];
+  const lastPlain = entries.findLastIndex((entry) => chat.isPlain(entry));
+  if (lastPlain >= 0) lines.push({ at: lastPlain + 1, text: 'Older messages are not encrypted. From here on, they are.', isAlarm: false });
+  if (chat.shutOut.length > 0) lines.push({ at: entries.length, text: cannotReadText(chat.shutOut), isAlarm: false });
+  return lines;
+}
+
+function warningLines(chat: Chat, warnings: readonly Warning[], me: string): Placed[] {
+  const { timeline } = chat;
+  const { entries } = timeline;
+  return warnings
+    .filter((warning) => concerns(warning, chat))
+    .flatMap((warning): Placed[] => {
+      const later = warning.seq === undefined ? entries.findIndex(({ sent_at }) => sent_at > warning.at) : timeline.indexOf(warning.seq + 1);
+      if (later === 0 && !timeline.atStart) return [];
+      const line = { at: later < 0 ? entries.length : later, text: warningText(warning, me), isAlarm: isAlarm(warning) };
+      const isUndecided = warning.name === 'not_admitted' && chat.encryption.value?.not_admitted.includes(warning.user);
+      return [isUndecided ? { ...line, button: 'Review' } : line];
+    });
+}
+
+function concerns({ conversation, user }: Warning, chat: Chat): boolean {
+  if (conversation !== undefined) return conversation === chat.conversation;
+  if (!chat.isGroup) return chat.user === user;
+  return chat.members.value?.some((member) => member.user === user) || chat.timeline.entries.some((entry) => authorOf(entry) === user);
+}
