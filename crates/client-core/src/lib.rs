@@ -62,7 +62,7 @@ pub use encryption::api::{
 };
 pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
-pub use iris_e2ee::{InvalidRecoveryKey, RecoveryKey, SecretBytes};
+pub use iris_e2ee::{InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 pub use memory::MemoryDatabase;
 pub use notice::Notice;
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};

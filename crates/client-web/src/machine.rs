@@ -62,6 +62,7 @@ impl Machine {
             Some(given) => {
                 ClientCore::with_encryption(config, restored, seed, given.config()?, given.keys_seed)
                     .waiting_for_old_clients(given.waits_for_old_clients()?)
+                    .with_invitation(given.invitation()?)
             }
             None => ClientCore::new(config, restored, seed),
         };

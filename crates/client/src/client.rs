@@ -39,6 +39,7 @@ pub struct ClientBuilder {
     options: Options,
     wish: Wish,
     waits_for_old_clients: bool,
+    invitation: Option<crate::InvitationSecret>,
 }
 
 impl ClientBuilder {
@@ -58,12 +59,19 @@ impl ClientBuilder {
         self
     }
 
+    /// Gives the device the secret behind `&key=` in its user's invitation link, with which it reads the messages from before
+    /// the first sign-in. Pass it at each start until the status has been `Ready`. It must never reach the server.
+    pub fn invitation(mut self, secret: Option<crate::InvitationSecret>) -> Self {
+        self.invitation = secret;
+        self
+    }
+
     /// Starts the client, as [`Client::connect`] describes.
     ///
     /// # Errors
     /// Those of [`Client::connect`].
     pub async fn connect(self) -> Result<(Client, Events), ClientError> {
-        let Self { options, wish, waits_for_old_clients } = self;
+        let Self { options, wish, waits_for_old_clients, invitation } = self;
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
@@ -80,6 +88,7 @@ impl ClientBuilder {
                     let keys_seed = random().map_err(ConnectError::Tls)?;
                     ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed)
                         .waiting_for_old_clients(waits_for_old_clients)
+                        .with_invitation(invitation)
                 }
                 _ => ClientCore::new(config, restored, seed),
             };
@@ -107,7 +116,7 @@ impl Client {
 
     /// Returns a builder, which starts a client like [`Self::connect`] and has further settings.
     pub const fn builder(options: Options) -> ClientBuilder {
-        ClientBuilder { options, wish: Wish::Default, waits_for_old_clients: false }
+        ClientBuilder { options, wish: Wish::Default, waits_for_old_clients: false, invitation: None }
     }
 
     /// Returns the protection that this client gives its messages.

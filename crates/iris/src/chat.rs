@@ -82,6 +82,7 @@ pub(crate) fn is_full_screen(arguments: &Chat) -> bool {
 /// Runs the chat until its user ends it, or the server refuses the device for good.
 fn converse(arguments: &Chat) -> Result<Ended> {
     let options = options(arguments)?;
+    let invitation = arguments.invitation_file.as_deref().map(crate::invitation::read_secret).transpose()?;
     // A session has a device of its own.
     let device = options.device.clone();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
@@ -92,6 +93,7 @@ fn converse(arguments: &Chat) -> Result<Ended> {
             // A recovery key has no use without encryption.
             .start_encrypting(arguments.encrypt || arguments.recovery_file.is_some())
             .wait_for_old_clients(has_person)
+            .invitation(invitation)
             .connect()
             .await?;
         let plain = client.encryption_mode() != EncryptionMode::EndToEnd;

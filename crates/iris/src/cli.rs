@@ -215,6 +215,9 @@ pub(crate) struct Chat {
     /// `iris dev`, one in its directory is used
     #[arg(long, conflicts_with = "plain")]
     pub(crate) recovery_file: Option<PathBuf>,
+    /// File with your invitation link, whose key opens the messages from before your first sign-in. Give it at the first start
+    #[arg(long, conflicts_with = "plain")]
+    pub(crate) invitation_file: Option<PathBuf>,
     /// End this device for ever, and delete its messages and keys. Your history is lost without another device or a
     /// recovery key
     #[arg(long, conflicts_with_all = ["json", "lines", "to"])]

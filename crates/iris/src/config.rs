@@ -159,6 +159,14 @@ pub(crate) struct Users {
 pub(crate) struct Encryption {
     /// `true` if messages that are not end-to-end encrypted are refused.
     pub(crate) required: bool,
+    hold_first_keys: Option<bool>,
+}
+
+impl Encryption {
+    /// Returns `true` if the server makes and holds a key for a user who is written to before the first login.
+    pub(crate) fn holds_first_keys(self) -> bool {
+        self.hold_first_keys.unwrap_or(!self.required)
+    }
 }
 
 /// Rate limits, and the maximum size of groups.

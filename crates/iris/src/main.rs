@@ -24,6 +24,7 @@ mod give_up;
 mod health;
 mod https;
 mod import;
+mod invitation;
 mod log;
 mod management;
 mod master_key;

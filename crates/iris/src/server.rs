@@ -148,6 +148,7 @@ async fn serve(
     start_schedule(config, storage.as_ref(), &status)?;
     renewal.map(Renewal::start).transpose()?;
     serving(&addresses).await?;
+    crate::invitation::log_held_keys(config);
     announce_start(&addresses);
     let settings = settings::follow(config.limits, parts, edge.zip(api.as_ref()));
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge), settings).await?;
@@ -420,6 +421,7 @@ fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) ->
         critical_direct_conversations: worker.critical_direct_conversations,
         refuses_unknown_users: config.users.refuse_unknown,
         requires_encryption: config.encryption.required,
+        first_keys: config.encryption.holds_first_keys().then_some(crate::invitation::of_held_secret),
         pacing: storage.pacing(),
         group_members_max: config.limits.group_members as usize,
         messages: config.limits.messages(),

@@ -16,6 +16,7 @@ mod first_device;
 mod groups;
 mod hidden_removals;
 mod hostile;
+mod invitations;
 mod missing_keys;
 mod old_releases;
 mod prekeys;

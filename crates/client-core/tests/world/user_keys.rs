@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 use iris_types::keys::{
-    AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyNotice,
-    KeyRequest, PrekeyCount, PutPrekeys, ReadKeyBackup, SharedValue, SharedValuePage, USER_KEY_VALUE,
+    AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, HELD_SECRET_VALUE, KeyAnswer,
+    KeyBackupRecord, KeyNotice, KeyRequest, PrekeyCount, PutPrekeys, ReadKeyBackup, SharedValue,
+    SharedValuePage, USER_KEY_VALUE,
 };
 use iris_types::limits::{ONE_TIME_PREKEYS_MAX, SHARED_VALUES_MAX};
 use iris_types::request::Answer;
@@ -106,6 +107,9 @@ impl Server {
                 return Answer::Keys(KeyAnswer::KeyBackup(others));
             }
             KeyRequest::ReadDeviceList(read) => {
+                if read.wants_first_key && self.holds_first_keys {
+                    self.keys_of(&read.user).hold_first_key(&read.user);
+                }
                 return Answer::Keys(self.keys_of(&read.user).page(read.after, page_items));
             }
             KeyRequest::ClaimPrekeys(claim) => return Answer::Keys(self.keys_of(&claim.user).claim(&claim)),
@@ -122,6 +126,15 @@ impl Server {
 }
 
 impl UserKeys {
+    fn hold_first_key(&mut self, user: &UserId) {
+        if self.sessions.is_empty() && self.entries.is_empty() && self.invitation.is_none() {
+            let secret =
+                iris_e2ee::InvitationSecret::from_bytes(&iris_e2ee::KeyEventHash::of(user.as_bytes()).0);
+            self.values.insert(HELD_SECRET_VALUE.into(), Bytes::copy_from_slice(secret.bytes()));
+            self.invitation = Some(secret.invitation(true).encode().into());
+        }
+    }
+
     fn append(&mut self, append: AppendDeviceList) -> Result<bool, ErrorCode> {
         if self.drops_entries || self.entries.get(append.after as usize) == Some(&append.entry) {
             return Ok(false);
@@ -221,6 +234,7 @@ impl UserKeys {
 
     fn values(&self, after: &Bytes, page_items: usize) -> KeyAnswer {
         let later = self.values.iter().filter(|(name, _)| *name > after);
+        let later = later.filter(|(name, _)| *name != HELD_SECRET_VALUE || !self.entries.is_empty());
         let mut later = later.map(|(name, bytes)| SharedValue { name: name.clone(), bytes: bytes.clone() });
         let values = later.by_ref().take(page_items).collect();
         KeyAnswer::SharedValues(SharedValuePage { values, more: later.next().is_some() })

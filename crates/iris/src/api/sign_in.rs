@@ -225,7 +225,9 @@ pub(super) fn in_ceremony<T>(
 }
 
 /// Splits the text `USER:SECRET` of a link.
-fn parse_link(link: &str) -> Result<(UserId, SecretHash), Problem> {
+/// Reads the text behind `#link=`. Scripts may leave the invitation key at its end, which is discarded.
+pub(super) fn parse_link(link: &str) -> Result<(UserId, SecretHash), Problem> {
+    let link = link.split_once(crate::invitation::KEY_SUFFIX).map_or(link, |(link, _)| link);
     let (user, secret) = link.split_once(':').ok_or(Problem::InvalidLink)?;
     Ok((UserId::new(user).map_err(|_| Problem::InvalidLink)?, Secret::claimed(secret).hash()))
 }

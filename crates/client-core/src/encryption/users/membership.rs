@@ -247,6 +247,7 @@ impl Users {
         // Only a device that signs out drops its secrets. After a removal by a thief they can be the user's last ones.
         if self.keys.state.removals.contains_key(&self.device) {
             self.revoke_self(cx);
+            self.keys.invitation.take(cx);
             self.keys.drop_backups(cx);
             self.forget_root_keys(cx);
         }

@@ -9,12 +9,14 @@
 //! | `chain.rs`, `lists.rs`, `trust.rs` | device lists of all users, and compared safety numbers |
 //! | `own_keys.rs`, `membership.rs`, `removal.rs` | this device's keys, and the ways into and out of the device list |
 //! | `backup_secrets.rs`, `recovery.rs`, `shared_values.rs` | the key backup's secrets, and their ways to other devices |
+//! | `invitation.rs` | the secrets of invitation keys, on their way into the key backup |
 //! | `prekeys.rs`, `root_keys.rs` | prekeys at the server, and records of the key backup |
 //! | `queries.rs` | queries of the application |
 
 mod backup_secrets;
 mod chain;
 mod check;
+mod invitation;
 mod list_facts;
 mod lists;
 mod membership;
@@ -115,6 +117,8 @@ pub(crate) struct Users {
     config: EncryptionConfig,
     status: EncryptionStatus,
     keys: OwnKeys,
+    /// The secret from the invitation link, until the first login stores it.
+    given_invitation: Option<iris_e2ee::InvitationSecret>,
     lists: Lists,
     comparisons: Comparisons,
     check: Check,
@@ -142,6 +146,7 @@ impl Users {
             config,
             status: EncryptionStatus::SettingUp,
             keys: OwnKeys::restore(client, stored),
+            given_invitation: None,
             lists: Lists::restore(stored),
             comparisons: Comparisons::restore(stored),
             check: Check::default(),
@@ -203,6 +208,7 @@ impl Users {
         self.is_online = true;
         self.check = Check::default();
         self.prekeys = Prekeys::default();
+        self.store_invitation(cx);
         self.membership_logged_in(cursor, is_behind, cx);
         self.removals_logged_in(cx);
         self.check_again();
