@@ -148,8 +148,7 @@ async fn serve(
     start_schedule(config, storage.as_ref(), &status)?;
     renewal.map(Renewal::start).transpose()?;
     serving(&addresses).await?;
-    crate::invitation::log_held_keys(config);
-    announce_start(&addresses);
+    announce_start(config, &addresses);
     let settings = settings::follow(config.limits, parts, edge.zip(api.as_ref()));
     run_until_stopped(&mut reported, &mut signals, (&credentials, edge), settings).await?;
     status.enter(Phase::Draining);
@@ -309,7 +308,8 @@ async fn run_until_stopped(
 }
 
 /// Tells the log and systemd that the server is ready.
-fn announce_start(addresses: &Serving) {
+fn announce_start(config: &Config, addresses: &Serving) {
+    crate::invitation::log_held_keys(config);
     let clients = addresses.address.map(|address| format!("clients at {address}"));
     let browsers = addresses.https_address.map(|address| format!("browsers at https://{address}/"));
     let nodes = addresses.cluster_address.as_ref().map(|address| format!("edges and cores at {address}"));

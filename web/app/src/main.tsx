@@ -5,8 +5,9 @@ import { render } from 'preact';
 import { recallSessions } from './model/account.js';
 import { App } from './model/app.js';
 import { labelDevice } from './model/device.js';
+import { takeAccountLink } from './model/link.js';
 import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
-import { chooseUser, hasLink, signIn, takeAccountLink, type LinkKey } from './model/signin.js';
+import { chooseUser, hasLink, signIn, type LinkKey } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
 import { Welcome } from './ui/account.js';
 import { ApprovalNotice, NotApproved } from './ui/approval.js';
@@ -70,6 +71,8 @@ async function start(session: Session, profile: Profile, recovery?: LinkKey): Pr
   const app = await App.start(session, profile, recovery);
   root.value = <Page app={app} />;
   followNotifications(app);
+  // The client has stored the key by then. After a failure the next start deletes it.
+  effect(() => void (app.keys.isReady.value && profile.dropInvitationKey(session.user).catch(() => undefined)));
   effect(() => {
     const { unread } = app;
     const name = app.open.value?.name.value;

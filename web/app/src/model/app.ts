@@ -87,6 +87,7 @@ export class App {
       token: () => tokens.get(),
       ...encryptionOption(preferences, recovery),
       waitForOldClients: true,
+      invitationKey: await profile.invitationKey(user),
       wasm: new URL('iris_client_web_bg.wasm', import.meta.url),
       ticker: new URL('ticker.js', import.meta.url),
     }).catch((error: unknown) => {

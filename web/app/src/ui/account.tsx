@@ -2,7 +2,8 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import { signInWith } from '../model/account.js';
-import { ApiError, post } from '../model/api.js';
+import { ApiError, post, sentenceOf } from '../model/api.js';
+import { dropAccountLink, isKeyDamaged, readLink, type LinkOwner } from '../model/link.js';
 import { createPasskey, hasPasskeys, signWithPasskey } from '../model/passkeys.js';
 import type { Profile, Session } from '../model/profile.js';
 import { postFresh } from '../model/reauthentication.js';
@@ -13,12 +14,6 @@ interface Props {
   profile: Profile;
   /** The form stays busy until this has ended. */
   signedIn: (session: Session) => void | Promise<void>;
-}
-
-interface LinkOwner {
-  user: string;
-  name: string;
-  recovery: boolean;
 }
 
 /** Returns the name of the organisation. It is `null` if there is none, and until the server has answered. */
@@ -63,15 +58,41 @@ export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: st
 }
 
 /** The page of an invitation or recovery link. The link is used up only when a passkey or password is saved. */
-export function Welcome({ link, ...props }: Props & { link: string }) {
+export function Welcome({ link, profile, signedIn }: Props & { link: string }) {
   const [owner, setOwner] = useState<LinkOwner | ApiError>();
-  const read = () => void post<LinkOwner>('link', { link }).then(setOwner, setOwner);
+  const [isCut, setCut] = useState(isKeyDamaged);
+  const failed = (error: unknown) => {
+    const problem = error instanceof ApiError ? error : new ApiError('database_failed', sentenceOf(error));
+    if (problem.code === 'invalid_link') dropAccountLink();
+    setOwner(problem);
+  };
+  const read = () => void readLink(profile, link).then(setOwner, failed);
   useEffect(read, [link]);
+  const used: Props['signedIn'] = (...results) => {
+    dropAccountLink();
+    return signedIn(...results);
+  };
   return (
     <main class="screen" aria-label="Welcome" aria-busy={!owner}>
       <Logo size={64} />
-      {owner instanceof ApiError ? <Unopened error={owner} again={read} /> : owner && <Choice link={link} owner={owner} {...props} />}
+      {owner instanceof ApiError ? (
+        <Unopened error={owner} again={read} />
+      ) : (
+        owner && (isCut ? <Incomplete goOn={() => setCut(false)} /> : <Choice link={link} owner={owner} profile={profile} signedIn={used} />)
+      )}
     </main>
+  );
+}
+
+function Incomplete({ goOn }: { goOn: () => void }) {
+  return (
+    <>
+      <h1>The end of this link is missing</h1>
+      <p>Copy the whole link from your invitation, and open it again. Without its end, messages that were written to you so far show only once their authors are online.</p>
+      <button type="button" class="button button-quiet" onClick={goOn}>
+        Go on without it
+      </button>
+    </>
   );
 }
 
