@@ -50,9 +50,11 @@ test('an invited person chooses a password, finds a colleague by name, and stays
   const later = await visit(t, 'about:blank', { storageState: { cookies: await anna.context().cookies(), origins: [] } });
   await anna.close();
   await later.goto(origin);
+  await enter(later, '[name=user]', 'anna+x');
+  await enter(later, '[name=password]', PASSWORD);
   await startOver(later);
   await later.waitForSelector('.chat-row:has-text("Ben Weber")');
-  assert.equal((await server.admin('devices', '--user', 'anna+x')).split('\n').length, 1, 'it is the same device');
+  assert.equal((await server.admin('devices', '--user', 'anna+x')).split('\n').length, 2, 'it is a new device');
   await signOut(later);
   assert.deepEqual(await later.context().cookies(), []);
   await later.goto(link);

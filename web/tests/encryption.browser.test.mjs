@@ -110,7 +110,7 @@ test('a new browser reads the history after one approval, and signing out takes 
   await assertAccessible(dora, 'question');
   await dora.click('text=Type its code');
   await enter(dora, '[name=code]', '0000-0000-0000');
-  await dora.waitForSelector('[role=alert]:has-text("No device that waits for approval has this code")');
+  await dora.waitForSelector('[role=alert]:has-text("That is not the code of your new device")');
   await assertAccessible(dora, 'code');
   await enter(dora, '[name=code]', code.toLowerCase());
   await phone.tap('.chat-row:has-text("answered long ago")');

@@ -109,14 +109,16 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
   const revoke = ({ device, label }: Device) =>
     confirm({
       title: `Sign out ${label ?? device}?`,
-      text: `This device is signed out for ever, and a browser deletes its messages when it next connects. ${name} stays signed in on the others.`,
+      text:
+        `This is the same as “Revoke for ever” under Devices: it gets no new messages, and a browser deletes its copy when it next connects. ${name} stays signed in on the others. ` +
+        `If it is lost or stolen, it is better that ${name} chooses “Revoke as lost or stolen” there, on another device. Only that also puts a warning on the messages written on it, and it cannot be done afterwards.`,
       verb: 'Sign out this device',
       work: change('revoke-device', 'The device is signed out', { device }),
     });
   const signOut = () =>
     confirm({
       title: `Sign ${name} out everywhere?`,
-      text: 'All sessions and tokens end at once. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.',
+      text: `Every device has to sign in again, and keeps its messages. ${name} can then revoke a lost one as lost or stolen. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.`,
       verb: 'Sign out everywhere',
       work: change('sign-out', 'All devices are signed out'),
     });
@@ -136,7 +138,7 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
             </Action>
           ))}
           {!isProtected && (
-            <Action title="All devices" text="For a lost device that a stranger may have used.">
+            <Action title="All devices" text="Locks out a lost or stolen device at once.">
               <Button label="Sign out everywhere" onClick={signOut} />
             </Action>
           )}
@@ -148,7 +150,7 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
 
 function aboutDevice({ online, last_login_at, session }: Device): string {
   const seen = online ? 'Connected.' : last_login_at ? `Last connected ${ago(last_login_at)}.` : 'Never connected.';
-  return `${seen} ${session ? `Signed in since ${dateAndTime(session.created_at)}.` : 'It has no session.'}`;
+  return `${seen} ${session ? `Signed in since ${dateAndTime(session.created_at)}.` : 'Signed out, or uses a token.'}`;
 }
 
 function Access(props: Context & { makeLink: MakeLink }) {

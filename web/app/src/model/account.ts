@@ -18,15 +18,6 @@ export async function signInWith(profile: Profile, user: string, method: string,
   return profile.signInToAccount(granted.user, granted.device);
 }
 
-/** Finds the sessions of which only the cookie is left, because the browser has deleted the page's storage. */
-export async function recallSessions(profile: Profile): Promise<void> {
-  const { users } = await post<{ users: string[] }>('sessions', {}).catch(() => ({ users: [] }));
-  for (const user of users) {
-    const granted = await post<Granted>('token', { user }).catch(() => undefined);
-    if (granted) await profile.signInToAccount(user, granted.device);
-  }
-}
-
 /** The tokens of a session. Those of an account are kept in memory only. */
 export class Tokens {
   /** The reason for which the session has ended. Empty while it lasts. */
@@ -51,7 +42,8 @@ export class Tokens {
     if (this.ended.value !== '') throw new ApiError(this.ended.value, 'The session has ended.');
     const { user, device } = this.session;
     try {
-      const { token, expires_in_s } = await post<Granted>('token', { user, device });
+      const { token, expires_in_s, device: granted } = await post<Granted>('token', { user, device });
+      if (granted !== device) throw new ApiError('no_session', 'The cookie belongs to another device.');
       this.#kept = { token, at: Date.now(), lifeMs: expires_in_s * 1000 };
       return token;
     } catch (error) {

@@ -25,7 +25,7 @@ import { announce, say } from './voice.js';
 const WATCHED_MAX = 64;
 
 export type Panel = 'none' | 'info' | 'settings' | 'devices' | 'encryption';
-export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'approve' | 'recoveryKey' | 'resetIdentity' | 'turnOnEncryption';
+export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'addDevice' | 'approve' | 'recoveryKey' | 'resetIdentity' | 'turnOnEncryption';
 /** What is open in a chat. */
 export type Tool = 'none' | 'emoji' | 'find';
 
@@ -462,7 +462,8 @@ export class App {
   /** Loads the page again, and keeps what is written although the browser's storage was deleted. */
   async startAgain(): Promise<void> {
     await this.run(async () => {
-      await this.profile.keep(this.session);
+      // The keys are gone with the storage, so an account signs in again, as a new device.
+      if (!this.session.isAccount) await this.profile.keep(this.session);
       const drafts = [...this.chats.value.values()].filter(({ draft }) => draft.value !== '');
       await Promise.all(drafts.map(({ key, draft }) => this.profile.keepDraft(this.user, key, draft.value)));
     });

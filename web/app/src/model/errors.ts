@@ -47,7 +47,7 @@ const SENTENCES: Record<string, string> = {
   parts_missing: 'The connection was interrupted. Try again.',
   encryption_required: 'Only encrypted messages are accepted here.',
   too_many_keys: 'The server has no room for more of your keys.',
-  wrong_code: 'No device that waits for approval has this code. Look at the new device again.',
+  wrong_code: 'That is not the code of your new device. Look at its screen again.',
   wrong_recovery_key: 'This is not your recovery key. Look again at what you typed.',
   no_recovery_key: 'You have no recovery key. Approve this browser on another device, or start over.',
   has_recovery_key: 'You have a recovery key, and only that key can replace it.',

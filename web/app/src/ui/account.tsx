@@ -6,7 +6,6 @@ import { ApiError, post, sentenceOf } from '../model/api.js';
 import { dropAccountLink, isKeyDamaged, readLink, type LinkOwner } from '../model/link.js';
 import { createPasskey, hasPasskeys, signWithPasskey } from '../model/passkeys.js';
 import type { Profile, Session } from '../model/profile.js';
-import { postFresh } from '../model/reauthentication.js';
 import { Form, useAttempts } from './forms.js';
 import { Logo } from './icons.js';
 
@@ -143,27 +142,6 @@ function Choice({ link, owner, profile, signedIn }: Props & { link: string; owne
           Use this password
         </button>
       </Form>
-    </>
-  );
-}
-
-/** Shows a code with which `iris sign-in` signs a terminal in. */
-export function AddDevice({ user }: { user: string }) {
-  const [result, setResult] = useState<{ code: string } | ApiError>();
-  return (
-    <>
-      <button type="button" class="row-button" onClick={() => void postFresh<{ code: string }>(user, 'device-code').then(setResult, setResult)}>
-        Add a device
-      </button>
-      <p class="hint" role="status">
-        {result instanceof ApiError
-          ? result.message
-          : result && (
-              <>
-                Type <code>{result.code}</code> into <code>iris sign-in</code> within 10 minutes. Give it to nobody: it signs in as you. Then approve the terminal here with the code that it shows.
-              </>
-            )}
-      </p>
     </>
   );
 }

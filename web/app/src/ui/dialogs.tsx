@@ -5,6 +5,7 @@ import type { Policy } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
+import { AddDevice } from './adding.js';
 import { Approve } from './approval.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, usePerson } from './names.js';
@@ -22,6 +23,8 @@ export function Dialogs({ app }: { app: App }) {
       return <NewGroup app={app} close={close} />;
     case 'signOut':
       return <SignOut app={app} close={close} />;
+    case 'addDevice':
+      return <AddDevice app={app} close={close} />;
     case 'approve':
       return <Approve app={app} close={close} />;
     case 'recoveryKey':

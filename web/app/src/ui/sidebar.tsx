@@ -10,6 +10,7 @@ import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
 import { ConsoleLink, InviteLink } from './administration.js';
 import { Icon, Logo, Ticks } from './icons.js';
+import { MoveOffer } from './moved.js';
 import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
 import { EncryptionOffer } from './plain.js';
@@ -48,6 +49,7 @@ export function Sidebar({ app }: { app: App }) {
         />
       </label>
       <Banner app={app} />
+      <MoveOffer app={app} />
       <NotificationOffer app={app} />
       <EncryptionOffer app={app} />
       <RecoveryOffer app={app} />
