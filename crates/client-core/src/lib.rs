@@ -64,7 +64,7 @@ pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
 pub use iris_e2ee::{InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 pub use memory::MemoryDatabase;
-pub use notice::Notice;
+pub use notice::{KeyChange, Notice};
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
 pub use storage::{
     MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, SettledMessage,

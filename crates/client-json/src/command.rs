@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/chat-json.md` describes them.
-pub const NAMES: [&str; 43] = [
+pub const NAMES: [&str; 44] = [
     "send",
     "history",
     "conversations",
@@ -48,6 +48,7 @@ pub const NAMES: [&str; 43] = [
     "contact",
     "contact_compared",
     "contact_accept",
+    "strict",
     "conversation_encryption",
     "allow_plain",
     "group_admit",
@@ -74,6 +75,8 @@ pub enum Command {
     },
     Ask(Query),
     About(Place, About),
+    /// Turns the strict behaviour on or off, or with `None` asks for it.
+    Strict(Option<bool>),
     /// Reads the presence of `users`. If `watch` is set, also reports each later change. `group` optionally names a
     /// group that they share with this user, which makes them contacts.
     Presence {

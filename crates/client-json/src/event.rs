@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::encryption::{
-    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields,
+    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeysChanged, SendWaits, Status,
+    TrustFields,
 };
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
@@ -150,6 +151,12 @@ pub enum Event {
     MembersConfirmed {
         group: String,
         user: String,
+    },
+    #[serde(skip_deserializing)]
+    KeysChanged(KeysChanged),
+    #[serde(skip_deserializing)]
+    Strict {
+        on: bool,
     },
     #[serde(skip_deserializing)]
     Decrypted(Message),

@@ -62,6 +62,8 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
                 None => Ok(0),
             }
         }
+        Command::Strict(Some(is_on)) => Ok(core.set_strict(is_on)?.0),
+        Command::Strict(None) => Ok(core.ask_strict()?.0),
         Command::Presence { users, group, watch } => {
             let items = users.into_iter().map(|user| PresenceTarget { user, group }).collect();
             let request = if watch { Request::Watch(items) } else { Request::ReadPresence(items) };

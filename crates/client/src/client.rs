@@ -40,6 +40,7 @@ pub struct ClientBuilder {
     wish: Wish,
     waits_for_old_clients: bool,
     invitation: Option<crate::InvitationSecret>,
+    strict: Option<bool>,
 }
 
 impl ClientBuilder {
@@ -66,12 +67,19 @@ impl ClientBuilder {
         self
     }
 
+    /// Turns the strict behaviour on or off before the client connects: see [`Client::set_strict`]. Without this call, the
+    /// device keeps its setting.
+    pub const fn strict(mut self, is_on: bool) -> Self {
+        self.strict = Some(is_on);
+        self
+    }
+
     /// Starts the client, as [`Client::connect`] describes.
     ///
     /// # Errors
     /// Those of [`Client::connect`].
     pub async fn connect(self) -> Result<(Client, Events), ClientError> {
-        let Self { options, wish, waits_for_old_clients, invitation } = self;
+        let Self { options, wish, waits_for_old_clients, invitation, strict } = self;
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
@@ -91,6 +99,10 @@ impl ClientBuilder {
                         .with_invitation(invitation)
                 }
                 _ => ClientCore::new(config, restored, seed),
+            };
+            let core = match strict {
+                Some(is_on) => core.with_strict(is_on),
+                None => core,
             };
             Ok::<_, ClientError>((connector, database, core, mode))
         };
@@ -116,7 +128,13 @@ impl Client {
 
     /// Returns a builder, which starts a client like [`Self::connect`] and has further settings.
     pub const fn builder(options: Options) -> ClientBuilder {
-        ClientBuilder { options, wish: Wish::Default, waits_for_old_clients: false, invitation: None }
+        ClientBuilder {
+            options,
+            wish: Wish::Default,
+            waits_for_old_clients: false,
+            invitation: None,
+            strict: None,
+        }
     }
 
     /// Returns the protection that this client gives its messages.
@@ -174,6 +192,24 @@ impl Client {
         let query = Box::new(query.into());
         let number = self.call(|reply| Command::Ask { query, reply }).await?;
         Ok(number?)
+    }
+
+    /// Turns the strict behaviour on or off for this device, and stores that. It treats every contact like one whose safety
+    /// number was compared, writes to nobody by an invitation key, and holds the first message in a group until
+    /// [`crate::EncryptionQuery::Admit`] has confirmed the members. Ends like [`Self::ask_strict`].
+    ///
+    /// # Errors
+    /// [`ClientError::Query`] if the client does not encrypt.
+    pub async fn set_strict(&self, is_on: bool) -> Result<QueryNumber, ClientError> {
+        Ok(self.call(|reply| Command::Strict { is_on: Some(is_on), reply }).await??)
+    }
+
+    /// Requests [`crate::Notice::Strict`], which `ClientEvent::Done` follows.
+    ///
+    /// # Errors
+    /// [`ClientError::Query`] if the client does not encrypt.
+    pub async fn ask_strict(&self) -> Result<QueryNumber, ClientError> {
+        Ok(self.call(|reply| Command::Strict { is_on: None, reply }).await??)
     }
 
     /// Closes the client. Accepts no more calls, waits until all messages are settled and all queries are answered, and

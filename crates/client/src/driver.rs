@@ -34,6 +34,7 @@ type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;
 pub(crate) enum Command {
     Send { message: NewMessage, reply: oneshot::Sender<Result<MessageNumber, SendError>> },
     Ask { query: Box<Query>, reply: QueryReply },
+    Strict { is_on: Option<bool>, reply: QueryReply },
     Typing { target: Target, on: bool },
     Target { conversation: ConversationId, reply: oneshot::Sender<Option<Target>> },
     Close { deadline: Duration, reply: oneshot::Sender<Closed> },
@@ -230,6 +231,12 @@ impl Driver {
                 Err(error) => drop(reply.send(Err(error))),
             },
             Some(Command::Ask { query, reply }) => drop(reply.send(self.core.ask(*query))),
+            Some(Command::Strict { is_on, reply }) => {
+                let _ = reply.send(match is_on {
+                    Some(is_on) => self.core.set_strict(is_on),
+                    None => self.core.ask_strict(),
+                });
+            }
             Some(Command::Typing { target, on }) => self.core.typing(&target, on, self.clock.now()),
             Some(Command::Target { conversation, reply }) => {
                 let _ = reply.send(self.core.target(conversation));

@@ -142,9 +142,9 @@ pub use events::{Event, Events, Update};
 pub use iris_client_core::{
     Alarm, ClientEvent, Contact, ConversationEncryption, ConversationsQuery, DecryptedNumber, DeviceState,
     EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, HandledUpTo,
-    HistoryQuery, IdentityChanges, InvalidRecoveryKey, InvitationSecret, MessageNumber, NewGroup, NewMessage,
-    Notice, OLD_SERVER, Outcome, OwnDevice, Query, QueryError, QueryNumber, RecoveryKey, RosterQuery,
-    SendError, SettledMessage, Trust as ContactTrust, WaitReason,
+    HistoryQuery, IdentityChanges, InvalidRecoveryKey, InvitationSecret, KeyChange, MessageNumber, NewGroup,
+    NewMessage, Notice, OLD_SERVER, Outcome, OwnDevice, Query, QueryError, QueryNumber, RecoveryKey,
+    RosterQuery, SendError, SettledMessage, Trust as ContactTrust, WaitReason,
 };
 pub use iris_protocol::Versions;
 pub use iris_types::request::{self, HistoryFrom, Request};

@@ -89,7 +89,11 @@ fn converse(arguments: &Chat) -> Result<Ended> {
     let ended = runtime.block_on(async {
         let state_dir = options.state_dir.clone();
         let has_person = !arguments.json && std::io::stdin().is_terminal();
-        let (client, events) = Client::builder(options)
+        let mut builder = Client::builder(options);
+        if arguments.strict {
+            builder = builder.strict(true);
+        }
+        let (client, events) = builder
             // A recovery key has no use without encryption.
             .start_encrypting(arguments.encrypt || arguments.recovery_file.is_some())
             .wait_for_old_clients(has_person)

@@ -211,6 +211,10 @@ pub(crate) struct Chat {
     /// Encrypt end to end from now on, on a device that Iris 0.1 has set up. Other devices do so without this option
     #[arg(long, conflicts_with = "plain")]
     pub(crate) encrypt: bool,
+    /// From now on, ask before writing to somebody whose keys have changed, and before the first message in a group.
+    /// `/strict off` ends that
+    #[arg(long, conflicts_with = "plain")]
+    pub(crate) strict: bool,
     /// File with your recovery key, with which this device approves itself; for bots. A missing file is created. With
     /// `iris dev`, one in its directory is used
     #[arg(long, conflicts_with = "plain")]

@@ -154,8 +154,12 @@ pub enum Bug {
     RepeatedForNewReader,
     /// Planted bug: the client does not repeat the removals that a restore of the server has lost.
     LostRemovalForgotten,
-    /// Planted bug: a device without state writes to the first admitted users that the server shows it.
+    /// Planted bug: a strict device writes to the first admitted users that the server shows it, without a question.
     FirstAdmissionsTrusted,
+    /// Planted bug: the client marks the texts of a device that has signed out, and those of a former identity.
+    RetiredDeviceMarked,
+    /// Planted bug: the client treats the texts of a lost device like those of one that has signed out.
+    LostDeviceUnmarked,
     /// Planted bug: the client writes to a user whose removal the chat has shown, if the key log lacks it.
     ShownRemovalIgnored,
     /// Planted bug: the client goes on silently if the server withholds a key event that a message has named.

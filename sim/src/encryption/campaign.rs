@@ -28,6 +28,8 @@ pub const BUGS: &[(Bug, Server, Check)] = &[
     (Bug::PlainTextSent, Server::Honest, Check::E7),
     (Bug::TranscriptIgnored, Server::Hostile, Check::Alarm),
     (Bug::FirstAdmissionsTrusted, Server::Hostile, Check::E2),
+    (Bug::RetiredDeviceMarked, Server::Honest, Check::G3),
+    (Bug::LostDeviceUnmarked, Server::Honest, Check::G3),
     (Bug::ShownRemovalIgnored, Server::Hostile, Check::Alarm),
     (Bug::WithheldKeyEventIgnored, Server::Hostile, Check::Alarm),
 ];

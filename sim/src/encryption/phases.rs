@@ -62,9 +62,11 @@ impl World {
             && self.re_key_after_thefts()
             && self.write_everywhere()
             && self.read_histories()
+            && self.open_chats()
             && self.ask_summaries();
         if rests {
             self.check_delivery();
+            self.encryption.check_marks_and_lines();
             self.check_silence();
         }
     }

@@ -71,7 +71,7 @@ interface Queued {
 }
 
 /** Events of the moment that are dropped last. */
-const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
+const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'keys_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
 
 export class Host {
   readonly #options: HostOptions;

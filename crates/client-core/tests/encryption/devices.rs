@@ -72,7 +72,7 @@ fn new_identity_waits_for_acceptance_and_gets_no_old_root_keys() {
     assert_eq!(read(&world, new, direct()), ["(waiting)", "new"]);
     assert!(!world.server.key_log(direct()).kinds().contains(&SHARED));
     let laptop = approved(&mut world, 0, "laptop");
-    assert_eq!(history(&mut world, laptop, &to("bob")), ["(doubtful) old", "new"]);
+    assert_eq!(history(&mut world, laptop, &to("bob")), ["old", "new"]);
     assert_quiet(&world);
 }
 

@@ -5,6 +5,7 @@
 mod account;
 mod approval;
 mod attacks;
+mod calm;
 mod chance;
 mod chat;
 mod collusion;

@@ -329,7 +329,7 @@ fn device_whose_own_database_is_set_back_writes_in_a_new_key_epoch_and_its_copy_
     say(&mut world, ALICE, &to("bob"), "five");
     assert_eq!(read(&world, ALICE, direct()), ["one", "two", "three", "four", "five"]);
     let lines = history(&mut world, BOB, &to("alice"));
-    assert_eq!(lines, ["(doubtful) one", "(doubtful) two", "three", "four", "five"]);
+    assert_eq!(lines, ["one", "two", "three", "four", "five"]);
     let bodies = world.server.history_of(&user("alice"), &user("bob"));
     assert!(bodies[3].body.key_event() > bodies[1].body.key_event(), "a sender key was used twice");
     assert_quiet(&world);

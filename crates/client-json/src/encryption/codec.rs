@@ -15,6 +15,22 @@ impl EventCodec {
     #[must_use]
     pub fn notice(&self, notice: &Notice) -> Option<Event> {
         match notice {
+            Notice::KeysChanged { with: target, changes, .. } => {
+                let (with, group) = target_fields(target);
+                let conversation = target.conversation(&self.user).to_string();
+                let changes = changes.iter().map(|change| event::KeyChange {
+                    user: change.user.to_string(),
+                    at: change.at.0,
+                    after: change.after.0,
+                });
+                Some(Event::KeysChanged(event::KeysChanged {
+                    conversation,
+                    with,
+                    group,
+                    changes: changes.collect(),
+                }))
+            }
+            Notice::Strict { is_on, .. } => Some(Event::Strict { on: *is_on }),
             Notice::CannotRead { with: target, users, is_encrypted, .. } => {
                 let (with, group) = target_fields(target);
                 Some(Event::CannotRead(CannotRead {

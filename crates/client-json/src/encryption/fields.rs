@@ -50,6 +50,12 @@ struct Conversation {
     group: Option<String>,
 }
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Strict {
+    on: Option<bool>,
+}
+
 /// Parses the JSON fields of the command `name` about encryption. Fails for other names.
 pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
     match name {
@@ -57,6 +63,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             let Conversation { conversation, with, group } = read(fields)?;
             Ok(Command::About(place(conversation, with, group)?, About::Encryption))
         }
+        "strict" => Ok(Command::Strict(read::<Strict>(fields)?.on)),
         "allow_plain" => {
             let Switch { conversation, with, group, on } = read(fields)?;
             Ok(Command::About(place(conversation, with, group)?, About::AllowPlain(on)))

@@ -32,8 +32,7 @@ pub enum EncryptionEvent {
     SendWaits { number: MessageNumber, to: Target, reason: WaitReason },
     /// The messages of a conversation are encrypted from the `seq` `from` on, for good.
     Encrypted { conversation: ConversationId, with: Target, from: Seq },
-    /// This device now trusts the members of a group on the signature of `by`, and writes to them. The user has to be told,
-    /// because the server can leave the change that names `by` out of the history.
+    /// This device has first seen the members of a group in a list that `by` has signed, and takes that list on trust.
     MembersConfirmed { group: ConversationId, by: UserId },
     /// A message that was delivered with the kind `ENCRYPTED` or `NO_KEY` now has its final body, which has replaced the other in the
     /// local database. The application gets the event until it reports it as processed.

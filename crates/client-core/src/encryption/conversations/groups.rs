@@ -217,6 +217,9 @@ impl Conversation {
     }
 
     pub(super) fn answer_state(&mut self, w: &mut Work<'_>, roster: &Roster) {
+        if self.queries.values().all(|query| *query != GroupQuery::State) {
+            return;
+        }
         let admitted = self.admissions.as_ref().map(|admissions| &admissions.users);
         let is_reader = |user: &&UserId| {
             admitted.is_none_or(|users| users.contains_key(*user)) && !self.record.departed.contains(*user)
@@ -229,6 +232,7 @@ impl Conversation {
         let readers: BTreeSet<UserId> =
             users.filter(is_reader).filter(|_| !self.writes_plain_text()).cloned().collect_tree();
         let unconfirmed = self.unconfirmed(w, readers.iter(), roster);
+        self.readers.unstored.presented.clone_from(&unconfirmed);
         let members = || roster.users.keys().filter(|user| roster.is_member(user)).cloned();
         let is_left_out = |user: &UserId| {
             let is_unknown =
@@ -244,12 +248,13 @@ impl Conversation {
             without_keys: members().filter(|user| !has_keys(user)).collect(),
             not_admitted: members().filter(is_left_out).collect(),
             unconfirmed,
-            confirmed_by: self.readers.confirmed_by.clone(),
+            confirmed_by: self.readers.first_seen_from.clone(),
             undecrypted: self.waiting.expected(),
         };
         for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
             w.cx.event(EncryptionEvent::Conversation { query, state: state.clone() });
         }
+        self.repeat_resets(w);
     }
 
     fn begin_query(&mut self, number: QueryNumber, query: GroupQuery) {
@@ -298,7 +303,6 @@ impl Conversation {
     fn read_again(&mut self) {
         self.roster.forget();
         self.read_key_log();
-        self.search_anchor_again();
         self.is_refused = false;
     }
 }
@@ -356,7 +360,7 @@ impl ClientCore {
             (Some(Trusted { admissions, ..Trusted::default() }), true);
         conversation.compare_founders();
         conversation.confirm();
-        // The creator admits itself. That creates the MLS group at once, so that nobody takes the roster on trust.
+        // The creator admits itself. That creates the MLS group at once, so that nobody has to take the roster on trust.
         conversation.change().admitting.insert(me.clone(), None);
         conversation.record.opens_history = Some(policy.allows(Policy::OPEN_HISTORY));
         conversation.planning.ready = None;

@@ -13,7 +13,7 @@ use iris_types::{KeyEventNumber, UserId};
 
 #[derive(Debug, Default)]
 pub(super) struct KnownRoots {
-    /// The key epoch at which the device has begun, or which its key backup has proved. Those up to it count as known.
+    /// The key epoch at which the device has begun. Those up to it count as known.
     pub(super) trusted_up_to: KeyEventNumber,
     /// The beginning of the hash of each of the newest root keys that the device has had from MLS.
     pub(super) hashes: BTreeMap<KeyEventNumber, [u8; 8]>,

@@ -4,8 +4,9 @@
 //! halted. Answers only record facts and make the conversation due. This file schedules the steps.
 //!
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
-//! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`: the key log is read, and its key events are checked.
-//! - `readers.rs`: the reasons to trust the admitted users.
+//! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`, `earlier.rs`: the key log is read, and its key events are checked.
+//! - `readers.rs`: the admitted users, compared with those whom the application shows.
+//! - `marks.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
 //! - `old_clients.rs`: members whose clients do not encrypt.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
 //! - `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
@@ -15,6 +16,7 @@ mod announce;
 mod apply;
 mod decrypt;
 mod departures;
+mod earlier;
 mod epoch;
 mod follow;
 mod grants;
@@ -23,11 +25,13 @@ mod history;
 mod kept;
 mod known_roots;
 mod log_check;
+mod marks;
 mod old_clients;
 mod put;
 mod re_key;
 mod readers;
 mod receive;
+mod resets;
 mod send;
 mod share;
 mod state;
@@ -82,6 +86,9 @@ pub(crate) enum Asked {
     Head(KeyEventNumber),
     /// The page after an earlier key event, for a check of grants.
     Earlier(KeyEventNumber),
+    /// The page that begins with an earlier key event, and the bytes of one from a position on: see `earlier.rs`.
+    EarlierPage(KeyEventNumber),
+    EarlierBytes(KeyEventNumber, u32),
     /// A part of the own key event, or with `None` the key event.
     Put(Option<u16>),
     /// Prekeys of devices of one user, with or without one-time prekeys.
@@ -224,7 +231,9 @@ impl ClientCore {
         let (users, keys, cx) = self.encryption.as_mut()?.split(&mut self.outputs, &self.clock, now);
         let mut w =
             Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: keys.derived };
-        let result = work(keys.conversation(target.conversation(w.me), target), &mut w);
+        let conversation = keys.conversation(target.conversation(w.me), target);
+        let result = work(conversation, &mut w);
+        conversation.report_resets(&mut w);
         keys.derived = w.derived;
         Some(result)
     }
@@ -328,6 +337,12 @@ impl ClientCore {
             keys.due.extend(conversation.users_changed(&mut w, change).then_some(conversation.id));
         }
         match change {
+            Change::DeviceList(user) if w.users.has_changed_keys(user) => {
+                for conversation in keys.all.values_mut() {
+                    conversation.changed_user_read(&mut w, user);
+                    keys.touched.extend(conversation.unsaved.resets.then_some(conversation.id));
+                }
+            }
             Change::OwnDevices { must_announce: true } => keys.begin_announcement(&mut w.cx),
             Change::ServerRestored => {
                 keys.begin_announcement(&mut w.cx);
@@ -448,6 +463,14 @@ impl Conversation {
                     .heads
                     .insert(number, page.events.into_iter().find(|event| event.number == number));
             }
+            (Asked::EarlierPage(first), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
+                self.reading.earlier.take_page(first, page.events);
+            }
+            (Asked::EarlierPage(first), _) => self.reading.earlier.take_page(first, Vec::new()),
+            (Asked::EarlierBytes(number, from), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
+                self.reading.earlier.take_bytes(number, from, &bytes);
+            }
+            (Asked::EarlierBytes(number, from), _) => self.reading.earlier.take_bytes(number, from, &[]),
             (Asked::Prekeys(devices, wants_one_time), answer) => {
                 let prekeys = if let Ok(Answer::Keys(KeyAnswer::Prekeys(prekeys))) = answer {
                     prekeys

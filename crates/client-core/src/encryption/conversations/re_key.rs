@@ -84,7 +84,6 @@ impl Conversation {
         if self.admissions.is_some() || matches!(self.target, Target::Group(_)) {
             self.read_key_log();
         }
-        self.search_anchor_again();
     }
 
     fn re_key_if_needed(&mut self, w: &mut Work<'_>) -> Step {

@@ -19,6 +19,7 @@ use super::old_clients::OldClients;
 use super::put::OwnKeyEvent;
 use super::re_key::Planning;
 use super::readers::Readers;
+use super::resets::Resets;
 use super::stored::Unsaved;
 use super::waiting::WaitingMessages;
 use super::{Asked, Tag};
@@ -87,8 +88,8 @@ pub(super) struct Record {
     pub(super) followed_after: Seq,
     /// `true` if the key log may have more.
     pub(super) is_behind: bool,
-    /// `true` once the device has compared the key log with its key backup.
-    pub(super) is_anchored: bool,
+    /// A flag that only version 0.2 has used. It keeps its place in the stored layout.
+    pub(super) reserved: bool,
     /// The key event that began the current key epoch, 0 if there is none.
     pub(super) epoch: KeyEventNumber,
     /// The `seq` after which plain text is not shown.
@@ -206,6 +207,7 @@ pub(super) struct Conversation {
     pub(super) known_roots: KnownRoots,
     /// Likewise.
     pub(super) readers: Readers,
+    pub(super) resets: Resets,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
     pub(super) epochs: BTreeMap<KeyEventNumber, Epoch>,
@@ -260,6 +262,7 @@ impl Conversation {
             trusted: None,
             known_roots: KnownRoots::default(),
             readers: Readers::default(),
+            resets: Resets::default(),
             group: None,
             epochs: BTreeMap::new(),
             own_event: None,

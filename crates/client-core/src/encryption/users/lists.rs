@@ -224,6 +224,9 @@ impl Users {
             .chain(chain.lists)
             .for_each(|list| add_former(&mut record.former, list, trusted));
         if let Some(before) = before {
+            if relation == Relation::NewIdentity {
+                self.identity_replaced(user, before.identity(), cx);
+            }
             self.report_list_change(user, &before, cx);
         }
         self.lists.store(user, cx);

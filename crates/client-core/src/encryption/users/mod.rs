@@ -6,7 +6,7 @@
 //!
 //! | file | subject |
 //! |---|---|
-//! | `chain.rs`, `lists.rs`, `trust.rs` | device lists of all users, and compared safety numbers |
+//! | `chain.rs`, `lists.rs`, `trust.rs`, `strict.rs` | device lists of all users, compared safety numbers, and the strict behaviour |
 //! | `own_keys.rs`, `membership.rs`, `removal.rs` | this device's keys, and the ways into and out of the device list |
 //! | `backup_secrets.rs`, `recovery.rs`, `shared_values.rs` | the key backup's secrets, and their ways to other devices |
 //! | `invitation.rs` | the secrets of invitation keys, on their way into the key backup |
@@ -27,6 +27,7 @@ mod recovery;
 mod removal;
 mod root_keys;
 mod shared_values;
+mod strict;
 mod trust;
 
 use std::collections::VecDeque;
@@ -45,6 +46,7 @@ use self::queries::Waiting;
 use self::removal::Removals;
 pub(crate) use self::root_keys::Lookup;
 use self::root_keys::RootKeys;
+use self::strict::Strict;
 use self::trust::Comparisons;
 use super::api::{EncryptionConfig, EncryptionStatus};
 use super::stored::StoredKeys;
@@ -121,6 +123,7 @@ pub(crate) struct Users {
     given_invitation: Option<iris_e2ee::InvitationSecret>,
     lists: Lists,
     comparisons: Comparisons,
+    strict: Strict,
     check: Check,
     membership: Membership,
     removals: Removals,
@@ -149,6 +152,7 @@ impl Users {
             given_invitation: None,
             lists: Lists::restore(stored),
             comparisons: Comparisons::restore(stored),
+            strict: Strict::restore(stored),
             check: Check::default(),
             membership: Membership::default(),
             removals: Removals::default(),
