@@ -20,7 +20,7 @@ use iris_types::{DeviceId, UserId};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::accounts::invite_first_owner;
-pub(crate) use self::organisation::OrganisationRequest;
+pub(crate) use self::organisation::{OrganisationRequest, Stranded, stranded};
 use crate::cli::{Dev, ServerSelection};
 use crate::config::{Config, OF_AN_EDGE};
 use crate::dev::default_configuration;

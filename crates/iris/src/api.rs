@@ -66,6 +66,7 @@ pub(crate) fn start(
         limits: ApiLimits::new(configured.admission()),
         configured,
         organisation: Default::default(),
+        addresses: Default::default(),
         has_notifications,
         overview,
         clock: SystemClock::new(),

@@ -408,6 +408,7 @@ impl Config {
     }
 
     fn resolve(&mut self, folder: &Path) {
+        self.state_directory = self.state_directory.take().map(|directory| folder.join(directory));
         let own = [&mut self.tokens.secret_file, &mut self.admin.socket];
         let tls = self.tls.iter_mut().flat_map(|tls| [&mut tls.certificate_file, &mut tls.key_file]);
         let cluster = self.cluster.iter_mut().flat_map(Cluster::paths);

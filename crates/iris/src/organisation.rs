@@ -9,12 +9,16 @@ use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX};
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DisplayName, Setting};
 use serde::{Deserialize, Deserializer, Serialize};
 
+use crate::address::Addresses;
 use crate::audit::Action;
 use crate::config::Limits;
 use crate::management::{Operator, UNAVAILABLE};
 
 /// Key of the organisation's name.
 pub(crate) const NAME: &str = "name";
+
+/// Key of the server's addresses. Only the server itself changes it.
+const ADDRESSES: &str = "addresses";
 
 /// A limit that administrators can change. `key` is also its key in the configuration file.
 struct Limit {
@@ -109,6 +113,10 @@ impl Settings {
         self.0.get(NAME).map(String::as_str)
     }
 
+    pub(crate) fn addresses(&self) -> Addresses {
+        Addresses::parse(self.0.get(ADDRESSES).map_or("", String::as_str))
+    }
+
     /// Returns the limits that are in effect in a process with the limits `configured`.
     pub(crate) fn limits(&self, mut configured: Limits) -> Limits {
         for limit in &LIMITS {
@@ -172,6 +180,12 @@ impl Change {
             self.limits.iter().map(|(key, value)| (key.as_str(), value.map(|value| value.to_string())));
         limits.chain(self.name.clone().map(|name| (NAME, name)))
     }
+}
+
+/// Returns the call that stores the server's addresses.
+pub(crate) fn store_addresses(addresses: &Addresses) -> AccountCall {
+    let setting = Setting { name: ADDRESSES.into(), value: addresses.to_string().into() };
+    AccountCall::ChangeSettings { changes: vec![setting] }
 }
 
 /// Tells a field that is `null` from one that is missing.

@@ -1,5 +1,6 @@
 //! Runs a server: connects storage, core and edge, with real sockets and clocks.
 
+mod address;
 mod cluster;
 mod edge;
 mod operators;
@@ -15,6 +16,8 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use anyhow::{Result, bail};
+use futures_util::FutureExt as _;
+use futures_util::future::join;
 use iris_core::{Core, CoreConfig, CoreEvent};
 use iris_edge::{Clock, CoreLink, Edge, EdgeLink, FailureHandler, SystemClock};
 use iris_server_files::random;
@@ -150,7 +153,9 @@ async fn serve(
     serving(&addresses).await?;
     announce_start(config, &addresses);
     let settings = settings::follow(config.limits, parts, edge.zip(api.as_ref()));
-    run_until_stopped(&mut reported, &mut signals, (&credentials, edge), settings).await?;
+    let address = address::remember(config, &credentials, core.map(Arc::as_ref).zip(api.as_ref()));
+    let tasks = join(address, settings).map(|((), never)| never);
+    run_until_stopped(&mut reported, &mut signals, (&credentials, edge), tasks).await?;
     status.enter(Phase::Draining);
     drain((edge, parts, &mut links), &mut reported).await;
     recorder.wait().await.inspect(|warning| tracing::error!("{warning}"));
@@ -277,9 +282,9 @@ async fn run_until_stopped(
     reported: &mut mpsc::Receiver<CoreEvent>,
     signals: &mut Signals,
     (credentials, edge): (&Credentials, Option<&Edge>),
-    settings: impl Future<Output = std::convert::Infallible>,
+    tasks: impl Future<Output = std::convert::Infallible>,
 ) -> Result<()> {
-    let mut settings = std::pin::pin!(settings);
+    let mut tasks = std::pin::pin!(tasks);
     let mut summaries = tokio::time::interval(SUMMARY);
     let mut reminders = tokio::time::interval(REMINDER);
     loop {
@@ -296,7 +301,7 @@ async fn run_until_stopped(
                 }
                 Signal::Reload => credentials.reload(),
             },
-            never = &mut settings => match never {},
+            never = &mut tasks => match never {},
             _ = summaries.tick() => edge.into_iter().for_each(edge::log_refusals),
             _ = reminders.tick() => {
                 for problem in credentials.certificate_problems(wall()) {

@@ -19,6 +19,21 @@ pub(crate) enum OrganisationRequest {
     Ownerless { after: Option<String> },
     Members { group: String, after: Option<String> },
     SetOwner { group: String, user: String },
+    Stranded { address: String, after: Option<String> },
+}
+
+/// A page of the users who may lose their messages by a change of the server's address.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Stranded {
+    /// The server's recent other addresses. Without one there are no such users.
+    pub(crate) former: Vec<String>,
+    pub(crate) users: Vec<String>,
+    pub(crate) next: Option<String>,
+}
+
+/// Returns the users behind `after` who are at risk if the server has this address.
+pub(crate) fn stranded(server: &ServerSelection, address: &str, after: Option<String>) -> Result<Stranded> {
+    read(server, OrganisationRequest::Stranded { address: address.to_owned(), after })
 }
 
 pub(super) fn run(command: &Organisation) -> Result<()> {

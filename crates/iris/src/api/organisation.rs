@@ -9,6 +9,8 @@ use serde_json::json;
 
 use super::request::ok;
 use super::service::Service;
+use crate::address::Addresses;
+use crate::clock::wall;
 use crate::management::Operator;
 use crate::organisation::Settings;
 
@@ -21,6 +23,10 @@ impl Api {
         *self.0.organisation.lock().unwrap_or_else(PoisonError::into_inner) =
             settings.name().map(str::to_owned);
     }
+
+    pub(crate) fn set_addresses(&self, addresses: Addresses) {
+        *self.0.addresses.lock().unwrap_or_else(PoisonError::into_inner) = addresses;
+    }
 }
 
 /// The calls name no role, so cores accept only those that any edge may make.
@@ -30,7 +36,14 @@ impl Operator for Api {
     }
 }
 
-/// Tells anybody the organisation's name, because the sign-in page shows it.
+/// Tells anybody the organisation's name and a recent change of address, because the sign-in page shows them.
 pub(super) fn name(service: &Service) -> ApiResponse {
-    ok(&json!({"name": *service.organisation.lock().unwrap_or_else(PoisonError::into_inner)}))
+    let mut body = json!({"name": *service.organisation.lock().unwrap_or_else(PoisonError::into_inner)});
+    let addresses = service.addresses.lock().unwrap_or_else(PoisonError::into_inner);
+    let former = addresses.former(wall());
+    if !former.is_empty() {
+        body["address"] = addresses.present().into();
+        body["former_addresses"] = former.into();
+    }
+    ok(&body)
 }

@@ -22,6 +22,8 @@ pub(super) struct Service {
     pub(super) configured: crate::config::Limits,
     /// Name of the organisation, as it was a moment ago.
     pub(super) organisation: std::sync::Mutex<Option<String>>,
+    /// Addresses of the server. There are none if it has no name.
+    pub(super) addresses: std::sync::Mutex<crate::address::Addresses>,
     pub(super) overview: Overview,
     pub(super) clock: SystemClock,
     /// Searches wait at this lock while one of them reads the directory.

@@ -106,6 +106,10 @@ pub const GROUP_SCAN_ROWS_MAX: usize = 2_048;
 pub const GROUP_SEARCH_STEPS_MAX: usize = 256;
 /// Maximum number of groups that such a request reads at the same time.
 pub const GROUP_SEARCH_READS_MAX: usize = 16;
+/// Milliseconds for which a server names a former address. By then each session that was left there has ended.
+pub const FORMER_ADDRESS_MS: u64 = SESSION_IDLE_MS_MAX;
+/// Number of its addresses that a server remembers, so that a few mistakes in `name` do not hide the true former one.
+pub const ADDRESSES_MAX: usize = 8;
 /// Milliseconds between two reads of the organisation's settings by each process, so that a change applies within 2 s.
 pub const SETTINGS_READ_MS: u64 = 1_000;
 /// Maximum number of the organisation's settings that are read. There are far fewer.

@@ -5,7 +5,7 @@ import { post } from './api.js';
 
 /** Hosts, with their ports unless those are 443. */
 interface Addresses {
-  /** Null for a server that does not know its name. */
+  /** Null unless the address has changed recently. */
   address: string | null;
   former_addresses: string[];
 }
