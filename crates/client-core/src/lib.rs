@@ -46,6 +46,7 @@ mod outbox;
 mod pending_query;
 mod pump;
 mod query;
+mod reach;
 mod read_mark;
 mod request;
 mod storage;
@@ -66,6 +67,7 @@ pub use iris_e2ee::{InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretByt
 pub use memory::MemoryDatabase;
 pub use notice::{KeyChange, Notice};
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
+pub use reach::FirstKey;
 pub use storage::{
     MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, SettledMessage,
     StoreOperation, StoreToken, UndeliveredEntry, UnsentMessage, is_kept,

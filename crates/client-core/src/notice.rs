@@ -17,6 +17,21 @@ pub enum Notice {
     /// [`crate::EncryptionQuery::AllowPlainText`] decides.
     #[non_exhaustive]
     CannotRead { with: Target, users: Vec<UserId>, is_encrypted: bool },
+    /// The message `number` is sent, but these other members have no copy of its key for their accounts. Occurs before its
+    /// [`crate::ClientEvent::Settled`], unless both lists are empty.
+    ///
+    /// Those in `without_keys` read it on devices that are in use now, or get its key when another member is online.
+    #[non_exhaustive]
+    Reach {
+        number: crate::MessageNumber,
+        with: Target,
+        without_keys: Vec<UserId>,
+        first_keys: Vec<crate::FirstKey>,
+    },
+    /// These members have only an invitation key. Occurs before the answer to an [`crate::EncryptionQuery::Conversation`], if
+    /// there are any.
+    #[non_exhaustive]
+    FirstKeys { query: crate::QueryNumber, with: Target, first_keys: Vec<crate::FirstKey> },
     /// All places in a conversation at which a user's keys have changed. The list replaces the one before. Occurs when it
     /// changes, and with each answer to [`crate::EncryptionQuery::Conversation`] unless it is empty.
     #[non_exhaustive]
@@ -67,6 +82,10 @@ impl Notice {
 impl fmt::Display for Notice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Reach { without_keys, first_keys, .. } => {
+                crate::reach::describe(f, without_keys, first_keys)
+            }
+            Self::FirstKeys { first_keys, .. } => crate::reach::describe(f, &[], first_keys),
             Self::KeysChanged { changes, .. } => {
                 let mut names: Vec<&str> = changes.iter().map(|change| change.user.as_str()).collect();
                 names.dedup();

@@ -10,3 +10,4 @@ pub use event::{
     Status, TrustFields,
 };
 pub(crate) use fields::command;
+pub(crate) mod reach;

@@ -183,6 +183,8 @@ pub struct Sent {
     /// `guaranteed` if every copy has the message. Left out if a quorum has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub durability: Option<String>,
+    #[serde(flatten)]
+    pub reach: crate::encryption::reach::Reach,
 }
 
 /// A message that the server has taken, but has not committed in its conversation.

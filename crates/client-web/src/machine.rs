@@ -130,8 +130,14 @@ impl Machine {
     /// JSON array of [`OutputJson`]s.
     pub fn turn(&mut self, wall: u64, monotonic: u64) -> String {
         self.core.turn(now(wall, monotonic), &mut self.outputs);
-        let outputs: Vec<OutputJson> =
-            self.outputs.drain(..).map(|output| OutputJson::new(&output, &self.codec)).collect();
+        let outputs: Vec<OutputJson> = self
+            .outputs
+            .drain(..)
+            .filter_map(|output| match &output {
+                Output::Notice(notice) if self.codec.remember(notice) => None,
+                output => Some(OutputJson::new(output, &self.codec)),
+            })
+            .collect();
         // Writing the JSON cannot fail, because the list contains only strings, numbers and flags.
         serde_json::to_string(&outputs).unwrap_or_default()
     }

@@ -73,7 +73,7 @@ pub use prekey::{Prekey, PrekeyError};
 pub use prekey_secrets::PrekeySecrets;
 pub use re_key::{Pending, Prepared, ReKeyError};
 pub use recovery_key::{InvalidRecoveryKey, RecoveryKey};
-pub use root_key_box::{Addressee, BoxContent};
+pub use root_key_box::{Addressee, BOX_BYTES, BoxContent};
 pub use safety_number::SafetyNumber;
 pub use secret::SecretBytes;
 pub use sender_key::RootKey;

@@ -18,7 +18,7 @@ use crate::sender_key::RootKey;
 use crate::user_key::{UserKey, UserKeyPair};
 
 /// Size in bytes of a box without earlier root keys.
-pub(crate) const BOX_BYTES: usize = 1_168;
+pub const BOX_BYTES: usize = 1_168;
 /// Size in bytes of an earlier root key in a box.
 pub(crate) const EARLIER_BYTES: usize = 40;
 

@@ -122,6 +122,12 @@ impl PublishedKey {
         (is_named && !list.is_key_backup_lost()).then_some(&self.key)
     }
 
+    /// Returns the key, whatever has become of its secret.
+    #[must_use]
+    pub const fn unchecked_key(&self) -> &UserKey {
+        &self.key
+    }
+
     #[must_use]
     pub fn to_stored(&self) -> Vec<u8> {
         Writer::stored(Stored::PUBLISHED_KEY, |writer| self.write(writer.name(self.key.user.as_bytes())))

@@ -59,6 +59,8 @@ export type ConversationEncryption = With & {
   allows_plain: boolean;
   /** Members who have no device that can decrypt. */
   without_keys: string[];
+  /** Members who have only an invitation key. They are not in `without_keys`. */
+  first_keys?: { user: string; held_by_server: boolean }[];
   /** Users in the server's roster whom no member has admitted. They get no keys. */
   not_admitted: string[];
   /** Readers for whom messages wait until one of them is admitted. Show them among the members, even if the roster lacks them. */

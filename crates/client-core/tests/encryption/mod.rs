@@ -5,6 +5,7 @@
 mod account;
 mod approval;
 mod attacks;
+mod boxes;
 mod calm;
 mod chance;
 mod chat;

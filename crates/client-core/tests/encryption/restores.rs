@@ -121,7 +121,7 @@ fn lost_message_that_comes_again_has_its_text_but_another_author_with_its_id_doe
 }
 
 #[test]
-fn key_backup_gets_the_root_key_of_a_kept_message_from_its_author_again() {
+fn key_backup_gets_the_root_key_of_a_kept_message_from_its_box_again() {
     let mut world = alice_and_bob(true);
     let backup = backup_before_bob_reads(&mut world);
     world.restore_server(backup);
@@ -130,7 +130,7 @@ fn key_backup_gets_the_root_key_of_a_kept_message_from_its_author_again() {
     let laptop = approved(&mut world, BOB, "laptop");
     assert_eq!(history(&mut world, laptop, &to("alice")), ["kept"]);
     let kinds = world.server.key_log(direct()).kinds();
-    assert_eq!(kinds.iter().filter(|kind| **kind == SHARED).count(), 1, "{kinds:?}");
+    assert_eq!(kinds.iter().filter(|kind| **kind == SHARED).count(), 0, "{kinds:?}");
 }
 
 #[test]

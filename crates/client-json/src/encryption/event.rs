@@ -62,6 +62,8 @@ pub struct ConversationEncryption {
     pub encrypted_from: Option<u64>,
     pub allows_plain: bool,
     pub without_keys: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub first_keys: Vec<super::reach::FirstKey>,
     pub not_admitted: Vec<String>,
     pub unconfirmed: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]

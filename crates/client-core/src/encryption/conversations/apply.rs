@@ -132,6 +132,11 @@ impl Conversation {
         }
         self.adopt(w, signed);
         self.begin_epoch(w, event, next);
+        self.boxes.begin_epoch(index.as_ref().ok());
+        if !self.waiting.is_empty() {
+            // A first box may have their root keys.
+            self.waiting.retry(Moment::START);
+        }
         for request in self.change().requests.values_mut() {
             request.wishes.wants_welcome &=
                 !index.as_ref().is_ok_and(|index| index.welcome(&request.device.key).is_some());

@@ -130,7 +130,7 @@ impl Conversation {
                 }
             }
         }
-        Ok(Decryption::NoKey)
+        if self.open_box(w, named)? { self.decrypt(w, message, since, source) } else { Ok(Decryption::NoKey) }
     }
 
     /// Returns the result for the application.

@@ -228,6 +228,7 @@ impl Conversation {
     fn begin_again(&mut self, w: &mut Work<'_>) {
         self.drop_secrets(w);
         self.check.has_lost = true;
+        self.forget_box_search(w);
         self.unproven_roots.extend(w.users.doubt_root_keys_of(self.id, &mut w.cx));
         let last = self.last().max(self.trusted.as_ref().map(|trusted| trusted.last).unwrap_or_default());
         let is_checked = self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied);

@@ -241,17 +241,23 @@ impl Conversation {
         };
         let has_keys =
             |user: &UserId| w.users.lists().get(user).is_some_and(|list| list.devices().next().is_some());
+        let first_keys = self.first_keys(w, roster);
+        let has_first_key = |user: &UserId| first_keys.iter().any(|key| key.user == *user);
         let state = ConversationEncryption {
             with: self.target.clone(),
             encrypted_from: self.record.encrypted_after.and_then(Seq::next),
             allows_plain_text: self.writes_plain_text(),
-            without_keys: members().filter(|user| !has_keys(user)).collect(),
+            without_keys: members().filter(|user| !has_keys(user) && !has_first_key(user)).collect(),
             not_admitted: members().filter(is_left_out).collect(),
             unconfirmed,
             confirmed_by: self.readers.first_seen_from.clone(),
             undecrypted: self.waiting.expected(),
         };
         for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
+            if !first_keys.is_empty() {
+                let notice = crate::Notice::first_keys(query, self.target.clone(), first_keys.clone());
+                w.cx.outputs.push(crate::Output::Notice(notice));
+            }
             w.cx.event(EncryptionEvent::Conversation { query, state: state.clone() });
         }
         self.repeat_resets(w);

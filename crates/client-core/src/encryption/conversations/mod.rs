@@ -9,11 +9,12 @@
 //! - `marks.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
 //! - `old_clients.rs`: members whose clients do not encrypt.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
-//! - `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
+//! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`, `kept.rs`: messages.
 
 mod announce;
 mod apply;
+mod boxes;
 mod decrypt;
 mod departures;
 mod earlier;
@@ -27,6 +28,7 @@ mod known_roots;
 mod log_check;
 mod marks;
 mod old_clients;
+mod own_box;
 mod put;
 mod re_key;
 mod readers;
@@ -93,6 +95,7 @@ pub(crate) enum Asked {
     Put(Option<u16>),
     /// Prekeys of devices of one user, with or without one-time prekeys.
     Prekeys(Vec<Member>, bool),
+    Box(own_box::BoxRead),
     Roster(u32),
     Group(u32),
 }
@@ -415,6 +418,9 @@ impl Conversation {
 
     /// Processes a change that concerns all conversations. Returns `true` if this one has to take a step.
     fn users_changed(&mut self, w: &mut Work<'_>, change: &Change) -> bool {
+        if *change != Change::DeviceKeyDropped {
+            self.forget_box_search(w);
+        }
         match change {
             Change::DeviceKeyDropped => self.drop_secrets(w),
             Change::ServerRestored => {
@@ -446,6 +452,7 @@ impl Conversation {
         self.check.has_answer |= asked == Asked::Page;
         match (asked, answer) {
             (Asked::Put(part), answer) => self.put_answered(w, part, answer.map(drop)),
+            (Asked::Box(read), answer) => self.box_read(read, answer.ok()),
             (Asked::Page, Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => self.reading.page = Some(page),
             (Asked::Range(number, from, length), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
                 if self.is_applying(number) || self.reading.grants.as_ref().is_some_and(|it| it.is_at(number))

@@ -10,12 +10,14 @@ use iris_types::{
     ConversationId, GroupTitle, KeyEventNumber, MessageId, Monotonic, Refusal, Seq, Target, Timestamp, UserId,
 };
 
+use super::boxes::Boxes;
 use super::epoch::Epoch;
 use super::follow::Reading;
 use super::groups::{GroupQuery, RosterState};
 use super::known_roots::KnownRoots;
 use super::log_check::LogCheck;
 use super::old_clients::OldClients;
+use super::own_box::BoxSearch;
 use super::put::OwnKeyEvent;
 use super::re_key::Planning;
 use super::readers::Readers;
@@ -207,6 +209,8 @@ pub(super) struct Conversation {
     pub(super) known_roots: KnownRoots,
     /// Likewise.
     pub(super) readers: Readers,
+    /// Likewise.
+    pub(super) boxes: Boxes,
     pub(super) resets: Resets,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
@@ -220,12 +224,13 @@ pub(super) struct Conversation {
     pub(super) stored_record: Option<[u8; 32]>,
     pub(super) reading: Reading,
     pub(super) check: LogCheck,
+    pub(super) box_search: BoxSearch,
     pub(super) roster: RosterState,
     pub(super) planning: Planning,
     pub(super) old_clients: OldClients,
     pub(super) title: Option<GroupTitle>,
     pub(super) queries: BTreeMap<QueryNumber, GroupQuery>,
-    /// Root keys that another device has shared, until the waiting messages are tried with them.
+    /// Root keys that another device has shared or a box has given, until the waiting messages are tried with them.
     pub(super) shared_roots: BTreeMap<KeyEventNumber, RootKey>,
     /// Root keys that had not reached the key backup when the server was restored, until the key log has proved them.
     pub(super) unproven_roots: Vec<RootKey>,
@@ -262,6 +267,7 @@ impl Conversation {
             trusted: None,
             known_roots: KnownRoots::default(),
             readers: Readers::default(),
+            boxes: Boxes::default(),
             resets: Resets::default(),
             group: None,
             epochs: BTreeMap::new(),
@@ -271,6 +277,7 @@ impl Conversation {
             stored_record: None,
             reading: Reading::default(),
             check: LogCheck::default(),
+            box_search: BoxSearch::default(),
             roster: RosterState::default(),
             planning: Planning::default(),
             old_clients: OldClients::default(),

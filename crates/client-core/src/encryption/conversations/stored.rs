@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `/record` | the target and the [`Record`] |
 //! | `/admissions`, `/trusted`, `/known`, `/readers` | the current admissions, [`Trusted`], [`KnownRoots`] and [`Readers`] |
+//! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
 //! | `/resets` | [`Resets`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
@@ -109,6 +110,7 @@ impl Conversation {
         if unsaved.admissions {
             store(self.name("admissions"), self.admissions.as_ref().map(|value| encode(|w| value.put(w))));
             store(self.name("trusted"), self.trusted.as_ref().map(|value| encode(|w| value.put(w))));
+            store(self.name("boxes"), Some(encode(|w| self.boxes.put(w))));
             store(self.name("known"), Some(encode(|w| self.known_roots.put(w))));
             store(self.name("readers"), Some(encode(|w| self.readers.put(w))));
         }
@@ -139,6 +141,7 @@ impl Conversation {
         }
         this.known_roots = take(values, "known", decode).unwrap_or_default();
         this.readers = take(values, "readers", decode).unwrap_or_default();
+        this.boxes = take(values, "boxes", decode).unwrap_or_default();
         this.own_event = take(values, "own", OwnKeyEvent::from_stored);
         let numbers = |values: &BTreeMap<String, SecretBytes>, prefix| -> Vec<u64> {
             values.keys().filter_map(|name| name.strip_prefix(prefix)?.parse().ok()).collect()

@@ -216,6 +216,7 @@ impl Users {
             return values;
         }
         self.sign_with_recovery_key(view, cx)
+            .or_else(|| self.publish_user_key(view, cx))
             .or_else(|| self.run_queries(view, cx))
             .or_else(|| self.release_held_secret(view))
             .into_iter()

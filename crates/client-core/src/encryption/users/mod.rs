@@ -11,6 +11,7 @@
 //! | `backup_secrets.rs`, `recovery.rs`, `shared_values.rs` | the key backup's secrets, and their ways to other devices |
 //! | `invitation.rs` | the secrets of invitation keys, on their way into the key backup |
 //! | `prekeys.rs`, `root_keys.rs` | prekeys at the server, and records of the key backup |
+//! | `user_keys.rs` | user keys and invitation keys, for boxes |
 //! | `queries.rs` | queries of the application |
 
 mod backup_secrets;
@@ -29,6 +30,7 @@ mod root_keys;
 mod shared_values;
 mod strict;
 mod trust;
+mod user_keys;
 
 use std::collections::VecDeque;
 
@@ -48,6 +50,8 @@ pub(crate) use self::root_keys::Lookup;
 use self::root_keys::RootKeys;
 use self::strict::Strict;
 use self::trust::Comparisons;
+pub(crate) use self::user_keys::BoxKey;
+use self::user_keys::UserKeys;
 use super::api::{EncryptionConfig, EncryptionStatus};
 use super::stored::StoredKeys;
 use super::{Context, requests};
@@ -133,6 +137,7 @@ pub(crate) struct Users {
     /// `true` if a group's encryption does not begin past users whose clients do not encrypt, unless the writer says so.
     pub(super) waits_for_old_clients: bool,
     root_keys: RootKeys,
+    user_keys: UserKeys,
     queries: Vec<Waiting>,
     changes: VecDeque<Change>,
     moment: Moment,
@@ -160,6 +165,7 @@ impl Users {
             prekey_pool: ONE_TIME_PREKEYS_MAX,
             waits_for_old_clients: false,
             root_keys: RootKeys::restore(stored),
+            user_keys: UserKeys::restore(stored),
             queries: Vec::new(),
             changes: VecDeque::new(),
             moment: Moment::START,

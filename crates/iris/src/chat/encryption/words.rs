@@ -104,6 +104,7 @@ pub(crate) fn notice(notice: &Notice) -> Option<(&Target, String)> {
             };
             Some((with, format!("{notice}. {ways}")))
         }
+        Notice::Reach { with, .. } => Some((with, format!("Sent, but {notice}."))),
         _ => None,
     }
 }
