@@ -89,7 +89,11 @@ impl fmt::Display for Notice {
             Self::KeysChanged { changes, .. } => {
                 let mut names: Vec<&str> = changes.iter().map(|change| change.user.as_str()).collect();
                 names.dedup();
-                write!(f, "the keys of {} have changed, which is usual after a lost device", names.join(", "))
+                write!(
+                    f,
+                    "the keys of {} have changed, as they do when somebody starts over on a new device",
+                    names.join(", ")
+                )
             }
             Self::Strict { is_on: true, .. } => f.write_str(
                 "strict checks are on: this device asks before it writes to new keys or a new group",
