@@ -130,6 +130,7 @@ export class App {
     iris.on('message', (message) => arrivals.take(message));
     iris.on('member', (change) => arrivals.take(change));
     iris.on('decrypted', (message) => arrivals.replace(message));
+    iris.onNotice('repeated', (repeated) => void arrivals.takeAgain(repeated).catch((error: unknown) => this.#failed(error)));
     iris.on('stored', (outgoing) => this.#waits(outgoing));
     iris.on('queued', ({ number }) => this.chats.value.forEach((chat) => chat.markQueued(number)));
     // This page sends no best-effort messages, but another program of the same origin may.
