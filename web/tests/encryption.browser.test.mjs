@@ -286,3 +286,24 @@ test('“Waiting for this message” is replaced in its place', LIMIT, async (t)
   await nora.waitForSelector('.chat-row:has-text("for your other device")');
   assert.equal(await nora.locator('.bubble').count(), 1);
 });
+
+test('with strict checks, one question that shows the members stands before the first message in a group', LIMIT, async (t) => {
+  await giveKeys(server, 'sam');
+  const [quinn, rosa] = [await firstBrowser(t, 'quinn'), await firstBrowser(t, 'rosa')];
+  await rosa.click('[aria-label="Settings"]');
+  await rosa.getByLabel('Strict checks').click();
+  await rosa.waitForSelector('[aria-label="Encryption"] .switch:checked');
+  await createGroup(quinn, 'Board', ['rosa', 'sam']);
+  await write(quinn, 'agenda');
+  await rosa.reload();
+  await rosa.waitForSelector('.chat-row:has-text("Board")');
+  await openChat(rosa, 'Board');
+  await say(rosa, 'minutes');
+  await rosa.click('.is-wait button:text-is("Review")');
+  await rosa.waitForSelector('text=Admit all 2');
+  assert.deepEqual(await rosa.locator('[aria-label="Who will read your messages"] .member').allTextContents(), ['quinn', 'sam']);
+  await assertAccessible(rosa, 'question about the members');
+  await rosa.click('text=Admit all 2');
+  await waitForText(quinn, 'minutes');
+  await write(rosa, 'without a second question');
+});

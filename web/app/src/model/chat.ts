@@ -1,7 +1,7 @@
 /** One chat: what the list shows of it, and its timeline. */
 
 import { signal, type Signal } from '@preact/signals';
-import type { ConversationEncryption, Entry, Flags, Last, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
+import type { ConversationEncryption, Entry, Flags, KeyChange, Last, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
 import { nameSignal } from './directory.js';
 import { isUndecrypted, lastOf } from './entry.js';
 import { Timeline } from './timeline.js';
@@ -43,6 +43,8 @@ export class Chat {
   readonly encryption = signal<ConversationEncryption | undefined>(undefined);
   /** Members whose clients do not encrypt, as of this user's last message. */
   readonly cannotRead = signal<readonly string[]>([]);
+  /** The places at which a member's keys have changed. */
+  readonly keyChanges = signal<readonly KeyChange[]>([]);
   conversation: string | undefined;
   /** Where in the list a chat belongs in which nothing is said yet. */
   openedAt = 0;

@@ -51,7 +51,11 @@ export class Keys {
       changed();
       return trust === 'compared' && added.length > 0 ? this.#warn({ name: 'new_device', user }) : undefined;
     });
-    iris.on('identity_changed', ({ user }) => (changed(), this.#warn({ name: 'identity_changed', user })));
+    iris.on('identity_changed', changed);
+    iris.onNotice('keys_changed', (notice) => {
+      const chat = 'with' in notice ? app.chatWith(notice.with) : app.chatIn(notice.group);
+      chat.keyChanges.value = notice.changes;
+    });
     iris.on('alarm', ({ reason: _, ...alarm }) => (changed(), this.#warn(alarm)));
     iris.onNotice('cannot_read', (notice) => {
       const chat = 'with' in notice ? app.chatWith(notice.with) : app.chatIn(notice.group);

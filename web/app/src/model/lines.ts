@@ -20,7 +20,7 @@ interface Placed extends Line {
 /** Returns the lines of a chat, by the index of the loaded entry before which they stand. */
 export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): Map<number, Line[]> {
   const lines = new Map<number, Line[]>();
-  for (const { at, ...line } of [...plainTextLines(chat), ...warningLines(chat, warnings, me)]) {
+  for (const { at, ...line } of [...plainTextLines(chat), ...keyChangeLines(chat, me), ...warningLines(chat, warnings, me)]) {
     lines.set(at, [...(lines.get(at) ?? []), line]);
   }
   return lines;
@@ -37,6 +37,16 @@ function plainTextLines(chat: Chat): Placed[] {
   return lines;
 }
 
+/** Gives each identity reset one grey line. */
+function keyChangeLines(chat: Chat, me: string): Placed[] {
+  const { entries, atStart } = chat.timeline;
+  return chat.keyChanges.value.flatMap(({ user, at, after }): Placed[] => {
+    const later = entries.findIndex(({ seq, sent_at }) => seq > after && sent_at > at);
+    if (later === 0 && !atStart) return [];
+    return [{ at: later < 0 ? entries.length : later, text: warningText({ name: 'identity_changed', user }, me), isAlarm: false }];
+  });
+}
+
 function warningLines(chat: Chat, warnings: readonly Warning[], me: string): Placed[] {
   const { timeline } = chat;
   const { entries } = timeline;
@@ -51,7 +61,8 @@ function warningLines(chat: Chat, warnings: readonly Warning[], me: string): Pla
     });
 }
 
-function concerns({ conversation, user }: Warning, chat: Chat): boolean {
+function concerns({ name, conversation, user }: Warning, chat: Chat): boolean {
+  if (name === 'identity_changed' && chat.keyChanges.value.some((change) => change.user === user)) return false;
   if (conversation !== undefined) return conversation === chat.conversation;
   if (!chat.isGroup) return chat.user === user;
   return chat.members.value?.some((member) => member.user === user) || chat.timeline.entries.some((entry) => authorOf(entry) === user);

@@ -11,6 +11,7 @@ const REPEAT_MS = 3_600_000;
 const NAMED_MAX = 3;
 
 export interface Warning extends Omit<Alarm, 'name' | 'reason'> {
+  /** Only release 0.2 has stored `identity_changed`. */
   name: Alarm['name'] | 'identity_changed' | 'new_device';
   /** By this device's clock. */
   at: number;
@@ -35,7 +36,7 @@ export function warningText({ name, user }: Pick<Warning, 'name' | 'user'>, me: 
   const whose = isMe ? 'your' : `${who}’s`;
   switch (name) {
     case 'identity_changed':
-      return `${isMe ? 'Your' : whose} keys have changed. That happens when somebody starts over, for example after a forgotten password.`;
+      return `${isMe ? 'Your' : whose} keys have changed. That happens when somebody starts over, for example after a forgotten password. You do not have to do anything.`;
     case 'new_device':
       return `${who} has added a device.`;
     case 'device_list_forked':

@@ -124,6 +124,7 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
           set={(on) => void app.keys.change(() => encryption.allowPlain(chat.with, on))}
         />
       )}
+      <Unconfirmed app={app} chat={chat} users={unconfirmed} />
       {chat.isGroup && changedUsers(app, chat).map((user) => (
         <section key={user} aria-label={`Is this still ${displayName(user)}?`}>
           <h3>Is this still {displayName(user)}?</h3>
@@ -141,13 +142,7 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
           <p class="hint">Not set up for encrypted messages: {namesOf(without_keys)}. Ask them to sign in to Iris, or to update it.</p>
         </section>
       )}
-      <Admissions app={app} chat={chat} title="Not admitted" users={not_admitted}>
-        The server lists these people as members, but no member has let them in, so they cannot read this chat. Admit only those who belong here.
-      </Admissions>
-      <Admissions app={app} chat={chat} title="Unconfirmed" users={unconfirmed}>
-        This browser cannot verify that they belong to the group, so your messages wait. Admit only people who belong here: they and all whom they
-        have let in will read what you write.
-      </Admissions>
+      <NotAdmitted app={app} chat={chat} users={not_admitted} />
     </>
   );
 }
@@ -158,13 +153,37 @@ function changedUsers(app: App, chat: Chat): string[] {
   return [...new Set(waits.flatMap((wait) => (wait?.name === 'identity_changed' && wait.user ? [wait.user] : [])))];
 }
 
-/** Users who need this user's admission, with the reason. */
-function Admissions({ app, chat, title, users, children }: Props & { title: string; users: string[]; children: string }) {
+/** The one question that holds a group's messages: all readers, and one button for them. */
+function Unconfirmed({ app, chat, users }: Props & { users: string[] }) {
+  const [first] = users;
+  if (first === undefined) return null;
+  return (
+    <section aria-label="Who will read your messages">
+      <h3>Who will read your messages</h3>
+      <p class="hint">Your messages here wait until you admit these people. If somebody does not belong here, do not write, and ask whoever leads the group.</p>
+      <ul>
+        {users.map((user) => (
+          <li key={user} class="member">
+            <span class="member-name">
+              <PersonName user={user} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      <button type="button" class="button" onClick={() => void app.keys.change(() => app.iris.encryption.admit(chat.group ?? '', first), 'Admitted')}>
+        {users.length === 1 ? `Admit ${displayName(first)}` : `Admit all ${users.length}`}
+      </button>
+    </section>
+  );
+}
+
+/** Users whom only the server lists as members. */
+function NotAdmitted({ app, chat, users }: Props & { users: string[] }) {
   if (users.length === 0) return null;
   return (
-    <section aria-label={title}>
-      <h3>{title}</h3>
-      <p class="hint">{children}</p>
+    <section aria-label="Not admitted">
+      <h3>Not admitted</h3>
+      <p class="hint">The server lists these people as members, but no member has let them in, so they cannot read this chat. Admit only those who belong here.</p>
       <ul>
         {users.map((user) => (
           <li key={user} class="member">

@@ -109,6 +109,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
           </label>
         </section>
       )}
+      {app.keys.isReady.value && <StrictChecks app={app} />}
       {app.session.isAccount && <Credentials user={app.user} />}
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
         <Icon name="devices" /> Devices
@@ -131,6 +132,25 @@ function Settings({ app, close }: { app: App; close: () => void }) {
         <Icon name="leave" /> Sign out of this browser
       </button>
     </SidePanel>
+  );
+}
+
+function StrictChecks({ app }: { app: App }) {
+  const [isOn, setOn] = useState<boolean>();
+  const { encryption } = app.iris;
+  const read = async () => setOn(await encryption.isStrict());
+  useEffect(() => void app.run(read), []);
+  return (
+    <section aria-label="Encryption">
+      <h3>Encryption</h3>
+      <Switch
+        label="Strict checks"
+        hint="For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in."
+        on={isOn ?? false}
+        disabled={isOn === undefined}
+        set={(on) => void app.keys.change(() => encryption.setStrict(on).then(read))}
+      />
+    </section>
   );
 }
 

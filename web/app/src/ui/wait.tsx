@@ -54,6 +54,6 @@ function reasonOf(chat: Chat, { name, user = '', old_server }: SendWaits): strin
     case 'not_admitted':
       return 'Not sent yet: a member of this group has to admit you. Ask one to open the lock at the top of this chat.';
     case 'unconfirmed':
-      return 'Not sent yet. Before your first message here, check who will read it.';
+      return 'Not sent yet: first check who will read it.';
   }
 }
