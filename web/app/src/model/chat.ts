@@ -89,6 +89,11 @@ export class Chat {
     return entry.seq < (this.encryption.value?.encrypted_from ?? Number.POSITIVE_INFINITY);
   }
 
+  /** The members who have never signed in, and whom messages reach by the key of their invitation. */
+  get awaited(): string[] {
+    return this.encryption.value?.first_keys?.map(({ user }) => user) ?? [];
+  }
+
   /** Those of {@link cannotRead} who still have no keys. */
   get shutOut(): string[] {
     return this.cannotRead.value.filter((user) => this.encryption.value?.without_keys.includes(user));

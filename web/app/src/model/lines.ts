@@ -2,7 +2,7 @@
 
 import type { Chat } from './chat.js';
 import { authorOf } from './entry.js';
-import { cannotReadText, isAlarm, type Warning, warningText } from './warnings.js';
+import { cannotReadText, firstKeysText, isAlarm, type Warning, warningText, withoutKeysText } from './warnings.js';
 
 /** A line between two messages. */
 export interface Line {
@@ -20,7 +20,7 @@ interface Placed extends Line {
 /** Returns the lines of a chat, by the index of the loaded entry before which they stand. */
 export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): Map<number, Line[]> {
   const lines = new Map<number, Line[]>();
-  for (const { at, ...line } of [...plainTextLines(chat), ...keyChangeLines(chat, me), ...warningLines(chat, warnings, me)]) {
+  for (const { at, ...line } of [...plainTextLines(chat), ...absenceLines(chat, me), ...keyChangeLines(chat, me), ...warningLines(chat, warnings, me)]) {
     lines.set(at, [...(lines.get(at) ?? []), line]);
   }
   return lines;
@@ -45,6 +45,27 @@ function keyChangeLines(chat: Chat, me: string): Placed[] {
     if (later === 0 && !atStart) return [];
     return [{ at: later < 0 ? entries.length : later, text: warningText({ name: 'identity_changed', user }, me), isAlarm: false }];
   });
+}
+
+/** Tells a writer of the members who have never signed in, or cannot read for another reason. */
+function absenceLines(chat: Chat, me: string): Placed[] {
+  const { awaited, isEncrypted, shutOut } = chat;
+  const withoutKeys = isEncrypted ? (chat.encryption.value?.without_keys ?? []) : [];
+  const unreached = withoutKeys.filter((user) => !awaited.includes(user) && !shutOut.includes(user));
+  return [...aboveFirstMessageTo(chat, me, awaited, firstKeysText), ...aboveFirstMessageTo(chat, me, unreached, withoutKeysText)];
+}
+
+/**
+ * Puts one line above the user's first message since the last of `users` was added. An empty direct chat has it from the start.
+ * Those who only read a group find the same words behind the lock.
+ */
+function aboveFirstMessageTo(chat: Chat, me: string, users: readonly string[], text: (users: readonly string[]) => string): Placed[] {
+  if (users.length === 0) return [];
+  const { entries } = chat.timeline;
+  const added = entries.findLastIndex((entry) => 'change' in entry && users.includes(entry.user));
+  const own = entries.findIndex((entry, at) => at > added && !('change' in entry) && entry.from === me);
+  if (own < 0 && chat.isGroup) return [];
+  return [{ at: own < 0 ? entries.length : own, text: text(users), isAlarm: false }];
 }
 
 function warningLines(chat: Chat, warnings: readonly Warning[], me: string): Placed[] {

@@ -62,6 +62,17 @@ export function cannotReadText(users: readonly string[]): string {
   return `${namesOf(users)} cannot read encrypted messages until they update Iris or turn encryption on.`;
 }
 
+/** The server can lie about who holds an invitation's key, so links and keys that it holds get the same words. */
+export function firstKeysText(users: readonly string[]): string {
+  const verb = users.length === 1 ? 'has' : 'have';
+  return `${namesOf(users)} ${verb} not signed in yet, and will find your messages here. Until their first sign-in, whoever has invited them or runs the server may be able to read this.`;
+}
+
+export function withoutKeysText(users: readonly string[]): string {
+  const verb = users.length === 1 ? 'is' : 'are';
+  return `${namesOf(users)} ${verb} not set up for encrypted messages. They get yours once they have signed in or updated Iris, and you are online.`;
+}
+
 /** Returns display names as a part of a sentence: “Ann, Bob, Cem and 4 others”. */
 export function namesOf(users: readonly string[]): string {
   const named = users.length > NAMED_MAX + 1 ? users.slice(0, NAMED_MAX) : users;

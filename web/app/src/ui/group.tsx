@@ -122,6 +122,7 @@ function noteOf(chat: Chat, user: string): string | undefined {
   const state = chat.encryption.value;
   if (state?.allows_plain) return undefined;
   if (state?.not_admitted.includes(user)) return 'Not admitted, so cannot read';
+  if (chat.awaited.includes(user)) return 'Invited, not here yet';
   return state?.without_keys.includes(user) ? 'Cannot read yet' : undefined;
 }
 

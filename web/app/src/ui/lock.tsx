@@ -6,7 +6,7 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { explain } from '../model/errors.js';
-import { cannotReadText, namesOf } from '../model/warnings.js';
+import { cannotReadText, firstKeysText, withoutKeysText } from '../model/warnings.js';
 import { Icon } from './icons.js';
 import { Limits } from './limits.js';
 import { PersonName } from './names.js';
@@ -54,7 +54,7 @@ function obstacleOf(app: App, chat: Chat): string | undefined {
 export function Lock({ app, chat }: Props) {
   const state = chat.encryption.value;
   // In an encrypted chat in which everybody has keys, a further message changes nothing.
-  const isSettled = state !== undefined && state.encrypted_from !== null && state.without_keys.length === 0;
+  const isSettled = state !== undefined && state.encrypted_from !== null && state.without_keys.length === 0 && chat.awaited.length === 0;
   const causes = [chat, app.keys.changed.value, app.state.value.status === 'live', isSettled ? 0 : chat.lastSeq.value];
   useEffect(() => void app.keys.readConversation(chat), causes);
   const { icon, title } = protectionOf(app, chat);
@@ -114,6 +114,7 @@ function Details({ app, chat }: Props) {
 function Exceptions({ app, chat, state }: Props & { state: ConversationEncryption }) {
   const { undecrypted, without_keys, not_admitted, unconfirmed } = state;
   const { encryption } = app.iris;
+  const unreached = without_keys.filter((user) => !chat.awaited.includes(user));
   return (
     <>
       {app.keys.offersPlainText(chat) && (
@@ -136,10 +137,16 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
           {undecrypted === 1 ? 'One message is' : `${undecrypted} messages are`} not shown yet. That changes by itself when the sender is next online.
         </p>
       )}
-      {without_keys.length > 0 && (
+      {chat.awaited.length > 0 && (
+        <section aria-label="Invited, not here yet">
+          <h3>Invited, not here yet</h3>
+          <p class="hint">{firstKeysText(chat.awaited)}</p>
+        </section>
+      )}
+      {unreached.length > 0 && (
         <section aria-label="Cannot read yet">
           <h3>Cannot read yet</h3>
-          <p class="hint">Not set up for encrypted messages: {namesOf(without_keys)}. Ask them to sign in to Iris, or to update it.</p>
+          <p class="hint">{withoutKeysText(unreached)}</p>
         </section>
       )}
       <NotAdmitted app={app} chat={chat} users={not_admitted} />
