@@ -270,7 +270,7 @@ test('a member whom nobody has let in raises an alarm and is admitted, and a los
   await olga.waitForSelector('.is-alarm');
 });
 
-test('“Waiting for this message” is replaced in its place', LIMIT, async (t) => {
+test('a new browser reads a message whose author has gone, and that no device of its user has received', LIMIT, async (t) => {
   await giveKeys(server, 'nora');
   const profile = await browser.profile();
   t.after(() => profile.close());
@@ -279,11 +279,8 @@ test('“Waiting for this message” is replaced in its place', LIMIT, async (t)
   await write(max, 'for your other device');
   await max.close();
   const nora = await visit(t, link(server.origin, 'nora', await server.token('nora'), recoveryKey('nora')));
-  await nora.click('.chat-row:has-text("Waiting for this message")');
-  await waitForText(nora, 'Waiting for this message');
-  await browser.open(profile, server, 'max');
+  await nora.click('.chat-row:has-text("for your other device")');
   await nora.waitForSelector('[data-seq="1"]:has-text("for your other device")');
-  await nora.waitForSelector('.chat-row:has-text("for your other device")');
   assert.equal(await nora.locator('.bubble').count(), 1);
 });
 

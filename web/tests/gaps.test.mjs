@@ -158,10 +158,11 @@ async function appOf(server) {
       return [{ with: 'bob', conversation: 'c', seq, read: seq, unread: 0, last: { from, sent_at, text }, ...flags }];
     },
     outbox: nothing,
+    losses: async () => ({ lost: [], brought_back: [] }),
     replaceFormerDevices: nothing,
     presence: { watch: nothing },
   };
-  const profile = { listen: () => undefined, preferences: async () => ({}), marks: nothing, drafts: nothing, warnings: nothing };
+  const profile = { listen: () => undefined, preferences: async () => ({}), marks: nothing, drafts: nothing, warnings: nothing, invitationKey: async () => undefined };
   const listen = () => undefined;
   Object.assign(globalThis, {
     addEventListener: listen,
