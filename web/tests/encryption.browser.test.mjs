@@ -116,7 +116,6 @@ test('a new browser reads the history after one approval, and signing out takes 
   await phone.tap('.chat-row:has-text("answered long ago")');
   await waitForText(phone, 'answered');
   assert.deepEqual(await texts(phone), ['asked long ago', 'answered long ago']);
-  await dora.waitForSelector('[aria-label="Offer of a recovery key"]');
   await write(phone, 'from the phone');
   await waitForText(dora, 'from the phone');
   await phone.tap(LOCK);

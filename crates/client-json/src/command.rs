@@ -1,6 +1,6 @@
 //! Commands of an application: one JSON object for each.
 
-use iris_client_core::{EncryptionQuery, MessageNumber, Query, replace_lone_surrogates};
+use iris_client_core::{EncryptionQuery, MessageNumber, Query, RecoveryKey, replace_lone_surrogates};
 use iris_types::message::{Body, InvalidBody, MessageId};
 use iris_types::request::{MarkRead, Request, SetFlags};
 use iris_types::{ConversationId, Durability, Flags, Seq, Target, UserId};
@@ -80,6 +80,11 @@ pub enum Command {
     About(Place, About),
     /// Turns the strict behaviour on or off, or with `None` asks for it.
     Strict(Option<bool>),
+    /// Makes `key` the recovery key, in place of the `current` one.
+    InstallRecoveryKey {
+        key: RecoveryKey,
+        current: Option<RecoveryKey>,
+    },
     /// Reads the presence of `users`. If `watch` is set, also reports each later change. `group` optionally names a
     /// group that they share with this user, which makes them contacts.
     Presence {

@@ -50,6 +50,7 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
             Ok(core.send(NewMessage { to, body, id, reference, durability }, now)?.0)
         }
         Command::Ask(query) => Ok(core.ask(query)?.0),
+        Command::InstallRecoveryKey { key, current } => Ok(core.install_recovery_key(key, current)?.0),
         Command::About(place, about) => {
             let target = match place {
                 Place::Target(target) => target,

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use iris_client_core::{
     ClientCore, ClientEvent, EncryptionEvent, MessageNumber, NewMessage, Notice, Output, Query, QueryError,
-    QueryNumber, Recognised, SendError, StoreOperation, StoreToken, WaitReason,
+    QueryNumber, Recognised, RecoveryKey, SendError, StoreOperation, StoreToken, WaitReason,
 };
 use iris_types::limits::{ENTROPY_INTERVAL_MS, SLEEP_CHECK_INTERVAL_MS};
 use iris_types::{ConversationId, Monotonic, Target};
@@ -45,6 +45,11 @@ pub(crate) enum Command {
     },
     Strict {
         is_on: Option<bool>,
+        reply: QueryReply,
+    },
+    InstallRecoveryKey {
+        key: RecoveryKey,
+        current: Option<RecoveryKey>,
         reply: QueryReply,
     },
     Typing {
@@ -269,6 +274,9 @@ impl Driver {
                     Some(is_on) => self.core.set_strict(is_on),
                     None => self.core.ask_strict(),
                 });
+            }
+            Some(Command::InstallRecoveryKey { key, current, reply }) => {
+                let _ = reply.send(self.core.install_recovery_key(key, current));
             }
             Some(Command::Typing { target, on }) => self.core.typing(&target, on, self.clock.now()),
             Some(Command::Target { conversation, reply }) => {

@@ -53,6 +53,7 @@ function Page({ app }: { app: App }) {
   if (!hasNoStorage && (status === 'stopped' || ended !== '' || (code === 'token_expired' && !isAccount))) {
     return <Stopped session={app.session} code={code} profile={app.profile} />;
   }
+  if (app.recovery.isOpening.value && !reason && !hasNoStorage) return <Loading />;
   const keys = app.keys.status.value;
   if (!hasNoStorage && (keys?.status === 'waiting_for_approval' || keys?.status === 'removed')) return <NotApproved app={app} status={keys} />;
   return (

@@ -178,6 +178,14 @@ export class Encryption {
     return (await this.#ask('recovery_key', 'recovery_create', { current })).key;
   }
 
+  /**
+   * Does the same with a random `key` that the application has stored before. Returns that key, or the one that an
+   * interrupted earlier call has installed.
+   */
+  async installRecoveryKey(key: string, current?: string): Promise<string> {
+    return (await this.#ask('recovery_key', 'recovery_create', { key, current })).key;
+  }
+
   /** Approves this device with the recovery key. */
   recover(key: string): Promise<void> {
     return this.#change('recover', { key });

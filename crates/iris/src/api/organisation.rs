@@ -1,5 +1,6 @@
 //! The organisation's settings, as far as they concern the HTTP API itself.
 
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, PoisonError};
 
 use iris_protocol::http::ApiResponse;
@@ -19,6 +20,7 @@ pub(crate) struct Api(pub(super) Arc<Service>);
 
 impl Api {
     pub(crate) fn apply(&self, settings: &Settings) {
+        self.0.allows_password_recovery.store(settings.allows_password_recovery(), Ordering::Relaxed);
         self.0.limits.set_login_limits(settings.limits(self.0.configured).admission());
         *self.0.organisation.lock().unwrap_or_else(PoisonError::into_inner) =
             settings.name().map(str::to_owned);

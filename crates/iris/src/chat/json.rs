@@ -180,6 +180,12 @@ impl Script {
                 self.writer.done(reference.as_ref())?;
             }
             Ok(Command::Ask(question)) => self.ask(question, reference).await?,
+            Ok(Command::InstallRecoveryKey { key, current }) => {
+                match self.client.install_recovery_key(key, current).await {
+                    Ok(number) => self.writer.expect(number, reference),
+                    Err(error) => self.refused(error, reference)?,
+                }
+            }
             Ok(Command::About(Place::Target(target), about)) => {
                 self.carry_out(target, about, reference).await?;
             }

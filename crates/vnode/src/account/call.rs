@@ -11,6 +11,7 @@ use super::directory::DirectoryEntry;
 use super::groups::{GroupCursor, GroupOverview};
 use super::notifications::{Audience, NotificationCall, TestResult};
 use super::organisation::Setting;
+use super::recovery::{Recovery, RecoveryChange};
 use super::role::Role;
 use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
 use super::summary::Summary;
@@ -74,6 +75,12 @@ pub enum AccountCall {
     Reauthenticate { secret: SecretHash, credentials_at: Timestamp, challenge: Option<Timestamp> },
     /// Changes the credentials for the fresh session with this secret.
     ChangeCredentials { secret: SecretHash, change: CredentialChange },
+    /// Replaces the hash of a password, which the edge has just checked, by that of its sign-in secret.
+    ConvertPassword { from: PasswordHash, to: PasswordHash },
+    /// Reads the wraps, so that the edge can return that of a credential which it has checked.
+    ReadRecovery,
+    /// Changes the wraps for the fresh session with this secret.
+    ChangeRecovery { secret: SecretHash, change: RecoveryChange },
     /// Creates an account with an invitation link, unless the name has ever had an account, a device or a message.
     Create { name: DisplayName, role: Role, link: SecretHash, maker: Option<LinkMaker> },
     /// Checks that a link which this user has made at `access_at` may still open an account that has `role`.
@@ -119,6 +126,11 @@ pub enum AccountCall {
 pub enum CredentialChange {
     /// Sets or replaces the password, and ends all other sessions.
     SetPassword(PasswordHash),
+    /// Does the same with the hash of a sign-in secret. The password's wrap is replaced by `wrap`, which may be empty.
+    SetDerivedPassword {
+        hash: PasswordHash,
+        wrap: Bytes,
+    },
     AddPasskey(Passkey),
     /// Removes the passkey with this id, unless it is the only credential.
     RemovePasskey(Bytes),
@@ -183,6 +195,8 @@ pub enum AccountAnswer {
         access_at: Timestamp,
     },
     Summary(Summary),
+    /// The wraps. There are none for a user without an account.
+    Recovery(Recovery),
     /// Groups of which the user is a member or to which the user is invited. `next` continues the list.
     Groups {
         groups: Vec<ConversationId>,
@@ -253,6 +267,13 @@ impl AccountCall {
         match self {
             Self::OnBehalf { call, .. } => call.format(),
             Self::SetInvitationKey { .. } | Self::ExtendLink { .. } => Format::INVITATION_KEYS,
+            Self::ConvertPassword { .. }
+            | Self::ReadRecovery
+            | Self::ChangeRecovery { .. }
+            | Self::UseLink { credential: Credential::DerivedPassword(_), .. }
+            | Self::ChangeCredentials { change: CredentialChange::SetDerivedPassword { .. }, .. } => {
+                Format::WRAPS
+            }
             _ => Format::FIRST,
         }
     }

@@ -6,6 +6,7 @@
 mod credentials;
 mod invitation;
 mod notifications;
+mod recovery;
 mod roles;
 
 use iris_types::limits::{
@@ -98,6 +99,9 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         AccountCall::ChangeCredentials { secret, change } => {
             deciding.change_credentials(secret, change).map(done)
         }
+        AccountCall::ConvertPassword { from, to } => deciding.convert_password(from, to).map(done),
+        AccountCall::ReadRecovery => Ok(deciding.recovery()),
+        AccountCall::ChangeRecovery { secret, change } => deciding.change_recovery(secret, change),
         AccountCall::Create { name, role, link, maker } => {
             deciding.create(name, role, link, maker, was_known).map(done)
         }
@@ -231,7 +235,10 @@ impl Deciding<'_> {
         self.end_sessions(|other| other.secret != session.secret);
         let account = self.active_account()?;
         let at = account.next_change(now);
-        (account.link, account.credentials, account.credentials_at) = (None, vec![credential], at);
+        (account.link, account.credentials_at) = (None, at);
+        // No wrap stays, even if the passkey is one that the account has.
+        account.recovery.wraps.clear();
+        account.set_credentials(vec![credential]);
         self.report(at, Revoked::Credentials);
         self.store_account();
         self.grant(&session)

@@ -9,6 +9,7 @@ use iris_types::limits::{
 };
 use iris_types::{DeviceId, Timestamp, UserId};
 
+use super::recovery::Recovery;
 use super::role::Role;
 
 /// A user's account.
@@ -40,6 +41,7 @@ pub struct Account {
     pub role: Role,
     /// Date at which `role` was set, 0 if it never was.
     pub role_at: Timestamp,
+    pub recovery: Recovery,
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
@@ -78,7 +80,10 @@ pub struct LinkMaker {
 /// The stored part of an authentication method.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Credential {
+    /// The hash of the password itself, as format 1 has it.
     Password(PasswordHash),
+    /// The hash of the sign-in secret that is derived from the password.
+    DerivedPassword(PasswordHash),
     Passkey(Passkey),
 }
 
@@ -142,6 +147,13 @@ pub struct Subscription {
     pub hides_names: bool,
 }
 
+impl Credential {
+    #[must_use]
+    pub const fn is_derived_password(&self) -> bool {
+        matches!(self, Self::DerivedPassword(_))
+    }
+}
+
 impl Session {
     /// Returns for how long the session is still fresh: it needs no re-authentication during that time.
     #[must_use]
@@ -172,12 +184,14 @@ impl Account {
             sessions: Vec::new(),
             role: Role::Standard,
             role_at: Timestamp(0),
+            recovery: Recovery::default(),
         }
     }
 
     /// Removes link, credentials, sessions and role, so that the user needs a new link.
     pub fn withdraw_access(&mut self) {
-        (self.link, self.credentials, self.sessions) = (None, Vec::new(), Vec::new());
+        (self.link, self.sessions) = (None, Vec::new());
+        self.set_credentials(Vec::new());
         self.role = Role::Standard;
     }
 
@@ -211,7 +225,7 @@ impl Account {
         size_of::<Self>()
             + self.name.0.len()
             + self.invitation.as_ref().map_or(0, Bytes::len)
-            + self.credentials.len() * 256
+            + (self.credentials.len() + self.recovery.wraps.len()) * 256
             + self.sessions.len() * 128
             + subscribed
     }

@@ -319,6 +319,7 @@ fn stored_layouts_are_unchanged() {
         (Format::FIRST, "group_", group_events()),
         (Format::FIRST, "key_log_", crate::key_log::sample_events()),
         (Format::FIRST, "user_keys_", crate::user_keys::sample_events()),
+        (Format::WRAPS, "wraps_", crate::accounts::recovery::sample_events()),
         (Format::AUTHOR_IDS, "author_ids_", crate::message_ids::sample_events()),
         (Format::INVITATION_KEYS, "invitation_", invitation_events()),
     ];

@@ -106,7 +106,7 @@ async function open() {
 followTheme();
 addEventListener('hashchange', () => {
   // A change that waits for the password belongs to the page that was left.
-  question.value?.answer(false);
+  question.value?.answer('closed');
   place.value = location.hash;
   document.querySelector('main')?.scrollTo(0, 0);
 });

@@ -10,6 +10,7 @@ import { Avatar } from '../ui/parts.js';
 import { canSendAgain, replaceLink, sendAgain, type Link } from './invitations.js';
 import { Loaded, useAnswer } from './loading.js';
 import { Confirm, Heading, LinkField, WorkButton, copy, type Confirmation } from './parts.js';
+import { aboutRecovery, aboutRecoveryLink } from './recovery.js';
 import { addressOf, ask, me, type User } from './server.js';
 import { Tags, aboutPresence } from './users.js';
 import { ROLES, ago, count, dateAndTime, duration } from './words.js';
@@ -96,6 +97,7 @@ function Card({ account }: { account: Account }) {
           {methods.length > 0 ? `Signs in with ${methods.join(' or ')}.` : 'Has not chosen a password or passkey yet.'}
           {link_expires_at !== null && ` A link is open until ${dateAndTime(link_expires_at)}.`}
         </p>
+        {aboutRecovery(account) !== '' && <p>{aboutRecovery(account)}</p>}
         <a class="link" href={`#audit/${user}`}>
           Changes of this account
         </a>
@@ -160,7 +162,7 @@ function Access(props: Context & { makeLink: MakeLink }) {
   const recover = () =>
     confirm({
       title: `Make a link for ${name}?`,
-      text: `Whoever has the link gets this account and all its messages. Using it replaces the password and the passkeys, and signs out all devices.`,
+      text: aboutRecoveryLink(account),
       verb: 'Make the link',
       isHarmless: true,
       work: () => makeLink(() => ask<Link>('recover', { target: account.user })),

@@ -3,17 +3,22 @@
 import { signal } from '@preact/signals';
 import { ApiError, post, type Granted } from './api.js';
 import { newDevice, type Profile, type Session } from './profile.js';
+import type { Proved } from './proofs.js';
 import { chooseUser } from './signin.js';
 
-/** Signs in with a proof: a link, a password or a passkey. A user who was here before keeps the device and its messages. */
-export async function signInWith(profile: Profile, user: string, method: string, proof: object): Promise<Session> {
+/**
+ * Signs in with a proof: a link, a password or a passkey. A user who was here before keeps the device and its messages.
+ * `proved` gets the wrap of the password or passkey.
+ */
+export async function signInWith(profile: Profile, user: string, method: string, proof: object, proved: Proved = {}): Promise<Session> {
   const former = (await profile.session(user)) ?? (await profile.session(user.toLowerCase()));
-  const ask = (device: string) => post<Granted>(`sign-in/${method}`, { user, device, ...proof });
+  const ask = (device: string) => post<Granted & Proved>(`sign-in/${method}`, { user, device, ...proof });
   const granted = await ask(former?.isAccount ? former.device : newDevice()).catch(async (error: unknown) => {
     if (!former || !(error instanceof ApiError) || error.code !== 'device_revoked') throw error;
     await profile.signOut(former);
     return ask(newDevice());
   });
+  proved.wrap = granted.wrap;
   chooseUser(granted.user);
   return profile.signInToAccount(granted.user, granted.device);
 }

@@ -19,6 +19,7 @@ import { Pages } from './pages.js';
 import { Previews } from './previews.js';
 import { UnknownLayout, type Change, type ChatMarks, type Preferences, type Profile, type Session } from './profile.js';
 import { lookAtMarks } from './receipts.js';
+import { Recovery } from './recovery.js';
 import { forgetUser, type LinkKey } from './signin.js';
 import { announce, say } from './voice.js';
 
@@ -26,7 +27,7 @@ import { announce, say } from './voice.js';
 const WATCHED_MAX = 64;
 
 export type Panel = 'none' | 'info' | 'settings' | 'devices' | 'encryption';
-export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'addDevice' | 'approve' | 'recoveryKey' | 'resetIdentity' | 'turnOnEncryption';
+export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'addDevice' | 'approve' | 'recoveryKey' | 'replaceRecoveryKey' | 'resetIdentity' | 'turnOnEncryption';
 /** What is open in a chat. */
 export type Tool = 'none' | 'emoji' | 'find';
 
@@ -54,6 +55,7 @@ export class App {
 
   readonly pages: Pages;
   readonly keys: Keys;
+  readonly recovery: Recovery;
   readonly #previews: Previews;
   readonly #memory: Memory;
   #watched: string | undefined;
@@ -70,6 +72,7 @@ export class App {
     linkKey: string | undefined,
   ) {
     this.keys = new Keys(this, linkKey);
+    this.recovery = new Recovery(this);
     this.#previews = new Previews(iris);
     this.#memory = new Memory(profile, session.user);
     this.pages = new Pages(iris, (error) => this.#failed(error));
@@ -99,6 +102,7 @@ export class App {
     const app = new App(iris, session, profile, tokens, recovery?.isFirstSignIn ? undefined : recovery?.key);
     profile.listen((change) => app.#heard(change));
     app.preferences.value = await profile.preferences(user);
+    app.recovery.start();
     const [marks, drafts] = await Promise.all([profile.marks(user), profile.drafts(user)]);
     app.#recall(marks, drafts);
     await app.#listen();

@@ -8,8 +8,6 @@ import { claimsOf } from './signin.js';
 import { announce, say } from './voice.js';
 import { isAlarm, withWarning, warningText, type Warning } from './warnings.js';
 
-/** Age of a device from which a recovery key is offered. At the start it would only keep people from writing. */
-const RECOVERY_OFFER_MS = 86_400_000;
 /** Milliseconds that signing out waits for this device to leave the device list. */
 const REMOVAL_MS_MAX = 10_000;
 
@@ -98,13 +96,6 @@ export class Keys {
     if (before === undefined) void this.#readWaits();
     if (encryption.status === 'waiting_for_approval') this.#useLinkKey();
     return encryption.status === 'ready' && (before === 'waiting_for_approval' || before === 'removed');
-  }
-
-  /** A recovery key is worth the trouble now: there is a second device, or this one has been used for a day. */
-  get wantsRecoveryKey(): boolean {
-    const own = this.devices.value?.find(({ current }) => current)?.session;
-    const isOld = own ? Date.now() - own.registered_at > RECOVERY_OFFER_MS : false;
-    return this.isReady.value && !this.hasRecoveryKey.value && (this.hasOthers.value || isOld);
   }
 
   /** No other device is known that could approve a new one. */

@@ -15,6 +15,8 @@ export interface LinkOwner {
   user: string;
   name: string;
   recovery: boolean;
+  /** The things that bring the messages back. Null if the server cannot know. */
+  ways_back: ('password' | 'passkey' | 'written_key')[] | null;
 }
 
 /** Returns `true` if the address has a link to an account. */

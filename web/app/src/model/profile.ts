@@ -30,8 +30,12 @@ export interface Preferences {
   hideNames?: boolean;
   /** The person has said yes or no to notifications, and is not asked again. */
   wasAsked?: boolean;
-  /** The person has declined the offer of a recovery key. */
-  wasOfferedRecoveryKey?: boolean;
+  /** Time at which the person has put off the notice that nothing brings the messages back. */
+  recoveryPostponedAt?: number;
+  /** The recovery key was never shown. A server that knows nothing of it was restored from a backup. */
+  hasUnwrittenKey?: boolean;
+  /** The ids of passkeys that have given this browser no wrapping key. */
+  plainPasskeys?: string[];
   /** False for somebody who came from release 0.1, until they turn encryption on. Without it the SDK decides. */
   encrypts?: boolean;
   /** The person has declined the offer to turn encryption on. */

@@ -1,12 +1,12 @@
 /** The pages on which people sign in: with a link for the first time, and later with a passkey or a password. */
 
 import { useEffect, useState } from 'preact/hooks';
-import { signInWith } from '../model/account.js';
 import { ApiError, post, sentenceOf } from '../model/api.js';
+import { joinWithPasskey, joinWithPassword, signInWithPasskey, signInWithPassword } from '../model/credentials.js';
 import { dropAccountLink, isKeyDamaged, readLink, type LinkOwner } from '../model/link.js';
-import { createPasskey, hasPasskeys, signWithPasskey } from '../model/passkeys.js';
+import { hasPasskeys } from '../model/passkeys.js';
 import type { Profile, Session } from '../model/profile.js';
-import { Form, useAttempts } from './forms.js';
+import { Form, Problem, useAttempts } from './forms.js';
 import { Logo } from './icons.js';
 
 interface Props {
@@ -26,15 +26,12 @@ export function useOrganisation(): string | null {
 /** `user` is filled in if it is known who was here. */
 export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: string }) {
   const attempts = useAttempts();
-  const withPasskey = async () => {
-    const { user: owner, passkey } = await signWithPasskey();
-    return signInWith(profile, owner, 'passkey', { passkey }).then(signedIn);
-  };
+  const withPasskey = () => signInWithPasskey(profile).then(signedIn);
   return (
     <Form
       class="screen-form"
       attempts={attempts}
-      submit={(value) => signInWith(profile, value('user').trim(), 'password', { password: value('password') }).then(signedIn)}
+      submit={(value) => signInWithPassword(profile, value('user').trim(), value('password')).then(signedIn)}
     >
       {hasPasskeys() && (
         <button type="button" class="button" onClick={() => attempts.attempt(withPasskey)}>
@@ -108,11 +105,33 @@ function Unopened({ error, again }: { error: ApiError; again: () => void }) {
   );
 }
 
+/** Says what a recovery link does to the history, before it ends the credentials that could still open it. */
+function EarlierMessages({ owner, profile, signedIn }: Props & { owner: LinkOwner }) {
+  const { attempt, problem } = useAttempts();
+  const ways = owner.ways_back ?? [];
+  return (
+    <>
+      <p>
+        <strong>This link does not bring back your earlier messages.</strong> If you still have a device on which you have read them, open the link
+        there, or sign in there next. {ways.includes('written_key') && 'Your recovery key brings them back too. '}
+        Otherwise they are gone for good.
+      </p>
+      {ways.includes('passkey') && hasPasskeys() && (
+        <>
+          <button type="button" class="button button-quiet" onClick={() => attempt(() => signInWithPasskey(profile).then(signedIn))}>
+            I still have my passkey: keep my messages
+          </button>
+          <Problem text={problem} />
+        </>
+      )}
+    </>
+  );
+}
+
 function Choice({ link, owner, profile, signedIn }: Props & { link: string; owner: LinkOwner }) {
   const { user, name, recovery } = owner;
   const attempts = useAttempts();
   const organisation = useOrganisation();
-  const use = (proof: object) => signInWith(profile, user, 'link', { link, ...proof }).then(signedIn);
   return (
     <>
       <h1>{recovery ? `Welcome back, ${name}` : `Welcome, ${name}`}</h1>
@@ -121,13 +140,14 @@ function Choice({ link, owner, profile, signedIn }: Props & { link: string; owne
           ? 'Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.'
           : `Choose how you sign in${organisation === null ? '' : ` to ${organisation}`}. You then stay signed in on this device.`}
       </p>
-      <Form class="screen-form" attempts={attempts} submit={(value) => use({ password: value('password') })}>
+      {recovery && <EarlierMessages owner={owner} profile={profile} signedIn={signedIn} />}
+      <Form class="screen-form" attempts={attempts} submit={(value) => joinWithPassword(profile, user, link, value('password')).then(signedIn)}>
         {hasPasskeys() && (
           <>
-            <button type="button" class="button" onClick={() => attempts.attempt(async () => use({ passkey: await createPasskey(user, name) }))}>
+            <button type="button" class="button" onClick={() => attempts.attempt(() => joinWithPasskey(profile, user, name, link).then(signedIn))}>
               Use a passkey
             </button>
-            <p class="hint">Your fingerprint, face or screen lock, with nothing to remember. Or choose a password:</p>
+            <p class="hint">Your fingerprint, face or screen lock, with nothing to remember. Your device may ask twice. Or choose a password:</p>
           </>
         )}
         <label>

@@ -9,7 +9,7 @@ import { ConsoleLink } from './administration.js';
 import { Form, FormDialog, Problem, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
 import { FormerAddress } from './moved.js';
-import { CodeField, ResetIdentity } from './recovery.js';
+import { CodeField, OtherWaysIn, ResetIdentity } from './recovery.js';
 import { SignOut } from './signout.js';
 import { Voice } from './voice.js';
 
@@ -27,6 +27,7 @@ export function NotApproved({ app, status }: { app: App; status: Outside }) {
       </span>
       {status.status === 'removed' ? <Removed app={app} isReset={status.identity_reset} /> : <Code app={app} status={status} />}
       {app.state.value.status === 'connecting' && <p role="status">No connection to the server. Trying again.</p>}
+      <OtherWaysIn app={app} />
       <OtherWays app={app} hasRecoveryKey={status.status === 'removed' || status.has_recovery_key} />
       <button type="button" class="link" onClick={() => void app.signOut()}>
         Sign out of this browser
@@ -69,7 +70,7 @@ function OtherWays({ app, hasRecoveryKey }: { app: App; hasRecoveryKey: boolean 
     <section class="other-ways" aria-label="Without another device">
       <h2>Lost your other devices?</h2>
       {hasRecoveryKey && (
-        <Form class="screen-form" attempts={attempts} submit={(value) => app.iris.encryption.recover(value('key'))}>
+        <Form class="screen-form" attempts={attempts} submit={(value) => app.recovery.useWrittenKey(value('key'))}>
           <CodeField label="Your recovery key, if you have written it down" name="key" />
           <button type="submit" class="button button-quiet">
             Use the recovery key

@@ -11,7 +11,8 @@ import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar, Dialog, IconButton, Switch } from './parts.js';
 import { TurnOnEncryption } from './plain.js';
-import { RecoveryKey, ResetIdentity } from './recovery.js';
+import { ResetIdentity } from './recovery.js';
+import { RecoveryKey } from './recovery-key.js';
 import { SignOut } from './signout.js';
 
 export function Dialogs({ app }: { app: App }) {
@@ -29,6 +30,8 @@ export function Dialogs({ app }: { app: App }) {
       return <Approve app={app} close={close} />;
     case 'recoveryKey':
       return <RecoveryKey app={app} close={close} />;
+    case 'replaceRecoveryKey':
+      return <RecoveryKey app={app} close={close} isReplacing />;
     case 'resetIdentity':
       return <ResetIdentity app={app} close={close} />;
     case 'turnOnEncryption':

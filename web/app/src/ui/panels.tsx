@@ -5,6 +5,7 @@ import type { Settings as UserSettings } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { displayName } from '../model/directory.js';
 import { Credentials } from './credentials.js';
+import { recoveryKeyLabel } from './recovery-key.js';
 import { Devices } from './devices.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
@@ -110,7 +111,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
         </section>
       )}
       {app.keys.isReady.value && <StrictChecks app={app} />}
-      {app.session.isAccount && <Credentials user={app.user} />}
+      {app.session.isAccount && <Credentials app={app} />}
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
         <Icon name="devices" /> Devices
       </button>
@@ -121,7 +122,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       )}
       {app.keys.isReady.value && (
         <button type="button" class="row-button" onClick={() => (app.dialog.value = 'recoveryKey')}>
-          <Icon name="key" /> {app.keys.hasRecoveryKey.value ? 'Replace the recovery key' : 'Make a recovery key'}
+          <Icon name="key" /> {recoveryKeyLabel(app)}
         </button>
       )}
       <button

@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { explainCode } from '../model/errors.js';
 import type { Profile, Session } from '../model/profile.js';
+import { reloadSignedIn } from '../model/proofs.js';
 import { forgetUser } from '../model/signin.js';
 import { SignInForm, useOrganisation } from './account.js';
 import { OrWithCode } from './code.js';
@@ -56,7 +57,7 @@ export function SignedOut({ session, profile }: { session: Session; profile: Pro
       <h1>You were signed out</h1>
       <p>Sign in again to go on. Your messages are kept.</p>
       <OrWithCode profile={profile} user={session.user} signedIn={() => location.reload()}>
-        <SignInForm profile={profile} user={session.user} signedIn={() => location.reload()} />
+        <SignInForm profile={profile} user={session.user} signedIn={reloadSignedIn} />
       </OrWithCode>
       <button type="button" class="link" onClick={() => void forget()}>
         Delete the messages of {session.user} from this browser

@@ -14,7 +14,7 @@ import { MoveOffer } from './moved.js';
 import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
 import { EncryptionOffer } from './plain.js';
-import { RecoveryOffer } from './recovery.js';
+import { RecoveryNotice } from './recovery.js';
 
 export function Sidebar({ app }: { app: App }) {
   const list = useRef<HTMLDivElement>(null);
@@ -52,7 +52,7 @@ export function Sidebar({ app }: { app: App }) {
       <MoveOffer app={app} />
       <NotificationOffer app={app} />
       <EncryptionOffer app={app} />
-      <RecoveryOffer app={app} />
+      <RecoveryNotice app={app} />
       <div class="chat-list" role={chats.length > 0 ? 'list' : undefined} ref={list}>
         {chats.map((chat) => (
           <Row key={chat.key} app={app} chat={chat} />

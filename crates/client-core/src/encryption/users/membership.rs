@@ -143,7 +143,8 @@ impl Users {
         if self.has_entry() {
             return None;
         }
-        let recovery_key = self.config.recovery_key.clone();
+        // With the key of a query, too, so that the user's other devices get no request for approval.
+        let recovery_key = self.config.recovery_key.clone().or_else(|| self.offered_recovery_key());
         if let Some(Ok(entry)) = recovery_key.map(|key| self.recover(&key, view, cx)) {
             return entry;
         }

@@ -32,7 +32,7 @@ mod strict;
 mod trust;
 mod user_keys;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use iris_e2ee::{DeviceKey, DeviceList, PrekeySecrets};
 use iris_types::limits::ONE_TIME_PREKEYS_MAX;
@@ -55,7 +55,7 @@ use self::user_keys::UserKeys;
 use super::api::{EncryptionConfig, EncryptionStatus};
 use super::stored::StoredKeys;
 use super::{Context, requests};
-use crate::Config;
+use crate::{Config, QueryNumber, RecoveryKey};
 
 /// Purpose of a request about a user's keys.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -139,6 +139,8 @@ pub(crate) struct Users {
     root_keys: RootKeys,
     user_keys: UserKeys,
     queries: Vec<Waiting>,
+    /// Recovery keys that the application has chosen, until their queries begin.
+    pub(super) chosen_recovery_keys: BTreeMap<QueryNumber, RecoveryKey>,
     changes: VecDeque<Change>,
     moment: Moment,
     is_online: bool,
@@ -167,6 +169,7 @@ impl Users {
             root_keys: RootKeys::restore(stored),
             user_keys: UserKeys::restore(stored),
             queries: Vec::new(),
+            chosen_recovery_keys: BTreeMap::new(),
             changes: VecDeque::new(),
             moment: Moment::START,
             is_online: false,
