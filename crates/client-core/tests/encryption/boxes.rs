@@ -1,12 +1,13 @@
 //! Boxes: a message is readable without its author, by the user key or by an invitation key.
 
-use iris_client_core::{EncryptionConfig, EncryptionEvent, Notice};
+use iris_client_core::{EncryptionConfig, EncryptionEvent, EncryptionQuery, Notice};
 use iris_e2ee::InvitationSecret;
 use iris_types::limits::{INVITATION_KEY_USED_MS, USER_KEY_REREAD_MS};
 use iris_types::{GroupChange, Policy};
 
 use super::account::{add, create_recovery_key};
 use super::chat::{change, create_group, history, say, to, waits, world_of};
+use super::contacts::contact;
 use crate::world::{World, user};
 
 const ALICE: usize = 0;
@@ -132,4 +133,22 @@ fn newcomer_reads_open_history_with_nobody_online() {
         let read = history(&mut world, BOB, &with);
         assert_eq!(read.iter().find(|line| *line != "(waiting)").unwrap(), expected);
     }
+}
+
+#[test]
+fn invitation_key_does_not_stand_in_for_a_compared_identity() {
+    let mut world = world_of(&["alice", "bob"]);
+    let safety_number = contact(&mut world, ALICE, "bob").safety_number;
+    world.ask(ALICE, EncryptionQuery::SetCompared { user: user("bob"), safety_number, is_compared: true });
+    world.calm();
+    world.turn_off(BOB);
+    world.server.keys_of(&user("bob")).entries.clear();
+    invite_bob(&mut world, 7);
+
+    let laptop = add(&mut world, "alice", "laptop");
+    world.approve(ALICE, laptop);
+    world.calm();
+    say(&mut world, laptop, &to("bob"), "only for Bob");
+    assert_eq!(reaches(&world, laptop), []);
+    assert_eq!(waits(&world, laptop).len(), 1);
 }

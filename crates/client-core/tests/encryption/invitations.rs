@@ -117,7 +117,7 @@ fn server_that_offers_one_secret_after_the_other_leaves_room_in_the_key_backup()
     let mut world = World::new(Versions::ALL);
     let phone = add(&mut world, "alice", "phone");
     world.calm();
-    for number in 0..KEY_BACKUP_SECRETS_MAX as u16 / 3 {
+    for number in 0..KEY_BACKUP_SECRETS_MAX as u16 / 16 {
         let mut bytes = [0; 32];
         bytes[..2].copy_from_slice(&number.to_be_bytes());
         hold(&mut world, &InvitationSecret::from_bytes(&bytes));
@@ -125,5 +125,5 @@ fn server_that_offers_one_secret_after_the_other_leaves_room_in_the_key_backup()
         world.drain();
     }
     assert!(is_held(&world, "alice"));
-    assert!(secrets(&world, phone).secret_count() <= KEY_BACKUP_SECRETS_MAX / 2 + 1);
+    assert!(secrets(&world, phone).secret_count() <= KEY_BACKUP_SECRETS_MAX / 32 + 1);
 }

@@ -123,7 +123,7 @@ impl Conversation {
                     // After the server has lost key events, the device knows only a part of the root keys.
                     let is_whole = self.admissions.is_some()
                         && self.trusted.as_ref().is_none_or(|it| it.last == KeyEventNumber::ZERO);
-                    if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root) {
+                    if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root, named) {
                         self.report_fork(w, message.seq, message.from);
                     }
                     return self.conclude(w, message, attempt, Keys::Root(&root), source);

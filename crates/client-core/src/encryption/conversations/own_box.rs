@@ -80,7 +80,7 @@ impl Conversation {
         let has_lost_events =
             self.trusted.as_ref().is_some_and(|trusted| trusted.last != KeyEventNumber::ZERO);
         if self.shared_roots.contains_key(&root.key_event())
-            || !has_lost_events && self.known_roots.contradicts(&root)
+            || !has_lost_events && self.known_roots.contradicts(&root, named)
         {
             return Ok(false);
         }

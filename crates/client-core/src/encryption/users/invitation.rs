@@ -27,6 +27,10 @@ impl ClientCore {
     }
 }
 
+/// A key backup with this many secrets takes none from the server. One that offered secret after secret could otherwise fill
+/// it, and a key backup that is half full gets no new secret when a device signs out.
+const SECRETS_BEFORE_HELD_MAX: usize = KEY_BACKUP_SECRETS_MAX / 32;
+
 impl Users {
     /// Stores the secret that the application has given, until the key backup has it.
     pub(super) fn store_invitation(&mut self, cx: &mut Context<'_>) {
@@ -44,13 +48,12 @@ impl Users {
         if self.keys.invitation.get().is_some_and(|secret| self.is_backed_up(secret)) {
             self.keys.invitation.take(cx);
         }
-        // A server that offers one secret after the other must leave room for those after a loss.
         let count: usize = [&self.keys.backup, &self.keys.other_backup]
             .iter()
             .filter_map(|kept| kept.get())
             .map(KeyBackup::secret_count)
             .sum();
-        let held = held_secret(view).filter(|_| count < KEY_BACKUP_SECRETS_MAX / 2);
+        let held = held_secret(view).filter(|_| count < SECRETS_BEFORE_HELD_MAX);
         for secret in held.into_iter().chain(self.keys.invitation.get().cloned()) {
             self.take_copy(KeyBackup::from_invitation(self.user.clone(), &secret), cx);
         }

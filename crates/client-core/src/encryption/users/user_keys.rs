@@ -101,7 +101,9 @@ impl Users {
             true => is_direct,
             false => !self.user_keys.used.get(user).is_some_and(is_old),
         };
-        (serves && mark.is_none() && !self.is_strict() && !self.lacks_encryption(user))
+        // A user who is known to have an identity has signed in, so the server withholds the device list.
+        let has_identity = mark.is_some() || self.comparisons.identity(user).is_some();
+        (serves && !has_identity && !self.is_strict() && !self.lacks_encryption(user))
             .then_some(BoxKey { key, invitation: Some(invitation) })
     }
 
