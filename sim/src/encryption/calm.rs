@@ -118,7 +118,8 @@ impl Scenario {
         for (index, conversation) in self.calm.lines.keys() {
             for user in (0..self.people.len()).map(user_name) {
                 let lines = self.lines_about(*index, *conversation, &user).count();
-                if lines > identities(&lists, &user).len().saturating_sub(1) {
+                let swaps = usize::from(self.newcomer.swapped.as_ref() == Some(&user));
+                if lines > identities(&lists, &user).len().saturating_sub(1) + swaps {
                     problems
                         .push(format!("d{index} has more lines about {user} than resets in {conversation}"));
                 }

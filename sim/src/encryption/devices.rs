@@ -20,7 +20,7 @@ pub(super) struct Person {
     /// The recovery key that the user has written down.
     pub(super) recovery_key: Option<RecoveryKey>,
     /// `true` if all devices have the recovery key in their configuration.
-    is_bot: bool,
+    pub(super) is_bot: bool,
     /// Devices that the user wants to remove, each with `true` if it is lost.
     pub(super) to_remove: BTreeMap<DeviceId, bool>,
     /// `true` if a device was switched off, removed or copied, or has reset the identity.
@@ -79,7 +79,9 @@ impl Scenario {
         let mut keys_seed = [0; 32];
         fastrand::Rng::with_seed(seed).fill(&mut keys_seed);
         let core = ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed);
-        core.with_one_time_prekeys(self.choices.prekeys).with_strict(self.choices.is_strict())
+        core.with_one_time_prekeys(self.choices.prekeys)
+            .with_strict(self.choices.is_strict())
+            .with_invitation(self.invitation_of(index))
     }
 
     pub(super) fn live_devices(&self) -> Vec<usize> {

@@ -116,6 +116,9 @@ impl World {
 
     fn encryption_event(&mut self, index: usize, event: EncryptionEvent, asked: Option<Query>) {
         self.check_question(index, &event);
+        if let EncryptionEvent::IdentityChanged { user, .. } = &event {
+            self.encryption.newcomer.lines.insert((index, user.clone()));
+        }
         let device = &mut self.encryption.devices[index];
         match event {
             EncryptionEvent::Status(status) => {

@@ -13,6 +13,7 @@
 //! | E6 | a one-time prekey is given out once | `wire.rs` |
 //! | E7 | the server gets no text and no key | `wire.rs` |
 //! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
+//! | G2 | a newcomer reads the first messages with the link alone, which opens no later one | `invitations.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -26,6 +27,7 @@ mod devices;
 mod events;
 mod holdings;
 mod hostile;
+mod invitations;
 mod messages;
 mod phases;
 mod secrecy;
@@ -61,6 +63,7 @@ pub(crate) struct Scenario {
     thefts: Vec<Theft>,
     attacker: Attacker,
     calm: Calm,
+    newcomer: invitations::Newcomer,
     totals: Totals,
     problems: Problems,
 }
@@ -76,6 +79,7 @@ pub enum Check {
     E6,
     E7,
     G3,
+    G2,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.
