@@ -8,7 +8,6 @@
 mod encrypted;
 mod lane;
 mod refusals;
-mod repeats;
 mod taken;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -37,8 +36,6 @@ pub(crate) struct Outbox {
     /// here.
     by_id: HashMap<MessageId, MessageNumber, FixedState>,
     lanes: HashMap<Target, Lane, FixedState>,
-    /// Recipients to whom nothing is sent, because the journal may have earlier messages for them.
-    held: BTreeSet<Target>,
     /// Messages that can be sent now, in the order in which the application has sent them.
     queue: BTreeSet<MessageNumber>,
     /// Lanes that may not send for some time after a refusal, with the time at which they open again.
@@ -68,16 +65,6 @@ struct Pending {
     /// `true` if the inbox has had a result for this id while the message was in flight. The answer Queued takes another
     /// way than the result, and may come after it.
     is_overtaken: bool,
-    /// `true` if the message has been settled before: see `repeats.rs`.
-    is_repeat: bool,
-}
-
-impl Pending {
-    fn store(&self, outputs: &mut TurnOutputs) {
-        if !self.is_repeat {
-            outputs.store(StoreOperation::PutUnsent(self.unsent.clone()));
-        }
-    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -225,7 +212,7 @@ impl Outbox {
             defect("the queue has a settled send");
             return MessageAttempt::Held;
         };
-        if lane.state != LaneState::Open || self.held.contains(&pending.unsent.to) {
+        if lane.state != LaneState::Open {
             return MessageAttempt::Held;
         }
         let predecessor = lane.before(number).and_then(|before| self.sends.get(&before));
@@ -250,9 +237,6 @@ impl Outbox {
         outputs: &mut TurnOutputs,
     ) -> Option<UnsentMessage> {
         let failed = matches!(outcome, Outcome::Failed(_));
-        if self.is_repeat(number) {
-            return self.remove(number, failed);
-        }
         let unsent = self.remove(number, failed)?;
         let UnsentMessage { to, id, reference, .. } = unsent.clone();
         self.unprocessed.insert(number);
@@ -282,9 +266,9 @@ impl Outbox {
         user: &UserId,
     ) -> Option<MessageNumber> {
         let number = self.by_id.get(&id)?;
-        let Pending { unsent, is_repeat, .. } = self.sends.get(number)?;
+        let unsent = &self.sends.get(number)?.unsent;
         // An application may use an id for two messages. The inbox entry does not tell which of them it is.
-        let is_this = (!unsent.id_given || *is_repeat) && unsent.to.conversation(user) == conversation;
+        let is_this = !unsent.id_given && unsent.to.conversation(user) == conversation;
         (is_this && unsent.durability != Durability::Guaranteed).then_some(*number)
     }
 
@@ -310,11 +294,9 @@ impl Outbox {
         if let Some(id) = unsent.id {
             self.by_id.entry(id).or_insert(number);
         }
-        let lane = &mut self.lanes.entry(unsent.to.clone()).or_default().sends;
-        lane.insert(lane.partition_point(|other| *other < number), number);
-        let pending =
-            Pending { unsent, state, was_sent: false, previous: None, is_overtaken: false, is_repeat: false };
-        self.sends.insert(number, pending);
+        self.lanes.entry(unsent.to.clone()).or_default().sends.push_back(number);
+        self.sends
+            .insert(number, Pending { unsent, state, was_sent: false, previous: None, is_overtaken: false });
     }
 
     /// Removes a settled message. `failed` means that the server has refused it for good.
@@ -388,7 +370,7 @@ impl Outbox {
     fn store_again(&mut self, number: MessageNumber, outputs: &mut TurnOutputs) {
         self.set_state(number, State::StoringId);
         let Some(pending) = self.sends.get(&number) else { return defect("a stored send is settled") };
-        pending.store(outputs);
+        outputs.store(StoreOperation::PutUnsent(pending.unsent.clone()));
         outputs.then(AfterStored::IdStored(number));
     }
 

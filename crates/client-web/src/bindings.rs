@@ -106,10 +106,6 @@ impl Machine {
         self.0.deadline().map(|at| at as f64)
     }
 
-    pub fn losses(&self) -> String {
-        self.0.losses()
-    }
-
     pub fn unsettled(&self) -> usize {
         self.0.unsettled()
     }

@@ -4,7 +4,6 @@ mod encryption;
 mod input;
 mod json;
 mod local_time;
-mod losses;
 mod names;
 mod sign_out;
 mod terminal;

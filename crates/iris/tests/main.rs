@@ -31,7 +31,6 @@ mod proxies;
 mod receipts;
 mod regions;
 mod released_terminals;
-mod repeats;
 mod scheduled_backups;
 mod screen;
 mod scripts;

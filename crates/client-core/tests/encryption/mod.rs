@@ -19,7 +19,6 @@ mod groups;
 mod hidden_removals;
 mod hostile;
 mod invitations;
-mod journal;
 mod missing_keys;
 mod old_releases;
 mod prekeys;

@@ -42,7 +42,7 @@ impl EventCodec {
                     reason: notice.to_string(),
                 }))
             }
-            notice => self.loss(notice),
+            _ => None,
         }
     }
 
