@@ -177,7 +177,8 @@ fn group_goes_on_after_kills_and_without_a_removed_member() {
 #[test]
 fn terminal_says_why_it_waits_and_is_approved_with_its_code() {
     let folder = tempfile::tempdir().unwrap();
-    let server = DevServer::start(&folder.path().join("dev"));
+    let server = DevServer::new(&folder.path().join("dev"));
+    let server = server.overridden("[encryption]\nhold_first_keys = false").started();
     let mut phone = synced(start(&server, "alice", "phone"));
     let mut terminal = client(&server, "alice", "terminal");
     terminal.args(["--to", "bob"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
