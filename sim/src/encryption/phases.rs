@@ -7,6 +7,7 @@ use iris_types::limits::BACKUP_SECRETS_WAIT_MS;
 use iris_types::planted::{Bug, plant};
 
 use super::choices::Choices;
+use super::restores::has_restore;
 use super::{Check, Report, Scenario, Server};
 use crate::world::{Event, World};
 
@@ -30,6 +31,7 @@ pub fn run(seed: u64, server: Server, bug: Option<Bug>, lines_max: usize) -> Rep
     let mut world = World::new(seed, options, lines_max);
     world.encryption = Scenario { is_on: true, choices, ..Scenario::default() };
     let phases = || match server {
+        Server::Honest if has_restore(seed) => world.run_restored(),
         Server::Honest => world.run_honest(),
         Server::Hostile => world.run_hostile(),
     };
@@ -87,7 +89,7 @@ impl World {
         self.check_attacks();
     }
 
-    fn run_traffic(&mut self, duration_ms: u64) {
+    pub(super) fn run_traffic(&mut self, duration_ms: u64) {
         self.recorder.note(|| "phase: traffic".to_owned());
         self.is_traffic = true;
         for device in 0..self.devices.len() {
