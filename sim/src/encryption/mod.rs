@@ -13,6 +13,7 @@
 //! | E6 | a one-time prekey is given out once | `wire.rs` |
 //! | E7 | the server gets no text and no key | `wire.rs` |
 //! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
+//! | G4 | a user who loses all storage gets the history back by signing in | `wipes.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -30,6 +31,7 @@ mod messages;
 mod phases;
 mod secrecy;
 mod thief;
+mod wipes;
 mod wire;
 
 pub use choices::{HARSH_SEEDS_FROM, Server};
@@ -76,6 +78,7 @@ pub enum Check {
     E6,
     E7,
     G3,
+    G4,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.
