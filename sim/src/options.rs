@@ -116,6 +116,8 @@ pub struct Options {
     pub shares_ids: bool,
     /// `true` if a first message, or an addition to a group, is refused until its recipient has logged in.
     pub refuses_unknown: bool,
+    /// `true` if the server makes invitation keys for users who have never logged in.
+    pub holds_first_keys: bool,
     /// `true` if a single server treats small groups as large ones, so that their messages wait for later chunks.
     pub large_groups: bool,
 }
@@ -187,6 +189,7 @@ impl Options {
             message_reads_max: [2, 1_000, 1_000][random.usize(..3)],
             durabilities: apart.u8(..3) == 0,
             critical_directs: apart.u8(..5) == 0,
+            holds_first_keys: false,
             refuses_unknown: apart.u8(..3) == 0,
             large_groups: apart.u8(..3) == 0,
             shares_ids: apart.u8(..6) == 0,

@@ -131,6 +131,9 @@ impl Server {
             expiry_caution_ms: EXPIRY_CAUTION_MS,
             critical_direct_conversations: options.critical_directs,
             refuses_unknown_users: options.refuses_unknown,
+            first_keys: options.holds_first_keys.then_some(|secret| {
+                iris_e2ee::InvitationSecret::from_bytes(secret).invitation(true).encode()
+            }),
             pacing: if options.is_cluster() {
                 SMALL_PACING
             } else if options.large_groups {

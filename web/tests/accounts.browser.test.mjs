@@ -6,13 +6,6 @@ import { FIELD, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
 import { PASSWORD, PHONE, assertAccessible, enter, join, visit } from './people.mjs';
 import { LIMIT, server } from './world.mjs';
 
-/** Goes on in a browser without keys, for somebody who has neither another device nor a recovery key. */
-async function startOver(page) {
-  await enter(page, 'button:has-text("Start over with new keys")');
-  await enter(page, '.dialog button:text-is("Start over")');
-  await waitForKeys(page);
-}
-
 /** Signs out of the only device. */
 async function signOut(page) {
   await enter(page, '[aria-label="Settings"]');
@@ -50,9 +43,10 @@ test('an invited person chooses a password, finds a colleague by name, and stays
   const later = await visit(t, 'about:blank', { storageState: { cookies: await anna.context().cookies(), origins: [] } });
   await anna.close();
   await later.goto(origin);
-  await startOver(later);
+  await enter(later, '[name=user]', 'anna+x');
+  await enter(later, '[name=password]', PASSWORD);
   await later.waitForSelector('.chat-row:has-text("Ben Weber")');
-  assert.equal((await server.admin('devices', '--user', 'anna+x')).split('\n').length, 1, 'it is the same device');
+  assert.equal((await server.admin('devices', '--user', 'anna+x')).split('\n').length, 2, 'it is a new device');
   await signOut(later);
   assert.deepEqual(await later.context().cookies(), []);
   await later.goto(link);
@@ -64,7 +58,6 @@ test('an invited person chooses a password, finds a colleague by name, and stays
   await later.waitForSelector('[role=alert]:has-text("password is wrong")');
   await assertAccessible(later, 'sign-in');
   await enter(later, '[name=password]', PASSWORD);
-  await startOver(later);
   await later.waitForSelector('.chat-row:has-text("Ben Weber")');
 });
 
@@ -89,7 +82,7 @@ test('a passkey is made with a link, signs in again, and ends with a recovery', 
   await signOut(page);
   const sent = page.waitForRequest('**/api/v1/sign-in/passkey');
   await enter(page, 'button:has-text("Sign in with a passkey")');
-  await startOver(page);
+  await waitForKeys(page);
   const replay = (body) => fetch('/api/v1/sign-in/passkey', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body }).then((answer) => answer.json());
   assert.equal((await page.evaluate(replay, (await sent).postData())).code, 'wrong_passkey', 'a signature works once');
 

@@ -28,9 +28,9 @@ export function link(origin, user, token, recovery) {
 }
 
 /** Gives a page a device for passkeys, on which the fingerprint is always right. */
-export async function addAuthenticator(page) {
+export async function addAuthenticator(page, { hasPrf = true } = {}) {
   const protocol = await page.context().newCDPSession(page);
   await protocol.send('WebAuthn.enable');
-  const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
+  const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true, hasPrf };
   await protocol.send('WebAuthn.addVirtualAuthenticator', { options });
 }

@@ -30,12 +30,10 @@ function post(page, path, body) {
 }
 
 /** Signs another browser in with a code from `page`. Such a session has given no password. */
-async function withCode(t, page, user, device, options) {
+async function withCode(t, page, user, options) {
   const { code } = await post(page, 'device-code', { user });
-  const other = await visit(t, new URL('/', page.url()).href, options);
-  await other.waitForSelector('text=Welcome to Iris');
-  await post(other, 'sign-in/code', { user, device, code });
-  await other.reload();
+  const other = await visit(t, new URL(`/#code=${user}:${code}`, page.url()).href, options);
+  await other.click('text=Sign in on this device');
   await other.waitForSelector('.approval-code');
   return other;
 }
@@ -97,7 +95,7 @@ test('a new owner is led to invite people, whose links work, and who get no cons
 
 test('a lost device, a role, a recovery and a leaver, and the audit log has them all', LIMIT, async (t) => {
   const [page, paul] = [await join(t, 'oskar', 'Oskar', '--role', 'owner'), await join(t, 'paul', 'Paul Lenz')];
-  const phone = await withCode(t, paul, 'paul', 'phone', { userAgent: 'Mozilla/5.0 (Android 16; Mobile; rv:150.0) Gecko/150.0 Firefox/150.0' });
+  const phone = await withCode(t, paul, 'paul', { userAgent: 'Mozilla/5.0 (Android 16; Mobile; rv:150.0) Gecko/150.0 Firefox/150.0' });
   const hasLabel = async () => (await post(page, 'admin/user', { user: 'oskar', target: 'paul' })).devices.some(({ label }) => label === 'Firefox on Android');
   while (!(await hasLabel())) await page.evaluate(() => new Promise(requestAnimationFrame));
   await enter(page, 'a:has-text("Console")');
@@ -151,7 +149,7 @@ test('a lost device, a role, a recovery and a leaver, and the audit log has them
 
 test('a session without a recent proof is asked for the password or a passkey', LIMIT, async (t) => {
   const first = await join(t, 'rita', 'Rita', '--role', 'administrator');
-  const page = await withCode(t, first, 'rita', 'second');
+  const page = await withCode(t, first, 'rita');
   await enter(page, 'a:has-text("Console")');
   await enter(page, 'dialog [name=password]', 'not her password');
   await page.waitForSelector('dialog [role=alert]:has-text("wrong")');
@@ -161,7 +159,7 @@ test('a session without a recent proof is asked for the password or a passkey', 
   await enter(page, 'dialog [name=password]', PASSWORD);
   await page.waitForSelector('text=Iris is running');
 
-  const third = await withCode(t, first, 'rita', 'third');
+  const third = await withCode(t, first, 'rita');
   await addAuthenticator(third);
   // The console needs no approval, but the settings are behind it.
   await first.click('text=Type its code');
@@ -186,6 +184,7 @@ test('a session without a recent proof is asked for the password or a passkey', 
   await enter(third, button('Add a device'));
   await enter(third, inDialog('Confirm with a passkey'));
   await third.waitForSelector('text=within 10 minutes');
+  await third.keyboard.press('Escape');
   await enter(third, '[aria-label="Settings"]');
   await enter(third, '[aria-label="Remove passkey 1"]');
   await enter(third, inDialog('Remove the passkey'));
@@ -201,7 +200,7 @@ test('the overview counts, names a problem with its remedy, and backs up on requ
   await enter(chat, '[aria-label="Name of a person"]', 'sven');
   for (const text of ['one', 'two']) await enter(chat, FIELD, text);
   await waitForTicks(chat, 'sent', 2);
-  await withCode(t, chat, 'sven', 'phone');
+  await withCode(t, chat, 'sven');
   const page = await chat.context().newPage();
   await page.goto(new URL('/console.html', chat.url()).href);
   for (const text of ['1 person is online', '2 devices are connected', '2 messages in the last minute']) await page.waitForSelector(`li:has-text("${text}")`);

@@ -69,14 +69,15 @@ test('two browsers, a terminal and a bot talk, and the canary is in no frame', L
   terminal.command({ send: { group, text: `${CANARY} of the terminal` } });
   await openChat(bob, 'Visible title');
   await waitForText(bob, 'of the terminal');
-  await bob.waitForSelector('.about-keys:has-text("trusts the list of members on the word of alice")');
   await write(bob, `${CANARY} of bob`);
   await waitForText(alice, 'of bob');
   assert.equal((await terminal.next('message')).text, `${CANARY} of bob`);
   const said = [`${CANARY}, anybody?`, `${CANARY} of the bot`, `${CANARY} of the terminal`, `${CANARY} of bob`];
   for (const page of [alice, bob]) assert.deepEqual(await texts(page), said);
 
+  assert.equal(await bob.locator('.about-keys').count(), 0, 'no line about encryption stands in the chat');
   await bob.click(LOCK);
+  await bob.waitForSelector('.panel h3:text-is("Members first seen from alice")');
   await bob.click('.panel .disclosure:has-text("bot")');
   assert.equal(await bob.textContent('.safety-number'), (await bot.encryption.contact('bob')).safety_number);
   await assertAccessible(bob, 'panel of a group');
@@ -109,13 +110,12 @@ test('a new browser reads the history after one approval, and signing out takes 
   await assertAccessible(dora, 'question');
   await dora.click('text=Type its code');
   await enter(dora, '[name=code]', '0000-0000-0000');
-  await dora.waitForSelector('[role=alert]:has-text("No device that waits for approval has this code")');
+  await dora.waitForSelector('[role=alert]:has-text("That is not the code of your new device")');
   await assertAccessible(dora, 'code');
   await enter(dora, '[name=code]', code.toLowerCase());
   await phone.tap('.chat-row:has-text("answered long ago")');
   await waitForText(phone, 'answered');
   assert.deepEqual(await texts(phone), ['asked long ago', 'answered long ago']);
-  await dora.waitForSelector('[aria-label="Offer of a recovery key"]');
   await write(phone, 'from the phone');
   await waitForText(dora, 'from the phone');
   await phone.tap(LOCK);
@@ -187,15 +187,19 @@ test('a second tab gets texts and status without keys of its own, and takes the 
   browser.assertNoErrors();
 });
 
-test('a message says why it waits: no keys, or a changed safety number', LIMIT, async (t) => {
+test('a message says why it waits: a client that does not encrypt, or a changed safety number', LIMIT, async (t) => {
+  const script = await connect(server, 'lea', 'script', { encryption: false });
+  t.after(() => script.close(0));
+  await live(script);
   const kim = await firstBrowser(t, 'kim', PHONE);
   await openChat(kim, 'lea');
   await say(kim, 'in the open');
-  await kim.waitForSelector('.is-wait:has-text("lea has no device that can decrypt yet")');
-  await kim.waitForSelector('.lock-open:has-text("Not encrypted")');
+  await kim.waitForSelector('.is-wait:has-text("lea cannot read encrypted messages")');
+  await kim.waitForSelector('[aria-label="Waiting to encrypt"]');
   await assertAccessible(kim, 'no keys');
   await kim.tap('text=Send without encryption');
   await waitForTicks(kim, 'sent', 1);
+  await kim.waitForSelector('.lock-open:has-text("Not encrypted")');
 
   const lea = await firstBrowser(t, 'lea');
   await openChat(lea, 'kim');
@@ -214,14 +218,15 @@ test('a message says why it waits: no keys, or a changed safety number', LIMIT, 
   await lea.waitForSelector('text=This browser is not approved any more');
   await assertAccessible(lea, 'removed');
   await openChat(again, 'kim');
-  await waitForText(again, 'This device has no key for this message.');
+  await waitForText(again, 'This device cannot open this message.');
   await write(again, 'with new keys');
-  await kim.waitForSelector('.about-keys:has-text("Your safety number with lea has changed")');
+  await kim.waitForSelector('.about-keys:has-text("lea’s keys have changed")');
   await say(kim, 'is that you?');
-  await kim.waitForSelector('.is-wait:has-text("This is sent when you accept that")');
+  await kim.waitForSelector('.is-wait:has-text("Make sure that it is still them")');
   await kim.reload();
-  await kim.waitForSelector('.about-keys:has-text("Your safety number with lea has changed")');
-  await kim.tap('.is-wait button:text-is("Accept")');
+  await kim.waitForSelector('.about-keys:has-text("lea’s keys have changed")');
+  await kim.tap('.is-wait button:text-is("Review")');
+  await kim.tap('.panel button:text-is("Accept")');
   await waitForText(again, 'is that you?');
 });
 
@@ -240,7 +245,7 @@ test('a member whom nobody has let in raises an alarm and is admitted, and a los
   await write(olga, 'not for paul');
   await olga.waitForSelector('.is-alarm:has-text("no member had let them in")');
   assert.equal((await hidden).unreadable, 'no_key');
-  await olga.click(LOCK);
+  await olga.click('.is-alarm button:text-is("Review")');
   await olga.waitForSelector('[aria-label="Admit paul"]');
   await assertAccessible(olga, 'alarm and admission');
   await olga.click('[aria-label="Admit paul"]');
@@ -257,12 +262,14 @@ test('a member whom nobody has let in raises an alarm and is admitted, and a los
   await olga.waitForSelector('[aria-label="Revoke stolen"]', { state: 'detached' });
   assert.equal((await reach(stolen, ({ status }) => status === 'stopped')).reason.code, 'device_revoked');
   assert.equal((await paul.encryption.contact('olga')).devices.length, 1);
+  await olga.waitForSelector('.bubble:has-text("from the thief") .bubble-doubt');
+  await olga.waitForSelector('.chat-row:has-text("Sender not verified: from the thief")');
   await olga.reload();
   await olga.waitForSelector('.bubble:has-text("from the thief") .bubble-doubt');
   await olga.waitForSelector('.is-alarm');
 });
 
-test('“Waiting for this message” is replaced in its place', LIMIT, async (t) => {
+test('a new browser reads a message whose author has gone, and that no device of its user has received', LIMIT, async (t) => {
   await giveKeys(server, 'nora');
   const profile = await browser.profile();
   t.after(() => profile.close());
@@ -271,10 +278,28 @@ test('“Waiting for this message” is replaced in its place', LIMIT, async (t)
   await write(max, 'for your other device');
   await max.close();
   const nora = await visit(t, link(server.origin, 'nora', await server.token('nora'), recoveryKey('nora')));
-  await nora.click('.chat-row:has-text("Waiting for this message")');
-  await waitForText(nora, 'Waiting for this message');
-  await browser.open(profile, server, 'max');
+  await nora.click('.chat-row:has-text("for your other device")');
   await nora.waitForSelector('[data-seq="1"]:has-text("for your other device")');
-  await nora.waitForSelector('.chat-row:has-text("for your other device")');
   assert.equal(await nora.locator('.bubble').count(), 1);
+});
+
+test('with strict checks, one question that shows the members stands before the first message in a group', LIMIT, async (t) => {
+  await giveKeys(server, 'sam');
+  const [quinn, rosa] = [await firstBrowser(t, 'quinn'), await firstBrowser(t, 'rosa')];
+  await rosa.click('[aria-label="Settings"]');
+  await rosa.getByLabel('Strict checks').click();
+  await rosa.waitForSelector('[aria-label="Encryption"] .switch:checked');
+  await createGroup(quinn, 'Board', ['rosa', 'sam']);
+  await write(quinn, 'agenda');
+  await rosa.reload();
+  await rosa.waitForSelector('.chat-row:has-text("Board")');
+  await openChat(rosa, 'Board');
+  await say(rosa, 'minutes');
+  await rosa.click('.is-wait button:text-is("Review")');
+  await rosa.waitForSelector('text=Admit all 2');
+  assert.deepEqual(await rosa.locator('[aria-label="Who will read your messages"] .member').allTextContents(), ['quinn', 'sam']);
+  await assertAccessible(rosa, 'question about the members');
+  await rosa.click('text=Admit all 2');
+  await waitForText(quinn, 'minutes');
+  await write(rosa, 'without a second question');
 });

@@ -161,7 +161,7 @@ async function appOf(server) {
     replaceFormerDevices: nothing,
     presence: { watch: nothing },
   };
-  const profile = { listen: () => undefined, preferences: async () => ({}), marks: nothing, drafts: nothing, warnings: nothing };
+  const profile = { listen: () => undefined, preferences: async () => ({}), marks: nothing, drafts: nothing, warnings: nothing, invitationKey: async () => undefined };
   const listen = () => undefined;
   Object.assign(globalThis, {
     addEventListener: listen,

@@ -39,6 +39,14 @@ export async function join(t, user, name, ...more) {
   return page;
 }
 
+/** Signs in with a password in a new browser profile. */
+export async function signIn(t, url, user, password = PASSWORD) {
+  const page = await visit(t, url);
+  await page.fill('[name=user]', user);
+  await enter(page, '[name=password]', password);
+  return page;
+}
+
 export async function assertAccessible(page, name) {
   assert.equal((await faults(page, name)).join('\n'), '');
 }

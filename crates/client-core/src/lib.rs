@@ -46,6 +46,7 @@ mod outbox;
 mod pending_query;
 mod pump;
 mod query;
+mod reach;
 mod read_mark;
 mod request;
 mod storage;
@@ -62,10 +63,11 @@ pub use encryption::api::{
 };
 pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
-pub use iris_e2ee::{InvalidRecoveryKey, RecoveryKey, SecretBytes};
+pub use iris_e2ee::{InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 pub use memory::MemoryDatabase;
-pub use notice::Notice;
+pub use notice::{KeyChange, Notice};
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
+pub use reach::FirstKey;
 pub use storage::{
     MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, SettledMessage,
     StoreOperation, StoreToken, UndeliveredEntry, UnsentMessage, is_kept,

@@ -20,6 +20,7 @@ pub struct EventCodec {
     pub(crate) user: UserId,
     pub(crate) device: DeviceId,
     tells_origins: bool,
+    pub(crate) remembered: crate::encryption::reach::Remembered,
 }
 
 /// Common view of a message from the inbox, a history or this device, from which its JSON event is built.
@@ -41,7 +42,7 @@ struct Source<'a> {
 impl EventCodec {
     #[must_use]
     pub const fn new(user: UserId, device: DeviceId) -> Self {
-        Self { user, device, tells_origins: false }
+        Self { user, device, tells_origins: false, remembered: crate::encryption::reach::Remembered::new() }
     }
 
     /// Makes the user's own messages name the device that sent them, which the TypeScript SDK has promised.
@@ -178,6 +179,7 @@ impl EventCodec {
                 group,
                 reference,
                 durability: durability_name(durability),
+                reach: self.remembered.sends.get(&settled.number).cloned().unwrap_or_default(),
             }),
             Outcome::Accepted => Event::Accepted(Taken { id, to, group, reference }),
             Outcome::Failed(refusal) => {

@@ -1,6 +1,6 @@
 //! Commands of an application: one JSON object for each.
 
-use iris_client_core::{EncryptionQuery, Query, replace_lone_surrogates};
+use iris_client_core::{EncryptionQuery, Query, RecoveryKey, replace_lone_surrogates};
 use iris_types::message::{Body, InvalidBody, MessageId};
 use iris_types::request::{MarkRead, Request, SetFlags};
 use iris_types::{ConversationId, Durability, Flags, Seq, Target, UserId};
@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/chat-json.md` describes them.
-pub const NAMES: [&str; 43] = [
+pub const NAMES: [&str; 44] = [
     "send",
     "history",
     "conversations",
@@ -48,6 +48,7 @@ pub const NAMES: [&str; 43] = [
     "contact",
     "contact_compared",
     "contact_accept",
+    "strict",
     "conversation_encryption",
     "allow_plain",
     "group_admit",
@@ -74,6 +75,13 @@ pub enum Command {
     },
     Ask(Query),
     About(Place, About),
+    /// Turns the strict behaviour on or off, or with `None` asks for it.
+    Strict(Option<bool>),
+    /// Makes `key` the recovery key, in place of the `current` one.
+    InstallRecoveryKey {
+        key: RecoveryKey,
+        current: Option<RecoveryKey>,
+    },
     /// Reads the presence of `users`. If `watch` is set, also reports each later change. `group` optionally names a
     /// group that they share with this user, which makes them contacts.
     Presence {

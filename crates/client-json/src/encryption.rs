@@ -6,6 +6,8 @@ mod fields;
 
 pub(crate) use codec::failure_name;
 pub use event::{
-    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields,
+    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeyChange, KeysChanged, SendWaits,
+    Status, TrustFields,
 };
 pub(crate) use fields::command;
+pub(crate) mod reach;

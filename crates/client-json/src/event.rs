@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::encryption::{
-    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields,
+    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeysChanged, SendWaits, Status,
+    TrustFields,
 };
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
@@ -152,6 +153,12 @@ pub enum Event {
         user: String,
     },
     #[serde(skip_deserializing)]
+    KeysChanged(KeysChanged),
+    #[serde(skip_deserializing)]
+    Strict {
+        on: bool,
+    },
+    #[serde(skip_deserializing)]
     Decrypted(Message),
     #[serde(skip_deserializing)]
     ConversationEncryption(ConversationEncryption),
@@ -176,6 +183,8 @@ pub struct Sent {
     /// `guaranteed` if every copy has the message. Left out if a quorum has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub durability: Option<String>,
+    #[serde(flatten)]
+    pub reach: crate::encryption::reach::Reach,
 }
 
 /// A message that the server has taken, but has not committed in its conversation.

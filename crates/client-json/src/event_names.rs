@@ -56,6 +56,8 @@ names! {
     SendWaits "send_waits",
     Encrypted "encrypted",
     MembersConfirmed "members_confirmed",
+    KeysChanged "keys_changed",
+    Strict "strict",
     Decrypted "decrypted",
     ConversationEncryption "conversation_encryption",
     CannotRead "cannot_read",

@@ -18,7 +18,8 @@ mod values;
 pub use codec::EventCodec;
 pub use command::{About, BadCommand, Command, Line, NAMES, Place};
 pub use encryption::{
-    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, SendWaits, Status, TrustFields,
+    Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeyChange, KeysChanged, SendWaits,
+    Status, TrustFields,
 };
 pub use event::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,

@@ -167,6 +167,8 @@ fn every_command_is_read() {
             json!({"device_revoke": {"device": "phone"}}),
             Command::Ask(Query::Request(Request::RevokeDevice(RevokeDevice { device: device.clone() }))),
         ),
+        (json!({"strict": {}}), Command::Strict(None)),
+        (json!({"strict": {"on": true}}), Command::Strict(Some(true))),
         (json!({"handled": {"number": 7}}), Command::Handled(7)),
         (json!({"quit": {}}), Command::Quit),
     ];

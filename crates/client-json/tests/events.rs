@@ -79,7 +79,10 @@ fn every_event_has_the_documented_fields() {
     let mut events: Vec<Event> = samples.flat_map(|event| codec().events(&event)).collect();
     events.push(Event::Error(BadCommand::NotOneCommand.into()));
     events.extend(codec().events(&list_with_doubtful_preview()));
+    events.extend(codec().notice(&Notice::strict(iris_client_core::QueryNumber(1), true)));
     for with in [Target::Group(GROUP), user("bob").into()] {
+        let change = iris_client_core::KeyChange::new(user("bob"), Default::default(), Default::default());
+        events.extend(codec().notice(&Notice::keys_changed(with.clone(), vec![change])));
         events.extend(codec().notice(&Notice::cannot_read(with, vec![user("bob")], false)));
     }
     for event in &events {

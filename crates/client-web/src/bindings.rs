@@ -17,6 +17,15 @@ pub fn commands() -> Vec<String> {
     crate::commands().map(str::to_owned).collect()
 }
 
+/// Makes an invitation key from 32 new random bytes. Returns JSON with the secret `key` for the link, and the bytes of the
+/// public `invitation` for the server.
+#[wasm_bindgen(js_name = createInvitation)]
+pub fn create_invitation(entropy: Vec<u8>) -> Result<String, String> {
+    let secret = iris_client_core::InvitationSecret::from_bytes(entropy_of(&Zeroizing::new(entropy))?);
+    Ok(json!({ "key": secret.reveal().as_str(), "invitation": secret.invitation(false).encode() })
+        .to_string())
+}
+
 /// State machine of a client: one device of a user.
 #[derive(Debug)]
 #[wasm_bindgen]

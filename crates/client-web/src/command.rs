@@ -49,6 +49,7 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
             Ok(core.send(NewMessage { to, body, id, reference, durability }, now)?.0)
         }
         Command::Ask(query) => Ok(core.ask(query)?.0),
+        Command::InstallRecoveryKey { key, current } => Ok(core.install_recovery_key(key, current)?.0),
         Command::About(place, about) => {
             let target = match place {
                 Place::Target(target) => target,
@@ -62,6 +63,8 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
                 None => Ok(0),
             }
         }
+        Command::Strict(Some(is_on)) => Ok(core.set_strict(is_on)?.0),
+        Command::Strict(None) => Ok(core.ask_strict()?.0),
         Command::Presence { users, group, watch } => {
             let items = users.into_iter().map(|user| PresenceTarget { user, group }).collect();
             let request = if watch { Request::Watch(items) } else { Request::ReadPresence(items) };

@@ -62,6 +62,7 @@ impl Machine {
             Some(given) => {
                 ClientCore::with_encryption(config, restored, seed, given.config()?, given.keys_seed)
                     .waiting_for_old_clients(given.waits_for_old_clients()?)
+                    .with_invitation(given.invitation()?)
             }
             None => ClientCore::new(config, restored, seed),
         };
@@ -129,8 +130,14 @@ impl Machine {
     /// JSON array of [`OutputJson`]s.
     pub fn turn(&mut self, wall: u64, monotonic: u64) -> String {
         self.core.turn(now(wall, monotonic), &mut self.outputs);
-        let outputs: Vec<OutputJson> =
-            self.outputs.drain(..).map(|output| OutputJson::new(&output, &self.codec)).collect();
+        let outputs: Vec<OutputJson> = self
+            .outputs
+            .drain(..)
+            .filter_map(|output| match &output {
+                Output::Notice(notice) if self.codec.remember(notice) => None,
+                output => Some(OutputJson::new(output, &self.codec)),
+            })
+            .collect();
         // Writing the JSON cannot fail, because the list contains only strings, numbers and flags.
         serde_json::to_string(&outputs).unwrap_or_default()
     }

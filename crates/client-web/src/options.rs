@@ -1,13 +1,15 @@
 //! Options of encryption as JSON. `EncryptionOptions` in `web/sdk/src/encryption.ts` describes them.
 
-use iris_client_core::{EncryptionConfig, IdentityChanges, InvalidRecoveryKey, RecoveryKey};
+use iris_client_core::{
+    EncryptionConfig, IdentityChanges, InvalidRecoveryKey, InvitationSecret, RecoveryKey,
+};
 use serde::Deserialize;
 use zeroize::Zeroizing;
 
 /// Arguments of a [`crate::Machine`] that encrypts.
 #[derive(Clone, Copy)]
 pub struct Encryption<'a> {
-    /// A JSON object with any of `keyBackup`, `identityChanges`, `recoveryKey` and `waitForOldClients`.
+    /// A JSON object with any of `keyBackup`, `identityChanges`, `recoveryKey`, `invitationKey` and `waitForOldClients`.
     pub options: &'a str,
     /// Random bytes from the browser, new at each start.
     pub keys_seed: &'a [u8; 32],
@@ -22,6 +24,8 @@ pub enum InvalidOptions {
     Fields,
     #[error("{0}")]
     RecoveryKey(#[from] InvalidRecoveryKey),
+    #[error("invitationKey is the 52 letters and digits behind &key= in an invitation link")]
+    InvitationKey,
 }
 
 #[derive(Deserialize)]
@@ -30,6 +34,7 @@ struct Options {
     key_backup: Option<bool>,
     identity_changes: Option<String>,
     recovery_key: Option<String>,
+    invitation_key: Option<String>,
     #[serde(default)]
     wait_for_old_clients: bool,
 }
@@ -43,6 +48,13 @@ impl Encryption<'_> {
         let options = self.parse()?;
         drop(options.recovery_key.map(Zeroizing::new));
         Ok(options.wait_for_old_clients)
+    }
+
+    pub(crate) fn invitation(&self) -> Result<Option<InvitationSecret>, InvalidOptions> {
+        let options = self.parse()?;
+        drop(options.recovery_key.map(Zeroizing::new));
+        let text = options.invitation_key.map(Zeroizing::new);
+        text.map(|text| InvitationSecret::parse(&text).ok_or(InvalidOptions::InvitationKey)).transpose()
     }
 
     pub(crate) fn config(&self) -> Result<EncryptionConfig, InvalidOptions> {

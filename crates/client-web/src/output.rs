@@ -68,6 +68,11 @@ impl OutputJson {
         match output {
             Output::Connect { at } => Self::Connect { at: at.0 },
             Output::Disconnect => Self::Disconnect,
+            Output::Notice(notice @ iris_client_core::Notice::Strict { query, .. }) => Self::Events {
+                events: Vec::from_iter(codec.notice(notice)),
+                answer: Some(AnswerJson { query: query.0, is_complete: false }),
+                mark: None,
+            },
             Output::Notice(notice) => {
                 Self::Events { events: Vec::from_iter(codec.notice(notice)), answer: None, mark: None }
             }

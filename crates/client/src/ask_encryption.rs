@@ -3,6 +3,7 @@
 use iris_client_core::{EncryptionQuery, QueryNumber, RecoveryKey};
 use iris_types::{ConversationId, DeviceId, Target, UserId};
 
+use crate::driver::Command;
 use crate::{Client, ClientError};
 
 /// [`EncryptionQuery`] documents each query and its answer. Each method returns [`ClientError::Query`] if the query was
@@ -40,6 +41,15 @@ impl Client {
         current: Option<RecoveryKey>,
     ) -> Result<QueryNumber, ClientError> {
         self.ask(EncryptionQuery::CreateRecoveryKey { current }).await
+    }
+
+    /// Does the same with a random `key` that the application has stored before.
+    pub async fn install_recovery_key(
+        &self,
+        key: RecoveryKey,
+        current: Option<RecoveryKey>,
+    ) -> Result<QueryNumber, ClientError> {
+        Ok(self.call(|reply| Command::InstallRecoveryKey { key, current, reply }).await??)
     }
 
     /// Approves this device with the recovery key: [`EncryptionQuery::Recover`].

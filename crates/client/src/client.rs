@@ -39,6 +39,8 @@ pub struct ClientBuilder {
     options: Options,
     wish: Wish,
     waits_for_old_clients: bool,
+    invitation: Option<crate::InvitationSecret>,
+    strict: Option<bool>,
 }
 
 impl ClientBuilder {
@@ -58,12 +60,26 @@ impl ClientBuilder {
         self
     }
 
+    /// Gives the device the secret behind `&key=` in its user's invitation link, with which it reads the messages from before
+    /// the first sign-in. Pass it at each start until the status has been `Ready`. It must never reach the server.
+    pub fn invitation(mut self, secret: Option<crate::InvitationSecret>) -> Self {
+        self.invitation = secret;
+        self
+    }
+
+    /// Turns the strict behaviour on or off before the client connects: see [`Client::set_strict`]. Without this call, the
+    /// device keeps its setting.
+    pub const fn strict(mut self, is_on: bool) -> Self {
+        self.strict = Some(is_on);
+        self
+    }
+
     /// Starts the client, as [`Client::connect`] describes.
     ///
     /// # Errors
     /// Those of [`Client::connect`].
     pub async fn connect(self) -> Result<(Client, Events), ClientError> {
-        let Self { options, wish, waits_for_old_clients } = self;
+        let Self { options, wish, waits_for_old_clients, invitation, strict } = self;
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
@@ -80,8 +96,13 @@ impl ClientBuilder {
                     let keys_seed = random().map_err(ConnectError::Tls)?;
                     ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed)
                         .waiting_for_old_clients(waits_for_old_clients)
+                        .with_invitation(invitation)
                 }
                 _ => ClientCore::new(config, restored, seed),
+            };
+            let core = match strict {
+                Some(is_on) => core.with_strict(is_on),
+                None => core,
             };
             Ok::<_, ClientError>((connector, database, core, mode))
         };
@@ -107,7 +128,13 @@ impl Client {
 
     /// Returns a builder, which starts a client like [`Self::connect`] and has further settings.
     pub const fn builder(options: Options) -> ClientBuilder {
-        ClientBuilder { options, wish: Wish::Default, waits_for_old_clients: false }
+        ClientBuilder {
+            options,
+            wish: Wish::Default,
+            waits_for_old_clients: false,
+            invitation: None,
+            strict: None,
+        }
     }
 
     /// Returns the protection that this client gives its messages.
@@ -167,6 +194,24 @@ impl Client {
         Ok(number?)
     }
 
+    /// Turns the strict behaviour on or off for this device, and stores that. It treats every contact like one whose safety
+    /// number was compared, writes to nobody by an invitation key, and holds the first message in a group until
+    /// [`crate::EncryptionQuery::Admit`] has confirmed the members. Ends like [`Self::ask_strict`].
+    ///
+    /// # Errors
+    /// [`ClientError::Query`] if the client does not encrypt.
+    pub async fn set_strict(&self, is_on: bool) -> Result<QueryNumber, ClientError> {
+        Ok(self.call(|reply| Command::Strict { is_on: Some(is_on), reply }).await??)
+    }
+
+    /// Requests [`crate::Notice::Strict`], which `ClientEvent::Done` follows.
+    ///
+    /// # Errors
+    /// [`ClientError::Query`] if the client does not encrypt.
+    pub async fn ask_strict(&self) -> Result<QueryNumber, ClientError> {
+        Ok(self.call(|reply| Command::Strict { is_on: None, reply }).await??)
+    }
+
     /// Closes the client. Accepts no more calls, waits until all messages are settled and all queries are answered, and
     /// disconnects. Disconnects earlier if `deadline` has passed, or if the server refuses the device for good. Events
     /// that have already arrived can still be read from [`Events`].
@@ -177,7 +222,10 @@ impl Client {
         self.call(|reply| Command::Close { deadline, reply }).await
     }
 
-    async fn call<T>(&self, command: impl FnOnce(oneshot::Sender<T>) -> Command) -> Result<T, ClientError> {
+    pub(crate) async fn call<T>(
+        &self,
+        command: impl FnOnce(oneshot::Sender<T>) -> Command,
+    ) -> Result<T, ClientError> {
         let (reply, answer) = oneshot::channel();
         self.commands.send(command(reply)).await.map_err(|_| ClientError::Closed)?;
         answer.await.map_err(|_| ClientError::Closed)

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use iris_client_core::{
     ClientCore, ClientEvent, EncryptionEvent, MessageNumber, NewMessage, Output, Query, QueryError,
-    QueryNumber, Recognised, SendError, StoreOperation, StoreToken, WaitReason,
+    QueryNumber, Recognised, RecoveryKey, SendError, StoreOperation, StoreToken, WaitReason,
 };
 use iris_types::limits::{ENTROPY_INTERVAL_MS, SLEEP_CHECK_INTERVAL_MS};
 use iris_types::{ConversationId, Monotonic, Target};
@@ -34,6 +34,8 @@ type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;
 pub(crate) enum Command {
     Send { message: NewMessage, reply: oneshot::Sender<Result<MessageNumber, SendError>> },
     Ask { query: Box<Query>, reply: QueryReply },
+    Strict { is_on: Option<bool>, reply: QueryReply },
+    InstallRecoveryKey { key: RecoveryKey, current: Option<RecoveryKey>, reply: QueryReply },
     Typing { target: Target, on: bool },
     Target { conversation: ConversationId, reply: oneshot::Sender<Option<Target>> },
     Close { deadline: Duration, reply: oneshot::Sender<Closed> },
@@ -230,6 +232,15 @@ impl Driver {
                 Err(error) => drop(reply.send(Err(error))),
             },
             Some(Command::Ask { query, reply }) => drop(reply.send(self.core.ask(*query))),
+            Some(Command::Strict { is_on, reply }) => {
+                let _ = reply.send(match is_on {
+                    Some(is_on) => self.core.set_strict(is_on),
+                    None => self.core.ask_strict(),
+                });
+            }
+            Some(Command::InstallRecoveryKey { key, current, reply }) => {
+                let _ = reply.send(self.core.install_recovery_key(key, current));
+            }
             Some(Command::Typing { target, on }) => self.core.typing(&target, on, self.clock.now()),
             Some(Command::Target { conversation, reply }) => {
                 let _ = reply.send(self.core.target(conversation));

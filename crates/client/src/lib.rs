@@ -141,10 +141,10 @@ pub use error::{ClientError, ConnectError, DatabaseError, TokenError};
 pub use events::{Event, Events, Update};
 pub use iris_client_core::{
     Alarm, ClientEvent, Contact, ConversationEncryption, ConversationsQuery, DecryptedNumber, DeviceState,
-    EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, HandledUpTo,
-    HistoryQuery, IdentityChanges, InvalidRecoveryKey, MessageNumber, NewGroup, NewMessage, Notice,
-    OLD_SERVER, Outcome, OwnDevice, Query, QueryError, QueryNumber, RecoveryKey, RosterQuery, SendError,
-    SettledMessage, Trust as ContactTrust, WaitReason,
+    EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, FirstKey,
+    HandledUpTo, HistoryQuery, IdentityChanges, InvalidRecoveryKey, InvitationSecret, KeyChange,
+    MessageNumber, NewGroup, NewMessage, Notice, OLD_SERVER, Outcome, OwnDevice, Query, QueryError,
+    QueryNumber, RecoveryKey, RosterQuery, SendError, SettledMessage, Trust as ContactTrust, WaitReason,
 };
 pub use iris_protocol::Versions;
 pub use iris_types::request::{self, HistoryFrom, Request};

@@ -203,6 +203,39 @@ def check_signed_key_events(known, conversation, alice, bob, root, bob_x_wing):
     assert reader.rest.startswith(admissions + b"\1")
 
 
+def check_boxes(known, data, alice):
+    def field(key):
+        return bytes.fromhex(known["boxes"][key])
+
+    def user_key(secret):
+        return x_wing(expand(secret, label("user key")))
+
+    recovery = (base32(known["recovery_key"]) >> 4).to_bytes(32, "big")
+    private, _ = x_wing(expand(recovery, label("recovery x-wing key")))
+    secrets = HPKE.decrypt(data("backup_copy"), private, info=label("key backup copy") + b"alice")
+    alice_key = user_key(secrets[-32:])
+    signed = b"\1" + alice.hashes[0] + alice.backup_id + alice_key[1] + name(b"phone")
+    assert field("user_key")[:-64] == signed
+    verify(alice.keys[b"phone"], field("user_key")[-64:], label("user key") + name(b"alice") + signed)
+
+    carol_key = user_key((base32(known["boxes"]["invitation_secret"]) >> 4).to_bytes(32, "big"))
+    assert field("invitation") == b"\1\0" + carol_key[1]
+    assert field("invitation_id") == sha256(label("invitation key") + carol_key[1])
+
+    content = Reader(field("mls_content"))
+    version, commit, tree, count = (content.number(size) for size in (1, 4, 4, 4))
+    index = [(content.take(8), content.number(4)) for _ in range(count)]
+    assert (version, tree, count) == (1, 0, 2)
+    content.take(commit)
+    boxes = {tag: content.take(length) for tag, length in index}
+    root = field("stored_root_key")[-40:-8]
+    earlier = (2).to_bytes(8, "big") + bytes.fromhex(known["signed"]["stored_root_key"])[-40:-8]
+    for user, (private, public), expected in [(b"alice", alice_key, root), (b"carol", carol_key, root + earlier)]:
+        box = boxes[sha256(label("box") + name(user) + public)[:8]]
+        context = data("conversation") + (3).to_bytes(8, "big") + name(user)
+        assert HPKE.decrypt(box, private, info=label("box") + context) == expected
+
+
 def main(path):
     with open(path, encoding="utf-8") as file:
         known = json.load(file)
@@ -221,6 +254,7 @@ def main(path):
     root = root_key(known, data, alice)
     check_messages(known["messages"], data("conversation"), root, bob)
     check_signed_key_events(known["signed"], data("conversation"), alice, bob, root, check_prekey_and_welcome(data, bob))
+    check_boxes(known, data, alice)
     print("the known answers agree with their layouts")
 
 

@@ -34,6 +34,8 @@ impl Stored {
     pub(crate) const KEY_BACKUP: Self = Self(7, "stored key backup");
     pub(crate) const ROOT_KEY: Self = Self(32, "stored root key");
     pub(crate) const RECOVERY_KEY: Self = Self(33, "stored recovery key");
+    pub(crate) const PUBLISHED_KEY: Self = Self(34, "stored user key");
+    pub(crate) const INVITATION_SECRET: Self = Self(35, "stored secret of an invitation");
     pub(crate) const TRANSCRIPT: Self = Self(8, "stored transcript");
 
     /// Returns a kind for a client's own values. Numbers below 128 belong to this crate.

@@ -40,7 +40,9 @@ impl Label {
     pub(crate) const BACKUP_ID: Self = Self("iris key backup id 1");
     pub(crate) const BACKUP_RECORD: Self = Self("iris key backup record 1");
     pub(crate) const BACKUP_VALUE: Self = Self("iris key backup value 1");
+    pub(crate) const BOX: Self = Self("iris box 1");
     pub(crate) const CREDENTIAL: Self = Self("iris device credential 1");
+    pub(crate) const INVITATION_KEY: Self = Self("iris invitation key 1");
     pub(crate) const KEY_EVENT: Self = Self("iris key event 1");
     pub(crate) const LIST_ENTRY: Self = Self("iris device list entry 1");
     pub(crate) const MESSAGE: Self = Self("iris message 1");
@@ -54,6 +56,7 @@ impl Label {
     pub(crate) const SHARED_KEYS: Self = Self("iris shared keys 1");
     pub(crate) const SIGNED_PREKEY: Self = Self("iris signed prekey 1");
     pub(crate) const TRANSCRIPT: Self = Self("iris transcript 1");
+    pub(crate) const USER_KEY: Self = Self("iris user key 1");
     pub(crate) const WELCOME: Self = Self("iris welcome 1");
 
     fn before<'a>(self, parts: &[&'a [u8]]) -> Vec<&'a [u8]> {

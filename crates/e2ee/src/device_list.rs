@@ -70,8 +70,11 @@ pub struct DeviceList {
     keys: Vec<Listed>,
     /// The recovery key's public key, and the hash of its X-Wing key.
     recovery: Option<(PublicKey, [u8; 32])>,
-    key_backup: Option<[u8; 32]>,
-    /// The values that `key_backup` had when devices were removed as lost.
+    /// The id and the number of each entry that has named other secrets of the key backup than the one before.
+    key_backups: Vec<([u8; 32], u32)>,
+    /// Number of the last entry that has named the current secrets again.
+    user_key_entry: Option<u32>,
+    /// The ids that were current when devices were removed as lost.
     lost_key_backups: Vec<[u8; 32]>,
 }
 
@@ -105,7 +108,8 @@ impl DeviceList {
             hashes: Vec::new(),
             keys: Vec::new(),
             recovery: None,
-            key_backup: None,
+            key_backups: Vec::new(),
+            user_key_entry: None,
             lost_key_backups: Vec::new(),
         }
     }
@@ -208,6 +212,26 @@ impl DeviceList {
         self.keys.iter().any(|listed| listed.withdrawn.is_some_and(|(at, _)| at > number))
     }
 
+    /// Returns `true` if the key backup has got a new secret after the entry `number`.
+    #[must_use]
+    pub fn has_new_secret_after(&self, number: u32) -> bool {
+        self.key_backups.last().is_some_and(|(_, at)| *at > number)
+    }
+
+    /// Returns the number of the entry which says that the current user key is published. Such an entry names the same
+    /// secrets of the key backup again. `None` if there is none, or if a device was lost since.
+    #[must_use]
+    pub fn user_key_entry(&self) -> Option<u32> {
+        self.user_key_entry.filter(|_| !self.is_key_backup_lost())
+    }
+
+    /// Returns the id in the first entry about the key backup. It is the [`crate::Invitation::id`] if the first device had
+    /// an invitation key.
+    #[must_use]
+    pub fn first_key_backup(&self) -> Option<[u8; 32]> {
+        self.key_backups.first().map(|(id, _)| *id)
+    }
+
     /// Returns `true` if the entry `number` or an earlier one has withdrawn the device's key.
     #[must_use]
     pub fn was_withdrawn_by(&self, member: &Member, number: u32) -> bool {
@@ -245,13 +269,21 @@ impl DeviceList {
         self.recovery.map(|(_, hash)| hash)
     }
 
-    pub(crate) const fn key_backup(&self) -> Option<[u8; 32]> {
-        self.key_backup
+    pub(crate) fn key_backup(&self) -> Option<[u8; 32]> {
+        self.key_backups.last().map(|(id, _)| *id)
+    }
+
+    /// Returns the devices that were in the list when it named the current secrets of the key backup, or later.
+    pub(crate) fn listed_with_key_backup(&self) -> impl Iterator<Item = &Member> {
+        let named_at = self.key_backups.last().map_or(u32::MAX, |(_, number)| *number);
+        let listed =
+            self.keys.iter().filter(move |listed| listed.withdrawn.is_none_or(|(at, _)| at > named_at));
+        listed.map(|listed| &listed.member)
     }
 
     /// Returns `true` if a lost device may know the newest secret of the key backup that the list names.
     pub(crate) fn is_key_backup_lost(&self) -> bool {
-        self.key_backup.is_some_and(|id| self.lost_key_backups.contains(&id))
+        self.key_backup().is_some_and(|id| self.lost_key_backups.contains(&id))
     }
 
     #[must_use]
@@ -365,14 +397,20 @@ impl DeviceList {
             ListChange::Create(new) | ListChange::Add(new) => self.keys.push(listed(new)),
             ListChange::Remove { device, is_lost } => {
                 self.withdraw(device, number, if *is_lost { Withdrawal::Lost } else { Withdrawal::Retired });
-                self.lost_key_backups.extend(self.key_backup.filter(|_| *is_lost));
+                self.lost_key_backups.extend(self.key_backup().filter(|_| *is_lost));
             }
             ListChange::Renew(new) => {
                 self.withdraw(&new.member().device, number, Withdrawal::Renewed);
                 self.keys.push(listed(new));
             }
             ListChange::RecoveryKey { key, x_wing_hash } => self.recovery = Some((*key, *x_wing_hash)),
-            ListChange::KeyBackup { id } => self.key_backup = Some(*id),
+            ListChange::KeyBackup { id } if self.key_backup() == Some(*id) => {
+                self.user_key_entry = Some(number)
+            }
+            ListChange::KeyBackup { id } => {
+                self.key_backups.push((*id, number));
+                self.user_key_entry = None;
+            }
         }
         self.hashes.push(sha256(bytes));
         self.entries.push(bytes.to_vec());

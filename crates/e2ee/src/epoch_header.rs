@@ -22,6 +22,9 @@ use crate::device_key::{DeviceKey, Member};
 use crate::secret::Secret;
 use crate::sender_key::RootKey;
 
+/// Maximum size in bytes of a header.
+pub(crate) const HEADER_BYTES_MAX: usize = 262; // layout
+
 /// The values of a key event that the server states, and to which its signature is bound.
 #[derive(Clone, Copy, Debug)]
 pub struct Slot<'a> {

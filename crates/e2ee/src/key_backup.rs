@@ -15,13 +15,16 @@ use iris_types::{ConversationId, KeyEventNumber, UserId};
 
 use crate::codec::{Malformed, Reader, Stored, Writer};
 use crate::crypto::{Label, NONCE_BYTES, Random, SingleUseKey, XWingKey, hash};
+use crate::device_key::DeviceKey;
 use crate::device_list::DeviceList;
 use crate::device_list_entry::ListChange;
+use crate::invitation::InvitationSecret;
 use crate::prekey::Prekey;
 use crate::prekey_secrets::PrekeySecrets;
 use crate::recovery_key::RecoveryKey;
 use crate::secret::{Secret, SecretBytes};
 use crate::sender_key::RootKey;
+use crate::user_key::{self, UserKeyPair};
 
 /// Reason why an operation of the key backup fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -49,6 +52,13 @@ impl KeyBackup {
     #[must_use]
     pub fn generate(user: UserId, random: &mut Random) -> Self {
         Self { user, secrets: vec![random.secret()] }
+    }
+
+    /// Returns a backup whose only secret is that of an invitation. Others know that one, so the caller adds a new secret
+    /// before the device list names the backup.
+    #[must_use]
+    pub fn from_invitation(user: UserId, secret: &InvitationSecret) -> Self {
+        Self { user, secrets: vec![secret.secret().clone()] }
     }
 
     /// Returns the backup with a new secret, after a device was lost. The lost device cannot decrypt later records. The
@@ -112,12 +122,7 @@ impl KeyBackup {
         root: &RootKey,
         random: &mut Random,
     ) -> Result<Vec<u8>, KeyBackupError> {
-        let secret =
-            self.secrets.last().filter(|_| self.is_current(list)).ok_or(KeyBackupError::NotCurrent)?;
-        // The removal and the new secret are two entries, and a server can withhold the second.
-        if list.is_key_backup_lost() {
-            return Err(KeyBackupError::NewSecretNeeded);
-        }
+        let secret = self.newest_secret(list)?;
         let unique: [u8; NONCE_BYTES] = random.array();
         let key = SingleUseKey::derive(secret, Label::BACKUP_RECORD, &unique);
         let mut plaintext = Writer::default();
@@ -141,6 +146,17 @@ impl KeyBackup {
         let plaintext = self.secrets.iter().rev().find_map(decrypt).ok_or(KeyBackupError::Undecryptable)?;
         RootKey::read_secret(conversation, key_event, Reader::new(&plaintext, "record of a key backup"))
             .map_err(|_| KeyBackupError::Undecryptable)
+    }
+
+    /// Returns the user key of the newest secret, signed for the shared value `user/key`. Fails like [`Self::encrypt`].
+    pub fn publish(&self, list: &DeviceList, device: &DeviceKey) -> Result<Vec<u8>, KeyBackupError> {
+        let pair = UserKeyPair::derive(self.user.clone(), self.newest_secret(list)?);
+        Ok(user_key::sign(list.identity(), self.id(), pair.public().clone(), device))
+    }
+
+    /// Derives the key pairs of all secrets, the newest first.
+    pub fn user_key_pairs(&self) -> impl Iterator<Item = UserKeyPair> {
+        self.secrets.iter().rev().map(|secret| UserKeyPair::derive(self.user.clone(), secret))
     }
 
     /// Encrypts a copy of the secrets for another device of the user.
@@ -201,6 +217,14 @@ impl KeyBackup {
     #[must_use]
     pub fn is_current(&self, list: &DeviceList) -> bool {
         *list.user() == self.user && list.key_backup() == Some(self.id())
+    }
+
+    /// Returns the secret that encrypts, if `list` names it and no lost device knows it.
+    fn newest_secret(&self, list: &DeviceList) -> Result<&Secret, KeyBackupError> {
+        let secret =
+            self.secrets.last().filter(|_| self.is_current(list)).ok_or(KeyBackupError::NotCurrent)?;
+        // The removal and the new secret are two entries, and a server can withhold the second.
+        if list.is_key_backup_lost() { Err(KeyBackupError::NewSecretNeeded) } else { Ok(secret) }
     }
 
     fn has(&self, secret: &Secret) -> bool {

@@ -134,9 +134,9 @@ impl KeyEpoch {
         let leaf = self.leaves.get_mut(&header.leaf).filter(|_| header.last_key_event >= self.head.key_event);
         let leaf = leaf.ok_or(DecryptError::WrongKey)?;
         let key = leaf.sender_key.at(header.generation).ok_or(DecryptError::KeyDeleted)?;
-        let (decrypted, signer) = message::decrypt(&key, self.head.conversation, header, incoming)?;
+        let decrypted = message::decrypt(&key, self.head.conversation, header, incoming)?;
         // Otherwise a member could write with another member's sender key, and so make readers delete it.
-        if signer != leaf.device_key {
+        if decrypted.key != leaf.device_key {
             return Err(DecryptError::Forged);
         }
         leaf.sender_key = key.next();

@@ -2,10 +2,13 @@
 //! count from its beginning.
 //!
 //! ```text
-//! version 1 · length of the Commit 4 · length of the tree 4 · number of Welcomes 4
-//! for each Welcome: beginning of the device's public key 8 · length 4
-//! Commit · ratchet tree · Welcomes
+//! version 1 · length of the Commit 4 · length of the tree 4 · number of items 4
+//! for each item: name 8 · length 4
+//! Commit · ratchet tree · items
 //! ```
+//!
+//! An item is a Welcome, whose name is the beginning of the device's public key, or a box, whose name is its [`BoxTag`].
+//! Everybody looks only for their own, so clients of 0.2 take the boxes for Welcomes of other devices.
 //!
 //! A member reads only the Commit, and a new device only the tree and its own Welcome. A creation has no Commit, and a
 //! re-key that adds nobody has no tree. The index is not authenticated: MLS authenticates the pieces to which it points.
@@ -16,9 +19,11 @@ use iris_types::limits::{KEY_EVENT_BYTES_MAX, MLS_GROUP_DEVICES_MAX, WELCOME_BYT
 
 use crate::codec::{Malformed, Reader, VERSION, Writer};
 use crate::crypto::{PublicKey, prefix, sha256};
+use crate::user_key::BoxTag;
 
 const LAYOUT: &str = "key event";
-const ITEM_BYTES: usize = 12;
+/// Size in bytes of an item in the index.
+pub(crate) const ITEM_BYTES: usize = 12;
 
 /// SHA-256 of the bytes of a key event. A device recognises its own key event by it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +41,7 @@ impl KeyEventHash {
 pub struct KeyEventIndex {
     commit: Range<usize>,
     tree: Range<usize>,
-    welcomes: Vec<([u8; 8], Range<usize>)>,
+    items: Vec<([u8; 8], Range<usize>)>,
 }
 
 impl KeyEventIndex {
@@ -45,8 +50,8 @@ impl KeyEventIndex {
 
     /// Returns the number of bytes that [`Self::decode`] needs, given the beginning of a key event.
     pub fn length(beginning: &[u8]) -> Result<usize, Malformed> {
-        let [_, _, welcomes] = head(&mut Reader::new(beginning, LAYOUT))?;
-        Ok(Self::HEAD_BYTES + welcomes * ITEM_BYTES)
+        let [_, _, items] = head(&mut Reader::new(beginning, LAYOUT))?;
+        Ok(Self::HEAD_BYTES + items * ITEM_BYTES)
     }
 
     /// Reads the index from the beginning of a key event that has `length` bytes in all.
@@ -58,9 +63,9 @@ impl KeyEventIndex {
         };
         let mut reader = Reader::new(beginning, LAYOUT);
         let [commit, tree, count] = head(&mut reader)?;
-        let mut index = Self { commit: next(commit), tree: next(tree), welcomes: Vec::new() };
+        let mut index = Self { commit: next(commit), tree: next(tree), items: Vec::new() };
         for _ in 0..count {
-            index.welcomes.push((*reader.array()?, next(reader.count(WELCOME_BYTES_MAX)?)));
+            index.items.push((*reader.array()?, next(reader.count(WELCOME_BYTES_MAX)?)));
         }
         reader.require(end == length && length <= KEY_EVENT_BYTES_MAX).map(|()| index)
     }
@@ -79,7 +84,22 @@ impl KeyEventIndex {
     /// Returns the place of a device's Welcome. A device that has one joins, also if it was a member before.
     #[must_use]
     pub fn welcome(&self, device: &PublicKey) -> Option<Range<usize>> {
-        self.welcomes.iter().find(|(key, _)| *key == prefix(&device.0)).map(|(_, place)| place.clone())
+        self.item(prefix(&device.0))
+    }
+
+    /// Returns the place of a box.
+    #[must_use]
+    pub fn user_box(&self, tag: BoxTag) -> Option<Range<usize>> {
+        self.item(tag.0)
+    }
+
+    /// Returns the names of all items. Those of Welcomes are among them, because nothing tells the two kinds apart.
+    pub fn tags(&self) -> impl ExactSizeIterator<Item = BoxTag> {
+        self.items.iter().map(|(name, _)| BoxTag(*name))
+    }
+
+    fn item(&self, name: [u8; 8]) -> Option<Range<usize>> {
+        self.items.iter().find(|(known, _)| *known == name).map(|(_, place)| place.clone())
     }
 }
 
@@ -92,15 +112,30 @@ fn head(reader: &mut Reader<'_>) -> Result<[usize; 3], Malformed> {
     ])
 }
 
-pub(crate) fn encode(commit: &[u8], tree: &[u8], welcomes: &[(PublicKey, Vec<u8>)]) -> Vec<u8> {
+/// A Welcome or a box, with its name in the index.
+pub(crate) struct Item {
+    pub(crate) name: [u8; 8],
+    pub(crate) bytes: Vec<u8>,
+}
+
+pub(crate) fn encode(commit: &[u8], tree: &[u8], items: &[Item]) -> Vec<u8> {
     let mut writer = Writer::default();
-    writer.u8(VERSION).count(commit.len()).count(tree.len()).count(welcomes.len());
-    for (device, welcome) in welcomes {
-        writer.bytes(&prefix::<8>(&device.0)).count(welcome.len());
+    writer.u8(VERSION).count(commit.len()).count(tree.len()).count(items.len());
+    for item in items {
+        writer.bytes(&item.name).count(item.bytes.len());
     }
     writer.bytes(commit).bytes(tree);
-    for (_, welcome) in welcomes {
-        writer.bytes(welcome);
+    for item in items {
+        writer.bytes(&item.bytes);
     }
     writer.finish()
+}
+
+/// Returns `content` with further items behind its own.
+pub(crate) fn append(content: &[u8], further: Vec<Item>) -> Result<Vec<u8>, Malformed> {
+    let index = KeyEventIndex::decode(content, content.len())?;
+    let piece = |place: &Range<usize>| content.get(place.clone()).unwrap_or_default();
+    let present = index.items.iter().map(|(name, place)| Item { name: *name, bytes: piece(place).to_vec() });
+    let items: Vec<Item> = present.chain(further).collect();
+    Ok(encode(piece(&index.commit), piece(&index.tree), &items))
 }

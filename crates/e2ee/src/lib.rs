@@ -12,6 +12,7 @@
 //! - [`KeysRequested`], [`KeysShared`]: a device asks for old root keys, and gets them.
 //! - [`KeyEpoch`]: encrypts and decrypts messages. [`RootKey`] decrypts the history.
 //! - [`KeyBackup`], [`RecoveryKey`]: root keys for a user's later devices.
+//! - [`UserKey`], [`Invitation`]: keys to which a key event encrypts its root key, in a box for each member.
 //! - [`SafetyNumber`], [`ApprovalCode`]: digits and letters that people compare.
 //!
 //! A call that fails changes nothing. All that is composed from primitives is in `crypto.rs`.
@@ -30,6 +31,7 @@ mod device_list;
 mod device_list_entry;
 mod epoch_header;
 mod follow;
+mod invitation;
 mod key_backup;
 mod key_epoch;
 mod key_event;
@@ -41,11 +43,13 @@ mod prekey;
 mod prekey_secrets;
 mod re_key;
 mod recovery_key;
+mod root_key_box;
 mod safety_number;
 mod secret;
 mod sender_key;
 mod transcript;
 mod update_path;
+mod user_key;
 
 pub use admissions::{Admission, Admissions, ListMark};
 pub use approval_code::{ApprovalCode, ApprovalProofs};
@@ -57,6 +61,7 @@ pub use device_list::{AppendError, DeviceList, DeviceLists, IdentityHash, Signer
 pub use device_list_entry::{ListChange, Withdrawal};
 pub use epoch_header::{EpochHeader, Slot};
 pub use follow::{Changes, Joined, Processed};
+pub use invitation::{Invitation, InvitationSecret};
 pub use key_backup::{KeyBackup, KeyBackupError};
 pub use key_epoch::{EncryptError, KeyEpoch, Outgoing};
 pub use key_event::{KeyEventHash, KeyEventIndex};
@@ -68,10 +73,12 @@ pub use prekey::{Prekey, PrekeyError};
 pub use prekey_secrets::PrekeySecrets;
 pub use re_key::{Pending, Prepared, ReKeyError};
 pub use recovery_key::{InvalidRecoveryKey, RecoveryKey};
+pub use root_key_box::{Addressee, BOX_BYTES, BoxContent};
 pub use safety_number::SafetyNumber;
 pub use secret::SecretBytes;
 pub use sender_key::RootKey;
 pub use transcript::{Transcript, TranscriptMark};
+pub use user_key::{BoxTag, PublishedKey, UserKey, UserKeyError, UserKeyPair};
 
 #[cfg(test)]
 extern crate self as iris_e2ee;

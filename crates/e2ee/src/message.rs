@@ -104,6 +104,8 @@ pub struct Incoming<'a> {
 pub struct Decrypted {
     pub content: Content,
     pub device: DeviceId,
+    /// The device's key that has signed the message.
+    pub key: PublicKey,
     /// Set if the device's key has left the device list since. If the device was lost, a thief may be the author.
     pub withdrawn: Option<Withdrawal>,
     pub seen: TranscriptMark,
@@ -197,13 +199,13 @@ pub(crate) fn encrypt(
     [binding.header.encode(), salt.to_vec(), ciphertext].concat()
 }
 
-/// Decrypts a message, and checks its signature by the author's device list. Also returns the key that has signed it.
+/// Decrypts a message, and checks its signature by the author's device list.
 pub(crate) fn decrypt(
     key: &SenderKey,
     conversation: ConversationId,
     header: Header,
     Incoming { id, author, body }: Incoming<'_>,
-) -> Result<(Decrypted, PublicKey), DecryptError> {
+) -> Result<Decrypted, DecryptError> {
     let authenticated = Binding { conversation, id, author: author.user(), header }.encode();
     let rest = body.get(HEADER_BYTES..).unwrap_or_default();
     let (salt, ciphertext) = rest.split_first_chunk().ok_or(Malformed("encrypted message"))?;
@@ -233,5 +235,5 @@ pub(crate) fn decrypt(
     if author.short_hash(origin.list_entry) != Some(origin.list_hash) {
         return Err(DecryptError::DeviceListForked);
     }
-    Ok((Decrypted { content, device: origin.device, withdrawn, seen: origin.seen }, signer))
+    Ok(Decrypted { content, device: origin.device, key: signer, withdrawn, seen: origin.seen })
 }

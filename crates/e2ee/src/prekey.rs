@@ -51,6 +51,22 @@ impl Prekey {
         one_time: Option<&[u8]>,
         now: Timestamp,
     ) -> Result<Self, PrekeyError> {
+        Self::check(list, device, signed, one_time, Some(now))
+    }
+
+    /// Checks a signed prekey of any age, for a copy of the key backup's secrets. A listed device gets those however long
+    /// it was away, because they open the boxes of that time.
+    pub fn verify_for_copy(list: &DeviceList, device: &DeviceId, signed: &[u8]) -> Result<Self, PrekeyError> {
+        Self::check(list, device, signed, None, None)
+    }
+
+    fn check(
+        list: &DeviceList,
+        device: &DeviceId,
+        signed: &[u8],
+        one_time: Option<&[u8]>,
+        now: Option<Timestamp>,
+    ) -> Result<Self, PrekeyError> {
         let member = list.device(device).ok_or(PrekeyError::NotListed)?;
         let malformed = Malformed("signed prekey");
         let (fields, signature) = signed.split_last_chunk().ok_or(malformed)?;
@@ -64,7 +80,7 @@ impl Prekey {
         let last_resort = reader.sized()?;
         reader.end()?;
         // A prekey with a date in the far future would otherwise stay valid until then.
-        if now.0.abs_diff(made_at.0) > SIGNED_PREKEY_AGE_MS_MAX {
+        if now.is_some_and(|now| now.0.abs_diff(made_at.0) > SIGNED_PREKEY_AGE_MS_MAX) {
             return Err(PrekeyError::Expired);
         }
         let key_package = key_package(member, one_time.unwrap_or(last_resort), one_time.is_none())?;

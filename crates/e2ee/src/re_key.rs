@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_types::keys::KeyEventKind;
-use iris_types::limits::{KEY_EVENT_BYTES_MAX, MLS_GROUP_DEVICES_MAX};
+use iris_types::limits::{BOX_EARLIER_ROOT_KEYS_MAX, KEY_EVENT_BYTES_MAX, MLS_GROUP_DEVICES_MAX};
 use iris_types::{ConversationId, KeyEventNumber};
 use mls_rs::group::CommitOutput;
 use mls_rs::{Extension, MlsMessage};
@@ -15,14 +15,16 @@ use crate::admissions::Admissions;
 use crate::cipher_suite::Suite;
 use crate::codec::{Malformed, Reader, Stored, Writer};
 use crate::collect_tree::CollectTree;
-use crate::crypto::{Label, PublicKey, Random};
+use crate::crypto::{Label, Random, prefix};
 use crate::device_key::{DeviceKey, Member};
-use crate::epoch_header::{self, Slot};
-use crate::key_event::{self, KeyEventHash};
+use crate::epoch_header::{self, HEADER_BYTES_MAX, Slot};
+use crate::key_event::{self, ITEM_BYTES, Item, KeyEventHash, KeyEventIndex};
 use crate::mls::{AFTER_EXTENSION, Loaded, MlsFailure, Snapshot};
 use crate::mls_group::{KeyEventError, MlsGroup, NewEpoch, Place, read_state, write_state};
 use crate::prekey::Prekey;
+use crate::root_key_box::{self, Addressee, BOX_BYTES, EARLIER_BYTES};
 use crate::secret::{Secret, SecretBytes};
+use crate::sender_key::RootKey;
 
 /// Reason why a key event cannot be made.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -188,14 +190,42 @@ impl<'a> Plan<'a> {
         prekey: &Prekey,
         welcome: &MlsMessage,
         random: &mut Random,
-    ) -> Result<(PublicKey, Vec<u8>), MlsFailure> {
+    ) -> Result<Item, MlsFailure> {
         let encrypted =
             prekey.x_wing().encrypt(Label::WELCOME, &self.conversation.0, &welcome.to_bytes()?, random);
-        Ok((prekey.member().key, encrypted))
+        Ok(Item { name: prefix(&prekey.member().key.0), bytes: encrypted })
     }
 }
 
 impl Prepared {
+    /// Adds a box for each addressee, before the key event is signed with `admissions`. Adds none if there is no room for
+    /// all of them beside the Welcomes. They then follow in the next re-key, which adds no devices.
+    pub fn with_boxes(
+        mut self,
+        addressees: &[Addressee<'_>],
+        admissions: &Admissions,
+        random: &mut Random,
+    ) -> Result<Self, ReKeyError> {
+        let unreadable = |_| MlsFailure::new("the key event is signed already");
+        let index = KeyEventIndex::decode(&self.key_event, self.key_event.len()).map_err(unreadable)?;
+        let signed_bytes = HEADER_BYTES_MAX + admissions.encode().len() + self.key_event.len();
+        let room =
+            KEY_EVENT_BYTES_MAX.checked_sub(signed_bytes + addressees.len() * (ITEM_BYTES + BOX_BYTES));
+        let fits_index = index.tags().len() + addressees.len() <= MLS_GROUP_DEVICES_MAX;
+        let Some(room) = room.filter(|_| fits_index && !addressees.is_empty()) else { return Ok(self) };
+        let with_earlier = addressees.iter().filter(|addressee| !addressee.earlier.is_empty()).count();
+        let earlier_max = (room / EARLIER_BYTES / with_earlier.max(1)).min(BOX_EARLIER_ROOT_KEYS_MAX);
+        let number = self.pending.after.next().ok_or(ReKeyError::Stale)?;
+        let root = RootKey::new(self.pending.conversation, number, self.pending.root.clone());
+        let boxes = addressees.iter().map(|Addressee { key, earlier }| {
+            let earlier = earlier.get(..earlier_max).unwrap_or(earlier);
+            Item { name: key.tag().0, bytes: root_key_box::seal(key, &root, earlier, random) }
+        });
+        self.key_event = key_event::append(&self.key_event, boxes.collect()).map_err(unreadable)?;
+        self.pending.hash = KeyEventHash::of(&self.key_event);
+        Ok(self)
+    }
+
     /// Like [`Self::signed_after`], for a key log that has no admissions yet.
     pub fn signed(
         self,

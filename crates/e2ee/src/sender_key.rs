@@ -78,7 +78,7 @@ impl RootKey {
             return Err(DecryptError::WrongKey);
         }
         let key = self.sender_key(header.leaf).at(header.generation).ok_or(DecryptError::KeyDeleted)?;
-        message::decrypt(&key, self.conversation, header, incoming).map(|(message, _)| message)
+        message::decrypt(&key, self.conversation, header, incoming)
     }
 
     /// Returns the key for a client's store, where it stays only until the key backup has it.

@@ -1,6 +1,7 @@
 //! TLS settings of the edge: only TLS 1.3, one stateless session ticket per connection for resumption, and no early
 //! data (0-RTT). A client names its protocol in the handshake (ALPN), so that one port can serve all of them.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use rustls::crypto::{CryptoProvider, aws_lc_rs};
@@ -19,18 +20,28 @@ const PROTOCOLS: [&[u8]; 4] = [iris_protocol::ALPN, b"http/1.1", b"http/1.0", AL
 #[derive(Clone, Debug)]
 pub struct TlsConfig(Arc<RwLock<Settings>>);
 
-/// Chooses the certificate of a handshake: `challenge` for an authority that asks for it, otherwise `usual`.
-#[derive(Debug)]
+/// Chooses the certificate of a handshake: `challenge` for an authority that asks for it, otherwise by the name.
+#[derive(Clone, Debug, Default)]
 struct Certificates {
+    /// `None` if the server has no certificate yet.
     usual: Option<Arc<CertifiedKey>>,
+    /// Certificates for the clients that ask for a former name of the server.
+    by_name: BTreeMap<String, Arc<CertifiedKey>>,
     challenge: Option<Arc<CertifiedKey>>,
 }
 
 #[derive(Clone, Debug)]
 struct Settings {
     rustls: Arc<rustls::ServerConfig>,
-    /// The certificate that `rustls` presents to clients. `None` if the server has none yet.
-    certificate: Option<Arc<CertifiedKey>>,
+    /// The certificates that `rustls` presents.
+    certificates: Certificates,
+}
+
+impl Settings {
+    fn change_certificates(&mut self, change: impl FnOnce(&mut Certificates)) {
+        change(&mut self.certificates);
+        Arc::make_mut(&mut self.rustls).cert_resolver = Arc::new(self.certificates.clone());
+    }
 }
 
 /// Reason why a certificate or its private key cannot be used.
@@ -70,10 +81,11 @@ impl TlsConfig {
     }
 
     fn new(certificate: Option<Arc<CertifiedKey>>) -> Result<Self, TlsMaterialError> {
+        let certificates = Certificates { usual: certificate, ..Certificates::default() };
         let mut config = rustls::ServerConfig::builder_with_provider(Arc::new(provider()))
             .with_protocol_versions(&[&rustls::version::TLS13])?
             .with_no_client_auth()
-            .with_cert_resolver(Arc::new(Certificates { usual: certificate.clone(), challenge: None }));
+            .with_cert_resolver(Arc::new(certificates.clone()));
         config.alpn_protocols = PROTOCOLS.map(<[u8]>::to_vec).into();
         config.session_storage = Arc::new(NoServerSessionStorage {});
         config.ticketer = aws_lc_rs::Ticketer::new()?;
@@ -81,14 +93,24 @@ impl TlsConfig {
         config.max_early_data_size = 0;
         // Allows [`crate::record`] to get the keys after the handshake. It encrypts and decrypts from then on.
         config.enable_secret_extraction = true;
-        Ok(Self(Arc::new(RwLock::new(Settings { rustls: Arc::new(config), certificate }))))
+        Ok(Self(Arc::new(RwLock::new(Settings { rustls: Arc::new(config), certificates }))))
     }
 
     /// Replaces certificate and key by those of `other`. Open connections are not affected. TLS tickets, with which
     /// clients resume earlier sessions, become invalid, so that every new connection gets the new certificate.
     pub fn replace(&self, other: &Self) {
         let new = other.0.read().unwrap_or_else(PoisonError::into_inner).clone();
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = new;
+        let mut settings = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        let by_name = std::mem::replace(&mut *settings, new).certificates.by_name;
+        settings.change_certificates(|certificates| certificates.by_name = by_name);
+    }
+
+    /// Presents the certificate of `other` to the clients that ask for `name`, also after [`Self::replace`].
+    pub fn add_name(&self, name: &str, other: &Self) {
+        let certificate = other.0.read().unwrap_or_else(PoisonError::into_inner).certificates.usual.clone();
+        let named = certificate.map(|certificate| (name.to_owned(), certificate));
+        let mut settings = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        settings.change_certificates(|certificates| certificates.by_name.extend(named));
     }
 
     /// Presents this certificate to an authority that validates the server's name with the challenge `tls-alpn-01`. Other
@@ -114,8 +136,7 @@ impl TlsConfig {
 
     fn set_challenge(&self, challenge: Option<Arc<CertifiedKey>>) {
         let mut settings = self.0.write().unwrap_or_else(PoisonError::into_inner);
-        let usual = settings.certificate.clone();
-        Arc::make_mut(&mut settings.rustls).cert_resolver = Arc::new(Certificates { usual, challenge });
+        settings.change_certificates(|certificates| certificates.challenge = challenge);
     }
 
     /// Returns the current settings for a new connection.
@@ -127,7 +148,10 @@ impl TlsConfig {
 impl ResolvesServerCert for Certificates {
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
         let is_authority = hello.alpn().is_some_and(|offered| offered.eq([ALPN_OF_CHALLENGES]));
-        if is_authority { self.challenge.clone() } else { self.usual.clone() }
+        if is_authority {
+            return self.challenge.clone();
+        }
+        hello.server_name().and_then(|name| self.by_name.get(name)).or(self.usual.as_ref()).cloned()
     }
 }
 

@@ -20,7 +20,7 @@ use iris_types::{DeviceId, UserId};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::accounts::invite_first_owner;
-pub(crate) use self::organisation::OrganisationRequest;
+pub(crate) use self::organisation::{OrganisationRequest, Stranded, stranded};
 use crate::cli::{Dev, ServerSelection};
 use crate::config::{Config, OF_AN_EDGE};
 use crate::dev::default_configuration;
@@ -86,6 +86,11 @@ pub(crate) enum AccountChange {
         name: Option<String>,
         link: [u8; 32],
     },
+    /// Gives the invitation link its public key. The reply is [`WITHOUT_KEY`] if the server cannot store that yet.
+    SetInvitationKey {
+        link: [u8; 32],
+        invitation: Vec<u8>,
+    },
     SetRole {
         role: String,
     },
@@ -104,6 +109,10 @@ pub(crate) const NOT_A_REQUEST: &str = "not a request";
 
 /// Reason with which [`AccountChange::InviteFirstOwner`] is refused.
 pub(crate) const HAS_USERS: &str = "the server has users already";
+
+/// Warning about an invitation link whose key the server has not taken.
+pub(crate) const WITHOUT_KEY: &str = "warning: until the server's upgrade is finished, messages from before the first sign-in can be \
+                                      read only once their author is online again";
 
 /// A long-running request to the server: a backup or a repair. It runs on its own thread, so that other requests of
 /// `iris admin` are served meanwhile.

@@ -5,6 +5,7 @@ mod audit;
 mod homes;
 mod organisation;
 mod salvage;
+mod stranded;
 
 use std::io::{self, Write as _};
 use std::path::Path;

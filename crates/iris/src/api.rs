@@ -2,7 +2,7 @@
 //! `docs/accounts.md` describes its requests.
 //!
 //! Event loops pass whole requests to one thread, which works on a bounded number at a time. It keeps only rate
-//! limits and a copy of the user directory: the user's vnode decides every sign-in and renewal ([`calls`]). Passwords are hashed on a further thread.
+//! limits and a copy of the user directory: the user's vnode decides every sign-in and renewal ([`calls`]). Passwords are derived and hashed on two further threads.
 
 mod account;
 mod admin;
@@ -11,9 +11,11 @@ mod directory;
 mod notifications;
 mod organisation;
 mod passkeys;
+mod password_check;
 mod password_rules;
 mod passwords;
 mod problem;
+mod recovery;
 mod request;
 pub(crate) mod secret;
 mod service;
@@ -66,6 +68,8 @@ pub(crate) fn start(
         limits: ApiLimits::new(configured.admission()),
         configured,
         organisation: Default::default(),
+        addresses: Default::default(),
+        allows_password_recovery: true.into(),
         has_notifications,
         overview,
         clock: SystemClock::new(),
@@ -126,6 +130,7 @@ async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Re
     }
     let signed_in = match path {
         "link" => return sign_in::read_link(service, &request).await,
+        "password-salt" => return password_check::salt(service, &request).await,
         "passkey-challenge" => return sign_in::challenge(service),
         "organisation" => return Ok(organisation::name(service)),
         "sessions" => return Ok(sessions::list(&request)),
@@ -134,6 +139,7 @@ async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Re
         "device-code" => return sessions::offer_code(service, &request).await,
         "account" => return account::read(service, &request).await,
         "account/password" => return account::set_password(service, &request).await,
+        "account/recovery" => return recovery::change(service, &request).await,
         "account/add-passkey" => return account::add_passkey(service, &request).await,
         "account/remove-passkey" => return account::remove_passkey(service, &request).await,
         "reauthenticate" => return account::reauthenticate(service, &request).await,

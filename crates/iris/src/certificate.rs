@@ -2,6 +2,10 @@
 
 use iris_types::Timestamp;
 use iris_types::limits::CERTIFICATE_NOTICE_MS;
+use rustls::client::verify_server_name;
+use rustls::server::ParsedCertificate;
+use rustls_pki_types::pem::PemObject as _;
+use rustls_pki_types::{CertificateDer, ServerName};
 use x509_parser::extensions::GeneralName;
 use x509_parser::pem::Pem;
 
@@ -65,6 +69,16 @@ pub(crate) fn first_name(text: &[u8]) -> Option<String> {
         GeneralName::DNSName(name) if !name.contains('*') => Some((*name).to_owned()),
         _ => None,
     })
+}
+
+/// Returns `true` if the first certificate in a PEM file is one for `name`.
+pub(crate) fn has_name(text: &[u8], name: &str) -> bool {
+    let check = || {
+        let certificate = CertificateDer::from_pem_slice(text).ok()?;
+        let parsed = ParsedCertificate::try_from(&certificate).ok()?;
+        verify_server_name(&parsed, &ServerName::try_from(name).ok()?).ok()
+    };
+    check().is_some()
 }
 
 #[cfg(test)]

@@ -82,16 +82,22 @@ pub(crate) fn is_full_screen(arguments: &Chat) -> bool {
 /// Runs the chat until its user ends it, or the server refuses the device for good.
 fn converse(arguments: &Chat) -> Result<Ended> {
     let options = options(arguments)?;
+    let invitation = arguments.invitation_file.as_deref().map(crate::invitation::read_secret).transpose()?;
     // A session has a device of its own.
     let device = options.device.clone();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
         let state_dir = options.state_dir.clone();
         let has_person = !arguments.json && std::io::stdin().is_terminal();
-        let (client, events) = Client::builder(options)
+        let mut builder = Client::builder(options);
+        if arguments.strict {
+            builder = builder.strict(true);
+        }
+        let (client, events) = builder
             // A recovery key has no use without encryption.
             .start_encrypting(arguments.encrypt || arguments.recovery_file.is_some())
             .wait_for_old_clients(has_person)
+            .invitation(invitation)
             .connect()
             .await?;
         let plain = client.encryption_mode() != EncryptionMode::EndToEnd;

@@ -211,10 +211,17 @@ pub(crate) struct Chat {
     /// Encrypt end to end from now on, on a device that Iris 0.1 has set up. Other devices do so without this option
     #[arg(long, conflicts_with = "plain")]
     pub(crate) encrypt: bool,
+    /// From now on, ask before writing to somebody whose keys have changed, and before the first message in a group.
+    /// `/strict off` ends that
+    #[arg(long, conflicts_with = "plain")]
+    pub(crate) strict: bool,
     /// File with your recovery key, with which this device approves itself; for bots. A missing file is created. With
     /// `iris dev`, one in its directory is used
     #[arg(long, conflicts_with = "plain")]
     pub(crate) recovery_file: Option<PathBuf>,
+    /// File with your invitation link, whose key opens the messages from before your first sign-in. Give it at the first start
+    #[arg(long, conflicts_with = "plain")]
+    pub(crate) invitation_file: Option<PathBuf>,
     /// End this device for ever, and delete its messages and keys. Your history is lost without another device or a
     /// recovery key
     #[arg(long, conflicts_with_all = ["json", "lines", "to"])]

@@ -159,6 +159,14 @@ pub(crate) struct Users {
 pub(crate) struct Encryption {
     /// `true` if messages that are not end-to-end encrypted are refused.
     pub(crate) required: bool,
+    hold_first_keys: Option<bool>,
+}
+
+impl Encryption {
+    /// Returns `true` if the server makes and holds a key for a user who is written to before the first login.
+    pub(crate) fn holds_first_keys(self) -> bool {
+        self.hold_first_keys.unwrap_or(!self.required)
+    }
 }
 
 /// Rate limits, and the maximum size of groups.
@@ -400,6 +408,7 @@ impl Config {
     }
 
     fn resolve(&mut self, folder: &Path) {
+        self.state_directory = self.state_directory.take().map(|directory| folder.join(directory));
         let own = [&mut self.tokens.secret_file, &mut self.admin.socket];
         let tls = self.tls.iter_mut().flat_map(|tls| [&mut tls.certificate_file, &mut tls.key_file]);
         let cluster = self.cluster.iter_mut().flat_map(Cluster::paths);

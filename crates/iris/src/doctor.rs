@@ -1,5 +1,6 @@
 //! `iris doctor`: checks the machine, the configuration and the data, and prints advice.
 
+mod address;
 mod advice;
 mod backups;
 mod checks;
@@ -171,6 +172,7 @@ impl Places {
 pub(crate) fn run(arguments: &Doctor) -> Result<()> {
     let places = Places::of(&arguments.server)?;
     let mut findings = checks::machine(&places);
+    findings.extend(address::check(&arguments.server));
     findings.extend(places.backup.iter().flat_map(backups::check));
     findings.extend(places.witness.clone());
     findings.extend(places.missing_data.clone());

@@ -2,6 +2,7 @@
 // These macros panic if the output is closed. `iris_console` does not.
 #![cfg_attr(not(test), deny(clippy::print_stdout, clippy::print_stderr))]
 
+mod address;
 mod admin;
 mod admin_socket;
 mod api;
@@ -24,6 +25,7 @@ mod give_up;
 mod health;
 mod https;
 mod import;
+mod invitation;
 mod log;
 mod management;
 mod master_key;

@@ -9,12 +9,20 @@ use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX};
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DisplayName, Setting};
 use serde::{Deserialize, Deserializer, Serialize};
 
+use crate::address::Addresses;
 use crate::audit::Action;
 use crate::config::Limits;
 use crate::management::{Operator, UNAVAILABLE};
 
 /// Key of the organisation's name.
 pub(crate) const NAME: &str = "name";
+/// Key of the setting that lets passwords bring the history back. Its values are [`ON`] and [`OFF`].
+pub(crate) const PASSWORD_RECOVERY: &str = "password_recovery";
+pub(crate) const ON: &str = "on";
+pub(crate) const OFF: &str = "off";
+
+/// Key of the server's addresses. Only the server itself changes it.
+const ADDRESSES: &str = "addresses";
 
 /// A limit that administrators can change. `key` is also its key in the configuration file.
 struct Limit {
@@ -72,6 +80,8 @@ pub(crate) struct Settings(BTreeMap<String, String>);
 pub(crate) struct Report {
     pub(crate) name: Option<String>,
     pub(crate) limits: Vec<LimitReport>,
+    /// `None` from a server of release 0.2.
+    pub(crate) password_recovery: Option<bool>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -94,6 +104,8 @@ pub(crate) struct Change {
     pub(crate) name: Option<Option<String>>,
     #[serde(default)]
     pub(crate) limits: BTreeMap<String, Option<u32>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) password_recovery: Option<bool>,
 }
 
 impl Settings {
@@ -107,6 +119,15 @@ impl Settings {
 
     pub(crate) fn name(&self) -> Option<&str> {
         self.0.get(NAME).map(String::as_str)
+    }
+
+    pub(crate) fn addresses(&self) -> Addresses {
+        Addresses::parse(self.0.get(ADDRESSES).map_or("", String::as_str))
+    }
+
+    /// Returns `true` if the recovery key may be wrapped under a password.
+    pub(crate) fn allows_password_recovery(&self) -> bool {
+        self.0.get(PASSWORD_RECOVERY).is_none_or(|value| value != OFF)
     }
 
     /// Returns the limits that are in effect in a process with the limits `configured`.
@@ -132,7 +153,11 @@ impl Settings {
                 is_set: value.is_some(),
             }
         });
-        Report { name: self.name().map(str::to_owned), limits: limits.collect() }
+        Report {
+            name: self.name().map(str::to_owned),
+            limits: limits.collect(),
+            password_recovery: Some(self.allows_password_recovery()),
+        }
     }
 
     /// Returns the stored value of a limit. Ignores one that only another version allows.
@@ -170,8 +195,16 @@ impl Change {
     fn values(&self) -> impl Iterator<Item = (&str, Option<String>)> {
         let limits =
             self.limits.iter().map(|(key, value)| (key.as_str(), value.map(|value| value.to_string())));
-        limits.chain(self.name.clone().map(|name| (NAME, name)))
+        let recovery =
+            self.password_recovery.map(|is_on| (PASSWORD_RECOVERY, (!is_on).then(|| OFF.to_owned())));
+        limits.chain(recovery).chain(self.name.clone().map(|name| (NAME, name)))
     }
+}
+
+/// Returns the call that stores the server's addresses.
+pub(crate) fn store_addresses(addresses: &Addresses) -> AccountCall {
+    let setting = Setting { name: ADDRESSES.into(), value: addresses.to_string().into() };
+    AccountCall::ChangeSettings { changes: vec![setting] }
 }
 
 /// Tells a field that is `null` from one that is missing.

@@ -1,5 +1,6 @@
 //! Runs a server: connects storage, core and edge, with real sockets and clocks.
 
+mod address;
 mod cluster;
 mod edge;
 mod operators;
@@ -15,6 +16,8 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use anyhow::{Result, bail};
+use futures_util::FutureExt as _;
+use futures_util::future::join;
 use iris_core::{Core, CoreConfig, CoreEvent};
 use iris_edge::{Clock, CoreLink, Edge, EdgeLink, FailureHandler, SystemClock};
 use iris_server_files::random;
@@ -148,9 +151,11 @@ async fn serve(
     start_schedule(config, storage.as_ref(), &status)?;
     renewal.map(Renewal::start).transpose()?;
     serving(&addresses).await?;
-    announce_start(&addresses);
+    announce_start(config, &addresses);
     let settings = settings::follow(config.limits, parts, edge.zip(api.as_ref()));
-    run_until_stopped(&mut reported, &mut signals, (&credentials, edge), settings).await?;
+    let address = address::remember(config, &credentials, core.map(Arc::as_ref).zip(api.as_ref()));
+    let tasks = join(address, settings).map(|((), never)| never);
+    run_until_stopped(&mut reported, &mut signals, (&credentials, edge), tasks).await?;
     status.enter(Phase::Draining);
     drain((edge, parts, &mut links), &mut reported).await;
     recorder.wait().await.inspect(|warning| tracing::error!("{warning}"));
@@ -277,9 +282,9 @@ async fn run_until_stopped(
     reported: &mut mpsc::Receiver<CoreEvent>,
     signals: &mut Signals,
     (credentials, edge): (&Credentials, Option<&Edge>),
-    settings: impl Future<Output = std::convert::Infallible>,
+    tasks: impl Future<Output = std::convert::Infallible>,
 ) -> Result<()> {
-    let mut settings = std::pin::pin!(settings);
+    let mut tasks = std::pin::pin!(tasks);
     let mut summaries = tokio::time::interval(SUMMARY);
     let mut reminders = tokio::time::interval(REMINDER);
     loop {
@@ -296,7 +301,7 @@ async fn run_until_stopped(
                 }
                 Signal::Reload => credentials.reload(),
             },
-            never = &mut settings => match never {},
+            never = &mut tasks => match never {},
             _ = summaries.tick() => edge.into_iter().for_each(edge::log_refusals),
             _ = reminders.tick() => {
                 for problem in credentials.certificate_problems(wall()) {
@@ -308,7 +313,8 @@ async fn run_until_stopped(
 }
 
 /// Tells the log and systemd that the server is ready.
-fn announce_start(addresses: &Serving) {
+fn announce_start(config: &Config, addresses: &Serving) {
+    crate::invitation::log_held_keys(config);
     let clients = addresses.address.map(|address| format!("clients at {address}"));
     let browsers = addresses.https_address.map(|address| format!("browsers at https://{address}/"));
     let nodes = addresses.cluster_address.as_ref().map(|address| format!("edges and cores at {address}"));
@@ -420,6 +426,7 @@ fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) ->
         critical_direct_conversations: worker.critical_direct_conversations,
         refuses_unknown_users: config.users.refuse_unknown,
         requires_encryption: config.encryption.required,
+        first_keys: config.encryption.holds_first_keys().then_some(crate::invitation::of_held_secret),
         pacing: storage.pacing(),
         group_members_max: config.limits.group_members as usize,
         messages: config.limits.messages(),

@@ -67,9 +67,9 @@ fn a_bot_answers_in_direct_chats_and_in_groups_that_invite_it() {
     let server = DevServer::start(&folder.path().join("dev"));
     let mut alice = server.chat("alice", "a");
     alice.wait_for("synced");
-    // This message waits until the bot is started for the first time, and has keys.
+    // The server holds the first key of the bot, which has never been started.
     alice.send("dicebot", "!help");
-    alice.wait_for("send_waits");
+    assert_eq!(alice.wait_for("sent")["first_keys"], json!([{"user": "dicebot", "held_by_server": true}]));
     let _bot = Bot::start(&server, folder.path());
     assert!(answer(&mut alice).contains("!roll"));
     alice.send("dicebot", "!roll 3d6");

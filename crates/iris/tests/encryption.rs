@@ -177,7 +177,8 @@ fn group_goes_on_after_kills_and_without_a_removed_member() {
 #[test]
 fn terminal_says_why_it_waits_and_is_approved_with_its_code() {
     let folder = tempfile::tempdir().unwrap();
-    let server = DevServer::start(&folder.path().join("dev"));
+    let server = DevServer::new(&folder.path().join("dev"));
+    let server = server.overridden("[encryption]\nhold_first_keys = false").started();
     let mut phone = synced(start(&server, "alice", "phone"));
     let mut terminal = client(&server, "alice", "terminal");
     terminal.args(["--to", "bob"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -191,10 +192,7 @@ fn terminal_says_why_it_waits_and_is_approved_with_its_code() {
     writeln!(terminal.stdin.take().unwrap(), "before bob has keys").unwrap();
     let ended = terminal.wait_with_output().unwrap();
     let errors = String::from_utf8(ended.stderr).unwrap();
-    assert!(
-        ended.status.code() == Some(1) && errors.contains("bob has no device that can decrypt"),
-        "{errors}"
-    );
+    assert!(ended.status.code() == Some(1) && errors.contains("bob has no device that can read"), "{errors}");
 
     let mut bob = synced(start(&server, "bob", "b"));
     assert_eq!(run(client(&server, "alice", "terminal").stdin(Stdio::null())).0, Some(0));
@@ -233,11 +231,15 @@ fn terminal_removes_a_lost_device_and_resets_the_identity_and_a_script_logs_no_c
     say(&mut laptop, &json!({"to": "bob"}), "from the laptop");
     enter("/lost laptop", "* done");
     assert_eq!(laptop.wait_for("error")["name"], "device_revoked");
-    enter("/history", "you (from a removed or unverified device): from the laptop");
+    enter("/history", "you (from a lost or unknown device, so perhaps by somebody else): from the laptop");
     bob.wait_for_text("from the laptop");
     say(&mut bob, &json!({"to": "alice"}), "without the laptop");
     enter("", "bob: without the laptop");
     assert_eq!(bob.ask("contact", json!({"user": "alice"}), "contact")["devices"], json!(["terminal"]));
+
+    enter("/strict on", "strict checks are on");
+    bob.ask("strict", json!({}), "done");
+    assert!(bob.seen.iter().any(|event| event["strict"]["on"] == false));
 
     enter("/reset", "If so: /reset identity");
     enter("/reset identity", "* done");

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod acme;
+mod address;
 mod backup;
 mod bench;
 mod bot;

@@ -13,8 +13,12 @@ pub struct Format(pub u16);
 impl Format {
     /// The format of release 0.2.
     pub const FIRST: Self = Self(1);
+    /// Accounts have derived passwords, and wraps of the recovery key.
+    pub const WRAPS: Self = Self(2);
     /// Several authors may use one message id in a conversation.
     pub const AUTHOR_IDS: Self = Self(2);
+    /// An account may have an invitation key, and the server may hold the secret of one.
+    pub const INVITATION_KEYS: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self::AUTHOR_IDS;
     /// The newest format that a release has written. It and all earlier ones never change.

@@ -11,8 +11,8 @@ pub use key_log::{
     KeyEvent, KeyEventKind, KeyLogFrom, KeyLogPage, PutKeyEvent, PutKeyEventPart, ReadKeyEvent, ReadKeyLog,
 };
 pub use user_keys::{
-    AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyBackupRecord, PrekeyCount, PutPrekeys,
-    ReadDeviceList, ReadKeyBackup, SharedValue, SharedValuePage,
+    AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, HELD_SECRET_VALUE, KeyBackupRecord,
+    PrekeyCount, PutPrekeys, ReadDeviceList, ReadKeyBackup, SharedValue, SharedValuePage, USER_KEY_VALUE,
 };
 
 use bytes::Bytes;

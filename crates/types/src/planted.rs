@@ -130,6 +130,14 @@ pub enum Bug {
     TransactionSplit,
     /// Planted bug: the client does not answer requests for old root keys.
     RootKeysNotShared,
+    /// Planted bug: the client writes in a key epoch that has no box for a member's user key.
+    MissingBoxIgnored,
+    /// Planted bug: the client goes on making boxes for a user key whose secret a lost device knows.
+    LostUserKeyUsed,
+    /// Planted bug: a user's first device leaves the secret of its invitation key out of the key backup.
+    InvitationSecretDropped,
+    /// Planted bug: a user's first device adds no secret of its own to that of its invitation key.
+    InvitationSecretKeptInUse,
     /// Planted bug: the client encrypts a message again after a restart.
     RetryEncryptedAnew,
     /// Planted bug: the client stores a ciphertext without the sender key that follows its own.
@@ -140,8 +148,12 @@ pub enum Bug {
     PlainTextSent,
     /// Planted bug: the client does not compare the transcript hashes of messages.
     TranscriptIgnored,
-    /// Planted bug: a device without state writes to the first admitted users that the server shows it.
+    /// Planted bug: a strict device writes to the first admitted users that the server shows it, without a question.
     FirstAdmissionsTrusted,
+    /// Planted bug: the client marks the texts of a device that has signed out, and those of a former identity.
+    RetiredDeviceMarked,
+    /// Planted bug: the client treats the texts of a lost device like those of one that has signed out.
+    LostDeviceUnmarked,
     /// Planted bug: the client writes to a user whose removal the chat has shown, if the key log lacks it.
     ShownRemovalIgnored,
     /// Planted bug: the client goes on silently if the server withholds a key event that a message has named.

@@ -98,7 +98,7 @@ impl Revocation {
         account.changed_at = account.changed_at.max(self.at);
         account.link.take_if(|link| link.created_at < self.at);
         if self.revoked == Revoked::Credentials && account.credentials_at < self.at {
-            account.credentials.clear();
+            account.set_credentials(Vec::new());
         }
         account.is_suspended |= self.revoked == Revoked::Account && account.resumed_at < self.at;
     }

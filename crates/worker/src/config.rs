@@ -50,8 +50,8 @@ pub struct WorkerConfig {
     pub placement: Placement,
     pub index: WorkerIndex,
     pub limits: WorkerLimits,
-    /// Seed from which the worker generates the names of its logs, chunks and runs. It must be random and never used
-    /// before with the same engine, so that the names are unique.
+    /// Seed from which the worker generates the names of its logs, chunks and runs, and the secrets of first keys. It must
+    /// be random, secret and never used before with the same engine.
     pub seed: [u8; 32],
 }
 
@@ -134,6 +134,8 @@ pub struct WorkerLimits {
     pub refuses_unknown_users: bool,
     /// `true` if every message that is not encrypted is refused.
     pub requires_encryption: bool,
+    /// Function that makes invitations, if the server holds first keys for users who have never logged in.
+    pub first_keys: Option<iris_vnode::user_keys::InvitationOf>,
 }
 
 impl Default for WorkerLimits {
@@ -161,6 +163,7 @@ impl Default for WorkerLimits {
             critical_direct_conversations: false,
             refuses_unknown_users: false,
             requires_encryption: false,
+            first_keys: None,
         }
     }
 }

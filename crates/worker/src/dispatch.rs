@@ -105,6 +105,11 @@ pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command:
         let answer = AdminAnswer::Refused(Refusal::new(ErrorCode::Unavailable));
         return cx.push_output(Output::Admin { id, answer });
     }
+    if matches!(&command, AdminCommand::Account { call, .. } if call.format() > cx.format) {
+        // A core of the release before answers the same.
+        let answer = AdminAnswer::Refused(Refusal::new(ErrorCode::UnknownOpcode));
+        return cx.push_output(Output::Admin { id, answer });
+    }
     let user = command.user().clone();
     let home = command.home(cx.config.vnodes);
     // A search through groups has to stay in one cell. The vnode of a conversation finds the cell that decides it.

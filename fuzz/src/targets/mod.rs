@@ -44,6 +44,7 @@ pub const ALL: &[Target] = &[
     Target { name: "e2ee_prekey", run: e2ee::run_prekey, seeds: e2ee::prekey_seeds },
     Target { name: "e2ee_key_event", run: e2ee::run_key_event, seeds: e2ee::key_event_seeds },
     Target { name: "e2ee_signed", run: e2ee::signed::run, seeds: e2ee::signed::seeds },
+    Target { name: "e2ee_user_key", run: e2ee::user_key::run, seeds: e2ee::user_key::seeds },
     Target { name: "e2ee_commit", run: e2ee::run_commit, seeds: e2ee::commit_seeds },
     Target { name: "e2ee_welcome", run: e2ee::welcome::run, seeds: e2ee::welcome::seeds },
     Target { name: "e2ee_message", run: e2ee::run_message, seeds: e2ee::message_seeds },

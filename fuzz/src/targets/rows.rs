@@ -127,6 +127,7 @@ fn read_keys(owner: &UserId, key: &[u8], value: &Bytes) -> Result<(), Malformed>
         mono: Monotonic(1),
         generation: 0,
         requires_encryption: false,
+        first_keys: None,
         chunk: ChunkNumber(1),
         refuses_unknown: true,
         write_refusal: None,

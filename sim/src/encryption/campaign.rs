@@ -21,6 +21,8 @@ pub const BUGS: &[(Bug, Server, Check)] = &[
     (Bug::DeviceListReplaced, Server::Hostile, Check::E2),
     (Bug::RootKeysNotShared, Server::Honest, Check::E3),
     (Bug::TransactionSplit, Server::Honest, Check::E3),
+    (Bug::InvitationSecretDropped, Server::Honest, Check::G2),
+    (Bug::InvitationSecretKeptInUse, Server::Honest, Check::G2),
     (Bug::RetryEncryptedAnew, Server::Honest, Check::E4),
     (Bug::SenderKeyNotStored, Server::Honest, Check::E4),
     (Bug::LostReKeyApplied, Server::Honest, Check::E5),
@@ -28,6 +30,8 @@ pub const BUGS: &[(Bug, Server, Check)] = &[
     (Bug::PlainTextSent, Server::Honest, Check::E7),
     (Bug::TranscriptIgnored, Server::Hostile, Check::Alarm),
     (Bug::FirstAdmissionsTrusted, Server::Hostile, Check::E2),
+    (Bug::RetiredDeviceMarked, Server::Honest, Check::G3),
+    (Bug::LostDeviceUnmarked, Server::Honest, Check::G3),
     (Bug::ShownRemovalIgnored, Server::Hostile, Check::Alarm),
     (Bug::WithheldKeyEventIgnored, Server::Hostile, Check::Alarm),
 ];

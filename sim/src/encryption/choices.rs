@@ -88,6 +88,11 @@ impl Choices {
         (choices, options)
     }
 
+    /// Returns `true` if the server may show a device false members at its beginning. Only a strict one withstands that.
+    pub(super) fn is_strict(&self) -> bool {
+        self.attacks.iter().any(|attack| !matches!(attack, Attack::Withhold | Attack::HideRemovals { .. }))
+    }
+
     pub(super) fn is_hostile(&self) -> bool {
         self.server == Server::Hostile
     }

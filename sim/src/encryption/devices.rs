@@ -20,7 +20,7 @@ pub(super) struct Person {
     /// The recovery key that the user has written down.
     pub(super) recovery_key: Option<RecoveryKey>,
     /// `true` if all devices have the recovery key in their configuration.
-    is_bot: bool,
+    pub(super) is_bot: bool,
     /// Devices that the user wants to remove, each with `true` if it is lost.
     pub(super) to_remove: BTreeMap<DeviceId, bool>,
     /// `true` if a device was switched off, removed or copied, or has reset the identity.
@@ -53,8 +53,6 @@ pub(super) struct Device {
     old_storage: Option<MemoryDatabase>,
     /// Removals that the server has answered without a change, until the device has read the key log and rests.
     pub(super) empty_removals: BTreeSet<(ConversationId, UserId)>,
-    /// The unconfirmed user for whom messages wait in each group.
-    pub(super) unconfirmed: BTreeMap<ConversationId, UserId>,
     /// The time since which messages wait for the user's own admission to each group.
     pub(super) not_admitted: BTreeMap<ConversationId, u64>,
 }
@@ -82,6 +80,8 @@ impl Scenario {
         fastrand::Rng::with_seed(seed).fill(&mut keys_seed);
         let core = ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed);
         core.with_one_time_prekeys(self.choices.prekeys)
+            .with_strict(self.choices.is_strict())
+            .with_invitation(self.invitation_of(index))
     }
 
     pub(super) fn live_devices(&self) -> Vec<usize> {
@@ -256,11 +256,6 @@ impl World {
                         index,
                         EncryptionQuery::RemoveDevice { device: device.clone(), is_lost: *is_lost },
                     );
-                } else if !self.is_traffic
-                    && let Some((group, user)) = self.encryption.devices[index].unconfirmed.pop_first()
-                {
-                    self.encryption.totals.confirmations += 1;
-                    self.ask_noted(index, EncryptionQuery::Admit { group, user });
                 } else if !self.is_traffic {
                     self.seek_admission(index);
                 }
@@ -333,6 +328,9 @@ impl World {
             device.asked = (process.incarnation, BTreeMap::new());
         }
         self.encryption.people[device.person].has_lost_keys |= query == EncryptionQuery::ResetIdentity.into();
+        if let Query::Encryption(EncryptionQuery::RemoveDevice { device: lost, is_lost: true }) = &query {
+            self.encryption.calm.lost.insert(lost.clone());
+        }
         device.asked.1.insert(number, query);
         (0..self.devices.len()).for_each(|other| self.note_empty_removals(other));
         self.device_turn(index);

@@ -115,6 +115,10 @@ impl World {
     }
 
     fn encryption_event(&mut self, index: usize, event: EncryptionEvent, asked: Option<Query>) {
+        self.check_question(index, &event);
+        if let EncryptionEvent::IdentityChanged { user, .. } = &event {
+            self.encryption.newcomer.lines.insert((index, user.clone()));
+        }
         let device = &mut self.encryption.devices[index];
         match event {
             EncryptionEvent::Status(status) => {
@@ -133,13 +137,6 @@ impl World {
                 self.encryption.people[device.person].recovery_key = Some(key)
             }
             EncryptionEvent::Failed { failure, .. } => self.query_ended(index, asked, Some(failure)),
-            EncryptionEvent::SendWaits {
-                to: Target::Group(group),
-                reason: WaitReason::Unconfirmed { user },
-                ..
-            } => {
-                device.unconfirmed.insert(group, user);
-            }
             EncryptionEvent::SendWaits {
                 to: Target::Group(group), reason: WaitReason::NotAdmitted, ..
             } => {
@@ -205,7 +202,6 @@ impl World {
                 .add(Check::E1, format!("d{index} has lost the reference of {settled:?}"));
         };
         let conversation = scenario.messages.written[number].conversation;
-        scenario.devices[index].unconfirmed.remove(&conversation);
         scenario.devices[index].not_admitted.remove(&conversation);
         let is_excused = match settled.outcome {
             Outcome::Sent { .. } | Outcome::Accepted => {
@@ -243,6 +239,9 @@ impl World {
     /// Checks that a message has the text, the author and the conversation with which it was written.
     fn check_shown(&mut self, index: usize, sighting: &Sighting<'_>) {
         let Sighting { conversation, seq, id, from, body } = *sighting;
+        if body.kind() == BodyKind::DOUBTFUL_TEXT && !self.encryption.attacker.is_active {
+            self.check_mark(index, id);
+        }
         let scenario = &mut self.encryption;
         let written = scenario.messages.text(id).filter(|written| {
             written.text == *body.bytes() && written.author == *from && written.conversation == conversation
@@ -250,10 +249,10 @@ impl World {
         let is_attacked = scenario.attacker.is_active;
         let is_right = match body.kind() {
             BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::NO_KEY => true,
-            BodyKind::DECRYPTED_TEXT => written.is_some(),
-            BodyKind::DOUBTFUL_TEXT if !is_attacked => written.is_some_and(|written| {
-                scenario.people[scenario.devices[written.device].person].has_lost_keys
-            }),
+            BodyKind::DECRYPTED_TEXT => {
+                written.is_some()
+                    || scenario.is_accomplice(from) && scenario.may_begin_falsely(index, conversation)
+            }
             // The application marks such a text. The attacker can sign only with an invented identity, or as the accomplice.
             BodyKind::DOUBTFUL_TEXT => {
                 written.is_some() || scenario.attacker.has_reset(from) || scenario.is_accomplice(from)

@@ -114,6 +114,8 @@ pub(super) struct Attacker {
     passed: BTreeSet<(usize, (ConversationId, Seq))>,
     /// The texts that each device has shown as decrypted, from its inbox.
     shown: BTreeSet<(usize, ConversationId, Seq, MessageId)>,
+    /// The conversations in which each device had shown a text before the first attack.
+    begun: BTreeSet<(usize, ConversationId)>,
     /// The key logs that single devices get in place of the real ones.
     forks: BTreeMap<(usize, ConversationId), Fork>,
     /// The messages that each device has got while removals were hidden.
@@ -145,6 +147,13 @@ impl Attacker {
 impl Scenario {
     pub(super) fn is_accomplice(&self, user: &UserId) -> bool {
         self.choices.is_hostile() && *user == self.accomplice()
+    }
+
+    /// Returns `true` if the server can have made a device begin at admissions with the accomplice, whose texts it then shows
+    /// under the accomplice's own name.
+    pub(super) fn may_begin_falsely(&self, index: usize, conversation: ConversationId) -> bool {
+        !self.attacker.begun.contains(&(index, conversation))
+            || self.choices.attacks.contains(&Attack::ChangeKeyLogs)
     }
 
     fn accomplice(&self) -> UserId {
@@ -222,7 +231,10 @@ impl Scenario {
 impl World {
     pub(super) fn begin_attacks(&mut self) {
         self.recorder.note(|| "phase: attacks".to_owned());
-        self.encryption.attacker.is_active = true;
+        let attacker = &mut self.encryption.attacker;
+        attacker.is_active = true;
+        attacker.begun =
+            attacker.shown.iter().map(|(index, conversation, ..)| (*index, *conversation)).collect();
         self.encryption.attacker.victim = self.random.usize(..self.devices.len());
     }
 

@@ -12,10 +12,13 @@
 //! | E5 | the same key event gives all devices the same keys | `holdings.rs` |
 //! | E6 | a one-time prekey is given out once | `wire.rs` |
 //! | E7 | the server gets no text and no key | `wire.rs` |
+//! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
+//! | G2 | a newcomer reads the first messages with the link alone, which opens no later one | `invitations.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
 mod actions;
+mod calm;
 pub mod campaign;
 mod choices;
 mod delivery;
@@ -24,6 +27,7 @@ mod devices;
 mod events;
 mod holdings;
 mod hostile;
+mod invitations;
 mod messages;
 mod phases;
 mod secrecy;
@@ -33,6 +37,7 @@ mod wire;
 pub use choices::{HARSH_SEEDS_FROM, Server};
 pub use phases::run;
 
+use self::calm::Calm;
 use self::choices::Choices;
 use self::devices::{Device, Person};
 use self::holdings::Agreement;
@@ -57,6 +62,8 @@ pub(crate) struct Scenario {
     agreement: Agreement,
     thefts: Vec<Theft>,
     attacker: Attacker,
+    calm: Calm,
+    newcomer: invitations::Newcomer,
     totals: Totals,
     problems: Problems,
 }
@@ -71,6 +78,8 @@ pub enum Check {
     E5,
     E6,
     E7,
+    G3,
+    G2,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.
@@ -113,7 +122,7 @@ pub struct Totals {
     pub reader_left: u64,
     pub returned: u64,
     pub alarms: u64,
-    /// Times that a user has had to admit an unconfirmed member.
+    /// Times that the user of a strict device has confirmed the members of a group.
     pub confirmations: u64,
     pub key_events: u64,
     /// Pairs of a message and somebody who has tried to decrypt it without the right.
@@ -159,7 +168,7 @@ impl std::fmt::Display for Totals {
         let Self { key_events, attempts, attacks, .. } = self;
         write!(
             f,
-            "{key_events} key events, {attempts} attempts to decrypt without the right, {attacks} attacks, {} members \
+            "{key_events} key events, {attempts} attempts to decrypt without the right, {attacks} attacks, {} groups \
              confirmed by hand",
             self.confirmations
         )

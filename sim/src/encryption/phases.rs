@@ -7,6 +7,7 @@ use iris_types::limits::BACKUP_SECRETS_WAIT_MS;
 use iris_types::planted::{Bug, plant};
 
 use super::choices::Choices;
+use super::invitations::Arrival;
 use super::{Check, Report, Scenario, Server};
 use crate::world::{Event, World};
 
@@ -25,11 +26,13 @@ const AFTER_ATTACKS_MS: u64 = 15_000;
 #[must_use]
 pub fn run(seed: u64, server: Server, bug: Option<Bug>, lines_max: usize) -> Report {
     plant(bug);
-    let (choices, options) = Choices::draw(seed, server);
-    let described = format!("{choices:?}\n{options}");
+    let (mut choices, mut options) = Choices::draw(seed, server);
+    let arrival = Arrival::draw(seed, bug, &mut choices, &mut options);
+    let described = format!("{choices:?}, newcomer: {arrival:?}\n{options}");
     let mut world = World::new(seed, options, lines_max);
     world.encryption = Scenario { is_on: true, choices, ..Scenario::default() };
     let phases = || match server {
+        _ if let Some(arrival) = arrival => world.run_with_newcomer(arrival),
         Server::Honest => world.run_honest(),
         Server::Hostile => world.run_hostile(),
     };
@@ -57,14 +60,16 @@ impl World {
         self.check_secrecy();
     }
 
-    fn run_quiet_phase(&mut self) {
+    pub(super) fn run_quiet_phase(&mut self) {
         let rests = self.settle()
             && self.re_key_after_thefts()
             && self.write_everywhere()
             && self.read_histories()
+            && self.open_chats()
             && self.ask_summaries();
         if rests {
             self.check_delivery();
+            self.encryption.check_marks_and_lines();
             self.check_silence();
         }
     }
@@ -85,7 +90,7 @@ impl World {
         self.check_attacks();
     }
 
-    fn run_traffic(&mut self, duration_ms: u64) {
+    pub(super) fn run_traffic(&mut self, duration_ms: u64) {
         self.recorder.note(|| "phase: traffic".to_owned());
         self.is_traffic = true;
         for device in 0..self.devices.len() {

@@ -80,7 +80,7 @@ struct Connection {
 #[derive(Default)]
 pub(super) struct Wire {
     connections: BTreeMap<LinkId, Connection>,
-    received: Vec<u8>,
+    pub(super) received: Vec<u8>,
     /// Time of the last frame that was not a ping or a pong.
     pub(super) active_at: u64,
     /// Time of the last request that a device has made by itself.

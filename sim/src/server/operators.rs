@@ -98,7 +98,15 @@ impl World {
         self.schedule(self.now, Event::ToWorker { life, worker, input });
     }
 
+    /// Gives an operator's command about `user` to some member, or to the user's worker.
+    pub(crate) fn tell_as_operator(&mut self, user: &UserId, input: Input) {
+        let home = self.server.worker_of(self.server.vnodes.of_user(user));
+        let worker = self.some_member().unwrap_or(home);
+        self.tell_worker(self.server.life, worker, input);
+    }
+
     pub(super) fn admin_answered(&mut self, id: u64, answer: &AdminAnswer) {
+        self.encryption.operator_answered(id, answer);
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         // An order for the user's present cell cancels a move, and one for a third cell replaces it.

@@ -2,14 +2,17 @@
 
 import { computed, effect, signal } from '@preact/signals';
 import { render } from 'preact';
-import { recallSessions } from './model/account.js';
+import { readAddresses } from './model/address.js';
 import { App } from './model/app.js';
+import { hasCodeLink, takeCodeLink } from './model/code.js';
 import { labelDevice } from './model/device.js';
+import { takeAccountLink } from './model/link.js';
 import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
-import { chooseUser, hasLink, signIn, takeAccountLink, type LinkKey } from './model/signin.js';
+import { chooseUser, hasLink, signIn, type LinkKey } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
 import { Welcome } from './ui/account.js';
 import { ApprovalNotice, NotApproved } from './ui/approval.js';
+import { ScannedCode } from './ui/code.js';
 import { Conversation, NoConversation } from './ui/conversation.js';
 import { Dialogs } from './ui/dialogs.js';
 import { Logo } from './ui/icons.js';
@@ -50,6 +53,7 @@ function Page({ app }: { app: App }) {
   if (!hasNoStorage && (status === 'stopped' || ended !== '' || (code === 'token_expired' && !isAccount))) {
     return <Stopped session={app.session} code={code} profile={app.profile} />;
   }
+  if (app.recovery.isOpening.value && !reason && !hasNoStorage) return <Loading />;
   const keys = app.keys.status.value;
   if (!hasNoStorage && (keys?.status === 'waiting_for_approval' || keys?.status === 'removed')) return <NotApproved app={app} status={keys} />;
   return (
@@ -70,6 +74,8 @@ async function start(session: Session, profile: Profile, recovery?: LinkKey): Pr
   const app = await App.start(session, profile, recovery);
   root.value = <Page app={app} />;
   followNotifications(app);
+  // The client has stored the key by then. After a failure the next start deletes it.
+  effect(() => void (app.keys.isReady.value && profile.dropInvitationKey(session.user).catch(() => undefined)));
   effect(() => {
     const { unread } = app;
     const name = app.open.value?.name.value;
@@ -95,12 +101,18 @@ async function main(): Promise<void> {
   const container = document.getElementById('app');
   if (container) render(<Root />, container);
   // Another link opened in this tab signs in anew.
-  addEventListener('hashchange', () => hasLink() && location.reload());
+  addEventListener('hashchange', () => (hasLink() || hasCodeLink()) && location.reload());
+  void readAddresses();
   const profile = await Profile.open(() => (root.value = <Blocked />));
   const signedIn = (session: Session) => start(session, profile).catch(failed);
   const link = takeAccountLink();
   if (link !== undefined) {
     root.value = <Welcome link={link} profile={profile} signedIn={signedIn} />;
+    return;
+  }
+  const scanned = takeCodeLink();
+  if (scanned) {
+    root.value = <ScannedCode scanned={scanned} profile={profile} signedIn={signedIn} />;
     return;
   }
   const signed = await signIn(profile);
@@ -110,7 +122,7 @@ async function main(): Promise<void> {
     const chosen = await profile.session(user);
     if (chosen) await start(chosen, profile);
   };
-  if ((await profile.users()).length === 0) await recallSessions(profile);
+  // A cookie alone signs nobody in: it may be a copy from a browser that still has the device's keys.
   const users = await profile.users();
   const [only] = users;
   if (only !== undefined && users.length === 1 && (await profile.session(only))?.isAccount) return choose(only);

@@ -64,11 +64,16 @@ export type ConversationEncryption = With & {
     allows_plain: boolean;
     /** Members who have no device that can decrypt. */
     without_keys: string[];
+    /** Members who have only an invitation key. They are not in `without_keys`. */
+    first_keys?: {
+        user: string;
+        held_by_server: boolean;
+    }[];
     /** Users in the server's roster whom no member has admitted. They get no keys. */
     not_admitted: string[];
-    /** Users of whom this device cannot verify that they belong to the group. Messages wait until they are admitted. */
+    /** Readers for whom messages wait until one of them is admitted. Show them among the members, even if the roster lacks them. */
     unconfirmed: string[];
-    /** The other user on whose word this device trusts the group's members. Unlike the changes in the chat, this is checked. */
+    /** The other user in whose signed list this device has first seen the group's members. */
     confirmed_by?: string;
     /** Number of received messages that wait for their keys. */
     undecrypted: number;
@@ -126,7 +131,7 @@ export interface EncryptionEvents {
         conversation: string;
         seq: number;
     };
-    /** This device now trusts the members of a group on the signature of `user`. Show that, because the history need not name `user`. */
+    /** This device has first seen the members of a group in a list that `user` has signed, and takes that list on trust. */
     members_confirmed: {
         group: string;
         user: string;
@@ -171,6 +176,11 @@ export declare class Encryption {
     }): Promise<void>;
     /** Makes a recovery key, which no device keeps. If the user has one, only that key, as `current`, can replace it. */
     createRecoveryKey(current?: string): Promise<string>;
+    /**
+     * Does the same with a random `key` that the application has stored before. Returns that key, or the one that an
+     * interrupted earlier call has installed.
+     */
+    installRecoveryKey(key: string, current?: string): Promise<string>;
     /** Approves this device with the recovery key. */
     recover(key: string): Promise<void>;
     /** Lets a device with the status `removed` ask for approval again. */
@@ -185,12 +195,22 @@ export declare class Encryption {
     setCompared({ user, safety_number }: Pick<Contact, 'user' | 'safety_number'>, on: boolean): Promise<void>;
     /** Accepts a contact's new identity, so that waiting messages are sent. */
     accept(user: string): Promise<void>;
+    /**
+     * Turns the strict behaviour on or off for this device, and stores that. It treats every contact like one whose safety
+     * number was compared, writes to nobody by an invitation key, and holds the first message in a group for {@link Encryption.admit}.
+     */
+    setStrict(on: boolean): Promise<void>;
+    /** Answers also without a connection. */
+    isStrict(): Promise<boolean>;
     conversation(of: With): Promise<ConversationEncryption>;
     /**
      * Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. Withdrawing also
      * lets the encryption of a group begin without the members who cannot read it.
      */
     allowPlain(of: With, on: boolean): Promise<void>;
-    /** Gives a group's keys to a user who is in the server's roster, but whom no member has admitted. */
+    /**
+     * Gives a group's keys to a user who is in the server's roster, but whom no member has admitted. For an unconfirmed user, it
+     * confirms all whom {@link Encryption.conversation} has last listed as `unconfirmed`.
+     */
     admit(group: string, user: string): Promise<void>;
 }

@@ -41,6 +41,13 @@ export class Encryption {
     async createRecoveryKey(current) {
         return (await this.#ask('recovery_key', 'recovery_create', { current })).key;
     }
+    /**
+     * Does the same with a random `key` that the application has stored before. Returns that key, or the one that an
+     * interrupted earlier call has installed.
+     */
+    async installRecoveryKey(key, current) {
+        return (await this.#ask('recovery_key', 'recovery_create', { key, current })).key;
+    }
     /** Approves this device with the recovery key. */
     recover(key) {
         return this.#change('recover', { key });
@@ -67,6 +74,19 @@ export class Encryption {
     accept(user) {
         return this.#change('contact_accept', { user });
     }
+    /**
+     * Turns the strict behaviour on or off for this device, and stores that. It treats every contact like one whose safety
+     * number was compared, writes to nobody by an invitation key, and holds the first message in a group for {@link Encryption.admit}.
+     */
+    setStrict(on) {
+        return this.#change('strict', { on });
+    }
+    /** Answers also without a connection. */
+    async isStrict() {
+        // Released programs know all names of `JsonEvents`, so this answer is not among them.
+        const answer = await this.#ask('strict', 'strict', {});
+        return answer.on;
+    }
     conversation(of) {
         return this.#ask('conversation_encryption', 'conversation_encryption', { ...of });
     }
@@ -77,7 +97,10 @@ export class Encryption {
     allowPlain(of, on) {
         return this.#change('allow_plain', { ...of, on });
     }
-    /** Gives a group's keys to a user who is in the server's roster, but whom no member has admitted. */
+    /**
+     * Gives a group's keys to a user who is in the server's roster, but whom no member has admitted. For an unconfirmed user, it
+     * confirms all whom {@link Encryption.conversation} has last listed as `unconfirmed`.
+     */
     admit(group, user) {
         return this.#change('group_admit', { group, user });
     }

@@ -101,7 +101,16 @@ export type Committed = Target & OldCommitted & {
     durability?: 'guaranteed';
 };
 /** A send that is durable on the server. */
-export type Sent = Committed & OldSent;
+export type Sent = Committed & OldSent & {
+    /** Members who can read it only on devices that are in use now, or once another member is online. */
+    without_keys?: string[];
+    first_keys?: FirstKey[];
+};
+/** A member who has not signed in yet. Whoever has invited them or runs the server may be able to read what they get. */
+export type FirstKey = {
+    user: string;
+    held_by_server: boolean;
+};
 /** A send that the server has taken, but has not committed in its conversation. */
 export type Taken = Target & {
     id: string;

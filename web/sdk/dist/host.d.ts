@@ -21,6 +21,7 @@ export interface HostOptions {
     ticker: DriverOptions['ticker'];
     encryption: (EncryptionOptions & {
         waitForOldClients: boolean;
+        invitationKey: string | undefined;
     }) | false;
     told: Told;
     /** Sends an event to every tab. Resolves when this tab's application has processed it. `offset`: of an inbox entry. */

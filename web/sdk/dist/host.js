@@ -6,7 +6,7 @@ import { entryEvent } from './events.js';
 import { Machine, } from './machine.js';
 import { messageOf, outcomeEvent } from './types.js';
 /** Events of the moment that are dropped last. */
-const MAJOR = ['alarm', 'identity_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
+const MAJOR = ['alarm', 'identity_changed', 'keys_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
 export class Host {
     #options;
     #driver;

@@ -29,8 +29,9 @@ export { machineCommands, outgoing, type Body, type Peer, type Reader } from './
 export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';
 export type { Groups, NewGroup, Presence } from './features.js';
+export { createInvitation, type Invitation } from './invitation.js';
 export { Iris, type Options, type Sending } from './iris.js';
 export { loadMachine } from './machine.js';
-export type { CannotRead, NoticeTypes } from './notices.js';
+export type { CannotRead, KeyChange, KeysChanged, NoticeTypes } from './notices.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';

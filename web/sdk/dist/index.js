@@ -27,5 +27,6 @@
  */
 export { machineCommands, outgoing } from './deprecated.js';
 export { IrisError } from './error.js';
+export { createInvitation } from './invitation.js';
 export { Iris } from './iris.js';
 export { loadMachine } from './machine.js';

@@ -63,7 +63,7 @@ export class Iris {
         this.#tab = new Tab({
             ...options,
             database,
-            encryption: encryption && { ...encryption, waitForOldClients: options.waitForOldClients === true },
+            encryption: encryption && { ...encryption, waitForOldClients: options.waitForOldClients === true, invitationKey: options.invitationKey },
             locks,
             channel: locks ? new BroadcastChannel(database.heritage.tabs) : undefined,
             openSocket: options.openSocket ?? ((url) => new WebSocket(url)),

@@ -210,6 +210,7 @@ export interface Now {
 export declare function loadMachine(source?: BufferSource | URL | string): Promise<unknown>;
 /** Returns the names of the commands that the loaded module accepts. */
 export declare function machineCommands(): ReadonlySet<string>;
+export declare function withEntropy<T>(use: (bytes: Uint8Array) => T): T;
 /** One device of a user. */
 export declare class Machine {
     #private;

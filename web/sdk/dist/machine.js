@@ -29,7 +29,7 @@ async function load(source) {
 export function machineCommands() {
     return new Set(commands());
 }
-function withEntropy(use) {
+export function withEntropy(use) {
     const bytes = crypto.getRandomValues(new Uint8Array(ENTROPY_BYTES));
     try {
         return use(bytes);

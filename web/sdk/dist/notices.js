@@ -4,7 +4,7 @@
  */
 /** The handlers of notices. */
 export class Notices {
-    #handlers = { cannot_read: new Set() };
+    #handlers = { keys_changed: new Set(), cannot_read: new Set() };
     /** Calls the handler for each notice of that name, until the returned function is called. */
     on(name, handler) {
         this.#handlers[name].add(handler);

@@ -59,11 +59,13 @@ export type ConversationEncryption = With & {
   allows_plain: boolean;
   /** Members who have no device that can decrypt. */
   without_keys: string[];
+  /** Members who have only an invitation key. They are not in `without_keys`. */
+  first_keys?: { user: string; held_by_server: boolean }[];
   /** Users in the server's roster whom no member has admitted. They get no keys. */
   not_admitted: string[];
-  /** Users of whom this device cannot verify that they belong to the group. Messages wait until they are admitted. */
+  /** Readers for whom messages wait until one of them is admitted. Show them among the members, even if the roster lacks them. */
   unconfirmed: string[];
-  /** The other user on whose word this device trusts the group's members. Unlike the changes in the chat, this is checked. */
+  /** The other user in whose signed list this device has first seen the group's members. */
   confirmed_by?: string;
   /** Number of received messages that wait for their keys. */
   undecrypted: number;
@@ -112,7 +114,7 @@ export interface EncryptionEvents {
   send_waits: SendWaits;
   /** The messages of a conversation are encrypted from `seq` on, for good. */
   encrypted: With & { conversation: string; seq: number };
-  /** This device now trusts the members of a group on the signature of `user`. Show that, because the history need not name `user`. */
+  /** This device has first seen the members of a group in a list that `user` has signed, and takes that list on trust. */
   members_confirmed: { group: string; user: string };
 }
 
@@ -176,6 +178,14 @@ export class Encryption {
     return (await this.#ask('recovery_key', 'recovery_create', { current })).key;
   }
 
+  /**
+   * Does the same with a random `key` that the application has stored before. Returns that key, or the one that an
+   * interrupted earlier call has installed.
+   */
+  async installRecoveryKey(key: string, current?: string): Promise<string> {
+    return (await this.#ask('recovery_key', 'recovery_create', { key, current })).key;
+  }
+
   /** Approves this device with the recovery key. */
   recover(key: string): Promise<void> {
     return this.#change('recover', { key });
@@ -208,6 +218,21 @@ export class Encryption {
     return this.#change('contact_accept', { user });
   }
 
+  /**
+   * Turns the strict behaviour on or off for this device, and stores that. It treats every contact like one whose safety
+   * number was compared, writes to nobody by an invitation key, and holds the first message in a group for {@link Encryption.admit}.
+   */
+  setStrict(on: boolean): Promise<void> {
+    return this.#change('strict', { on });
+  }
+
+  /** Answers also without a connection. */
+  async isStrict(): Promise<boolean> {
+    // Released programs know all names of `JsonEvents`, so this answer is not among them.
+    const answer: unknown = await this.#ask('strict' as never, 'strict', {});
+    return (answer as { on: boolean }).on;
+  }
+
   conversation(of: With): Promise<ConversationEncryption> {
     return this.#ask('conversation_encryption', 'conversation_encryption', { ...of });
   }
@@ -220,7 +245,10 @@ export class Encryption {
     return this.#change('allow_plain', { ...of, on });
   }
 
-  /** Gives a group's keys to a user who is in the server's roster, but whom no member has admitted. */
+  /**
+   * Gives a group's keys to a user who is in the server's roster, but whom no member has admitted. For an unconfirmed user, it
+   * confirms all whom {@link Encryption.conversation} has last listed as `unconfirmed`.
+   */
   admit(group: string, user: string): Promise<void> {
     return this.#change('group_admit', { group, user });
   }

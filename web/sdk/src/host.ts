@@ -34,7 +34,7 @@ export interface HostOptions {
   token: DriverOptions['token'];
   openSocket: DriverOptions['openSocket'];
   ticker: DriverOptions['ticker'];
-  encryption: (EncryptionOptions & { waitForOldClients: boolean }) | false;
+  encryption: (EncryptionOptions & { waitForOldClients: boolean; invitationKey: string | undefined }) | false;
   told: Told;
   /** Sends an event to every tab. Resolves when this tab's application has processed it. `offset`: of an inbox entry. */
   tell: (event: NamedEvent, offset: number | undefined) => Promise<void>;
@@ -71,7 +71,7 @@ interface Queued {
 }
 
 /** Events of the moment that are dropped last. */
-const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
+const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'keys_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
 
 export class Host {
   readonly #options: HostOptions;

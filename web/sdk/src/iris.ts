@@ -55,6 +55,11 @@ export interface Options {
    * names these users either way.
    */
   waitForOldClients?: boolean;
+  /**
+   * The text behind `&key=` in the user's invitation link, with which the device reads the messages from before the first
+   * sign-in. Pass it at each start until the status of encryption has been `ready`. It must never reach the server.
+   */
+  invitationKey?: string | undefined;
   /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
   wasm?: BufferSource | URL | string;
   /** Address of `ticker.js`. The default is the file beside this one. */
@@ -138,7 +143,7 @@ export class Iris {
     this.#tab = new Tab({
       ...options,
       database,
-      encryption: encryption && { ...encryption, waitForOldClients: options.waitForOldClients === true },
+      encryption: encryption && { ...encryption, waitForOldClients: options.waitForOldClients === true, invitationKey: options.invitationKey },
       locks,
       channel: locks ? new BroadcastChannel(database.heritage.tabs) : undefined,
       openSocket: options.openSocket ?? ((url) => new WebSocket(url) as unknown as SocketLike),

@@ -185,7 +185,7 @@ export function machineCommands(): ReadonlySet<string> {
   return new Set(commands());
 }
 
-function withEntropy<T>(use: (bytes: Uint8Array) => T): T {
+export function withEntropy<T>(use: (bytes: Uint8Array) => T): T {
   const bytes = crypto.getRandomValues(new Uint8Array(ENTROPY_BYTES));
   try {
     return use(bytes);

@@ -14,8 +14,21 @@ export type CannotRead = With & {
   reason: string;
 };
 
+/** The place of a line about changed keys: before the first entry with `seq > after` and `sent_at > at`, or else at the end. */
+export interface KeyChange {
+  /** A member, a former member, or the user of this device. */
+  user: string;
+  at: number;
+  after: number;
+}
+
+/** All places in a conversation at which a user's keys have changed. The list replaces the one before. */
+export type KeysChanged = With & { conversation: string; changes: KeyChange[] };
+
 /** The notices by name. */
 export interface NoticeTypes {
+  /** Comes when the list changes, and with each answer of `encryption.conversation` unless it is empty. */
+  keys_changed: KeysChanged;
   /** This device is about to encrypt for users who cannot read that. Comes once for each start and set of users. */
   cannot_read: CannotRead;
 }
@@ -24,7 +37,7 @@ type NoticeHandlers = { [Name in keyof NoticeTypes]: Set<(notice: NoticeTypes[Na
 
 /** The handlers of notices. */
 export class Notices {
-  readonly #handlers: NoticeHandlers = { cannot_read: new Set() };
+  readonly #handlers: NoticeHandlers = { keys_changed: new Set(), cannot_read: new Set() };
 
   /** Calls the handler for each notice of that name, until the returned function is called. */
   on<Name extends keyof NoticeTypes>(name: Name, handler: (notice: NoticeTypes[Name]) => void): () => void {

@@ -38,7 +38,8 @@ fn lost_device_decrypts_nothing_after_its_removal() {
     world.drain();
     world.turn_off(1);
     say(&mut world, 0, &to("bob"), "after");
-    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED, REQUESTED, REKEYED]);
+    // Bob has announced the removal, and then the new user key.
+    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED, REQUESTED, REQUESTED, REKEYED]);
     // The server serves the thief, and hides the removal from it.
     let keys = world.server.keys_of(&user("bob"));
     let known = world.devices[laptop].database.restored().keys;
@@ -72,7 +73,7 @@ fn new_identity_waits_for_acceptance_and_gets_no_old_root_keys() {
     assert_eq!(read(&world, new, direct()), ["(waiting)", "new"]);
     assert!(!world.server.key_log(direct()).kinds().contains(&SHARED));
     let laptop = approved(&mut world, 0, "laptop");
-    assert_eq!(history(&mut world, laptop, &to("bob")), ["(doubtful) old", "new"]);
+    assert_eq!(history(&mut world, laptop, &to("bob")), ["old", "new"]);
     assert_quiet(&world);
 }
 
@@ -93,7 +94,8 @@ fn device_with_a_bad_prekey_is_left_out_and_gets_the_root_key_later() {
     world.restart(laptop);
     world.drain();
     assert_eq!(read(&world, laptop, direct()), ["one", "two"]);
-    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED, REQUESTED, REKEYED, SHARED]);
+    // The root key is from the box, and the request is for a Welcome.
+    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED, REQUESTED]);
     assert_quiet(&world);
 }
 
@@ -179,6 +181,6 @@ fn idle_device_is_left_out_at_a_regular_re_key_and_catches_up_when_it_returns() 
     world.restart(laptop);
     world.run_for_ms(60_000);
     assert_eq!(read(&world, laptop, direct()), ["one", "two", "three"]);
-    assert!(world.server.key_log(direct()).kinds().contains(&SHARED));
+    assert!(!world.server.key_log(direct()).kinds().contains(&SHARED));
     assert_quiet(&world);
 }

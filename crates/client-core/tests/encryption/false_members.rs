@@ -1,17 +1,16 @@
-//! A server that shows false admissions to a device without state, and the ways in which such a device confirms true ones.
+//! A server that shows false admissions to a device without state, which takes them on trust unless it is strict.
 
 use iris_client_core::{
     ClientEvent, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, NewMessage,
-    Query, WaitReason,
+    Notice, Query, RosterQuery, WaitReason,
 };
 use iris_e2ee::{Content, ContentKind, KeyEventHash, Outgoing, Place, Transcript};
-use iris_types::keys::KeyEventKind;
 use iris_types::limits::{KEY_CLOCK_SLACK_MS, UNCONFIRMED_WAIT_MS};
 use iris_types::{
     BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, MessageId, Policy, Role, Target,
 };
 
-use super::account::{add, create_recovery_key, device, device_key, list};
+use super::account::{add, create_recovery_key, device_key, list};
 use super::attacks::false_identity;
 use super::chat::*;
 use super::collusion::force;
@@ -20,7 +19,7 @@ use crate::world::{World, text, user};
 
 const EVE: usize = 2;
 
-/// Returns a group of Alice and Bob that is so old that its first changes prove nothing to a new device.
+/// Returns a group of Alice and Bob that is so old that a new device begins at its last key epoch.
 fn old_group() -> (World, ConversationId, Target) {
     let mut world = world_of(&["alice", "bob", "eve"]);
     let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
@@ -38,6 +37,12 @@ fn newcomer(world: &mut World, by: usize, group: ConversationId, name: &str) -> 
     (0..=new).for_each(|at| world.turn_off(at));
     world.server.key_log(group).is_stalled = false;
     new
+}
+
+/// Starts a device that is off, as a strict one.
+pub(crate) fn start_strict(world: &mut World, at: usize) {
+    world.restart(at);
+    world.devices[at].core.set_strict(true).unwrap();
 }
 
 fn withhold_key_backup(world: &mut World, name: &str) {
@@ -59,7 +64,7 @@ pub(crate) fn waits_for(world: &mut World, at: usize, target: &Target) -> Option
     }
 }
 
-fn state(world: &mut World, at: usize, with: &Target) -> ConversationEncryption {
+pub(crate) fn state(world: &mut World, at: usize, with: &Target) -> ConversationEncryption {
     let answer = world.ask(at, EncryptionQuery::Conversation { with: with.clone() });
     let ClientEvent::Encryption(EncryptionEvent::Conversation { state, .. }) = answer else {
         panic!("{answer:?}")
@@ -76,17 +81,25 @@ pub(crate) fn show_change(world: &mut World, from: &str, target: &Target, change
     inject(world, from, target, None, BodyKind::CHANGE, change.to_body().bytes());
 }
 
-#[test]
-fn new_device_neither_writes_nor_signs_behind_false_admissions_and_heals_with_the_true_ones() {
+/// Returns an old group, and a new device of Bob that is off. The key log has only admissions of Eve.
+fn deceived_newcomer() -> (World, ConversationId, Target, usize) {
     let (mut world, group, target) = old_group();
     let laptop = newcomer(&mut world, 1, group, "laptop");
-    let (backup, real) =
-        (world.server.keys[&user("bob")].backup.clone(), std::mem::take(world.server.key_log(group)));
     withhold_key_backup(&mut world, "bob");
+    *world.server.key_log(group) = Default::default();
     force(&mut world, EVE, group, &["alice", "bob", "eve"]);
-    world.restart(laptop);
-    assert_eq!(waits_for(&mut world, laptop, &target).unwrap(), "eve");
-    assert_eq!(unconfirmed(&mut world, laptop, &target), ["eve"]);
+    (world, group, target, laptop)
+}
+
+#[test]
+fn strict_device_neither_writes_nor_signs_behind_false_admissions_and_heals_with_the_true_ones() {
+    let (mut world, group, target) = old_group();
+    let laptop = newcomer(&mut world, 1, group, "laptop");
+    let real = std::mem::take(world.server.key_log(group));
+    force(&mut world, EVE, group, &["alice", "bob", "eve"]);
+    start_strict(&mut world, laptop);
+    assert!(waits_for(&mut world, laptop, &target).is_some());
+    assert_eq!(unconfirmed(&mut world, laptop, &target), ["alice", "eve"]);
     let answer = world.ask(laptop, Query::ChangeGroup { group, change: GroupChange::Add(user("carol")) });
     let failure = EncryptionFailure::Unconfirmed;
     assert!(
@@ -95,98 +108,78 @@ fn new_device_neither_writes_nor_signs_behind_false_admissions_and_heals_with_th
     assert!(!world.server.key_log(group).kinds().contains(&REKEYED));
 
     *world.server.key_log(group) = real;
-    world.server.keys.get_mut(&user("bob")).unwrap().backup = backup;
     world.server.set_role(group, &user("eve"), None);
     world.restart(0);
+    assert_eq!(unconfirmed(&mut world, laptop, &target), ["alice"]);
+    world.carry_out(laptop, EncryptionQuery::Admit { group, user: user("alice") });
     world.run_for_ms(60_000);
     assert_eq!(read(&world, 0, group), ["old", "secret"]);
 }
 
 #[test]
-fn empty_key_log_does_not_make_the_roster_trusted() {
+fn strict_device_does_not_trust_the_roster_behind_an_empty_key_log() {
     let (mut world, group, target) = old_group();
     let laptop = newcomer(&mut world, 1, group, "laptop");
-    withhold_key_backup(&mut world, "bob");
     *world.server.key_log(group) = Default::default();
+    start_strict(&mut world, laptop);
+    assert_eq!(unconfirmed(&mut world, laptop, &target), ["alice"]);
+    // The answer counts only for the members whom the user has seen.
     world.server.set_role(group, &user("eve"), Some(Some(Role::Member)));
-    world.restart(laptop);
-    assert_eq!(waits_for(&mut world, laptop, &target).unwrap(), "alice");
     world.carry_out(laptop, EncryptionQuery::Admit { group, user: user("alice") });
     assert_eq!(waits_for(&mut world, laptop, &target).unwrap(), "eve");
     assert_eq!(world.server.key_log(group).kinds(), []);
 }
 
 #[test]
-fn root_key_from_a_false_key_log_confirms_nothing_to_the_next_device() {
-    // The first time an unconfirmed device stores the root key, the second time one that knows better.
-    for is_deceived in [true, false] {
-        let (mut world, group, target) = old_group();
-        let first = if is_deceived { newcomer(&mut world, 1, group, "laptop") } else { 1 };
-        withhold_key_backup(&mut world, "bob");
-        *world.server.key_log(group) = Default::default();
-        force(&mut world, EVE, group, &["alice", "bob", "eve"]);
-        world.restart(first);
-        unconfirmed(&mut world, first, &target);
-        world.calm();
-        assert!(!world.server.keys[&user("bob")].backup.is_empty());
-        let tablet = newcomer(&mut world, first, group, "tablet");
-        world.restart(tablet);
-        assert_eq!(waits_for(&mut world, tablet, &target).unwrap(), "eve", "{is_deceived}");
+fn no_change_in_the_chat_answers_the_question_of_a_strict_device() {
+    let (mut world, _, target, laptop) = deceived_newcomer();
+    start_strict(&mut world, laptop);
+    for name in ["alice", "bob", "eve"] {
+        show_change(&mut world, name, &target, &Change::Added(user("bob")));
+        assert!(waits_for(&mut world, laptop, &target).is_some());
     }
 }
 
 #[test]
-fn lost_device_confirms_nothing() {
-    let (mut world, group, target) = old_group();
-    let stolen = newcomer(&mut world, 1, group, "stolen");
+fn strict_device_asks_once_per_group_and_keeps_its_setting() {
+    let mut world = world_of(&["alice", "bob", "carol", "dave"]);
+    let (written, earlier) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
+    say(&mut world, 1, &earlier, "before");
+    start_strict(&mut world, 1);
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob", "carol"]);
+    let (_, own) = create_group(&mut world, 1, Policy::ADMINS_ADD, &["alice"]);
     world.restart(1);
-    world.carry_out(1, EncryptionQuery::RemoveDevice { device: device("stolen"), is_lost: true });
-    let laptop = newcomer(&mut world, 1, group, "laptop");
-    withhold_key_backup(&mut world, "bob");
-    *world.server.key_log(group) = Default::default();
-    force(&mut world, stolen, group, &["alice", "bob", "eve"]);
-    world.restart(laptop);
-    assert_eq!(waits_for(&mut world, laptop, &target).unwrap(), "alice");
-    assert_eq!(unconfirmed(&mut world, laptop, &target), ["alice", "eve"]);
-}
-
-#[test]
-fn new_member_trusts_only_the_signature_of_the_member_who_is_shown_to_have_added_them() {
-    let mut world = world_of(&["alice", "bob", "eve"]);
-    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &[]);
-    world.turn_off(1);
-    change(&mut world, 0, group, GroupChange::Add(user("bob")));
-    world.turn_off(0);
-    *world.server.key_log(group) = Default::default();
-    force(&mut world, EVE, group, &["alice", "bob", "eve"]);
-    world.restart(1);
+    assert_eq!(waits_for(&mut world, 1, &earlier), None);
+    assert_eq!(waits_for(&mut world, 1, &own), None);
+    assert!(waits_for(&mut world, 1, &target).is_some());
+    assert_eq!(unconfirmed(&mut world, 1, &target), ["alice", "carol"]);
+    world.carry_out(1, EncryptionQuery::Admit { group, user: user("carol") });
     world.drain();
-    assert_eq!(waits_for(&mut world, 1, &target).unwrap(), "eve");
-    // Bob has not seen this change when he wrote.
-    show_change(&mut world, "eve", &target, &Change::Added(user("bob")));
-    assert_eq!(waits_for(&mut world, 1, &target).unwrap(), "eve");
+    world.restart(1);
+    change(&mut world, 0, group, GroupChange::Add(user("dave")));
+    say(&mut world, 1, &target, "more");
+    assert_eq!(read(&world, 0, group), ["secret", "more"]);
+    assert_eq!(read(&world, 0, written), ["before", "secret"]);
 }
 
 #[test]
-fn new_member_remembers_who_has_added_them() {
-    let mut world = world_of(&["alice", "bob", "carol"]);
+fn message_that_waits_for_the_question_leaves_when_the_strict_behaviour_ends() {
+    let mut world = world_of(&["alice", "bob"]);
+    start_strict(&mut world, 1);
     let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
-    change(&mut world, 0, group, GroupChange::Add(user("carol")));
-    for at in 1..3 {
-        world.restart(at);
-        assert_eq!(waits_for(&mut world, at, &target), None);
-        assert_eq!(state(&mut world, at, &target).confirmed_by, Some(user("alice")));
-    }
+    assert!(waits_for(&mut world, 1, &target).is_some());
+    world.devices[1].core.set_strict(false).unwrap();
+    world.run_for_ms(60_000);
+    assert_eq!(read(&world, 0, group), ["secret"]);
+    world.restart(1);
+    let query = world.devices[1].core.ask_strict().unwrap();
+    world.drain();
+    assert_eq!(world.devices[1].notices.last(), Some(&Notice::strict(query, false)));
 }
 
 #[test]
 fn application_is_told_whose_word_a_new_device_trusts_before_the_first_message_leaves() {
-    let (mut world, group, target) = old_group();
-    let laptop = newcomer(&mut world, 1, group, "laptop");
-    withhold_key_backup(&mut world, "bob");
-    *world.server.key_log(group) = Default::default();
-    force(&mut world, EVE, group, &["alice", "bob", "eve"]);
-    show_change(&mut world, "eve", &target, &Change::Added(user("bob")));
+    let (mut world, group, target, laptop) = deceived_newcomer();
     let confirmations = |world: &World, at: usize| -> Vec<EncryptionEvent> {
         let events = world.devices[at].encryption_events();
         events.filter(|event| matches!(event, EncryptionEvent::MembersConfirmed { .. })).cloned().collect()
@@ -199,6 +192,19 @@ fn application_is_told_whose_word_a_new_device_trusts_before_the_first_message_l
     assert_eq!(confirmations(&world, laptop), [EncryptionEvent::MembersConfirmed { group, by: user("eve") }]);
     say(&mut world, laptop, &target, "more");
     assert_eq!((confirmations(&world, laptop).len(), confirmations(&world, 0).len()), (1, 0));
+    world.restart(laptop);
+    assert_eq!(state(&mut world, laptop, &target).confirmed_by, Some(user("eve")));
+}
+
+#[test]
+fn false_member_cannot_stay_out_of_the_applications_member_list() {
+    let (mut world, group, target, laptop) = deceived_newcomer();
+    world.restart(laptop);
+    world.server.set_role(group, &user("eve"), None);
+    world.ask(laptop, Query::Roster(RosterQuery { group, after: None, limit: None }));
+    world.server.set_role(group, &user("eve"), Some(Some(Role::Member)));
+    assert_eq!(waits_for(&mut world, laptop, &target).unwrap(), "eve");
+    assert_eq!(unconfirmed(&mut world, laptop, &target), ["eve"]);
 }
 
 /// Lets Eve begin a key epoch for all three users and write in it, as the server's accomplice.
@@ -220,54 +226,16 @@ fn eve_writes(world: &mut World, group: ConversationId) {
 }
 
 #[test]
-fn text_of_an_unverified_member_is_doubtful_after_a_sign_of_a_false_key_log() {
-    for sign in ["damaged", "hidden", "replaced"] {
-        let mut world = world_of(&["alice", "bob", "eve"]);
-        world.turn_off(EVE);
-        if sign != "replaced" {
-            world.turn_off(1);
-        }
-        let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
-        say(&mut world, 0, &target, "old");
-        (0..2).for_each(|at| world.turn_off(at));
-        if sign == "replaced" {
-            *world.server.key_log(group) = Default::default();
-        }
-        eve_writes(&mut world, group);
-        let (first, _) = &mut world.server.key_log(group).events[0];
-        match sign {
-            "damaged" => first.author = user("eve"),
-            "hidden" => first.kind = KeyEventKind(99),
-            _ => {}
-        }
-        world.restart(1);
-        world.calm();
-        assert_eq!(read(&world, 1, group).pop().unwrap(), "(doubtful) hi", "{sign}");
-        world.restart(1);
-        // The key backup keeps the first root key under each number.
-        let lines = if sign == "replaced" { ["old", "(waiting)"] } else { ["(waiting)", "(doubtful) hi"] };
-        assert_eq!(history(&mut world, 1, &target), lines, "{sign}");
-    }
-}
-
-#[test]
-fn change_that_the_user_of_a_new_device_has_not_seen_confirms_nothing() {
-    for is_old in [true, false] {
-        let (mut world, group, target) = old_group();
-        let added = Change::Added(user("bob"));
-        if is_old {
-            show_change(&mut world, "eve", &target, &added);
-            world.pass_ms(2 * KEY_CLOCK_SLACK_MS);
-        }
-        let laptop = newcomer(&mut world, 1, group, "laptop");
-        withhold_key_backup(&mut world, "bob");
-        *world.server.key_log(group) = Default::default();
-        force(&mut world, EVE, group, &["alice", "bob", "eve"]);
-        world.restart(laptop);
-        assert_eq!(waits_for(&mut world, laptop, &target).unwrap(), "eve");
-        show_change(&mut world, "eve", &target, &added);
-        assert_eq!(waits_for(&mut world, laptop, &target).unwrap(), "eve");
-    }
+fn new_text_of_a_member_whom_a_replaced_key_log_has_brought_is_doubtful() {
+    let mut world = world_of(&["alice", "bob", "eve"]);
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob"]);
+    say(&mut world, 0, &target, "old");
+    (0..3).for_each(|at| world.turn_off(at));
+    *world.server.key_log(group) = Default::default();
+    eve_writes(&mut world, group);
+    world.restart(1);
+    world.calm();
+    assert_eq!(read(&world, 1, group), ["old", "(doubtful) hi"]);
 }
 
 #[test]
@@ -284,45 +252,36 @@ fn new_device_is_told_if_a_member_has_another_identity_than_the_admissions_name(
 }
 
 #[test]
-fn key_backup_confirms_the_admissions_to_a_recovered_device_while_all_others_are_off() {
-    let (mut world, group, target) = old_group();
-    let key = create_recovery_key(&mut world, 1, None);
-    (0..3).for_each(|at| world.turn_off(at));
-    let desk = add(&mut world, "bob", "desk");
-    world.carry_out(desk, EncryptionQuery::Recover { key });
-    assert_eq!(waits_for(&mut world, desk, &target), None);
-    world.restart(0);
-    world.calm();
-    assert_eq!((read(&world, 0, group), waits(&world, desk)), (vec!["old".into(), "secret".into()], vec![]));
-    assert_quiet(&world);
-}
-
-#[test]
-fn without_a_key_backup_an_own_signature_or_one_admission_confirms_the_admissions() {
-    for by in 0..2 {
+fn new_device_writes_without_a_question_while_all_others_are_off() {
+    for recovers in [true, false] {
         let (mut world, group, target) = old_group();
-        let laptop = newcomer(&mut world, by, group, "laptop");
-        ["alice", "bob"].iter().for_each(|name| withhold_key_backup(&mut world, name));
-        world.restart(laptop);
-        assert_eq!(waits_for(&mut world, laptop, &target).as_deref(), [None, Some("alice")][by]);
-        world.carry_out(laptop, EncryptionQuery::Admit { group, user: user("alice") });
-        world.restart(1 - by);
+        let key = create_recovery_key(&mut world, 1, None);
+        (0..3).for_each(|at| world.turn_off(at));
+        let desk = add(&mut world, "bob", "desk");
+        world.code(desk);
+        world.carry_out(
+            desk,
+            if recovers { EncryptionQuery::Recover { key } } else { EncryptionQuery::ResetIdentity },
+        );
+        assert_eq!(waits_for(&mut world, desk, &target), None);
+        world.restart(0);
         world.calm();
-        assert_eq!(read(&world, 1 - by, group), ["old", "secret"]);
+        assert_eq!(read(&world, 0, group), ["old", "secret"]);
+        assert_eq!(waits(&world, desk), []);
         assert_quiet(&world);
     }
 }
 
 #[test]
-fn group_whose_creator_does_not_encrypt_needs_the_admission_of_its_members() {
+fn group_whose_creator_does_not_encrypt_needs_no_question() {
     let mut world = world_of(&["alice", "bob", "carol"]);
     let plain = world.add("alice", "plain");
-    let (group, target) = create_group(&mut world, plain, Policy::ADMINS_ADD, &["bob", "carol"]);
-    assert_eq!(waits_for(&mut world, 1, &target).unwrap(), "alice");
-    for name in unconfirmed(&mut world, 1, &target) {
-        world.carry_out(1, EncryptionQuery::Admit { group, user: user(&name) });
-    }
+    let (group, target) = create_group(&mut world, plain, Policy::ADMINS_ADD, &["bob", "carol", "dave"]);
+    assert_eq!(waits_for(&mut world, 1, &target), None);
+    // Dave turns encryption on when the group is encrypted already.
+    world.pass_ms(2 * KEY_CLOCK_SLACK_MS);
+    let dave = add(&mut world, "dave", "phone");
     world.calm();
-    assert_eq!(read(&world, 2, group), ["secret"]);
-    assert_eq!(unconfirmed(&mut world, 2, &target), ["bob"]);
+    assert_eq!(waits_for(&mut world, dave, &target), None);
+    assert_eq!(read(&world, 2, group), ["secret", "secret"]);
 }

@@ -67,7 +67,7 @@ fn first_device_survives_a_crash_at_each_store() {
         world.calm();
         assert_in_order(world, &[bot]);
         // The list is made once, and names and confirms the recovery key.
-        assert_eq!((list(world, "bot").newest(), world.server.keys[&user("bot")].entries.len()), (4, 4));
+        assert_eq!((list(world, "bot").newest(), world.server.keys[&user("bot")].entries.len()), (5, 5));
     });
 }
 

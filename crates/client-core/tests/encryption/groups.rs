@@ -148,7 +148,8 @@ fn open_history_needs_a_signature_and_the_policy() {
         world.calm();
         assert_eq!(history(&mut world, newcomer, &target), [expected]);
     }
-    assert_eq!(read(&world, 2, group), ["old"]);
+    // The first box has brought the root key.
+    assert!(!world.server.key_log(group).kinds().contains(&SHARED));
     assert_quiet(&world);
 }
 

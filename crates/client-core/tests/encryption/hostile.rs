@@ -82,7 +82,7 @@ fn key_events_of_an_outsider_take_numbers_and_change_nothing() {
 }
 
 #[test]
-fn new_device_does_not_write_into_a_key_log_that_contradicts_its_key_backup() {
+fn strict_new_device_does_not_write_into_a_key_log_that_contradicts_its_key_backup() {
     let mut world = world_of(&["alice", "eve"]);
     let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &[]);
     let laptop = super::account::add(&mut world, "alice", "laptop");
@@ -93,14 +93,9 @@ fn new_device_does_not_write_into_a_key_log_that_contradicts_its_key_backup() {
     *world.server.key_log(group) = Default::default();
     world.server.append_key_event(group, CREATED, &user("eve"), forged);
     world.server.set_role(group, &user("eve"), Some(Some(Role::Member)));
-    say(&mut world, laptop, &target, "secret");
-    world.calm();
-    assert_eq!(read(&world, 1, group), ["(waiting)"]);
-    assert!(
-        world.devices[laptop]
-            .alarms()
-            .contains(&Alarm::NotAdmitted { conversation: group, user: user("eve") })
-    );
+    super::false_members::start_strict(&mut world, laptop);
+    assert_eq!(super::false_members::waits_for(&mut world, laptop, &target).unwrap(), "eve");
+    assert!(read(&world, 1, group).is_empty());
 }
 
 #[test]

@@ -5,6 +5,8 @@
 mod account;
 mod approval;
 mod attacks;
+mod boxes;
+mod calm;
 mod chance;
 mod chat;
 mod collusion;
@@ -16,6 +18,7 @@ mod first_device;
 mod groups;
 mod hidden_removals;
 mod hostile;
+mod invitations;
 mod missing_keys;
 mod old_releases;
 mod prekeys;

@@ -188,7 +188,7 @@ fn writers_of_an_encrypted_group_are_told_once_of_an_old_client_and_go_on() {
     }
     for at in 0..2 {
         assert_eq!(read(&world, at, group), ["one", "two", "three", "four"]);
-        assert_eq!(world.devices[at].notices, [cannot_read(&target, &["carol"], true)]);
+        assert_eq!(old_clients(&world, at), [cannot_read(&target, &["carol"], true)]);
     }
 }
 
@@ -210,5 +210,10 @@ fn program_that_has_not_asked_to_wait_is_told_of_an_old_client_and_goes_on() {
     say(&mut world, 0, &target, "alert");
     assert_eq!(read(&world, 1, group), ["alert"]);
     assert_eq!(waits(&world, 0), []);
-    assert_eq!(world.devices[0].notices, [cannot_read(&target, &["carol"], true)]);
+    assert_eq!(old_clients(&world, 0), [cannot_read(&target, &["carol"], true)]);
+}
+
+fn old_clients(world: &World, at: usize) -> Vec<Notice> {
+    let notices = world.devices[at].notices.iter();
+    notices.filter(|notice| matches!(notice, Notice::CannotRead { .. })).cloned().collect()
 }

@@ -67,7 +67,8 @@ fn device_whose_welcome_has_expired_gets_the_root_key_and_writes() {
     world.server.key_log(direct()).is_stalled = false;
     world.restart(1);
     world.run_for_ms(120_000);
-    assert!(world.server.key_log(direct()).kinds().contains(&SHARED));
+    // The root key is from the box.
+    assert!(!world.server.key_log(direct()).kinds().contains(&SHARED));
     say(&mut world, 0, &to("bob"), "two");
     world.calm();
     assert_eq!([0, 1].map(|at| read(&world, at, direct())), [["one", "two"]; 2]);

@@ -1,7 +1,9 @@
 //! The recovery key, and the identity reset for users without one.
 
 use bytes::Bytes;
-use iris_client_core::{EncryptionFailure, EncryptionQuery, EncryptionStatus, RecoveryKey};
+use iris_client_core::{
+    ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, RecoveryKey,
+};
 use iris_e2ee::{DeviceKey, DeviceList, ListChange, Random, Signer};
 use iris_protocol::Versions;
 
@@ -34,6 +36,27 @@ fn recovery_key_approves_a_device_and_gives_it_the_key_backup_without_any_other(
     assert!(secrets(&world, 0).includes(&secrets(&world, laptop)));
     let shown = format!("{:?} {:?} {:?}", world.devices[0].events, world.devices[laptop].core, recover(&key));
     assert!(!shown.contains(&key.reveal()[..9]));
+}
+
+#[test]
+fn chosen_key_is_installed_and_approves_a_device_without_a_request_to_the_others() {
+    let mut world = alice_with(&["phone"]);
+    let [first, second] = [1, 2].map(|byte| RecoveryKey::from_bytes(&[byte; 32]));
+    for (chosen, current) in [(&first, None), (&second, Some(first.clone()))] {
+        let query = world.devices[0].core.install_recovery_key(chosen.clone(), current).unwrap();
+        let expected = EncryptionEvent::RecoveryKey { query, key: chosen.clone() };
+        assert_eq!(world.await_answer(0, query), ClientEvent::Encryption(expected));
+    }
+    world.drain();
+    assert_eq!(stored(&world, 0, "u/recovery key"), None);
+
+    let laptop = add(&mut world, "alice", "laptop");
+    world.carry_out(laptop, recover(&second));
+    world.calm();
+    assert_in_order(&world, &[0, laptop]);
+    let is_request =
+        |event| matches!(event, &ClientEvent::Encryption(EncryptionEvent::ApprovalRequested { .. }));
+    assert!(!world.devices[0].events.iter().any(is_request));
 }
 
 #[test]

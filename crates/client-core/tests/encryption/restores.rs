@@ -121,7 +121,7 @@ fn lost_message_that_comes_again_has_its_text_but_another_author_with_its_id_doe
 }
 
 #[test]
-fn key_backup_gets_the_root_key_of_a_kept_message_from_its_author_again() {
+fn key_backup_gets_the_root_key_of_a_kept_message_from_its_box_again() {
     let mut world = alice_and_bob(true);
     let backup = backup_before_bob_reads(&mut world);
     world.restore_server(backup);
@@ -130,7 +130,7 @@ fn key_backup_gets_the_root_key_of_a_kept_message_from_its_author_again() {
     let laptop = approved(&mut world, BOB, "laptop");
     assert_eq!(history(&mut world, laptop, &to("alice")), ["kept"]);
     let kinds = world.server.key_log(direct()).kinds();
-    assert_eq!(kinds.iter().filter(|kind| **kind == SHARED).count(), 1, "{kinds:?}");
+    assert_eq!(kinds.iter().filter(|kind| **kind == SHARED).count(), 0, "{kinds:?}");
 }
 
 #[test]
@@ -329,7 +329,7 @@ fn device_whose_own_database_is_set_back_writes_in_a_new_key_epoch_and_its_copy_
     say(&mut world, ALICE, &to("bob"), "five");
     assert_eq!(read(&world, ALICE, direct()), ["one", "two", "three", "four", "five"]);
     let lines = history(&mut world, BOB, &to("alice"));
-    assert_eq!(lines, ["(doubtful) one", "(doubtful) two", "three", "four", "five"]);
+    assert_eq!(lines, ["one", "two", "three", "four", "five"]);
     let bodies = world.server.history_of(&user("alice"), &user("bob"));
     assert!(bodies[3].body.key_event() > bodies[1].body.key_event(), "a sender key was used twice");
     assert_quiet(&world);

@@ -67,6 +67,7 @@ impl Device {
         fastrand::Rng::with_seed(!seed).fill(&mut keys_seed);
         ClientCore::with_encryption(config, self.database.restored(), seed, encryption, &keys_seed)
             .waiting_for_old_clients(self.waits_for_old_clients)
+            .with_invitation(self.invitation.clone())
     }
 
     pub(super) fn is_quiet(&self) -> bool {

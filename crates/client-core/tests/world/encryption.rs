@@ -38,8 +38,13 @@ impl World {
 
     /// Runs until a query is answered, and returns the answer.
     pub(crate) fn ask(&mut self, at: usize, query: impl Into<Query>) -> ClientEvent {
-        let seen = self.devices[at].events.len();
         let number = self.devices[at].core.ask(query).unwrap();
+        self.await_answer(at, number)
+    }
+
+    /// Runs until the query that a device has just got is answered, and returns the answer.
+    pub(crate) fn await_answer(&mut self, at: usize, number: iris_client_core::QueryNumber) -> ClientEvent {
+        let seen = self.devices[at].events.len();
         let answer = |world: &Self| {
             world.devices[at].events[seen..].iter().find(|event| event.answers() == Some(number)).cloned()
         };

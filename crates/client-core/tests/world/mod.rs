@@ -72,6 +72,7 @@ pub(crate) struct Device {
     pub(crate) events: Vec<ClientEvent>,
     pub(crate) notices: Vec<Notice>,
     pub(crate) waits_for_old_clients: bool,
+    pub(crate) invitation: Option<iris_client_core::InvitationSecret>,
     /// `true` if the application reports each event as processed at once.
     pub(crate) reports_events: bool,
     /// `true` if the database does not confirm changes.
@@ -159,6 +160,7 @@ impl World {
             events: Vec::new(),
             notices: Vec::new(),
             waits_for_old_clients: false,
+            invitation: None,
             reports_events: true,
             holds_stores: false,
             skew_ms: 0,

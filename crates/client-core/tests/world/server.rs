@@ -52,6 +52,8 @@ pub(crate) struct Server {
     pub(crate) refuse_reads: VecDeque<Refusal>,
     /// `true` if the next sync is refused as after a restore.
     pub(crate) refuses_next_cursor: bool,
+    /// `true` if the server makes an invitation key when a writer asks for one.
+    pub(crate) holds_first_keys: bool,
     /// `true` while all syncs are refused with `busy`.
     pub(crate) refuses_syncs: bool,
     /// `true` while all changes of groups are refused with `busy`.

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 use iris_types::keys::{
-    AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyNotice,
-    KeyRequest, PrekeyCount, PutPrekeys, ReadKeyBackup, SharedValue, SharedValuePage,
+    AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, HELD_SECRET_VALUE, KeyAnswer,
+    KeyBackupRecord, KeyNotice, KeyRequest, PrekeyCount, PutPrekeys, ReadKeyBackup, SharedValue,
+    SharedValuePage, USER_KEY_VALUE,
 };
 use iris_types::limits::{ONE_TIME_PREKEYS_MAX, SHARED_VALUES_MAX};
 use iris_types::request::Answer;
@@ -28,6 +29,8 @@ pub(crate) struct UserKeys {
     pub(crate) drops_entries: bool,
     /// `true` if the server knows of a device that does not encrypt.
     pub(crate) uses_plain_text: bool,
+    /// The invitation that the server gives out while the user has no device list.
+    pub(crate) invitation: Option<Bytes>,
     /// Number of the user's requests about keys so far.
     pub(crate) requests: usize,
 }
@@ -104,6 +107,9 @@ impl Server {
                 return Answer::Keys(KeyAnswer::KeyBackup(others));
             }
             KeyRequest::ReadDeviceList(read) => {
+                if read.wants_first_key && self.holds_first_keys {
+                    self.keys_of(&read.user).hold_first_key(&read.user);
+                }
                 return Answer::Keys(self.keys_of(&read.user).page(read.after, page_items));
             }
             KeyRequest::ClaimPrekeys(claim) => return Answer::Keys(self.keys_of(&claim.user).claim(&claim)),
@@ -120,6 +126,15 @@ impl Server {
 }
 
 impl UserKeys {
+    fn hold_first_key(&mut self, user: &UserId) {
+        if self.sessions.is_empty() && self.entries.is_empty() && self.invitation.is_none() {
+            let secret =
+                iris_e2ee::InvitationSecret::from_bytes(&iris_e2ee::KeyEventHash::of(user.as_bytes()).0);
+            self.values.insert(HELD_SECRET_VALUE.into(), Bytes::copy_from_slice(secret.bytes()));
+            self.invitation = Some(secret.invitation(true).encode().into());
+        }
+    }
+
     fn append(&mut self, append: AppendDeviceList) -> Result<bool, ErrorCode> {
         if self.drops_entries || self.entries.get(append.after as usize) == Some(&append.entry) {
             return Ok(false);
@@ -138,10 +153,12 @@ impl UserKeys {
     fn page(&self, after: Option<u32>, page_items: usize) -> KeyAnswer {
         let last = self.entries.len() as u32;
         let after = after.unwrap_or(self.identity.saturating_sub(1)).min(last);
-        let entries = self.entries.iter().skip(after as usize).take(page_items).cloned().collect();
+        let entries: Vec<Bytes> =
+            self.entries.iter().skip(after as usize).take(page_items).cloned().collect();
         let active = self.sessions.iter().filter(|device| self.is_active(device)).cloned().collect();
         let identity = self.identity.min(last);
         let lacks_encryption = self.uses_plain_text && last == 0;
+        let ends_list = last > 0 && after as usize + entries.len() == self.entries.len();
         KeyAnswer::DeviceList(DeviceListPage {
             identity,
             last,
@@ -150,6 +167,8 @@ impl UserKeys {
             active,
             is_known: true,
             lacks_encryption,
+            user_key: self.values.get(USER_KEY_VALUE.as_bytes()).filter(|_| ends_list).cloned(),
+            invitation: self.invitation.clone().filter(|_| last == 0 && !lacks_encryption),
         })
     }
 
@@ -215,6 +234,7 @@ impl UserKeys {
 
     fn values(&self, after: &Bytes, page_items: usize) -> KeyAnswer {
         let later = self.values.iter().filter(|(name, _)| *name > after);
+        let later = later.filter(|(name, _)| *name != HELD_SECRET_VALUE || !self.entries.is_empty());
         let mut later = later.map(|(name, bytes)| SharedValue { name: name.clone(), bytes: bytes.clone() });
         let values = later.by_ref().take(page_items).collect();
         KeyAnswer::SharedValues(SharedValuePage { values, more: later.next().is_some() })

@@ -15,6 +15,22 @@ impl EventCodec {
     #[must_use]
     pub fn notice(&self, notice: &Notice) -> Option<Event> {
         match notice {
+            Notice::KeysChanged { with: target, changes, .. } => {
+                let (with, group) = target_fields(target);
+                let conversation = target.conversation(&self.user).to_string();
+                let changes = changes.iter().map(|change| event::KeyChange {
+                    user: change.user.to_string(),
+                    at: change.at.0,
+                    after: change.after.0,
+                });
+                Some(Event::KeysChanged(event::KeysChanged {
+                    conversation,
+                    with,
+                    group,
+                    changes: changes.collect(),
+                }))
+            }
+            Notice::Strict { is_on, .. } => Some(Event::Strict { on: *is_on }),
             Notice::CannotRead { with: target, users, is_encrypted, .. } => {
                 let (with, group) = target_fields(target);
                 Some(Event::CannotRead(CannotRead {
@@ -75,7 +91,7 @@ impl EventCodec {
                 trust: contact.trust.into(),
                 devices: names(&contact.devices),
             }),
-            EncryptionEvent::Conversation { state, .. } => self.conversation_encryption(state),
+            EncryptionEvent::Conversation { query, state } => self.conversation_encryption(*query, state),
             EncryptionEvent::Failed { failure, .. } => Event::Error((*failure).into()),
         }
     }
@@ -93,7 +109,11 @@ impl EventCodec {
         }
     }
 
-    fn conversation_encryption(&self, state: &ConversationEncryption) -> Event {
+    fn conversation_encryption(
+        &self,
+        query: iris_client_core::QueryNumber,
+        state: &ConversationEncryption,
+    ) -> Event {
         let (with, group) = target_fields(&state.with);
         Event::ConversationEncryption(event::ConversationEncryption {
             conversation: state.with.conversation(&self.user).to_string(),
@@ -102,6 +122,7 @@ impl EventCodec {
             encrypted_from: state.encrypted_from.map(|seq| seq.0),
             allows_plain: state.allows_plain_text,
             without_keys: names(&state.without_keys),
+            first_keys: self.remembered.queries.get(&query).cloned().unwrap_or_default(),
             not_admitted: names(&state.not_admitted),
             unconfirmed: names(&state.unconfirmed),
             confirmed_by: state.confirmed_by.as_ref().map(ToString::to_string),

@@ -62,6 +62,8 @@ pub struct ConversationEncryption {
     pub encrypted_from: Option<u64>,
     pub allows_plain: bool,
     pub without_keys: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub first_keys: Vec<super::reach::FirstKey>,
     pub not_admitted: Vec<String>,
     pub unconfirmed: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -95,6 +97,25 @@ pub struct CannotRead {
     /// `true` if the conversation is encrypted already, so that plain text is no choice.
     pub encrypted: bool,
     pub reason: String,
+}
+
+/// The event `keys_changed`: all places in a conversation at which a user's keys have changed.
+#[derive(Clone, PartialEq, Eq, Serialize)]
+pub struct KeysChanged {
+    pub conversation: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
+    pub changes: Vec<KeyChange>,
+}
+
+/// A place before the first message that is later than both the `seq` `after` and the time `at`.
+#[derive(Clone, PartialEq, Eq, Serialize)]
+pub struct KeyChange {
+    pub user: String,
+    pub at: u64,
+    pub after: u64,
 }
 
 /// The event `send_waits`: a message cannot be encrypted yet. `name` is for programs, and `reason` is a sentence for

@@ -26,6 +26,7 @@ struct Remove {
 #[serde(deny_unknown_fields)]
 struct RecoveryCreate {
     current: Option<String>,
+    key: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -50,6 +51,12 @@ struct Conversation {
     group: Option<String>,
 }
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Strict {
+    on: Option<bool>,
+}
+
 /// Parses the JSON fields of the command `name` about encryption. Fails for other names.
 pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
     match name {
@@ -57,9 +64,18 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             let Conversation { conversation, with, group } = read(fields)?;
             Ok(Command::About(place(conversation, with, group)?, About::Encryption))
         }
+        "strict" => Ok(Command::Strict(read::<Strict>(fields)?.on)),
         "allow_plain" => {
             let Switch { conversation, with, group, on } = read(fields)?;
             Ok(Command::About(place(conversation, with, group)?, About::AllowPlain(on)))
+        }
+        "recovery_create" => {
+            let RecoveryCreate { current, key } = read(fields)?;
+            let current = current.map(|text| recovery_key("current", &text)).transpose()?;
+            Ok(match key {
+                Some(key) => Command::InstallRecoveryKey { key: recovery_key("key", &key)?, current },
+                None => Command::Ask(EncryptionQuery::CreateRecoveryKey { current }.into()),
+            })
         }
         name => Ok(Command::Ask(query(name, fields)?.into())),
     }
@@ -75,11 +91,6 @@ fn query(name: &str, fields: Value) -> Result<EncryptionQuery, BadCommand> {
         "device_remove" => {
             let Remove { device: name, lost } = read(fields)?;
             EncryptionQuery::RemoveDevice { device: device(&name)?, is_lost: lost }
-        }
-        "recovery_create" => {
-            let RecoveryCreate { current } = read(fields)?;
-            let current = current.map(|text| recovery_key("current", &text)).transpose()?;
-            EncryptionQuery::CreateRecoveryKey { current }
         }
         "recover" => EncryptionQuery::Recover { key: recovery_key("key", &read::<Recover>(fields)?.key)? },
         "approval_request" => without_fields(fields, EncryptionQuery::RequestApproval)?,

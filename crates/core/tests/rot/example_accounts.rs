@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 use bytes::Bytes;
 use iris_worker::account::{
     AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, Credential, DIRECTORY_HOME,
-    DirectoryEntry, NewSession, NotificationCall, Outcome, Passkey, PasskeyAlgorithm, PasswordHash, Role,
-    SecretHash, Setting, Subscription,
+    DirectoryEntry, NewSession, NotificationCall, Outcome, Passkey, PasskeyAlgorithm, PasswordHash,
+    RecoveryChange, Role, SecretHash, Setting, Subscription, Wrap,
 };
 
 use crate::server::{NOON, Server, device, user};
@@ -17,6 +17,13 @@ const SESSION: SecretHash = SecretHash([0x12; 32]);
 const CODE: SecretHash = SecretHash([0x13; 32]);
 const PASSWORD: Credential =
     Credential::Password(PasswordHash { memory_kib: 19_456, passes: 2, salt: [0x14; 16], hash: [0x15; 32] });
+const DERIVED_PASSWORD: Credential = Credential::DerivedPassword(PasswordHash {
+    memory_kib: 19_456,
+    passes: 2,
+    salt: [0x1a; 16],
+    hash: [0x1b; 32],
+});
+const WRAP: &[u8] = b"a wrap of the recovery key";
 
 fn passkey() -> Credential {
     Credential::Passkey(Passkey {
@@ -70,6 +77,10 @@ pub(crate) fn write_before_flush(server: &mut Server) {
     let subscribe = NotificationCall::Subscribe { secret: SESSION, subscription: subscription() };
     change(server, "erin", AccountCall::Notifications(subscribe));
     invite(server, "frank", "Frank Key", Some(passkey()));
+    invite(server, "nora", "Nora Wrapped", Some(DERIVED_PASSWORD));
+    let wraps = vec![Wrap { credential: Bytes::new(), bytes: WRAP.into() }];
+    let wrap = RecoveryChange { version: 1, wraps, ..RecoveryChange::default() };
+    server.call_account("nora", AccountCall::ChangeRecovery { secret: SESSION, change: wrap });
     invite(server, "grace", "Grace Invited", None);
     invite(server, "heidi", "Heidi Suspended", Some(PASSWORD));
     change(server, "heidi", AccountCall::Suspend);
@@ -142,7 +153,13 @@ pub(crate) fn describe(server: &mut Server, seen: &mut String) {
             call(AccountCall::Notifications(NotificationCall::Test { secret: SESSION })),
             AccountAnswer::Audience(audience) if audience.subscribed.iter().any(|one| one.subscription == subscription())
         );
+        let has_wrap = matches!(
+            call(AccountCall::ReadRecovery),
+            AccountAnswer::Recovery(recovery) if recovery.wrap_of(&[]).is_some_and(|wrap| wrap == WRAP)
+        );
         let facts = [
+            ("derived password", list.contains(&DERIVED_PASSWORD)),
+            ("wrap", has_wrap),
             ("password", list.contains(&PASSWORD)),
             ("passkey", list.contains(&passkey())),
             ("session", call(AccountCall::CheckSession { secret: SESSION }) == AccountAnswer::SignedIn),

@@ -52,7 +52,7 @@ pub(crate) fn continue_with(server: &mut Server) {
 
 pub(crate) fn describe(server: &mut Server, seen: &mut String) {
     let reads = [
-        KeyRequest::ReadDeviceList(ReadDeviceList { user: user(OWNER), after: None }),
+        KeyRequest::ReadDeviceList(ReadDeviceList { user: user(OWNER), after: None, wants_first_key: false }),
         KeyRequest::ClaimPrekeys(ClaimPrekeys {
             user: user(OWNER),
             devices: vec![device()],

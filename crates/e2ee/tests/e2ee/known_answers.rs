@@ -3,8 +3,8 @@
 //! The keys come from a seed of zeros. `UPDATE_VECTORS=1` writes the file anew.
 
 use iris_e2ee::{
-    ApprovalCode, KeyBackup, KeysRequested, KeysShared, ListChange, ListMark, Outgoing, RecoveryKey,
-    SafetyNumber, Signer, Slot, Transcript,
+    Addressee, ApprovalCode, InvitationSecret, KeyBackup, KeysRequested, KeysShared, ListChange, ListMark,
+    Outgoing, RecoveryKey, SafetyNumber, Signer, Slot, Transcript,
 };
 use iris_types::keys::KeyEventKind;
 use iris_types::{DeviceId, Seq};
@@ -69,6 +69,29 @@ fn signed_key_events(world: &mut World) -> Value {
     })
 }
 
+/// Returns Alice's user key, an invitation for Carol, and a re-key with boxes for both. Carol's has the root key before.
+fn boxes(world: &mut World, backup: &KeyBackup) -> Value {
+    let device = world.devices["alice/phone"].clone();
+    let secret = InvitationSecret::generate(&mut world.random);
+    let invitation = secret.invitation(false);
+    let pair = backup.user_key_pairs().next().unwrap();
+    let addressees = [
+        Addressee { key: pair.public(), earlier: &[] },
+        Addressee { key: &invitation.user_key(user("carol")), earlier: &[device.root.unwrap()] },
+    ];
+    let prepared = world.prepare("alice/phone", &[], &[]);
+    let prepared = prepared.with_boxes(&addressees, &Default::default(), &mut world.random).unwrap();
+    let content = world.accept("alice/phone", prepared);
+    json!({
+        "user_key": hex(&backup.publish(&world.lists[&user("alice")], &device.key).unwrap()),
+        "invitation_secret": *secret.reveal(),
+        "invitation": hex(&invitation.encode()),
+        "invitation_id": hex(&invitation.id()),
+        "mls_content": hex(&content),
+        "stored_root_key": hex(&world.devices["alice/phone"].root.as_ref().unwrap().to_stored()),
+    })
+}
+
 fn answers() -> Value {
     let mut world = World::new(&["alice/phone", "alice/laptop", "bob"]);
     let recovery = RecoveryKey::generate(&mut world.random);
@@ -102,6 +125,7 @@ fn answers() -> Value {
         "messages": messages,
     });
     answers["signed"] = signed_key_events(&mut world);
+    answers["boxes"] = boxes(&mut world, &backup);
     answers
 }
 

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod admissions;
+mod boxes;
 mod costs;
 mod device_list;
 mod key_agreement;

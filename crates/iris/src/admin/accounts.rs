@@ -1,17 +1,20 @@
 //! `iris admin invite`, `recover`, `role`, `suspend` and `resume`.
 //!
-//! The command makes the secret of a link itself, and sends only its hash to the server.
+//! The command makes the secret of a link itself, and sends only its hash to the server. Of an invitation key it sends only
+//! the public half.
 
 use anyhow::{Context, Result, bail};
-use iris_server_files::{DevFiles, Ready};
+use iris_client::InvitationSecret;
+use iris_server_files::{DevFiles, Ready, random};
 use iris_types::UserId;
 use iris_worker::account::DisplayName;
 
-use super::{AccountChange, AdminRequest, HAS_USERS, ask, run_request};
+use super::{AccountChange, AdminRequest, HAS_USERS, NOT_A_REQUEST, WITHOUT_KEY, ask, run_request};
 use crate::api::secret::Secret;
 use crate::certificate::first_name;
 use crate::cli::{Accounts, NewLink, ServerSelection};
 use crate::config::Config;
+use crate::invitation::KEY_SUFFIX;
 
 pub(super) fn run(command: &Accounts) -> Result<()> {
     match command {
@@ -44,7 +47,7 @@ pub(crate) fn invite_first_owner(
         link: secret.hash().0,
     };
     match ask(&server.socket()?, &request(user, change)) {
-        Ok(_) => Ok(Some(address_of_link(&url, user, &secret))),
+        Ok(_) => Ok(Some(address_of_link(&url, user, &secret) + &add_key(server, user, &secret)?)),
         Err(error) if error.to_string() == HAS_USERS => Ok(None),
         Err(error) => Err(error.context("cannot invite the owner")),
     }
@@ -62,9 +65,30 @@ fn print_link(new: &NewLink, change: impl FnOnce([u8; 32]) -> AccountChange) -> 
         Some(_) => bail!("--url begins with https://"),
         None => web_address(server)?,
     };
-    let said = ask(&server.socket()?, &request(user, change(secret.hash().0)))?;
+    let change = change(secret.hash().0);
+    let is_invitation = matches!(change, AccountChange::Invite { .. });
+    let said = ask(&server.socket()?, &request(user, change))?;
+    let key = if is_invitation { add_key(server, user, &secret)? } else { String::new() };
     iris_console::print_error!("{said}");
-    Ok(iris_console::print(format_args!("{}\n", address_of_link(&url, user, &secret)))?)
+    Ok(iris_console::print(format_args!("{}{key}\n", address_of_link(&url, user, &secret)))?)
+}
+
+/// Makes an invitation key for a new link. Returns the end of the link, which has the key's secret.
+fn add_key(server: &ServerSelection, user: &UserId, link: &Secret) -> Result<String> {
+    let secret = InvitationSecret::from_bytes(&*random()?);
+    let change = AccountChange::SetInvitationKey {
+        link: link.hash().0,
+        invitation: secret.invitation(false).encode(),
+    };
+    match ask(&server.socket()?, &request(user, change)) {
+        Ok(reply) if reply != WITHOUT_KEY => return Ok(format!("{KEY_SUFFIX}{}", secret.reveal().as_str())),
+        // A server of the release before does not know the request.
+        Err(error) if !error.to_string().starts_with(NOT_A_REQUEST) => {
+            return Err(error.context("cannot give the link its key: repeat the command"));
+        }
+        _ => iris_console::print_error!("{WITHOUT_KEY}"),
+    }
+    Ok(String::new())
 }
 
 fn address_of_link(url: &str, user: &UserId, secret: &Secret) -> String {

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{AdminRequest, ask, run_request};
 use crate::cli::{Organisation, ServerSelection};
-use crate::organisation::{Change, LimitReport, NAME, Report};
+use crate::organisation::{Change, LimitReport, NAME, OFF, ON, PASSWORD_RECOVERY, Report};
 use crate::ownerless::{Group, Groups, Member, Members};
 
 /// A request about the whole organisation. The replies of those that only read are JSON.
@@ -19,6 +19,21 @@ pub(crate) enum OrganisationRequest {
     Ownerless { after: Option<String> },
     Members { group: String, after: Option<String> },
     SetOwner { group: String, user: String },
+    Stranded { address: String, after: Option<String> },
+}
+
+/// A page of the users who may lose their messages by a change of the server's address.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Stranded {
+    /// The server's recent other addresses. Without one there are no such users.
+    pub(crate) former: Vec<String>,
+    pub(crate) users: Vec<String>,
+    pub(crate) next: Option<String>,
+}
+
+/// Returns the users behind `after` who are at risk if the server has this address.
+pub(crate) fn stranded(server: &ServerSelection, address: &str, after: Option<String>) -> Result<Stranded> {
+    read(server, OrganisationRequest::Stranded { address: address.to_owned(), after })
 }
 
 pub(super) fn run(command: &Organisation) -> Result<()> {
@@ -41,6 +56,9 @@ fn change(set: &[String], reset: &[String]) -> Result<Change> {
     for pair in set.chain(reset.iter().map(|key| Ok((key.as_str(), None)))) {
         match pair? {
             (NAME, name) => change.name = Some(name.map(str::to_owned)),
+            (PASSWORD_RECOVERY, None | Some(ON)) => change.password_recovery = Some(true),
+            (PASSWORD_RECOVERY, Some(OFF)) => change.password_recovery = Some(false),
+            (PASSWORD_RECOVERY, Some(_)) => anyhow::bail!("{PASSWORD_RECOVERY} is {ON} or {OFF}"),
             (key, value) => {
                 let value =
                     value.map(str::parse).transpose().with_context(|| format!("{key} needs a number"))?;
@@ -55,11 +73,15 @@ fn settings(server: &ServerSelection, change: Change) -> Result<()> {
     if change != Change::default() {
         ask(&server.socket()?, &AdminRequest::Organisation(OrganisationRequest::ChangeSettings(change)))?;
     }
-    let Report { name, limits } = read(server, OrganisationRequest::ReadSettings)?;
+    let Report { name, limits, password_recovery } = read(server, OrganisationRequest::ReadSettings)?;
     print_line!("{NAME} = {}", name.as_deref().unwrap_or("(not set)"));
     for LimitReport { key, reason, value, default, min, max, is_set, .. } in limits {
         let origin = if is_set { format!("set; the default is {default}") } else { "default".to_owned() };
         print_line!("{key} = {value} ({origin}; {min} to {max})\n    {reason}");
+    }
+    if let Some(is_on) = password_recovery {
+        let reason = "A password brings its user's messages back on a new device.";
+        print_line!("{PASSWORD_RECOVERY} = {} ({ON} or {OFF})\n    {reason}", if is_on { ON } else { OFF });
     }
     Ok(())
 }

@@ -8,7 +8,7 @@ use iris_worker::account::{
 };
 
 use super::audit::{Unchanged, refused};
-use crate::admin::{AccountChange, HAS_USERS};
+use crate::admin::{AccountChange, HAS_USERS, WITHOUT_KEY};
 use crate::api::secret::Secret;
 use crate::management::{Operator as _, list, read_directory};
 
@@ -35,6 +35,15 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
         AccountChange::InviteFirstOwner { name, link } => {
             first_owner(core, user, display_name(name)?, SecretHash(*link)).await?
         }
+        AccountChange::SetInvitationKey { link, invitation } => {
+            let has_key =
+                crate::invitation::set_key(core, user, SecretHash(*link), invitation.clone()).await?;
+            return Ok(if has_key {
+                format!("the link of {user} has its key")
+            } else {
+                WITHOUT_KEY.to_owned()
+            });
+        }
         AccountChange::SetRole { role } => AccountCall::SetRole { role: role.parse()? },
         AccountChange::Recover { link } => AccountCall::Recover { link: SecretHash(*link), maker: None },
         AccountChange::Erase { is_urgent } => AccountCall::Erase { is_urgent: *is_urgent },
@@ -60,7 +69,9 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
 
 fn reply(user: &UserId, change: &AccountChange, was_known: bool) -> String {
     match (change, was_known) {
-        (AccountChange::Create { .. }, _) => format!("{user} has an account"),
+        (AccountChange::Create { .. } | AccountChange::SetInvitationKey { .. }, _) => {
+            format!("{user} has an account")
+        }
         (AccountChange::Invite { .. }, false) | (AccountChange::InviteFirstOwner { .. }, _) => {
             format!("{user} is invited: the link works once, within 7 days")
         }

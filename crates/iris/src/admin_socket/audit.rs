@@ -87,6 +87,8 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         | AdminRequest::Status
         | AdminRequest::ListIsolations
         | AdminRequest::Upgrade { finish: false }
+        // The invitation before it has the entry.
+        | AdminRequest::Account { change: AccountChange::SetInvitationKey { .. }, .. }
         | AdminRequest::Audit(_) => return None,
         AdminRequest::Upgrade { finish: true } => Action::new("upgrade"),
         AdminRequest::Organisation(request) => return super::organisation::action(request),
@@ -116,7 +118,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
 
 fn account_action(change: &AccountChange) -> Action {
     match change {
-        AccountChange::Create { .. } => Action::new("invite"),
+        AccountChange::Create { .. } | AccountChange::SetInvitationKey { .. } => Action::new("invite"),
         AccountChange::Invite { role, .. } => {
             Action::new("invite").detail(role.as_deref().unwrap_or_default())
         }

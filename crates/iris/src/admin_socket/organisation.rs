@@ -33,6 +33,10 @@ pub(super) async fn act(core: &Core, configured: Limits, request: OrganisationRe
             let after = after.as_deref().map(UserId::new).transpose()?;
             serde_json::to_string(&ownerless::members(core, group_of(&group)?, after).await?)?
         }
+        OrganisationRequest::Stranded { address, after } => {
+            let after = after.as_deref().map(UserId::new).transpose()?;
+            serde_json::to_string(&super::stranded::search(core, &address, after).await?)?
+        }
         OrganisationRequest::SetOwner { group, user } => {
             ownerless::hand_over(core, group_of(&group)?, UserId::new(&user)?).await.map_err(|refusal| {
                 match refusal {
@@ -54,6 +58,7 @@ pub(super) fn action(request: &OrganisationRequest) -> Option<Action> {
         }
         OrganisationRequest::ReadSettings
         | OrganisationRequest::Ownerless { .. }
+        | OrganisationRequest::Stranded { .. }
         | OrganisationRequest::Members { .. } => None,
     }
 }

@@ -8,23 +8,22 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::passkeys::{Assertion, Registration};
-use super::password_rules;
-use super::passwords::Password;
+use super::password_check::{self, Given};
 use super::problem::Problem;
+use super::recovery;
 use super::request::{Request, ok};
 use super::service::Service;
 use super::sessions::{self, Caller};
-use super::sign_in::{check_password, in_ceremony, read_credentials};
+use super::sign_in::{in_ceremony, read_credentials};
 
 #[derive(Deserialize)]
 struct ProofBody {
-    password: Option<Password>,
     passkey: Option<Assertion>,
 }
 
 #[derive(Deserialize)]
 struct PasswordBody {
-    password: Password,
+    wrap: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -40,51 +39,65 @@ struct PasskeyIdBody {
 pub(super) async fn read(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let caller = sessions::caller(service, request).await?;
     let (mut has_password, mut passkeys) = (false, Vec::new());
-    for credential in read_credentials(service, &caller.user).await?.0 {
+    let (credentials, _) = read_credentials(service, &caller.user).await?;
+    let recovery = recovery::read(service, &caller.user).await?;
+    for credential in &credentials {
         match credential {
-            Credential::Password(_) => has_password = true,
-            Credential::Passkey(passkey) => passkeys.push(BASE64.encode(passkey.id)),
+            Credential::Password(_) | Credential::DerivedPassword(_) => has_password = true,
+            Credential::Passkey(passkey) => passkeys.push(BASE64.encode(&passkey.id)),
         }
     }
     Ok(ok(&json!({
         "role": caller.role.name(),
         "password": has_password,
+        "password_is_derived": credentials.iter().any(Credential::is_derived_password),
         "passkeys": passkeys,
+        "recovery": recovery.map(|recovery| recovery::state(service, &recovery)),
         "fresh_for_s": caller.fresh_for_ms / 1_000,
     })))
 }
 
-/// Makes the session fresh. Wrong passwords count as those of a sign-in do.
+/// Makes the session fresh, and returns the wrap of the credential. Wrong passwords count as those of a sign-in do.
 pub(super) async fn reauthenticate(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let Caller { user, secret, .. } = sessions::caller(service, request).await?;
-    let (credentials_at, challenge, wrong) = match request.body()? {
-        ProofBody { password: Some(password), passkey: None } => {
-            (check_password(service, request, &user, false, password).await?.1, None, Problem::WrongPassword)
+    let ProofBody { passkey } = request.body()?;
+    let (credential, credentials_at, challenge) = match (Given::of(request)?, passkey) {
+        (Some(password), None) => {
+            let (_, set_at) = password_check::check(service, request, &user, false, password).await?;
+            (recovery::PASSWORD.to_vec(), set_at, None)
         }
-        ProofBody { password: None, passkey: Some(passkey) } => {
+        (None, Some(passkey)) => {
             let (credentials, set_at) = read_credentials(service, &user).await?;
             let challenge = in_ceremony(service, request, |ceremony| passkey.verify(ceremony, &credentials))?;
-            (set_at, Some(challenge), Problem::WrongPasskey)
+            (passkey.id().ok_or(Problem::WrongPasskey)?, set_at, Some(challenge))
         }
         _ => return Err(Problem::BadRequest("Give either a password or a passkey.")),
     };
+    // The call below fails if the credentials have changed meanwhile.
+    let mut body = recovery::after_proof(service, &user, &credential).await?;
     match service.calls.call(&user, &AccountCall::Reauthenticate { secret, credentials_at, challenge }).await
     {
         Ok(AccountAnswer::Rights { fresh_for_ms, .. }) => {
-            Ok(ok(&json!({"fresh_for_s": fresh_for_ms / 1_000})))
+            body["fresh_for_s"] = (fresh_for_ms / 1_000).into();
+            Ok(ok(&body))
         }
         Ok(_) => Err(Problem::unavailable()),
-        Err(Problem::WrongPassword) => Err(wrong),
+        Err(Problem::WrongPassword) if challenge.is_some() => Err(Problem::WrongPasskey),
         Err(problem) => Err(problem),
     }
 }
 
 pub(super) async fn set_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let caller = fresh_caller(service, request).await?;
-    let PasswordBody { password } = request.body()?;
-    password_rules::check(password.text(), &caller.user).map_err(Problem::WeakPassword)?;
-    let hash = service.hasher.hash(password).await?;
-    change(service, caller, CredentialChange::SetPassword(hash), "set a password").await
+    let PasswordBody { wrap } = request.body()?;
+    let before = recovery::read(service, &caller.user).await?.unwrap_or_default();
+    let wrap = recovery::wrap(service, &before, "", wrap.as_deref())?.bytes;
+    let set = match password_check::credential(service, &caller.user, Given::required(request)?).await? {
+        Credential::DerivedPassword(hash) => CredentialChange::SetDerivedPassword { hash, wrap },
+        Credential::Password(hash) => CredentialChange::SetPassword(hash),
+        Credential::Passkey(_) => return Err(Problem::unavailable()),
+    };
+    change(service, caller, set, "set a password").await
 }
 
 pub(super) async fn add_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {

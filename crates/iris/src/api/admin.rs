@@ -31,6 +31,8 @@ pub(super) async fn respond(
         "users" => users::list(&admin).await,
         "user" => users::read(&admin).await,
         "invite" => invite::invite(&admin).await,
+        "invite/extend" => invite::extend(&admin).await,
+        "invite/replace" => invite::replace(&admin).await,
         "recover" => change_user::recover(&admin).await,
         "role" => change_user::set_role(&admin).await,
         "suspend" => change_user::suspend(&admin).await,

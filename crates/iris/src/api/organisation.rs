@@ -1,5 +1,6 @@
 //! The organisation's settings, as far as they concern the HTTP API itself.
 
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, PoisonError};
 
 use iris_protocol::http::ApiResponse;
@@ -9,6 +10,8 @@ use serde_json::json;
 
 use super::request::ok;
 use super::service::Service;
+use crate::address::Addresses;
+use crate::clock::wall;
 use crate::management::Operator;
 use crate::organisation::Settings;
 
@@ -17,9 +20,14 @@ pub(crate) struct Api(pub(super) Arc<Service>);
 
 impl Api {
     pub(crate) fn apply(&self, settings: &Settings) {
+        self.0.allows_password_recovery.store(settings.allows_password_recovery(), Ordering::Relaxed);
         self.0.limits.set_login_limits(settings.limits(self.0.configured).admission());
         *self.0.organisation.lock().unwrap_or_else(PoisonError::into_inner) =
             settings.name().map(str::to_owned);
+    }
+
+    pub(crate) fn set_addresses(&self, addresses: Addresses) {
+        *self.0.addresses.lock().unwrap_or_else(PoisonError::into_inner) = addresses;
     }
 }
 
@@ -30,7 +38,14 @@ impl Operator for Api {
     }
 }
 
-/// Tells anybody the organisation's name, because the sign-in page shows it.
+/// Tells anybody the organisation's name and a recent change of address, because the sign-in page shows them.
 pub(super) fn name(service: &Service) -> ApiResponse {
-    ok(&json!({"name": *service.organisation.lock().unwrap_or_else(PoisonError::into_inner)}))
+    let mut body = json!({"name": *service.organisation.lock().unwrap_or_else(PoisonError::into_inner)});
+    let addresses = service.addresses.lock().unwrap_or_else(PoisonError::into_inner);
+    let former = addresses.former(wall());
+    if !former.is_empty() {
+        body["address"] = addresses.present().into();
+        body["former_addresses"] = former.into();
+    }
+    ok(&body)
 }

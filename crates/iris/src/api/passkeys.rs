@@ -99,6 +99,11 @@ impl Registration {
 }
 
 impl Assertion {
+    /// Returns the id of the passkey that the client names, `None` if it is malformed.
+    pub(super) fn id(&self) -> Option<Vec<u8>> {
+        decode(&self.id)
+    }
+
     /// Returns the date of the challenge that one of the `credentials` has signed, or `None` if any check fails.
     pub(super) fn verify(&self, ceremony: &Ceremony<'_>, credentials: &[Credential]) -> Option<Timestamp> {
         let (id, client_data, data) =

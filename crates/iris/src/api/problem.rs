@@ -1,5 +1,7 @@
 //! Refusals of the HTTP API, as problem details (RFC 9457).
 
+use base64::Engine as _;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_protocol::http::{ApiResponse, NOT_FOUND};
 use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
@@ -21,6 +23,15 @@ pub(super) enum Problem {
     WeakPassword(&'static str),
     #[error("The user name or the password is wrong.")]
     WrongPassword,
+    /// The value proves that the server has the hash of this very password.
+    #[error("This password is from an earlier version of Iris. Send the password itself once.")]
+    OldPassword([u8; 32]),
+    #[error("This server is being upgraded. Try again when that is finished.")]
+    Upgrading,
+    #[error("Another of your devices has changed this at the same moment. Try again.")]
+    RecoveryChanged,
+    #[error("Your organisation does not let passwords bring messages back.")]
+    PasswordRecoveryOff,
     #[error("This passkey is not accepted. Try again, or ask for a recovery link.")]
     WrongPasskey,
     #[error("This link is wrong, used or expired. Ask for a new one.")]
@@ -117,6 +128,10 @@ impl Problem {
             Self::BadRequest(_) => (BAD_REQUEST, "bad_request"),
             Self::WeakPassword(_) => (BAD_REQUEST, "weak_password"),
             Self::WrongPassword => (FORBIDDEN, "wrong_password"),
+            Self::OldPassword(_) => (CONFLICT, "old_password"),
+            Self::Upgrading => (UNAVAILABLE, "upgrading"),
+            Self::RecoveryChanged => (CONFLICT, "recovery_changed"),
+            Self::PasswordRecoveryOff => (FORBIDDEN, "password_recovery_off"),
             Self::WrongPasskey => (FORBIDDEN, "wrong_passkey"),
             Self::InvalidLink => (FORBIDDEN, "invalid_link"),
             Self::InvalidCode => (FORBIDDEN, "invalid_code"),
@@ -188,6 +203,7 @@ impl From<Problem> for ApiResponse {
                 body["retry_after_ms"] = wait_ms.into();
                 headers.push(("Retry-After", wait_ms.div_ceil(1_000).to_string()));
             }
+            Problem::OldPassword(proof) => body["old_hash_proof"] = BASE64.encode(proof).into(),
             Problem::TooEarly(at) => body["erasable_at"] = at.0.into(),
             Problem::Method => headers.push(("Allow", "POST".to_owned())),
             _ => {}

@@ -1,7 +1,7 @@
 //! The parts of the HTTP API that all requests share.
 
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
+use std::sync::atomic::{AtomicBool, AtomicU64};
 
 use iris_edge::{ApiLimits, SystemClock};
 
@@ -22,6 +22,10 @@ pub(super) struct Service {
     pub(super) configured: crate::config::Limits,
     /// Name of the organisation, as it was a moment ago.
     pub(super) organisation: std::sync::Mutex<Option<String>>,
+    /// Addresses of the server. There are none if it has no name.
+    pub(super) addresses: std::sync::Mutex<crate::address::Addresses>,
+    /// `false` if the organisation wants no new wraps under passwords.
+    pub(super) allows_password_recovery: AtomicBool,
     pub(super) overview: Overview,
     pub(super) clock: SystemClock,
     /// Searches wait at this lock while one of them reads the directory.

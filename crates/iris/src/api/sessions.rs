@@ -10,7 +10,7 @@ use iris_types::limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
 use iris_types::{Timestamp, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall, Role, SecretHash};
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::problem::Problem;
 use super::request::{self, Request, ok};
@@ -65,7 +65,7 @@ pub(super) async fn renew(service: &Service, request: &Request) -> Result<ApiRes
     let secret = secret_of(request, &user).ok_or(Problem::NoSession)?;
     let answer = service.calls.call(&user, &AccountCall::Renew { secret: secret.hash(), device }).await?;
     service.limits.move_request(request.from, &user, service.clock.now().monotonic)?;
-    granted(service, request, (&user, &secret), answer)
+    granted(service, request, (&user, &secret), answer, json!({}))
 }
 
 /// Returns `true` if a device's name ends in 64 bits as hexadecimal digits, like the random names of the web client.
@@ -104,12 +104,14 @@ pub(super) async fn sign_out(service: &Service, request: &Request) -> Result<Api
     Ok(response)
 }
 
-/// Issues the token that the vnode's `answer` has granted, and returns the response with it and with the secret.
+/// Issues the token that the vnode's `answer` has granted, and returns the response with it, with the secret, and with
+/// the fields of the object `body`.
 pub(super) fn granted(
     service: &Service,
     request: &Request,
     (user, secret): (&UserId, &Secret),
     answer: AccountAnswer,
+    mut body: Value,
 ) -> Result<ApiResponse, Problem> {
     let AccountAnswer::Granted { device, name, at, role } = answer else {
         return Err(Problem::unavailable());
@@ -117,14 +119,12 @@ pub(super) fn granted(
     let key = service.credentials.secret();
     let token = iris_edge::token::mint(&key, user, Some(&device), at, SESSION_TOKEN_S, &secret.token_name())
         .map_err(Problem::internal)?;
-    let mut body = json!({
-        "user": user.as_str(),
-        "device": device.as_str(),
-        "name": name.as_str(),
-        "role": role.name(),
-        "token": token,
-        "expires_in_s": SESSION_TOKEN_S,
-    });
+    body["user"] = user.as_str().into();
+    body["device"] = device.as_str().into();
+    body["name"] = name.as_str().into();
+    body["role"] = role.name().into();
+    body["token"] = json!(token);
+    body["expires_in_s"] = SESSION_TOKEN_S.into();
     let Some(origin) = request.origin() else {
         body["secret"] = secret.text().into();
         return Ok(ok(&body));

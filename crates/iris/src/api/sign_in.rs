@@ -4,20 +4,18 @@ use iris_edge::Clock as _;
 use iris_protocol::http::ApiResponse;
 use iris_types::{DeviceId, Timestamp, UserId};
 use iris_worker::account::{
-    AccountAnswer, AccountCall, Credential, DisplayName, LinkMaker, NewSession, PasswordHash, Role,
-    SecretHash,
+    AccountAnswer, AccountCall, Credential, DisplayName, LinkMaker, NewSession, Role, SecretHash,
 };
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::passkeys::{self, Assertion, Ceremony, Registration};
-use super::password_rules;
-use super::passwords::Password;
+use super::password_check::{self, Given};
 use super::problem::Problem;
 use super::request::{self, Request, ok};
 use super::secret::Secret;
 use super::service::Service;
-use super::sessions;
+use super::{recovery, sessions};
 
 #[derive(Deserialize)]
 struct LinkBody {
@@ -28,7 +26,6 @@ struct LinkBody {
 struct UseLinkBody {
     link: String,
     device: String,
-    password: Option<Password>,
     passkey: Option<Registration>,
 }
 
@@ -36,7 +33,6 @@ struct UseLinkBody {
 struct PasswordBody {
     user: String,
     device: String,
-    password: Password,
 }
 
 #[derive(Deserialize)]
@@ -58,7 +54,10 @@ struct CodeBody {
 pub(super) async fn read_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let (user, link) = parse_link(&request.body::<LinkBody>()?.link)?;
     let (name, is_recovery) = check_link(service, &user, link).await?;
-    Ok(ok(&json!({"user": user.as_str(), "name": name.as_str(), "recovery": is_recovery})))
+    let ways_back = recovery::ways_back(service, &user).await?;
+    Ok(ok(
+        &json!({"user": user.as_str(), "name": name.as_str(), "recovery": is_recovery, "ways_back": ways_back}),
+    ))
 }
 
 /// Checks a link and its maker. Returns the user's display name, and `true` for a link that replaces credentials.
@@ -97,30 +96,25 @@ pub(super) async fn with_link(service: &Service, request: &Request) -> Result<Ap
     let ((user, link), device) = (parse_link(&body.link)?, request::device(&body.device)?);
     // Only the holder of a link may make the server hash a new password.
     check_link(service, &user, link).await?;
-    let credential = match (body.password, body.passkey) {
-        (Some(password), None) => {
-            password_rules::check(password.text(), &user).map_err(Problem::WeakPassword)?;
-            Credential::Password(service.hasher.hash(password).await?)
-        }
+    let credential = match (Given::of(request)?, body.passkey) {
+        (Some(password), None) => password_check::credential(service, &user, password).await?,
         (None, Some(passkey)) => {
             Credential::Passkey(in_ceremony(service, request, |ceremony| passkey.verify(ceremony))?)
         }
         _ => return Err(Problem::BadRequest("Give either a password or a passkey.")),
     };
-    begin(service, request, (&user, device), "a link", |session| AccountCall::UseLink {
-        link,
-        credential,
-        session,
-    })
-    .await
+    let call = |session| AccountCall::UseLink { link, credential, session };
+    begin(service, request, (&user, device), "a link", json!({}), call).await
 }
 
 pub(super) async fn with_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let body: PasswordBody = request.body()?;
     let (typed, device) = (request::user(&body.user)?, request::device(&body.device)?);
-    let (user, credentials_at) = check_password(service, request, &typed, true, body.password).await?;
+    let (user, credentials_at) =
+        password_check::check(service, request, &typed, true, Given::required(request)?).await?;
+    let wrap = recovery::after_proof(service, &user, recovery::PASSWORD).await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge: None, session };
-    begin(service, request, (&user, device), "a password", call).await
+    begin(service, request, (&user, device), "a password", wrap, call).await
 }
 
 pub(super) async fn with_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
@@ -129,8 +123,10 @@ pub(super) async fn with_passkey(service: &Service, request: &Request) -> Result
     let (credentials, credentials_at) = read_credentials(service, &user).await?;
     let challenge =
         Some(in_ceremony(service, request, |ceremony| body.passkey.verify(ceremony, &credentials))?);
+    let wrap =
+        recovery::after_proof(service, &user, &body.passkey.id().ok_or(Problem::WrongPasskey)?).await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge, session };
-    let begun = begin(service, request, (&user, device), "a passkey", call).await;
+    let begun = begin(service, request, (&user, device), "a passkey", wrap, call).await;
     begun.map_err(|problem| if problem == Problem::WrongPassword { Problem::WrongPasskey } else { problem })
 }
 
@@ -142,48 +138,8 @@ pub(super) async fn with_code(service: &Service, request: &Request) -> Result<Ap
         .device_key
         .is_some_and(|key| Secret::claimed(&key).terminal_name().is_ok_and(|own| own == device));
     let call = |session| AccountCall::UseCode { code, session, is_own_name };
-    let begun = begin(service, request, (&user, device), "a code", call).await;
+    let begun = begin(service, request, (&user, device), "a code", json!({}), call).await;
     begun.map_err(|problem| if problem == Problem::InvalidLink { Problem::InvalidCode } else { problem })
-}
-
-/// Checks a password within the limits on wrong ones. Returns its user, and the date of the user's credentials. A name
-/// that `was_typed` is also tried in small letters, because phones begin words with a capital.
-pub(super) async fn check_password(
-    service: &Service,
-    request: &Request,
-    name: &UserId,
-    was_typed: bool,
-    password: Password,
-) -> Result<(UserId, Timestamp), Problem> {
-    // All spellings of a name share their attempts.
-    let counted = request::user(&name.as_str().to_ascii_lowercase())?;
-    let how = service.limits.count_password(&counted, request.from, service.clock.now().monotonic)?;
-    let names = [name, if was_typed { &counted } else { name }].map(UserId::clone);
-    let checked = compare_password(service, names, password).await;
-    if checked.as_ref().err() != Some(&Problem::WrongPassword) {
-        service.limits.forgive_password(&counted, request.from, how);
-    }
-    checked
-}
-
-/// Compares a password with that of the first name that has one.
-async fn compare_password(
-    service: &Service,
-    names: [UserId; 2],
-    password: Password,
-) -> Result<(UserId, Timestamp), Problem> {
-    let mut found: Option<(PasswordHash, (UserId, Timestamp))> = None;
-    for user in &names[..if names[0] == names[1] { 1 } else { 2 }] {
-        let (credentials, set_at) = read_credentials(service, user).await?;
-        let hash = credentials.iter().find_map(|credential| match credential {
-            Credential::Password(hash) => Some(*hash),
-            Credential::Passkey(_) => None,
-        });
-        found = found.or(hash.map(|hash| (hash, (user.clone(), set_at))));
-    }
-    let (hash, owner) = found.unzip();
-    let is_right = service.hasher.verify(password, hash).await?;
-    owner.filter(|_| is_right).ok_or(Problem::WrongPassword)
 }
 
 pub(super) async fn read_credentials(
@@ -196,13 +152,14 @@ pub(super) async fn read_credentials(
     }
 }
 
-/// Makes a secret, asks the vnode for a session with it, and returns the response with its first token. `method` is for
-/// the log.
+/// Makes a secret, asks the vnode for a session with it, and returns the response with its first token and the fields of
+/// `body`. `method` is for the log.
 async fn begin(
     service: &Service,
     request: &Request,
     (user, device): (&UserId, DeviceId),
     method: &str,
+    body: Value,
     call: impl FnOnce(NewSession) -> AccountCall,
 ) -> Result<ApiResponse, Problem> {
     let secret = Secret::for_session().map_err(Problem::internal)?;
@@ -210,7 +167,7 @@ async fn begin(
     let call = call(NewSession { device: device.clone(), secret: secret.hash(), token });
     let answer = service.calls.call(user, &call).await?;
     tracing::info!(%user, %device, "signed in with {method}");
-    sessions::granted(service, request, (user, &secret), answer)
+    sessions::granted(service, request, (user, &secret), answer, body)
 }
 
 pub(super) fn in_ceremony<T>(
@@ -225,7 +182,9 @@ pub(super) fn in_ceremony<T>(
 }
 
 /// Splits the text `USER:SECRET` of a link.
-fn parse_link(link: &str) -> Result<(UserId, SecretHash), Problem> {
+/// Reads the text behind `#link=`. Scripts may leave the invitation key at its end, which is discarded.
+pub(super) fn parse_link(link: &str) -> Result<(UserId, SecretHash), Problem> {
+    let link = link.split_once(crate::invitation::KEY_SUFFIX).map_or(link, |(link, _)| link);
     let (user, secret) = link.split_once(':').ok_or(Problem::InvalidLink)?;
     Ok((UserId::new(user).map_err(|_| Problem::InvalidLink)?, Secret::claimed(secret).hash()))
 }

@@ -5,8 +5,8 @@ mod words;
 
 #[cfg(feature = "tui")]
 pub(super) use commands::Command;
-pub(super) use commands::{COMMANDS, parse};
+pub(super) use commands::{Action, COMMANDS, parse};
 pub(super) use words::{
-    answer, asks, confirmation, kept_plain, notice, obstacle, old_server, old_server_for_scripts, remark,
+    answer, asks, kept_plain, keys_changed, notice, obstacle, old_server, old_server_for_scripts, remark,
     status, waits, warning, without_text,
 };

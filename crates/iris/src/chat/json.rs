@@ -168,12 +168,19 @@ impl Script {
                 }
             }
             Ok(Command::Ask(question)) => self.ask(question, reference).await?,
+            Ok(Command::InstallRecoveryKey { key, current }) => {
+                match self.client.install_recovery_key(key, current).await {
+                    Ok(number) => self.writer.expect(number, reference),
+                    Err(error) => self.refused(error, reference)?,
+                }
+            }
             Ok(Command::About(Place::Target(target), about)) => {
                 self.carry_out(target, about, reference).await?;
             }
             Ok(Command::About(Place::Conversation(conversation), about)) => {
                 self.about(conversation, about, reference).await?;
             }
+            Ok(Command::Strict(is_on)) => self.strict(is_on, reference).await?,
             Ok(Command::Presence { users, group, watch }) => {
                 self.presence(users, group, watch, reference).await?;
             }
@@ -184,6 +191,18 @@ impl Script {
 
     async fn ask(&mut self, question: impl Into<Query>, reference: Option<Value>) -> Result<()> {
         match self.client.ask(question).await {
+            Ok(number) => self.writer.expect(number, reference),
+            Err(error) => self.refused(error, reference)?,
+        }
+        Ok(())
+    }
+
+    async fn strict(&mut self, is_on: Option<bool>, reference: Option<Value>) -> Result<()> {
+        let asked = match is_on {
+            Some(is_on) => self.client.set_strict(is_on).await,
+            None => self.client.ask_strict().await,
+        };
+        match asked {
             Ok(number) => self.writer.expect(number, reference),
             Err(error) => self.refused(error, reference)?,
         }

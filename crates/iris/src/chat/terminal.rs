@@ -119,8 +119,9 @@ impl Screen {
     async fn line(&mut self, client: &Client, text: &str) -> Result<bool> {
         if let Some(command) = text.strip_prefix('/').and_then(encryption::parse) {
             let open = self.to.as_ref().map(Target::from);
-            match command.and_then(|command| command.query(self.encrypts, open, self.contact.as_ref())) {
-                Ok(query) => drop(client.ask(query).await?),
+            match command.and_then(|command| command.action(self.encrypts, open, self.contact.as_ref())) {
+                Ok(encryption::Action::Ask(query)) => drop(client.ask(query).await?),
+                Ok(encryption::Action::SetStrict(is_on)) => drop(client.set_strict(is_on).await?),
                 Err(why) => print_line!("! {why}"),
             }
             return Ok(false);
@@ -216,6 +217,7 @@ impl Screen {
     fn update(&mut self, update: Update) -> Result<()> {
         match update {
             Update::Event(event) => return self.event(event),
+            Update::Notice(notice @ iris_client::Notice::Strict { .. }) => print_line!("* {notice}"),
             Update::Notice(notice) => {
                 if let Some((with, words)) = encryption::notice(&notice) {
                     print_line!("! {with}: {words}");
@@ -323,8 +325,8 @@ impl Screen {
                 print_line!("  … {to}: {}", encryption::waits(&reason, &self.user))
             }
             EncryptionEvent::Encrypted { with, .. } => print_line!("* 🔒 {with}: encrypted end to end"),
-            EncryptionEvent::MembersConfirmed { group, by } => {
-                print_line!("* {}: {}", Target::Group(group), encryption::confirmation(&by))
+            EncryptionEvent::IdentityChanged { user, blocks_sending: false } => {
+                print_line!("* {}", encryption::keys_changed(&user, &self.user))
             }
             EncryptionEvent::Decrypted { message, .. } => self.message(message),
             EncryptionEvent::Contact { contact, .. } => self.contact = Some(contact),

@@ -198,6 +198,10 @@ impl Screen {
                         None => self.app.not_sent(ticket),
                     }
                 }
+                Effect::SetStrict(is_on) => {
+                    let asked = self.client.set_strict(is_on).await;
+                    self.taken(asked)?;
+                }
                 Effect::Ask(question, purpose) => {
                     let asked = self.client.ask(question).await;
                     if let Some(number) = self.taken(asked)? {

@@ -101,6 +101,11 @@ impl Config {
         self.acme.is_some() || self.own_authority.is_some()
     }
 
+    /// Returns the directory of the certificates that a named server has got by itself.
+    pub(crate) fn certificates_directory(&self) -> PathBuf {
+        self.state_directory.as_deref().unwrap_or(Path::new(STATE_DIRECTORY)).join("certificates")
+    }
+
     /// Checks `name` and the keys that belong to it. If no files of a certificate are given, sets `tls` to the file in
     /// which the server keeps its own. An error is the name of the offending key and an explanation.
     pub(super) fn apply_name(&mut self) -> Result<(), (&'static str, String)> {
@@ -135,8 +140,7 @@ impl Config {
             _ => return Err(("name", "give only one of [tls], [acme] and [own_authority]".to_owned())),
         };
         // One file has certificate and key, so that both are replaced at once. Another name or authority has another file.
-        let state = self.state_directory.as_deref().unwrap_or(Path::new(STATE_DIRECTORY));
-        let file = state.join("certificates").join(format!("{name}-{issuer}.pem"));
+        let file = self.certificates_directory().join(format!("{name}-{issuer}.pem"));
         self.tls = Some(Tls { certificate_file: file.clone(), key_file: file });
         Ok(())
     }

@@ -43,6 +43,8 @@ pub(crate) enum Advice {
     Reload,
     /// Tried in `crates/iris/tests/acme.rs::first_certificate_comes_once_the_authority_reaches_the_server`.
     SeeRenewal,
+    /// Tried in `crates/iris/tests/address.rs::former_address_is_served_until_its_people_have_moved`.
+    KeepFormerAddress,
     /// Tried in `crates/iris/tests/scheduled_backups.rs::missing_directory_is_reported_everywhere_until_it_is_made`.
     MakeBackupDirectory,
     /// Tried in `crates/iris/tests/scheduled_backups.rs::damaged_backup_fails_its_check_until_the_directory_is_replaced`.
@@ -186,6 +188,10 @@ impl fmt::Display for Advice {
             Self::VerifyDatabase => {
                 f.write_str("run `pg_amcheck --install-missing` on the database as its superuser")
             }
+            Self::KeepFormerAddress => f.write_str(
+                "keep the former address working, and ask them to open it, to follow its steps to the new one, and \
+                 then to sign out there",
+            ),
             Self::StopServer => f.write_str("stop the server to verify its data"),
             Self::StartServer => f.write_str("start the server: it repairs this by itself"),
             Self::RepairRuns(server) => f.write_str(&server.repair_runs()),

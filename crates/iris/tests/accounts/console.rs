@@ -154,7 +154,7 @@ fn every_request_of_the_console_needs_the_role_now_and_a_fresh_session() {
     let prove = |password| site.post(&owner, "reauthenticate", json!({"password": password}));
     assert_eq!(prove("not the password"), refused("wrong_password"));
     assert_eq!(site.act(&owner, "users", "ben"), refused("reauthentication_required"));
-    assert_eq!(prove(PASSWORD), Ok(json!({"fresh_for_s": 1_800})));
+    assert_eq!(prove(PASSWORD).unwrap()["fresh_for_s"], 1_800);
     let seen = site.act(&owner, "user", "ben").unwrap();
     assert!(seen["devices"][0]["session"].is_object() && seen["link_expires_at"].is_null(), "{seen}");
     assert_eq!(site.audit("--target ben --action recover"), [""; 0]);

@@ -6,6 +6,7 @@ mod matrix;
 mod months;
 mod organisation;
 mod passkeys;
+mod wraps;
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::os::unix::fs::PermissionsExt as _;

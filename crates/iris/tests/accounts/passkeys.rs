@@ -77,12 +77,12 @@ fn added_passkey_makes_a_session_fresh_until_it_is_removed() {
     assert_eq!(first.post("account/add-passkey", new.clone())["code"], "reauthentication_required");
     first.post("reauthenticate", json!({"password": crate::support::api::PASSWORD}));
     assert_eq!(first.post("account/add-passkey", new), json!({}));
-    let expected =
-        json!({"role": "standard", "password": true, "passkeys": [BASE64.encode(ID)], "fresh_for_s": 0});
-    assert_eq!(second.post("account", json!({})), expected);
+    let account = second.post("account", json!({}));
+    let expected = [json!("standard"), json!(true), json!([BASE64.encode(ID)]), json!(0)];
+    assert_eq!(["role", "password", "passkeys", "fresh_for_s"].map(|field| account[field].clone()), expected);
 
     let used = json!({"passkey": first.passkey("webauthn.get")});
-    assert_eq!(first.post("reauthenticate", used.clone()), json!({"fresh_for_s": 1_800}));
+    assert_eq!(first.post("reauthenticate", used.clone())["fresh_for_s"], 1_800);
     assert_eq!(second.post("reauthenticate", used)["code"], "wrong_passkey");
     assert_eq!(first.post("account/remove-passkey", json!({"id": BASE64.encode(ID)})), json!({}));
     let removed = json!({"passkey": second.passkey("webauthn.get")});

@@ -10,7 +10,7 @@ use iris_types::keys::{
 use iris_types::limits::{
     DEVICE_LIST_ENTRY_BYTES_MAX, DEVICES_PER_USER_MAX, KEY_BACKUP_PAGE_MAX, KEY_BACKUP_RECORD_BYTES_MAX,
     MLS_LEAF_BYTES_MAX, PREKEY_REFILL_MAX, SHARED_VALUE_BYTES_MAX, SHARED_VALUE_NAME_BYTES_MAX,
-    SIGNED_PREKEY_BYTES_MAX,
+    SIGNED_PREKEY_BYTES_MAX, USER_KEY_BYTES_MAX,
 };
 use iris_types::{DeviceId, ErrorCode};
 
@@ -19,6 +19,11 @@ use crate::wire::{DecodeError, Reader, put_list, put_long, put_name, put_u16, pu
 
 /// Tag of the empty field in a DeviceList frame which says that the user's clients do not encrypt.
 const TAG_LACKS_ENCRYPTION: u8 = 1;
+/// Tags of the fields in a DeviceList frame with the user key and with the invitation.
+const TAG_USER_KEY: u8 = 2;
+const TAG_INVITATION: u8 = 3;
+/// Tag of the empty field in a ReadDeviceList frame which asks for a first key.
+const TAG_WANTS_FIRST_KEY: u8 = 1;
 
 /// Fields of an AppendDeviceList frame. Answered with Done.
 ///
@@ -49,19 +54,27 @@ impl Payload for AppendDeviceList {
 /// 5    n  user
 /// 5+n  1  1 when a position follows
 /// 6+n  4  position after which the page begins, 0 or 4 bytes
-///         tagged fields
+///         tagged fields: 1 = a first key is wanted (empty)
 /// ```
 impl Payload for ReadDeviceList {
     fn put(&self, out: &mut Vec<u8>) {
         put_name(out, self.user.as_bytes());
         out.push(u8::from(self.after.is_some()));
         self.after.into_iter().for_each(|after| put_u32(out, after));
+        if self.wants_first_key {
+            out.extend_from_slice(&[TAG_WANTS_FIRST_KEY, 0, 0]);
+        }
     }
 
     fn read(reader: &mut Reader<'_>) -> Fields<Self> {
         let name = reader.name()?;
         let after = if reader.flag()? { Some(reader.u32()?) } else { None };
-        Ok(user(name).map(|user| Self { user, after }))
+        let mut wants_first_key = false;
+        reader.clone().finish_with(|tag, _| {
+            wants_first_key |= tag == TAG_WANTS_FIRST_KEY;
+            Ok(())
+        })?;
+        Ok(user(name).map(|user| Self { user, after, wants_first_key }))
     }
 }
 
@@ -74,7 +87,7 @@ impl Payload for ReadDeviceList {
 /// 12  4  position after which the entries begin
 /// 16  1  1 when the user is known
 /// 17     list of entries (bytes), list of active devices (names)
-///        tagged fields: 1 = the user's clients do not encrypt (empty)
+///        tagged fields: 1 = the user's clients do not encrypt (empty), 2 = user key, 3 = invitation
 /// ```
 impl Payload for DeviceListPage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -85,6 +98,12 @@ impl Payload for DeviceListPage {
         if self.lacks_encryption {
             out.extend_from_slice(&[TAG_LACKS_ENCRYPTION, 0, 0]);
         }
+        for (tag, field) in [(TAG_USER_KEY, &self.user_key), (TAG_INVITATION, &self.invitation)] {
+            if let Some(bytes) = field {
+                out.push(tag);
+                put_long(out, bytes);
+            }
+        }
     }
 
     fn read(reader: &mut Reader<'_>) -> Fields<Self> {
@@ -92,11 +111,22 @@ impl Payload for DeviceListPage {
         let (entries, active) = (reader.list(3, Reader::copied)?, reader.list(2, read_device)?);
         let is_in_bounds = entries.iter().all(|entry| fits(entry, DEVICE_LIST_ENTRY_BYTES_MAX));
         let mut lacks_encryption = false;
-        reader.clone().finish_with(|tag, _| {
-            lacks_encryption |= tag == TAG_LACKS_ENCRYPTION;
+        let mut user_key = None;
+        let mut invitation = None;
+        reader.clone().finish_with(|tag, bytes| {
+            // The list is of use without a key, so one of another size counts as absent.
+            let key = || fits(bytes, USER_KEY_BYTES_MAX).then(|| Bytes::copy_from_slice(bytes));
+            match tag {
+                TAG_LACKS_ENCRYPTION => lacks_encryption = true,
+                TAG_USER_KEY => user_key = key(),
+                TAG_INVITATION => invitation = key(),
+                _ => {}
+            }
             Ok(())
         })?;
-        Ok(bounded(is_in_bounds, Self { identity, last, after, entries, active, is_known, lacks_encryption }))
+        let page =
+            Self { identity, last, after, entries, active, is_known, lacks_encryption, user_key, invitation };
+        Ok(bounded(is_in_bounds, page))
     }
 }
 

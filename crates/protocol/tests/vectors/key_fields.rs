@@ -100,7 +100,11 @@ pub(crate) fn request_from_json(name: &str, fields: &Fields<'_>) -> KeyRequest {
         }),
         "ReadDeviceList" => {
             let after = (!fields.0["after"].is_null()).then(|| fields.u32("after"));
-            KeyRequest::ReadDeviceList(ReadDeviceList { user: fields.user("user"), after })
+            KeyRequest::ReadDeviceList(ReadDeviceList {
+                user: fields.user("user"),
+                after,
+                wants_first_key: false,
+            })
         }
         "PutPrekeys" => KeyRequest::PutPrekeys(PutPrekeys {
             signed: fields.bytes("signed"),
@@ -189,6 +193,8 @@ pub(crate) fn answer_from_json(name: &str, fields: &Fields<'_>) -> KeyAnswer {
             active: fields.devices("active"),
             is_known: fields.flag("known"),
             lacks_encryption: false,
+            user_key: None,
+            invitation: None,
         }),
         "PrekeyCount" => {
             let signed = fields.0["signed"].as_str().map(|text| unhex(text).try_into().unwrap());

@@ -16,7 +16,7 @@ pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
     let from = KeyLogFrom::UpTo(KeyEventNumber(7));
     let others = [
         KeyRequest::ReadKeyLog(ReadKeyLog { target: group().into(), from, limit: 0 }),
-        KeyRequest::ReadDeviceList(ReadDeviceList { user: user("bob"), after: None }),
+        KeyRequest::ReadDeviceList(ReadDeviceList { user: user("bob"), after: None, wants_first_key: false }),
     ];
     (70..)
         .zip(KeyRequest::samples().into_iter().chain(others))

@@ -48,7 +48,11 @@ impl KeyRequest {
             Self::ReadKeyLog(ReadKeyLog { target, from: KeyLogFrom::After(after), limit: 10 }),
             Self::ReadKeyEvent(ReadKeyEvent { target: group, number: NUMBER, from: 8_192, length: 1_000 }),
             Self::AppendDeviceList(AppendDeviceList { after: 2, begins_identity: false, entry: BYTES }),
-            Self::ReadDeviceList(ReadDeviceList { user: bob.clone(), after: Some(2) }),
+            Self::ReadDeviceList(ReadDeviceList {
+                user: bob.clone(),
+                after: Some(2),
+                wants_first_key: false,
+            }),
             Self::PutPrekeys(PutPrekeys {
                 signed: BYTES,
                 first: 5,
@@ -87,6 +91,8 @@ impl KeyAnswer {
                 active,
                 is_known: true,
                 lacks_encryption: false,
+                user_key: None,
+                invitation: None,
             }),
             Self::PrekeyCount(PrekeyCount { next: 6, left: 1, signed: Some([8; 8]) }),
             Self::Prekeys(vec![ClaimedPrekey { device, signed: BYTES, one_time: Some(BYTES) }]),

@@ -4,6 +4,12 @@ use bytes::Bytes;
 
 use crate::{ConversationId, DeviceId, KeyEventNumber, UserId};
 
+/// Name of the shared value with the user's signed user key. The server gives it to everybody who reads the device list.
+pub const USER_KEY_VALUE: &str = "user/key";
+/// Name of the shared value with the 32 secret bytes of an invitation key that the server has made. The user's devices can
+/// read it once the user has a device list.
+pub const HELD_SECRET_VALUE: &str = "invitation/secret";
+
 /// Request to append an entry to the user's device list.
 ///
 /// The server numbers a user's entries by their position, from 1. Positions go on after an identity reset, and the
@@ -24,6 +30,9 @@ pub struct ReadDeviceList {
     pub user: UserId,
     /// Position after which the page begins. With `None` it begins with the first entry of the current identity.
     pub after: Option<u32>,
+    /// `true` if the sender is about to write a direct message to the user. A server that holds first keys then makes an
+    /// invitation key for a user who has never logged in.
+    pub wants_first_key: bool,
 }
 
 /// A page of a user's device list. It fits one frame.
@@ -42,6 +51,10 @@ pub struct DeviceListPage {
     pub is_known: bool,
     /// `true` if the user has no device list, but uses a client that does not encrypt, on a server that allows plain text.
     pub lacks_encryption: bool,
+    /// The user's shared value [`USER_KEY_VALUE`]. Only the page that ends a device list has it.
+    pub user_key: Option<Bytes>,
+    /// The public invitation key of a user who has no device list.
+    pub invitation: Option<Bytes>,
 }
 
 /// Request to store prekeys of the device that sends it. Without any, it only asks for the [`PrekeyCount`].

@@ -2,6 +2,9 @@
 
 /// Milliseconds for which an invitation link is valid: a week, so that it outlasts a short holiday.
 pub const INVITATION_LINK_MS: u64 = 7 * 24 * 3_600_000;
+/// Milliseconds for which the server gives out the key of an invitation link after the link was last sent (30 days). It is
+/// more than the link's own time, because an expired link can be sent again.
+pub const INVITATION_KEY_OFFERED_MS: u64 = 30 * 24 * 3_600_000;
 /// Milliseconds for which a recovery link is valid. It is shorter than an invitation, because it opens an account that
 /// has messages.
 pub const RECOVERY_LINK_MS: u64 = 24 * 3_600_000;
@@ -29,8 +32,16 @@ pub const PASSWORD_CHARACTERS_MAX: usize = 256;
 pub const PASSWORD_HASH_KIB: u32 = 19 * 1_024;
 /// Passes of Argon2id over its memory.
 pub const PASSWORD_HASH_PASSES: u32 = 2;
-/// Maximum number of passwords that wait to be hashed: about two seconds of work. Further ones get `busy`.
+/// Memory in KiB with which Argon2id derives the sign-in secret and the wrapping key from a password. The web client has
+/// the same value, and another one would end all passwords.
+pub const PASSWORD_DERIVATION_KIB: u32 = 64 * 1_024;
+/// Passes of that derivation over its memory.
+pub const PASSWORD_DERIVATION_PASSES: u32 = 3;
+/// Maximum number of passwords that wait to be hashed: about two seconds of work. As many may wait for the derivation,
+/// which takes five times as long. Further ones get `busy`.
 pub const PASSWORDS_WAITING_MAX: usize = 64;
+/// Maximum length in bytes of a wrap. It has the recovery key, and the one before while that is being replaced.
+pub const WRAP_BYTES_MAX: usize = 256;
 /// Wrong passwords per hour for one account from all addresses, and from one address for all accounts, as a multiple
 /// of [`super::FAILED_LOGINS_PER_HOUR`]. That limit itself applies to one account from one address, so that a single
 /// address cannot lock a user out.
@@ -95,6 +106,10 @@ pub const GROUP_SCAN_ROWS_MAX: usize = 2_048;
 pub const GROUP_SEARCH_STEPS_MAX: usize = 256;
 /// Maximum number of groups that such a request reads at the same time.
 pub const GROUP_SEARCH_READS_MAX: usize = 16;
+/// Milliseconds for which a server names a former address. By then each session that was left there has ended.
+pub const FORMER_ADDRESS_MS: u64 = SESSION_IDLE_MS_MAX;
+/// Number of its addresses that a server remembers, so that a few mistakes in `name` do not hide the true former one.
+pub const ADDRESSES_MAX: usize = 8;
 /// Milliseconds between two reads of the organisation's settings by each process, so that a change applies within 2 s.
 pub const SETTINGS_READ_MS: u64 = 1_000;
 /// Maximum number of the organisation's settings that are read. There are far fewer.

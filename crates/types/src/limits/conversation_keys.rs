@@ -19,8 +19,12 @@ pub const TRANSCRIPT_MARKS_MAX: usize = 32;
 pub const OWN_HASHES_MAX: usize = 1_024;
 /// Milliseconds by which the time in a device list may be ahead of the time of a key event.
 pub const KEY_CLOCK_SLACK_MS: u64 = 3_600_000;
-/// Milliseconds for which a writer waits for its inbox to explain an unconfirmed member, before it asks its user.
+/// Milliseconds for which a writer waits for its inbox to show a reader as a member, before it asks its user.
 pub const UNCONFIRMED_WAIT_MS: u64 = 2_000;
+/// Number of earlier key events that a device reads at once. A page of history usually needs several in a row.
+pub const EARLIER_KEY_EVENTS_PAGE: u16 = 8;
+/// Maximum number of earlier key events of a conversation that stay in memory.
+pub const EARLIER_KEY_EVENTS_MAX: usize = 64;
 
 /// Maximum number of undecrypted messages of a conversation that a device tries again. It forgets the oldest.
 pub const UNDECRYPTED_MAX: usize = 4_096;

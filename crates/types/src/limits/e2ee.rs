@@ -12,6 +12,13 @@ pub const MLS_GROUP_DEVICES_MAX: usize = 2_048;
 pub const MLS_LEAF_BYTES_MAX: usize = 1_024;
 /// Maximum size in bytes of one device's encrypted Welcome. Ours have about 1,600.
 pub const WELCOME_BYTES_MAX: usize = 8 * 1_024;
+/// Maximum number of earlier root keys in a box. Such a box is smaller than [`WELCOME_BYTES_MAX`].
+pub const BOX_EARLIER_ROOT_KEYS_MAX: usize = 127;
+/// Milliseconds for which a writer uses an invitation key, from its own first use (30 days).
+pub const INVITATION_KEY_USED_MS: u64 = 30 * 24 * 3_600_000;
+/// Milliseconds after which a writer reads an invitation key again, or a user key that the server has not returned.
+/// Nothing announces a change of these.
+pub const USER_KEY_REREAD_MS: u64 = 10 * 60_000;
 /// Maximum number of messages that one device encrypts in one key epoch. It bounds the keys that a reader derives for
 /// one message, which takes a few milliseconds at most.
 pub const GENERATIONS_MAX: u32 = 4_096;
@@ -88,7 +95,10 @@ pub const DEVICE_LIST_ENTRY_BYTES_MAX: usize = 1_024;
 pub const SIGNED_PREKEY_BYTES_MAX: usize = 4 * 1_024;
 /// Maximum number of entries in a page of a device list, so that the page fits one frame.
 pub const DEVICE_LIST_PAGE_MAX: usize = 40;
-/// Milliseconds without a login after which a device is idle, and its prekeys are not given out (30 days).
+/// Maximum size in bytes of the user key or the invitation in a page of a device list. Ours have under 1,500.
+pub const USER_KEY_BYTES_MAX: usize = 2 * 1_024;
+/// Milliseconds by which a device's last login may lie before that of the user's other devices (30 days). After that the
+/// device is idle, and its prekeys are not given out.
 pub const DEVICE_IDLE_MS: u64 = 30 * 24 * 3_600_000;
 /// Milliseconds after its first login within which a device that encrypts has made its user's device list.
 pub const DEVICE_SETUP_MS: u64 = 60_000;

@@ -4,13 +4,14 @@
 //! and withdraws nothing that the first has not.
 
 use bytes::Bytes;
-use iris_types::{ConversationId, DeviceId, MessageId, Refusal, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, Format, MessageId, Refusal, Timestamp, UserId};
 
 use super::audit::{AuditEntry, AuditId};
 use super::directory::DirectoryEntry;
 use super::groups::{GroupCursor, GroupOverview};
 use super::notifications::{Audience, NotificationCall, TestResult};
 use super::organisation::Setting;
+use super::recovery::{Recovery, RecoveryChange};
 use super::role::Role;
 use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
 use super::summary::Summary;
@@ -23,6 +24,10 @@ pub enum AccountCall {
     Invite { name: Option<DisplayName>, link: SecretHash },
     /// Gives an existing account a recovery link. Credentials and sessions stay valid until it is used.
     Recover { link: SecretHash, maker: Option<LinkMaker> },
+    /// Gives the invitation link with this secret its public key. It is ignored if the user has a device list.
+    SetInvitationKey { link: SecretHash, invitation: Bytes },
+    /// Makes the invitation link with this secret valid for its full time again, even if it has expired.
+    ExtendLink { link: SecretHash, maker: Option<LinkMaker> },
     /// Refuses all sign-ins and tokens of the user, ends all sessions, and removes the link.
     Suspend,
     /// Lifts a suspension. The credentials work again, but no earlier session, token or link does.
@@ -70,6 +75,12 @@ pub enum AccountCall {
     Reauthenticate { secret: SecretHash, credentials_at: Timestamp, challenge: Option<Timestamp> },
     /// Changes the credentials for the fresh session with this secret.
     ChangeCredentials { secret: SecretHash, change: CredentialChange },
+    /// Replaces the hash of a password, which the edge has just checked, by that of its sign-in secret.
+    ConvertPassword { from: PasswordHash, to: PasswordHash },
+    /// Reads the wraps, so that the edge can return that of a credential which it has checked.
+    ReadRecovery,
+    /// Changes the wraps for the fresh session with this secret.
+    ChangeRecovery { secret: SecretHash, change: RecoveryChange },
     /// Creates an account with an invitation link, unless the name has ever had an account, a device or a message.
     Create { name: DisplayName, role: Role, link: SecretHash, maker: Option<LinkMaker> },
     /// Checks that a link which this user has made at `access_at` may still open an account that has `role`.
@@ -115,6 +126,11 @@ pub enum AccountCall {
 pub enum CredentialChange {
     /// Sets or replaces the password, and ends all other sessions.
     SetPassword(PasswordHash),
+    /// Does the same with the hash of a sign-in secret. The password's wrap is replaced by `wrap`, which may be empty.
+    SetDerivedPassword {
+        hash: PasswordHash,
+        wrap: Bytes,
+    },
     AddPasskey(Passkey),
     /// Removes the passkey with this id, unless it is the only credential.
     RemovePasskey(Bytes),
@@ -179,6 +195,8 @@ pub enum AccountAnswer {
         access_at: Timestamp,
     },
     Summary(Summary),
+    /// The wraps. There are none for a user without an account.
+    Recovery(Recovery),
     /// Groups of which the user is a member or to which the user is invited. `next` continues the list.
     Groups {
         groups: Vec<ConversationId>,
@@ -243,6 +261,23 @@ pub enum AccountRefusal {
 }
 
 impl AccountCall {
+    /// Returns the first format in which this call exists. Workers refuse it before, because other cores may not know it.
+    #[must_use]
+    pub fn format(&self) -> Format {
+        match self {
+            Self::OnBehalf { call, .. } => call.format(),
+            Self::SetInvitationKey { .. } | Self::ExtendLink { .. } => Format::INVITATION_KEYS,
+            Self::ConvertPassword { .. }
+            | Self::ReadRecovery
+            | Self::ChangeRecovery { .. }
+            | Self::UseLink { credential: Credential::DerivedPassword(_), .. }
+            | Self::ChangeCredentials { change: CredentialChange::SetDerivedPassword { .. }, .. } => {
+                Format::WRAPS
+            }
+            _ => Format::FIRST,
+        }
+    }
+
     /// Returns `true` if only an operator may make this call. A core accepts it from an edge only inside
     /// [`Self::OnBehalf`].
     #[must_use]
@@ -254,6 +289,8 @@ impl AccountCall {
             self,
             Self::Invite { .. }
                 | Self::Recover { .. }
+                | Self::SetInvitationKey { .. }
+                | Self::ExtendLink { .. }
                 | Self::Suspend
                 | Self::Resume
                 | Self::List { .. }
@@ -302,6 +339,8 @@ impl AccountCall {
             self,
             Self::Invite { .. }
                 | Self::Recover { .. }
+                | Self::SetInvitationKey { .. }
+                | Self::ExtendLink { .. }
                 | Self::Notifications(NotificationCall::Subscribe { .. })
                 | Self::UseLink { .. }
                 | Self::SignIn { .. }

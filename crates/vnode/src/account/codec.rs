@@ -3,9 +3,12 @@
 //! ```text
 //! account     name · suspended 1 · changed-at · resumed-at · optional link · credentials · credentials-at ·
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
-//!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at
+//!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at;
+//!             6: optional invitation
 //! link        hash of the secret 32 · created-at · expires-at
-//! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key
+//! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key;
+//!             3, derived password: as 1
+//! recovery    tagged 7 of the account: version · wraps: id of the credential · bytes; key 1 · refuses password 1
 //! session     device · hash of the secret 32 · id of its tokens 16 · created-at · used-at ·
 //!             optional code: its hash 32 · expires-at
 //! audit entry id 16 · optional actor · from · action · target · detail · outcome 1
@@ -22,6 +25,7 @@ use super::call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, 
 use super::directory::DirectoryEntry;
 use super::groups::{GroupCursor, GroupOverview};
 use super::organisation::Setting;
+use super::recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 use super::role::Role;
 use super::state::{
     Account, Credential, DisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash,
@@ -156,7 +160,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 });
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
-    tagged role, role_at, is_erased);
+    tagged role, role_at, is_erased, invitation, recovery);
 record!(Link: secret, created_at, expires_at; tagged maker);
 record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
@@ -172,12 +176,17 @@ record!(DeviceDetails: device, label, is_online, last_login, session);
 record!(SessionDates: created_at, used_at);
 record!(GroupCursor: vnode, from);
 record!(GroupOverview: title, member_count, owner, members);
+record!(Recovery: version, wraps, key, refuses_password);
+record!(RecoveryChange: version, wraps, key, refuses_password);
+record!(Wrap: credential, bytes);
 record!(Setting: name, value);
 record!(Refusal: code, retry_after_ms);
 
 variants!(PasskeyAlgorithm: 1 Es256, 2 EdDsa, 3 Rs256);
-variants!(Credential: 1 Password(hash), 2 Passkey(passkey));
-variants!(CredentialChange: 1 SetPassword(hash), 2 AddPasskey(passkey), 3 RemovePasskey(id));
+variants!(Credential: 1 Password(hash), 2 Passkey(passkey), 3 DerivedPassword(hash));
+variants!(RecoveryKeyState: 1 Unknown, 2 Unwritten, 3 Written);
+variants!(CredentialChange:
+    1 SetPassword(hash), 2 AddPasskey(passkey), 3 RemovePasskey(id), 4 SetDerivedPassword { hash, wrap });
 variants!(Role: 1 Standard, 2 Administrator, 3 Owner);
 variants!(Outcome: 1 Unknown, 2 Done, 3 Refused);
 variants!(AccountCall:
@@ -203,6 +212,9 @@ variants!(AccountCall:
     19 ConfirmOwner { secret },
     20 Reauthenticate { secret, credentials_at, challenge },
     21 ChangeCredentials { secret, change },
+    50 ConvertPassword { from, to },
+    51 ReadRecovery,
+    52 ChangeRecovery { secret, change },
     22 Create { name, role, link, maker },
     23 InviteWithRole { name, role, link },
     24 SetRole { role },
@@ -221,7 +233,9 @@ variants!(AccountCall:
     44 ReadGroup { group, after },
     45 HandOverGroup { group, id, successor },
     46 ReadSettings,
-    47 ChangeSettings { changes }
+    47 ChangeSettings { changes },
+    48 SetInvitationKey { link, invitation },
+    49 ExtendLink { link, maker }
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -236,6 +250,7 @@ variants!(AccountAnswer:
     8 Directory { entries },
     9 Rights { role, fresh_for_ms, access_at },
     10 Summary(summary),
+    30 Recovery(recovery),
     11 Groups { groups, others, next },
     12 Audit { entries },
     20 GroupIds { groups, next },
@@ -282,6 +297,8 @@ impl Account {
         while subscriptions.pop_if(|one| one.is_none()).is_some() {}
         put_unless_default(&mut bytes, 4, &subscriptions);
         put_unless_default(&mut bytes, 5, &self.link.as_ref().and_then(|link| link.maker.clone()));
+        put_unless_default(&mut bytes, 6, &self.invitation);
+        put_unless_default(&mut bytes, 7, &self.recovery);
         bytes.into()
     }
 
@@ -304,6 +321,8 @@ impl Account {
         if let Some(link) = &mut account.link {
             link.maker = maker;
         }
+        account.invitation = read_or_default(&mut tagged, 6)?;
+        account.recovery = read_or_default(&mut tagged, 7)?;
         tagged.end()?;
         Ok(account)
     }

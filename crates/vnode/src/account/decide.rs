@@ -4,7 +4,9 @@
 //! refused call changes nothing.
 
 mod credentials;
+mod invitation;
 mod notifications;
+mod recovery;
 mod roles;
 
 use iris_types::limits::{
@@ -59,6 +61,10 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         }
         AccountCall::Invite { name, link } => deciding.invite(name, link, None).map(done),
         AccountCall::Recover { link, maker } => deciding.set_link(link, maker, RECOVERY_LINK_MS).map(done),
+        AccountCall::SetInvitationKey { link, invitation } => {
+            deciding.set_invitation_key(link, invitation).map(done)
+        }
+        AccountCall::ExtendLink { link, maker } => deciding.extend_link(link, maker).map(done),
         AccountCall::Suspend => {
             deciding.suspend();
             Ok(done(()))
@@ -93,6 +99,9 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         AccountCall::ChangeCredentials { secret, change } => {
             deciding.change_credentials(secret, change).map(done)
         }
+        AccountCall::ConvertPassword { from, to } => deciding.convert_password(from, to).map(done),
+        AccountCall::ReadRecovery => Ok(deciding.recovery()),
+        AccountCall::ChangeRecovery { secret, change } => deciding.change_recovery(secret, change),
         AccountCall::Create { name, role, link, maker } => {
             deciding.create(name, role, link, maker, was_known).map(done)
         }
@@ -148,6 +157,10 @@ impl Deciding<'_> {
         let account = self.active_account()?;
         let created_at = account.next_change(now);
         let link = Link { secret, created_at, expires_at: now.plus_millis(lifetime_ms), maker };
+        // A repeated call keeps the key of its link.
+        if account.link.as_ref().is_none_or(|before| before.secret != secret) {
+            account.invitation = None;
+        }
         if account.link.replace(link).is_some() {
             self.report(created_at, Revoked::Link);
         }
@@ -222,7 +235,10 @@ impl Deciding<'_> {
         self.end_sessions(|other| other.secret != session.secret);
         let account = self.active_account()?;
         let at = account.next_change(now);
-        (account.link, account.credentials, account.credentials_at) = (None, vec![credential], at);
+        (account.link, account.credentials_at) = (None, at);
+        // No wrap stays, even if the passkey is one that the account has.
+        account.recovery.wraps.clear();
+        account.set_credentials(vec![credential]);
         self.report(at, Revoked::Credentials);
         self.store_account();
         self.grant(&session)

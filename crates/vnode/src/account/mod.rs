@@ -7,6 +7,7 @@
 //! - [`AccountCall`], [`AccountAnswer`]: what edges and operators ask for, and the answers.
 //! - [`decide`]: the rules. [`end_sessions`]: the only way in which a session ends.
 //! - [`Role`], [`permit`]: the rights of administrators and owners. [`Summary`]: what they see of a user.
+//! - [`Recovery`]: the wraps of the recovery key.
 //! - [`DirectoryEntry`], [`AuditEntry`]: rows of the user directory and of the audit log.
 //! - [`Subscription`], [`NotificationCall`], [`Audience`]: notifications, and the devices that get them.
 
@@ -19,6 +20,7 @@ mod erase;
 mod groups;
 mod notifications;
 mod organisation;
+mod recovery;
 mod role;
 mod state;
 mod summary;
@@ -35,6 +37,7 @@ pub use notifications::{
     Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
 };
 pub use organisation::Setting;
+pub use recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 pub use role::{InvalidRole, Role, permit};
 pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm,

@@ -3,9 +3,13 @@
 use std::fmt;
 
 use bytes::Bytes;
-use iris_types::limits::{DISPLAY_NAME_BYTES_MAX, FRESH_SESSION_MS, LOGIN_SKEW_MS_MAX};
+use iris_types::limits::{
+    DISPLAY_NAME_BYTES_MAX, FRESH_SESSION_MS, INVITATION_KEY_OFFERED_MS, INVITATION_LINK_MS,
+    LOGIN_SKEW_MS_MAX,
+};
 use iris_types::{DeviceId, Timestamp, UserId};
 
+use super::recovery::Recovery;
 use super::role::Role;
 
 /// A user's account.
@@ -23,6 +27,8 @@ pub struct Account {
     pub resumed_at: Timestamp,
     /// The link that has not been used yet. A new link replaces it.
     pub link: Option<Link>,
+    /// The public invitation key of the last link. It stays after the link is used, until the user has a device list.
+    pub invitation: Option<Bytes>,
     /// Credentials with which the user signs in. Empty until a link is used.
     pub credentials: Vec<Credential>,
     /// Date at which `credentials` were set. A sign-in names it, to prove that it has checked the present ones.
@@ -35,6 +41,7 @@ pub struct Account {
     pub role: Role,
     /// Date at which `role` was set, 0 if it never was.
     pub role_at: Timestamp,
+    pub recovery: Recovery,
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
@@ -73,7 +80,10 @@ pub struct LinkMaker {
 /// The stored part of an authentication method.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Credential {
+    /// The hash of the password itself, as format 1 has it.
     Password(PasswordHash),
+    /// The hash of the sign-in secret that is derived from the password.
+    DerivedPassword(PasswordHash),
     Passkey(Passkey),
 }
 
@@ -137,6 +147,13 @@ pub struct Subscription {
     pub hides_names: bool,
 }
 
+impl Credential {
+    #[must_use]
+    pub const fn is_derived_password(&self) -> bool {
+        matches!(self, Self::DerivedPassword(_))
+    }
+}
+
 impl Session {
     /// Returns for how long the session is still fresh: it needs no re-authentication during that time.
     #[must_use]
@@ -160,18 +177,21 @@ impl Account {
             changed_at: Timestamp(0),
             resumed_at: Timestamp(0),
             link: None,
+            invitation: None,
             credentials: Vec::new(),
             credentials_at: Timestamp(0),
             last_challenge: Timestamp(0),
             sessions: Vec::new(),
             role: Role::Standard,
             role_at: Timestamp(0),
+            recovery: Recovery::default(),
         }
     }
 
     /// Removes link, credentials, sessions and role, so that the user needs a new link.
     pub fn withdraw_access(&mut self) {
-        (self.link, self.credentials, self.sessions) = (None, Vec::new(), Vec::new());
+        (self.link, self.sessions) = (None, Vec::new());
+        self.set_credentials(Vec::new());
         self.role = Role::Standard;
     }
 
@@ -179,6 +199,16 @@ impl Account {
     #[must_use]
     pub fn access_at(&self) -> Timestamp {
         self.resumed_at.max(self.credentials_at)
+    }
+
+    /// Returns the invitation key that writers get. There is none once its link is withdrawn, or was last sent long ago.
+    pub(crate) fn offered_invitation(&self, now: Timestamp) -> Option<&Bytes> {
+        let sent_at =
+            self.link.as_ref().map(|link| Timestamp(link.expires_at.0.saturating_sub(INVITATION_LINK_MS)));
+        let used_at = (!self.credentials.is_empty()).then_some(self.credentials_at);
+        let is_offered =
+            sent_at.or(used_at).is_some_and(|at| now.millis_since(at) < INVITATION_KEY_OFFERED_MS);
+        self.invitation.as_ref().filter(|_| is_offered)
     }
 
     /// Advances [`Self::changed_at`], and returns it as the date of a change that is made at `now`.
@@ -194,7 +224,8 @@ impl Account {
         let subscribed: usize = subscriptions.map(|one| 256 + one.endpoint.len() + one.contact.len()).sum();
         size_of::<Self>()
             + self.name.0.len()
-            + self.credentials.len() * 256
+            + self.invitation.as_ref().map_or(0, Bytes::len)
+            + (self.credentials.len() + self.recovery.wraps.len()) * 256
             + self.sessions.len() * 128
             + subscribed
     }

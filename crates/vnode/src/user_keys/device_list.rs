@@ -1,12 +1,16 @@
 //! Appends to a user's device list, and reads it.
 
 use bytes::Bytes;
-use iris_types::keys::{AppendDeviceList, DeviceListPage, KeyAnswer, ReadDeviceList};
-use iris_types::limits::{DEVICE_LIST_ENTRIES_MAX, DEVICE_LIST_PAGE_MAX, DEVICE_SETUP_MS};
+use iris_types::keys::{AppendDeviceList, DeviceListPage, KeyAnswer, ReadDeviceList, USER_KEY_VALUE};
+use iris_types::limits::{
+    DEVICE_LIST_ENTRIES_MAX, DEVICE_LIST_PAGE_MAX, DEVICE_SETUP_MS, USER_KEY_BYTES_MAX,
+};
 use iris_types::{ErrorCode, Offset, Timestamp};
 
+use super::invitation::{self, Offer};
 use super::rows::{self, KeyRows};
 use super::{Decision, Situation, Undecided, admit_write, prekeys};
+use crate::account::account_event;
 use crate::{UserState, recipients};
 
 /// Stands for an entry that an operator has given up. Clients skip it as invalid, and can still begin a new identity.
@@ -35,12 +39,16 @@ pub(super) fn append(
     if append.begins_identity {
         keys.identity = position;
     }
-    let events = vec![rows::store(rows::entry_key(user, position), &append.entry), keys.event(user)];
+    let mut events = vec![rows::store(rows::entry_key(user, position), &append.entry), keys.event(user)];
+    // The account is kept in memory, and its invitation is never given out again.
+    if state.account.as_mut().and_then(|account| account.invitation.take()).is_some() {
+        events.extend(account_event(state, user, situation.chunk));
+    }
     Ok(Decision { answer: None, events, notifies: true })
 }
 
 pub(super) fn read(
-    state: &UserState,
+    state: &mut UserState,
     read: &ReadDeviceList,
     rows: &KeyRows,
     situation: Situation<'_>,
@@ -49,7 +57,11 @@ pub(super) fn read(
     let after = read.after.unwrap_or(identity.saturating_sub(1)).min(last);
     let keys =
         (after..last).take(DEVICE_LIST_PAGE_MAX).map(|before| rows::entry_key(situation.user, before + 1));
-    rows.require(keys.clone())?;
+    let ends_list = last > 0 && (last - after) as usize <= DEVICE_LIST_PAGE_MAX;
+    let user_key_row = ends_list.then(|| rows::shared_value_key(situation.user, USER_KEY_VALUE.as_bytes()));
+    rows.require(keys.clone().chain(user_key_row.clone()))?;
+    let user_key = user_key_row.map(|key| rows.stored(&key)).transpose()?.flatten();
+    let user_key = user_key.filter(|bytes| bytes.len() <= USER_KEY_BYTES_MAX);
     let entries = keys
         .map(|key| rows.stored(&key).map(|entry| entry.unwrap_or(LOST_ENTRY)))
         .collect::<Result<_, _>>()?;
@@ -57,8 +69,21 @@ pub(super) fn read(
     let is_known = !situation.refuses_unknown || recipients::is_reachable(state);
     let lacks_encryption =
         last == 0 && !situation.requires_encryption && uses_plain_text(state, situation.now);
-    let page = DeviceListPage { identity, last, after, entries, active, is_known, lacks_encryption };
-    Ok(Decision::answer(KeyAnswer::DeviceList(page)))
+    let is_awaited = last == 0 && is_known && !lacks_encryption;
+    let Offer { invitation, events } =
+        if is_awaited { invitation::offer(state, rows, situation)? } else { Offer::default() };
+    let page = DeviceListPage {
+        identity,
+        last,
+        after,
+        entries,
+        active,
+        is_known,
+        lacks_encryption,
+        user_key,
+        invitation,
+    };
+    Ok(Decision { answer: Some(KeyAnswer::DeviceList(page)), events, notifies: false })
 }
 
 /// Returns `true` if a user without a device list has a device that is not about to make one. A client that encrypts makes

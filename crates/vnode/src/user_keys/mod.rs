@@ -6,6 +6,7 @@
 //! requests one at a time, and must not read rows before [`UserKeys::last_change`] is committed.
 
 mod device_list;
+mod invitation;
 mod key_backup;
 mod prekeys;
 mod rows;
@@ -17,6 +18,7 @@ use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::limits::{KEY_ROWS_ERASED_MAX, KEY_WRITES_BURST_KIB, KEY_WRITES_KIB_PER_MINUTE};
 use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal, Timestamp, UserId};
 
+pub use invitation::{FirstKeys, InvitationOf};
 pub use prekeys::remove_device;
 pub use rows::{KeyRows, NeededKeyRows, all_keys};
 pub use state::UserKeys;
@@ -46,6 +48,8 @@ pub struct Situation<'a> {
     pub refuses_unknown: bool,
     /// `true` if the server refuses all plain text.
     pub requires_encryption: bool,
+    /// `None` unless the server holds first keys.
+    pub first_keys: Option<FirstKeys<'a>>,
     /// Reason why the worker accepts no change now, if there is one.
     pub write_refusal: Option<Refusal>,
 }
@@ -114,7 +118,7 @@ pub fn decide(
         KeyRequest::PutKeyBackup(records) => key_backup::put(state, records, rows, situation),
         KeyRequest::ReadKeyBackup(read) => key_backup::read(read, rows, situation.user),
         KeyRequest::PutSharedValue(value) => shared_values::put(state, value, rows, situation),
-        KeyRequest::ReadSharedValues { after } => shared_values::read(after, rows, situation.user),
+        KeyRequest::ReadSharedValues { after } => shared_values::read(state, after, rows, situation.user),
         // These are sent to the conversation's vnode.
         KeyRequest::PutKeyEvent(_)
         | KeyRequest::PutKeyEventPart(_)

@@ -154,12 +154,16 @@ pub fn remove_device(
 }
 
 /// Returns the devices whose prekeys are given out: those that have a signed one, are registered and are not idle.
+///
+/// A device is idle only in comparison with the user's others. So a user who is away keeps the devices last used.
 pub(super) fn active(state: &UserState, now: Timestamp) -> impl Iterator<Item = &DevicePrekeys> {
-    state.keys.iter().flat_map(|keys| &keys.devices).filter(move |prekeys| {
-        let device = state.devices.as_ref().and_then(|devices| devices.device(&prekeys.device));
-        prekeys.signed.is_some()
-            && device.is_some_and(|device| now.millis_since(device.last_login) < DEVICE_IDLE_MS)
-    })
+    let logins = state.keys.iter().flat_map(|keys| &keys.devices).filter_map(|prekeys| {
+        let device = state.devices.as_ref()?.device(&prekeys.device)?;
+        prekeys.signed.map(|_| (prekeys, device.last_login))
+    });
+    // A login seems to lie in the future if the clock was set back.
+    let newest = logins.clone().map(|(_, at)| at).max().map_or(now, |newest| newest.min(now));
+    logins.filter(move |(_, at)| newest.millis_since(*at) < DEVICE_IDLE_MS).map(|(prekeys, _)| prekeys)
 }
 
 /// Returns the event that records the caller's claim of a one-time prekey of `device`. `None` if a limit is reached.

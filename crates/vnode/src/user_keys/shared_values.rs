@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use iris_types::keys::{KeyAnswer, SharedValue, SharedValuePage};
+use iris_types::keys::{HELD_SECRET_VALUE, KeyAnswer, SharedValue, SharedValuePage};
 use iris_types::limits::{PAGE_BYTES_MAX, SHARED_VALUES_MAX};
 use iris_types::{ErrorCode, UserId};
 
@@ -22,20 +22,35 @@ type Names = BTreeMap<Bytes, u32>;
 
 pub(super) fn put(
     state: &mut UserState,
-    SharedValue { name, bytes }: &SharedValue,
+    value: &SharedValue,
     rows: &KeyRows,
     situation: Situation<'_>,
 ) -> Result<Decision, Undecided> {
-    let (names_key, key) =
-        (rows::shared_names_key(situation.user), rows::shared_value_key(situation.user, name));
+    let events = events(value, rows, situation.user)?;
+    if events.is_empty() {
+        return Ok(Decision::default());
+    }
+    let size = |event: &Event| if let Event::KeyRow { value, .. } = event { value.len() } else { 0 };
+    admit_write(state, events.iter().map(size).sum(), situation)?;
+    Ok(Decision { answer: None, events, notifies: true })
+}
+
+/// Returns the events that store or delete a value. There are none if nothing changes.
+pub(super) fn events(
+    SharedValue { name, bytes }: &SharedValue,
+    rows: &KeyRows,
+    user: &UserId,
+) -> Result<Vec<Event>, Undecided> {
+    let names_key = rows::shared_names_key(user);
+    let key = rows::shared_value_key(user, name);
     rows.require([names_key.clone(), key.clone()])?;
-    let mut names = read_names(rows, situation.user)?;
+    let mut names = read_names(rows, user)?;
     // A value without its name is left if an operator has given up rows.
     let stored = rows.stored(&key)?;
     if stored.as_ref().map_or(bytes.is_empty(), |stored| stored == bytes)
         && names.contains_key(name) == stored.is_some()
     {
-        return Ok(Decision::default());
+        return Ok(Vec::new());
     }
     let event = if bytes.is_empty() {
         names.remove(name);
@@ -47,18 +62,21 @@ pub(super) fn put(
     if names.len() > SHARED_VALUES_MAX {
         return Err(ErrorCode::TooManyKeys.into());
     }
-    let value = encode_names(&names);
-    admit_write(state, value.len() + bytes.len(), situation)?;
-    Ok(Decision {
-        answer: None,
-        events: vec![event, Event::KeyRow { key: names_key, value }],
-        notifies: true,
-    })
+    Ok(vec![event, Event::KeyRow { key: names_key, value: encode_names(&names) }])
 }
 
-pub(super) fn read(after: &Bytes, rows: &KeyRows, user: &UserId) -> Result<Decision, Undecided> {
+pub(super) fn read(
+    state: &UserState,
+    after: &Bytes,
+    rows: &KeyRows,
+    user: &UserId,
+) -> Result<Decision, Undecided> {
     let mut names = read_names(rows, user)?;
     names.retain(|name, _| name > after);
+    // Whoever takes a held secret has to begin an identity first, which the user and the writers can see.
+    if !state.keys.as_ref().is_some_and(|keys| keys.has_device_list()) {
+        names.remove(HELD_SECRET_VALUE.as_bytes());
+    }
     let mut page_bytes = 0;
     let fits = |(name, size): &(&Bytes, &u32)| {
         page_bytes += name.len() + **size as usize + LENGTHS_BYTES;
@@ -75,7 +93,7 @@ pub(super) fn read(after: &Bytes, rows: &KeyRows, user: &UserId) -> Result<Decis
     }
     match names.keys().next() {
         // An empty page would not tell the client where to go on.
-        Some(first) if values.is_empty() && more => read(first, rows, user),
+        Some(first) if values.is_empty() && more => read(state, first, rows, user),
         _ => Ok(Decision::answer(KeyAnswer::SharedValues(SharedValuePage { values, more }))),
     }
 }

@@ -319,7 +319,9 @@ fn stored_layouts_are_unchanged() {
         (Format::FIRST, "group_", group_events()),
         (Format::FIRST, "key_log_", crate::key_log::sample_events()),
         (Format::FIRST, "user_keys_", crate::user_keys::sample_events()),
+        (Format::WRAPS, "wraps_", crate::accounts::recovery::sample_events()),
         (Format::AUTHOR_IDS, "author_ids_", crate::message_ids::sample_events()),
+        (Format::INVITATION_KEYS, "invitation_", invitation_events()),
     ];
     for (format, prefix, events) in cases {
         let mut rows = Vec::new();
@@ -337,6 +339,12 @@ fn stored_layouts_are_unchanged() {
             assert_eq!(found, expected.trim_end(), "{file}: see docs/how-to/change-the-format.md");
         }
     }
+}
+
+fn invitation_events() -> Vec<Event> {
+    let mut account = sample_account();
+    account.invitation = Some(bytes::Bytes::from_static(b"invitation"));
+    vec![Event::Account { user: user("a"), account: account.encode() }]
 }
 
 #[test]

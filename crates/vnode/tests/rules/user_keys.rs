@@ -30,6 +30,7 @@ struct Anna {
     generation: u16,
     write_refusal: Option<Refusal>,
     requires_encryption: bool,
+    first_keys: Option<user_keys::FirstKeys<'static>>,
 }
 
 impl Anna {
@@ -44,6 +45,7 @@ impl Anna {
             generation: 0,
             write_refusal: None,
             requires_encryption: false,
+            first_keys: None,
         };
         anna.log_in("phone");
         anna
@@ -87,6 +89,7 @@ impl Anna {
             chunk: ChunkNumber(1),
             refuses_unknown: true,
             requires_encryption: self.requires_encryption,
+            first_keys: self.first_keys,
             write_refusal: self.write_refusal,
         };
         let mut rows = KeyRows::default();
@@ -151,7 +154,8 @@ impl Anna {
     }
 
     fn list(&mut self, after: Option<u32>) -> DeviceListPage {
-        let read = KeyRequest::ReadDeviceList(ReadDeviceList { user: user("anna"), after });
+        let read =
+            KeyRequest::ReadDeviceList(ReadDeviceList { user: user("anna"), after, wants_first_key: false });
         let Ok(Some(KeyAnswer::DeviceList(page))) = self.ask_as(("bob", "phone"), &read) else { panic!() };
         page
     }
@@ -336,13 +340,16 @@ fn prekeys_from_before_a_restore_are_used_up() {
 }
 
 #[test]
-fn idle_device_is_left_out_until_it_logs_in() {
+fn device_is_idle_only_while_its_user_has_used_another_for_a_month_longer() {
     let mut anna = Anna::new();
     anna.put(0..5);
     anna.now += DEVICE_IDLE_MS - 1;
-    assert_eq!(anna.list(None).active, [device("phone")]);
-    anna.now += 1;
-    assert_eq!((anna.list(None).active, anna.claim("bob")), (Vec::new(), "nothing".to_owned()));
+    anna.log_in("laptop");
+    anna.put_as("laptop", 0..2, false).unwrap();
+    anna.now += 400 * DAY;
+    assert_eq!(anna.list(None).active, [device("phone"), device("laptop")], "the user is away");
+    anna.log_in("laptop");
+    assert_eq!((anna.list(None).active, anna.claim("bob")), (vec![device("laptop")], "nothing".to_owned()));
     anna.log_in("phone");
     assert_eq!(anna.claim("bob"), "0");
 }

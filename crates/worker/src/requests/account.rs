@@ -1,6 +1,6 @@
 //! Calls about accounts, and the end of sessions.
 
-use iris_types::VnodeId;
+use iris_types::{ErrorCode, Refusal, VnodeId};
 use iris_vnode::account::{
     self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, NotificationCall, Session, Situation,
 };
@@ -33,6 +33,8 @@ pub(crate) fn run_account_call(
     let Some((vnode, user, state)) = loaded else { return cx.defect(NOT_LOADED) };
     let permitted = account::permit(state, call).and_then(|call| match cx.change_refusal() {
         Some(refusal) if call.adds_right() => Err(refusal.into()),
+        // The worker that has passed the call on has learnt of the new format first.
+        _ if call.format() > cx.format => Err(Refusal::new(ErrorCode::Unavailable).into()),
         _ => Ok(call),
     });
     let call = match permitted {

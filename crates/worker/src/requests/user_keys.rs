@@ -8,8 +8,8 @@ use iris_tables::{Direction, Limit, Table, TableError, overlay};
 use iris_types::keys::{KeyNotice, KeyRequest};
 use iris_types::limits::{DEVICES_PER_USER_MAX, KEY_REQUESTS_IN_FLIGHT_MAX, KEY_REQUESTS_WAITING_MAX};
 use iris_types::request::Answer;
-use iris_types::{DeviceId, ErrorCode, InboxItem, Refusal, UserId};
-use iris_vnode::user_keys::{self, KeyRows, NeededKeyRows, Situation, Undecided};
+use iris_types::{DeviceId, ErrorCode, Format, InboxItem, Refusal, UserId};
+use iris_vnode::user_keys::{self, FirstKeys, KeyRows, NeededKeyRows, Situation, Undecided};
 use iris_vnode::{ChunkNumber, UserState};
 
 use crate::admin::{AdminAnswer, AdminId};
@@ -194,6 +194,15 @@ fn decide(
     let chunk = cx.log.open_chunk(&cx.config.limits);
     // A lost device can be removed from the list for as long as it can be revoked.
     let is_urgent = matches!(request, KeyRequest::AppendDeviceList(_));
+    let mut write_refusal = if is_urgent { cx.change_refusal() } else { cx.overload_refusal() };
+    let invitation_of = cx.config.limits.first_keys.filter(|_| cx.format >= Format::INVITATION_KEYS);
+    let wants_first_key = invitation_of.is_some()
+        && matches!(request, KeyRequest::ReadDeviceList(read) if read.wants_first_key);
+    let new_secret = wants_first_key.then(|| cx.names.seed());
+    if wants_first_key {
+        // A first key counts as a key event of the writer, who could store a larger one for any invented name.
+        write_refusal = write_refusal.or(cx.key_event_quotas.take(&caller.user, 0, 0, cx.mono).err());
+    }
     let situation = Situation {
         user,
         caller: (&caller.user, &caller.device),
@@ -203,7 +212,9 @@ fn decide(
         chunk,
         refuses_unknown: cx.config.limits.refuses_unknown_users,
         requires_encryption: cx.config.limits.requires_encryption,
-        write_refusal: if is_urgent { cx.change_refusal() } else { cx.overload_refusal() },
+        first_keys: invitation_of
+            .map(|invitation_of| FirstKeys { invitation_of, new_secret: new_secret.as_ref() }),
+        write_refusal,
     };
     let decided = match user_keys::decide(state, request, rows, situation) {
         Ok(decision) => Ok(decision),
@@ -216,6 +227,9 @@ fn decide(
     let after = if cx.is_member && !cx.is_full { cx.prove_ownership() } else { seen };
     match decided {
         Ok(mut decision) => {
+            if wants_first_key && !decision.events.is_empty() {
+                let _ = cx.key_event_quotas.take(&caller.user, 1, 0, cx.mono); // The quota was checked above.
+            }
             let answer = decision.answer.take().map_or(Answer::Done, Answer::Keys);
             commit_decision(vnodes, cx, slot, decision, chunk);
             cx.answer(caller, answer, after);

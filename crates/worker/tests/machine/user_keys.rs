@@ -28,17 +28,18 @@ const TALK: ConversationId = ConversationId([7; 16]);
 /// Steps after which rows come from memory tables, a replayed log, runs, and runs without a cache.
 const STEPS: [fn(&mut World); 4] = [|_| (), World::restart, World::settle, World::restart_without_cache];
 
-fn bytes(text: &str) -> Bytes {
+pub(crate) fn bytes(text: &str) -> Bytes {
     Bytes::copy_from_slice(text.as_bytes())
 }
 
-fn append(after: u32, entry: &str) -> Request {
+pub(crate) fn append(after: u32, entry: &str) -> Request {
     KeyRequest::AppendDeviceList(AppendDeviceList { after, begins_identity: after == 0, entry: bytes(entry) })
         .into()
 }
 
 pub(crate) fn read_list(name: &str) -> Request {
-    KeyRequest::ReadDeviceList(ReadDeviceList { user: user(name), after: None }).into()
+    KeyRequest::ReadDeviceList(ReadDeviceList { user: user(name), after: None, wants_first_key: false })
+        .into()
 }
 
 fn put(numbers: Range<u32>) -> Request {
@@ -70,11 +71,11 @@ pub(crate) fn read_backup() -> Request {
         .into()
 }
 
-fn share(name: &str, value: &str) -> Request {
+pub(crate) fn share(name: &str, value: &str) -> Request {
     KeyRequest::PutSharedValue(SharedValue { name: bytes(name), bytes: bytes(value) }).into()
 }
 
-fn read_shared() -> Request {
+pub(crate) fn read_shared() -> Request {
     KeyRequest::ReadSharedValues { after: Bytes::new() }.into()
 }
 
@@ -97,11 +98,11 @@ pub(crate) fn shown(answer: Answer) -> String {
     String::from_utf8(parts.join(&b' ')).unwrap()
 }
 
-fn ask(world: &mut World, name: &str, request: Request) -> String {
+pub(crate) fn ask(world: &mut World, name: &str, request: Request) -> String {
     shown(world.ask(name, request))
 }
 
-fn page(world: &mut World, name: &str) -> DeviceListPage {
+pub(crate) fn page(world: &mut World, name: &str) -> DeviceListPage {
     let Answer::Keys(KeyAnswer::DeviceList(page)) = world.ask("bob", read_list(name)) else {
         panic!("no list")
     };

@@ -5,6 +5,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic is how a fuzz target fails")]
 
 pub(crate) mod signed;
+pub(crate) mod user_key;
 pub(crate) mod welcome;
 #[path = "../../../../crates/e2ee/tests/e2ee/world.rs"]
 mod world;

@@ -7,12 +7,13 @@ import { Form, useAttempts } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { IconButton } from '../ui/parts.js';
 import { download, withoutFormula } from './csv.js';
+import { completeLink, newInvitation } from './invitations.js';
 import { Heading, LinkField, copy } from './parts.js';
 import { addressOf, ask } from './server.js';
 import { count, duration } from './words.js';
 
-/** People in one request. With the longest lines, its body is still within the server's limit. */
-const BATCH = 25;
+/** People in one request. With their keys and the longest lines, its body is still within the server's limit. */
+const BATCH = 7;
 const LINE_CHARACTERS_MAX = 170;
 
 interface Invited {
@@ -26,7 +27,7 @@ interface Answer {
   expires_in_s: number;
 }
 
-// The server shows a link only once, so these outlast a visit to another page of the console.
+// These outlast a visit to another page of the console.
 const invited = signal<Invited[]>([]);
 const lifeS = signal(0);
 /** The lines that have no link yet, and the reasons of those that were refused. */
@@ -77,7 +78,7 @@ function Links() {
       <div class="heading">
         <div>
           <h2>{count(rows.length, 'link')}</h2>
-          <p>Send each one in a way that only its person reads. It works once, within {duration(lifeS.value)}, and is not shown again.</p>
+          <p>Send each one in a way that only its person reads: it also opens the messages written before their first sign-in. It works once, within {duration(lifeS.value)}. Until then, this browser can show it again under Users.</p>
         </div>
         <div class="row-actions">
           <button type="button" class="button button-quiet" onClick={() => copy(rows.map((row) => row.map(withoutFormula).join('\t')).join('\n'))}>
@@ -123,15 +124,17 @@ async function inviteAll(): Promise<void> {
   refusals.value = [];
   for (let first = 0; first < lines.length; first += BATCH) {
     const batch = lines.slice(first, first + BATCH);
-    const { people, expires_in_s } = await ask<Answer>('invite', { people: batch.map(personOf) });
+    const keys = await Promise.all(batch.map(newInvitation));
+    const { people, expires_in_s } = await ask<Answer>('invite', { people: batch.map((line, at) => ({ ...personOf(line), invitation: keys[at]?.invitation })) });
     lifeS.value = expires_in_s;
     for (const [at, { name, user, link, code, detail }] of people.entries()) {
-      if (link === undefined || user === null) {
+      const key = keys[at];
+      if (link === undefined || user === null || key === undefined) {
         const reason = code === 'exists' ? `The user name ${user} is taken. If this is somebody else, write another one in brackets behind the name.` : detail;
         refusals.value = [...refusals.value, `${batch[at]}: ${reason}`];
         continue;
       }
-      invited.value = [...invited.value.filter((one) => one.user !== user), { name, user, address: addressOf(link) }];
+      invited.value = [...invited.value.filter((one) => one.user !== user), { name, user, address: addressOf(completeLink(user, link, key)) }];
       const left = linesOf();
       text.value = left.filter((_, index) => index !== left.indexOf(batch[at] ?? '')).join('\n');
     }

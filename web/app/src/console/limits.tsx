@@ -20,6 +20,7 @@ interface Limit {
 interface Settings {
   name: string | null;
   limits: Limit[];
+  password_recovery: boolean;
 }
 
 export function Limits() {
@@ -30,8 +31,10 @@ export function Limits() {
     const edited = shown.limits.filter((limit) => value(limit.key) !== textOf(limit));
     const limits = Object.fromEntries(edited.map(({ key }) => [key, value(key) === '' ? null : Number(value(key))]));
     const name = value('name').trim() || null;
-    if (edited.length === 0 && name === shown.name) return say('Nothing has changed');
-    answer.set(await ask<Settings>('settings/change', { limits, ...(name === shown.name ? {} : { name }) }));
+    const isOn = value('password_recovery') !== '';
+    const recovery = isOn === shown.password_recovery ? {} : { password_recovery: isOn };
+    if (edited.length === 0 && name === shown.name && isOn === shown.password_recovery) return say('Nothing has changed');
+    answer.set(await ask<Settings>('settings/change', { limits, ...recovery, ...(name === shown.name ? {} : { name }) }));
     say('Saved');
   };
   return (
@@ -51,6 +54,16 @@ export function Limits() {
               {settings.limits.map((limit) => (
                 <LimitRow key={`${limit.key} ${textOf(limit)}`} limit={limit} />
               ))}
+            </div>
+            <div class="card row">
+              <div class="row-text">
+                <label for="password_recovery">Passwords bring messages back</label>
+                <p>
+                  People who lose all devices sign in, and have their messages. But so does whoever steals a password, or guesses one with a copy of the
+                  server’s data. Without this, everybody is asked to write down a recovery key, unless a passkey does the job.
+                </p>
+              </div>
+              <input key={settings.password_recovery} id="password_recovery" name="password_recovery" type="checkbox" class="switch" defaultChecked={settings.password_recovery} />
             </div>
             <button type="submit" class="button">
               Save

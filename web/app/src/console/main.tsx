@@ -11,6 +11,7 @@ import { followTheme } from '../ui/theme.js';
 import { Voice } from '../ui/voice.js';
 import { Audit } from './audit.js';
 import { Groups } from './groups.js';
+import { dropUsedLinks } from './invitations.js';
 import { Invite } from './invite.js';
 import { Limits } from './limits.js';
 import { Overview } from './overview.js';
@@ -97,13 +98,15 @@ async function open() {
   if (!(await findUser())) return <Closed title="Sign in first" text="The console needs the account of an owner or administrator." />;
   if (me.role === 'standard') return <Closed title="This page is for administrators" text={`An owner can give ${me.user} that role.`} />;
   openDirectory(me.user);
+  // After a failure the next visit deletes them.
+  dropUsedLinks().catch(() => undefined);
   return <Console />;
 }
 
 followTheme();
 addEventListener('hashchange', () => {
   // A change that waits for the password belongs to the page that was left.
-  question.value?.answer(false);
+  question.value?.answer('closed');
   place.value = location.hash;
   document.querySelector('main')?.scrollTo(0, 0);
 });

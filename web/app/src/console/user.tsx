@@ -7,8 +7,10 @@ import { say } from '../model/voice.js';
 import { FormDialog } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { Avatar } from '../ui/parts.js';
+import { canSendAgain, replaceLink, sendAgain, type Link } from './invitations.js';
 import { Loaded, useAnswer } from './loading.js';
-import { Confirm, Heading, LinkField, copy, type Confirmation } from './parts.js';
+import { Confirm, Heading, LinkField, WorkButton, copy, type Confirmation } from './parts.js';
+import { aboutRecovery, aboutRecoveryLink } from './recovery.js';
 import { addressOf, ask, me, type User } from './server.js';
 import { Tags, aboutPresence } from './users.js';
 import { ROLES, ago, count, dateAndTime, duration } from './words.js';
@@ -21,10 +23,8 @@ interface Device {
   session: { created_at: number; used_at: number } | null;
 }
 
-interface Link {
-  link: string;
-  expires_in_s: number;
-}
+/** Shows the link that `make` returns. */
+type MakeLink = (make: () => Promise<Link>) => Promise<void>;
 
 type Account = User & { devices: Device[] };
 
@@ -51,8 +51,8 @@ export function UserPage({ target }: { target: string }) {
     await answer.reload();
     say(done);
   };
-  const makeLink = async () => {
-    setLink(await ask<Link>('recover', { target }));
+  const makeLink: MakeLink = async (make) => {
+    setLink(await make());
     await answer.reload();
   };
   return (
@@ -97,6 +97,7 @@ function Card({ account }: { account: Account }) {
           {methods.length > 0 ? `Signs in with ${methods.join(' or ')}.` : 'Has not chosen a password or passkey yet.'}
           {link_expires_at !== null && ` A link is open until ${dateAndTime(link_expires_at)}.`}
         </p>
+        {aboutRecovery(account) !== '' && <p>{aboutRecovery(account)}</p>}
         <a class="link" href={`#audit/${user}`}>
           Changes of this account
         </a>
@@ -110,14 +111,16 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
   const revoke = ({ device, label }: Device) =>
     confirm({
       title: `Sign out ${label ?? device}?`,
-      text: `This device is signed out for ever, and a browser deletes its messages when it next connects. ${name} stays signed in on the others.`,
+      text:
+        `This is the same as “Revoke for ever” under Devices: it gets no new messages, and a browser deletes its copy when it next connects. ${name} stays signed in on the others. ` +
+        `If it is lost or stolen, it is better that ${name} chooses “Revoke as lost or stolen” there, on another device. Only that also puts a warning on the messages written on it, and it cannot be done afterwards.`,
       verb: 'Sign out this device',
       work: change('revoke-device', 'The device is signed out', { device }),
     });
   const signOut = () =>
     confirm({
       title: `Sign ${name} out everywhere?`,
-      text: 'All sessions and tokens end at once. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.',
+      text: `Every device has to sign in again, and keeps its messages. ${name} can then revoke a lost one as lost or stolen. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.`,
       verb: 'Sign out everywhere',
       work: change('sign-out', 'All devices are signed out'),
     });
@@ -137,7 +140,7 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
             </Action>
           ))}
           {!isProtected && (
-            <Action title="All devices" text="For a lost device that a stranger may have used.">
+            <Action title="All devices" text="Locks out a lost or stolen device at once.">
               <Button label="Sign out everywhere" onClick={signOut} />
             </Action>
           )}
@@ -149,21 +152,20 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
 
 function aboutDevice({ online, last_login_at, session }: Device): string {
   const seen = online ? 'Connected.' : last_login_at ? `Last connected ${ago(last_login_at)}.` : 'Never connected.';
-  return `${seen} ${session ? `Signed in since ${dateAndTime(session.created_at)}.` : 'It has no session.'}`;
+  return `${seen} ${session ? `Signed in since ${dateAndTime(session.created_at)}.` : 'Signed out, or uses a token.'}`;
 }
 
-function Access(props: Context & { makeLink: () => Promise<void> }) {
+function Access(props: Context & { makeLink: MakeLink }) {
   const { account, confirm, change, makeLink } = props;
   const { name, state } = account;
   if (state === 'suspended') return <Suspended {...props} />;
-  const isInvited = state === 'invited';
   const recover = () =>
     confirm({
       title: `Make a link for ${name}?`,
-      text: `Whoever has the link gets this account and all its messages. ${isInvited ? 'The former link ends.' : 'Using it replaces the password and the passkeys, and signs out all devices.'}`,
+      text: aboutRecoveryLink(account),
       verb: 'Make the link',
       isHarmless: true,
-      work: makeLink,
+      work: () => makeLink(() => ask<Link>('recover', { target: account.user })),
     });
   const suspend = () =>
     confirm({
@@ -175,13 +177,38 @@ function Access(props: Context & { makeLink: () => Promise<void> }) {
   return (
     <ul class="card rows">
       <Roles {...props} />
-      <Action title={isInvited ? 'Invitation' : 'Recovery'} text={isInvited ? 'For a link that is lost or has expired.' : 'For somebody who cannot sign in any more.'}>
-        <Button label={isInvited ? 'Make a new link' : 'Make a recovery link'} onClick={recover} />
-      </Action>
+      {state === 'invited' ? (
+        <Invitation {...props} />
+      ) : (
+        <Action title="Recovery" text="For somebody who cannot sign in any more.">
+          <Button label="Make a recovery link" onClick={recover} />
+        </Action>
+      )}
       <Action title="Suspension" text="For somebody who leaves.">
         <Button label="Suspend" isDanger onClick={suspend} />
       </Action>
     </ul>
+  );
+}
+
+function Invitation({ account: { user, name }, confirm, makeLink }: Context & { makeLink: MakeLink }) {
+  const isKept = canSendAgain(user);
+  const replace = () =>
+    confirm({
+      title: `Replace the link for ${name}?`,
+      text: `The former link ends. ${name} can then read the messages written so far only once their author or another member is online. Whoever has the new link gets this account.`,
+      verb: 'Replace the link',
+      isHarmless: true,
+      work: () => makeLink(() => replaceLink(user)),
+    });
+  const text = isKept
+    ? 'Send the link again if it has expired or was mislaid. Replace it if somebody else may have it.'
+    : 'Only the browser that has made the link can send it again. Here you can replace it.';
+  return (
+    <Action title="Invitation" text={text}>
+      {isKept && <WorkButton work={() => makeLink(() => sendAgain(user))}>Send again</WorkButton>}
+      <Button label="Replace" onClick={replace} />
+    </Action>
   );
 }
 
@@ -238,10 +265,11 @@ function Suspended({ account: { user, name }, confirm, change }: Context) {
 }
 
 function NewLink({ link, expires_in_s, close }: Link & { close: () => void }) {
+  const isInvitation = link.includes('&key=');
   return (
-    <FormDialog title="The link is made" close={close}>
+    <FormDialog title={isInvitation ? 'The link is ready' : 'The link is made'} close={close}>
       <div class="form">
-        <p>It works once, within {duration(expires_in_s)}, and is not shown again. Send it in a way that only its person reads.</p>
+        <p>It works once, within {duration(expires_in_s)}{isInvitation ? '' : ', and is not shown again'}. Send it in a way that only its person reads.</p>
         <LinkField label="Link" address={addressOf(link)} />
         <button type="button" class="button" autofocus onClick={() => copy(addressOf(link))}>
           <Icon name="copy" size={18} /> Copy the link

@@ -5,6 +5,7 @@ import { Icon } from '../ui/icons.js';
 import { Avatar } from '../ui/parts.js';
 import { Loaded, useList } from './loading.js';
 import { Heading, WorkButton } from './parts.js';
+import { lacksRecovery } from './recovery.js';
 import { ask, type User } from './server.js';
 import { ROLES, ago } from './words.js';
 
@@ -65,10 +66,12 @@ function UserRow({ user }: { user: User }) {
   );
 }
 
-export function Tags({ user: { role, state } }: { user: User }) {
+export function Tags({ user }: { user: User }) {
+  const { role, state } = user;
   return (
     <span class="tags">
       {role !== 'standard' && <span class="tag tag-role">{ROLES[role]}</span>}
+      {lacksRecovery(user) && <span class="tag is-unwell">No recovery</span>}
       <span class={`tag tag-${state}`}>{STATES[state]}</span>
     </span>
   );

@@ -3,28 +3,24 @@
 import { signal } from '@preact/signals';
 import { ApiError, post, type Granted } from './api.js';
 import { newDevice, type Profile, type Session } from './profile.js';
+import type { Proved } from './proofs.js';
 import { chooseUser } from './signin.js';
 
-/** Signs in with a proof: a link, a password or a passkey. A user who was here before keeps the device and its messages. */
-export async function signInWith(profile: Profile, user: string, method: string, proof: object): Promise<Session> {
+/**
+ * Signs in with a proof: a link, a password or a passkey. A user who was here before keeps the device and its messages.
+ * `proved` gets the wrap of the password or passkey.
+ */
+export async function signInWith(profile: Profile, user: string, method: string, proof: object, proved: Proved = {}): Promise<Session> {
   const former = (await profile.session(user)) ?? (await profile.session(user.toLowerCase()));
-  const ask = (device: string) => post<Granted>(`sign-in/${method}`, { user, device, ...proof });
+  const ask = (device: string) => post<Granted & Proved>(`sign-in/${method}`, { user, device, ...proof });
   const granted = await ask(former?.isAccount ? former.device : newDevice()).catch(async (error: unknown) => {
     if (!former || !(error instanceof ApiError) || error.code !== 'device_revoked') throw error;
     await profile.signOut(former);
     return ask(newDevice());
   });
+  proved.wrap = granted.wrap;
   chooseUser(granted.user);
   return profile.signInToAccount(granted.user, granted.device);
-}
-
-/** Finds the sessions of which only the cookie is left, because the browser has deleted the page's storage. */
-export async function recallSessions(profile: Profile): Promise<void> {
-  const { users } = await post<{ users: string[] }>('sessions', {}).catch(() => ({ users: [] }));
-  for (const user of users) {
-    const granted = await post<Granted>('token', { user }).catch(() => undefined);
-    if (granted) await profile.signInToAccount(user, granted.device);
-  }
 }
 
 /** The tokens of a session. Those of an account are kept in memory only. */
@@ -51,7 +47,8 @@ export class Tokens {
     if (this.ended.value !== '') throw new ApiError(this.ended.value, 'The session has ended.');
     const { user, device } = this.session;
     try {
-      const { token, expires_in_s } = await post<Granted>('token', { user, device });
+      const { token, expires_in_s, device: granted } = await post<Granted>('token', { user, device });
+      if (granted !== device) throw new ApiError('no_session', 'The cookie belongs to another device.');
       this.#kept = { token, at: Date.now(), lifeMs: expires_in_s * 1000 };
       return token;
     } catch (error) {

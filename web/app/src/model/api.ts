@@ -7,6 +7,8 @@ export class ApiError extends Error {
   constructor(
     readonly code: string,
     message: string,
+    /** All fields of the refusal. */
+    readonly fields: Record<string, unknown> = {},
   ) {
     super(message);
   }
@@ -40,5 +42,5 @@ export async function post<T>(path: string, body: object): Promise<T> {
   const answer = (await response?.json().catch(() => undefined)) as (T & { code?: string; detail?: string }) | undefined;
   if (response?.ok && answer) return answer;
   const code = answer?.code ?? 'unavailable';
-  throw new ApiError(code, OF_PROTOCOL.includes(code) ? explainCode(code) : (answer?.detail ?? explainCode(code)));
+  throw new ApiError(code, OF_PROTOCOL.includes(code) ? explainCode(code) : (answer?.detail ?? explainCode(code)), { ...answer });
 }

@@ -18,6 +18,7 @@ import { Pages } from './pages.js';
 import { Previews } from './previews.js';
 import { UnknownLayout, type Change, type ChatMarks, type Preferences, type Profile, type Session } from './profile.js';
 import { lookAtMarks } from './receipts.js';
+import { Recovery } from './recovery.js';
 import { forgetUser, type LinkKey } from './signin.js';
 import { announce, say } from './voice.js';
 
@@ -25,7 +26,7 @@ import { announce, say } from './voice.js';
 const WATCHED_MAX = 64;
 
 export type Panel = 'none' | 'info' | 'settings' | 'devices' | 'encryption';
-export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'approve' | 'recoveryKey' | 'resetIdentity' | 'turnOnEncryption';
+export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'addDevice' | 'approve' | 'recoveryKey' | 'replaceRecoveryKey' | 'resetIdentity' | 'turnOnEncryption';
 /** What is open in a chat. */
 export type Tool = 'none' | 'emoji' | 'find';
 
@@ -53,6 +54,7 @@ export class App {
 
   readonly pages: Pages;
   readonly keys: Keys;
+  readonly recovery: Recovery;
   readonly #previews: Previews;
   readonly #memory: Memory;
   #watched: string | undefined;
@@ -69,6 +71,7 @@ export class App {
     linkKey: string | undefined,
   ) {
     this.keys = new Keys(this, linkKey);
+    this.recovery = new Recovery(this);
     this.#previews = new Previews(iris);
     this.#memory = new Memory(profile, session.user);
     this.pages = new Pages(iris, (error) => this.#failed(error));
@@ -87,6 +90,7 @@ export class App {
       token: () => tokens.get(),
       ...encryptionOption(preferences, recovery),
       waitForOldClients: true,
+      invitationKey: await profile.invitationKey(user),
       wasm: new URL('iris_client_web_bg.wasm', import.meta.url),
       ticker: new URL('ticker.js', import.meta.url),
     }).catch((error: unknown) => {
@@ -97,6 +101,7 @@ export class App {
     const app = new App(iris, session, profile, tokens, recovery?.isFirstSignIn ? undefined : recovery?.key);
     profile.listen((change) => app.#heard(change));
     app.preferences.value = await profile.preferences(user);
+    app.recovery.start();
     const [marks, drafts] = await Promise.all([profile.marks(user), profile.drafts(user)]);
     app.#recall(marks, drafts);
     await app.#listen();
@@ -461,7 +466,8 @@ export class App {
   /** Loads the page again, and keeps what is written although the browser's storage was deleted. */
   async startAgain(): Promise<void> {
     await this.run(async () => {
-      await this.profile.keep(this.session);
+      // The keys are gone with the storage, so an account signs in again, as a new device.
+      if (!this.session.isAccount) await this.profile.keep(this.session);
       const drafts = [...this.chats.value.values()].filter(({ draft }) => draft.value !== '');
       await Promise.all(drafts.map(({ key, draft }) => this.profile.keepDraft(this.user, key, draft.value)));
     });

@@ -7,7 +7,7 @@ import { isLookedAt } from './attention.js';
 import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
-import { authorOf, placeholderOf } from './entry.js';
+import { authorOf, previewOf } from './entry.js';
 import { NAMELESS } from './notices.js';
 import { hasReceived, notify } from './notify.js';
 import { announce } from './voice.js';
@@ -87,9 +87,7 @@ export class Arrivals {
     if (!own && !chat.isGroup && !chat.online.value && chat.lastSeen.value === null) app.watchAnew();
     if (own || !isNews || chat.muted.value) return undefined;
     const title = chat.isGroup ? `${chat.name.value}, ${displayName(author)}` : displayName(author);
-    const text = isChange
-      ? changeText(entry, author, app.user)
-      : (entry.text ?? placeholderOf(entry.kind));
+    const text = isChange ? changeText(entry, author, app.user) : previewOf(entry);
     return { chat, title, text };
   }
 

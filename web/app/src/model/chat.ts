@@ -1,7 +1,7 @@
 /** One chat: what the list shows of it, and its timeline. */
 
 import { signal, type Signal } from '@preact/signals';
-import type { ConversationEncryption, Entry, Flags, Last, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
+import type { ConversationEncryption, Entry, Flags, KeyChange, Last, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
 import { nameSignal } from './directory.js';
 import { isUndecrypted, lastOf } from './entry.js';
 import { Timeline } from './timeline.js';
@@ -43,6 +43,8 @@ export class Chat {
   readonly encryption = signal<ConversationEncryption | undefined>(undefined);
   /** Members whose clients do not encrypt, as of this user's last message. */
   readonly cannotRead = signal<readonly string[]>([]);
+  /** The places at which a member's keys have changed. */
+  readonly keyChanges = signal<readonly KeyChange[]>([]);
   conversation: string | undefined;
   /** Where in the list a chat belongs in which nothing is said yet. */
   openedAt = 0;
@@ -72,6 +74,24 @@ export class Chat {
 
   get unread(): number {
     return this.unreadTold.value ?? Math.max(0, this.lastSeq.value - this.read.value);
+  }
+
+  get isEncrypted(): boolean {
+    return typeof this.encryption.value?.encrypted_from === 'number';
+  }
+
+  /**
+   * Returns `true` for a text that has passed the server without encryption. Neither fact is enough alone: a new device knows
+   * only since when it has seen encryption, and the page's copy of a message that it has just sent lacks `encrypted`.
+   */
+  isPlain(entry: Entry): boolean {
+    if ('change' in entry || entry.text === undefined || entry.encrypted) return false;
+    return entry.seq < (this.encryption.value?.encrypted_from ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** The members who have never signed in, and whom messages reach by the key of their invitation. */
+  get awaited(): string[] {
+    return this.encryption.value?.first_keys?.map(({ user }) => user) ?? [];
   }
 
   /** Those of {@link cannotRead} who still have no keys. */
@@ -172,6 +192,12 @@ export class Chat {
   replace(entry: Entry): void {
     if (this.lacksPreview && this.last.value?.seq === entry.seq) this.last.value = { seq: entry.seq, ...lastOf(entry) };
     if (this.timeline.replace(entry)) this.touch();
+  }
+
+  /** Takes a message that was read again, if it has gained or lost its mark as doubtful. */
+  updateMark(entry: Entry): void {
+    if (this.last.value?.seq === entry.seq && !isUndecrypted(entry)) this.last.value = { seq: entry.seq, ...lastOf(entry) };
+    if (this.timeline.updateMark(entry)) this.touch();
   }
 
   /** As the server counts. It may not have heard yet what was read here. */

@@ -14,6 +14,8 @@ interface Found {
 
 const names = new Map<string, Signal<string>>();
 const unasked = new Set<string>();
+/** Users whom the directory was asked for, and does not have. */
+const missing = signal<ReadonlySet<string>>(new Set());
 let me: string | undefined;
 let isAsking = false;
 
@@ -44,6 +46,11 @@ export function displayName(user: string): string {
   return nameSignal(user).value;
 }
 
+/** Returns `true` if nothing says that this user exists: there is no directory, or it has answered without the user. */
+export function isUnlisted(user: string): boolean {
+  return me === undefined || missing.value.has(user);
+}
+
 /** Returns the users whose names match a text. */
 export async function search(text: string): Promise<string[]> {
   const found = await post<Found>('users/search', { user: me, text });
@@ -57,7 +64,9 @@ async function ask(): Promise<void> {
   try {
     while (unasked.size > 0) {
       const users = [...unasked].slice(0, PROFILES_MAX);
-      learn(await post<Found>('users/profiles', { user: me, users }));
+      const found = await post<Found>('users/profiles', { user: me, users });
+      learn(found);
+      missing.value = new Set([...missing.value, ...users.filter((user) => !found.users.some((one) => one.user === user))]);
       for (const user of users) unasked.delete(user);
     }
   } catch {

@@ -1,6 +1,6 @@
 /** What messages and changes of groups have in common. */
 
-import type { Entry, Last } from '@iris/sdk';
+import type { Entry, Last, Message } from '@iris/sdk';
 
 /** The kind that the list of conversations gives to a last message that the server has lost. Nobody is its author. */
 const LOST = 255;
@@ -11,8 +11,8 @@ const NO_KEY = 250;
 
 /** The words in place of a message without a text, by its kind. */
 const PLACEHOLDERS: Record<number, string> = {
-  [ENCRYPTED]: 'Waiting for this message',
-  [NO_KEY]: 'This device has no key for this message.',
+  [ENCRYPTED]: 'Waiting for this message. It appears when its sender is next online.',
+  [NO_KEY]: 'This device cannot open this message. If you need it, ask the sender to send it again.',
   251: 'This version of Iris cannot show this message.',
   252: 'Not shown: this message may be forged.',
 };
@@ -30,6 +30,17 @@ export function isUndecrypted(message: Entry | Last): boolean {
 /** Returns `true` for a message that a decrypted one can still replace. */
 export function lacksKey(entry: Entry): boolean {
   return 'kind' in entry && (entry.kind === ENCRYPTED || entry.kind === NO_KEY);
+}
+
+/** Returns `true` for a text that somebody else than its author may have written. */
+export function isDoubtful(message: Entry | Last): boolean {
+  return 'doubtful' in message && message.doubtful === true;
+}
+
+/** Returns a message in one line, for the list of chats and for notifications. A doubtful text is never shown without a mark. */
+export function previewOf(message: Message | Last): string {
+  if (typeof message.text !== 'string') return placeholderOf('kind' in message ? message.kind : undefined);
+  return isDoubtful(message) ? `Sender not verified: ${message.text.trimStart()}` : message.text.trimStart();
 }
 
 /** Returns the user who wrote a message or changed a group. */
@@ -50,6 +61,6 @@ export function isLost(last: Last): boolean {
 /** Returns what the list of conversations shows of an entry. */
 export function lastOf(entry: Entry): Last {
   if ('change' in entry) return { ...entry, from: entry.by, text: null };
-  const { from, sent_at, text, kind = 0 } = entry;
-  return text === undefined ? { from, sent_at, text: null, kind } : { from, sent_at, text };
+  const { from, sent_at, text, kind = 0, doubtful } = entry;
+  return text === undefined ? { from, sent_at, text: null, kind } : { from, sent_at, text, ...(doubtful && { doubtful }) };
 }

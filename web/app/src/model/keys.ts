@@ -8,8 +8,6 @@ import { claimsOf } from './signin.js';
 import { announce, say } from './voice.js';
 import { isAlarm, withWarning, warningText, type Warning } from './warnings.js';
 
-/** Age of a device from which a recovery key is offered. At the start it would only keep people from writing. */
-const RECOVERY_OFFER_MS = 86_400_000;
 /** Milliseconds that signing out waits for this device to leave the device list. */
 const REMOVAL_MS_MAX = 10_000;
 
@@ -51,14 +49,25 @@ export class Keys {
       changed();
       return trust === 'compared' && added.length > 0 ? this.#warn({ name: 'new_device', user }) : undefined;
     });
-    iris.on('identity_changed', ({ user }) => (changed(), this.#warn({ name: 'identity_changed', user })));
+    iris.on('identity_changed', changed);
+    iris.onNotice('keys_changed', (notice) => {
+      const chat = 'with' in notice ? app.chatWith(notice.with) : app.chatIn(notice.group);
+      chat.keyChanges.value = notice.changes;
+    });
     iris.on('alarm', ({ reason: _, ...alarm }) => (changed(), this.#warn(alarm)));
     iris.onNotice('cannot_read', (notice) => {
       const chat = 'with' in notice ? app.chatWith(notice.with) : app.chatIn(notice.group);
       chat.cannotRead.value = notice.users;
       changed();
     });
-    iris.on('encrypted', changed);
+    iris.on('encrypted', ({ seq, ...of }) => {
+      // The first encrypted message may be shown before the state has been read again.
+      const { encryption } = 'with' in of ? app.chatWith(of.with) : app.chatIn(of.group);
+      if (encryption.value) encryption.value = { ...encryption.value, encrypted_from: seq };
+      changed();
+    });
+    iris.on('contact_changed', ({ user, removed }) => (removed.length > 0 ? void this.#updateMarks(user) : undefined));
+    iris.on('devices_changed', ({ removed }) => (removed.length > 0 ? void this.#updateMarks(app.user) : undefined));
     iris.on('members_confirmed', changed);
     iris.on('member', changed);
     iris.on('send_waits', (wait) => {
@@ -87,13 +96,6 @@ export class Keys {
     if (before === undefined) void this.#readWaits();
     if (encryption.status === 'waiting_for_approval') this.#useLinkKey();
     return encryption.status === 'ready' && (before === 'waiting_for_approval' || before === 'removed');
-  }
-
-  /** A recovery key is worth the trouble now: there is a second device, or this one has been used for a day. */
-  get wantsRecoveryKey(): boolean {
-    const own = this.devices.value?.find(({ current }) => current)?.session;
-    const isOld = own ? Date.now() - own.registered_at > RECOVERY_OFFER_MS : false;
-    return this.isReady.value && !this.hasRecoveryKey.value && (this.hasOthers.value || isOld);
   }
 
   /** No other device is known that could approve a new one. */
@@ -133,6 +135,21 @@ export class Keys {
     chat.encryption.value = await this.#app.iris.encryption.conversation(chat.with).catch(() => chat.encryption.value);
   }
 
+  /**
+   * Returns `true` if the user may choose plain text in a chat. Only a server that accepts plain text names users whose clients do
+   * not encrypt, so the page never offers what the server would refuse.
+   */
+  offersPlainText(chat: Chat): boolean {
+    const state = chat.encryption.value;
+    return state?.encrypted_from === null && (state.allows_plain || this.isServerOld || chat.shutOut.length > 0);
+  }
+
+  /** Accepts a contact's new identity, which sends the waiting messages and takes the marks off theirs. */
+  async accept(user: string): Promise<void> {
+    await this.change(() => this.#app.iris.encryption.accept(user));
+    await this.#updateMarks(user);
+  }
+
   /** Does something that changes the keys of a contact or a conversation, and says so if it fails. */
   async change(work: () => Promise<unknown>, done = ''): Promise<void> {
     await this.#app.run(work, done);
@@ -143,6 +160,10 @@ export class Keys {
   async #sessions(): Promise<DeviceKeys[]> {
     const sessions = await this.#app.iris.devices.list();
     return sessions.map((session) => ({ device: session.device, state: 'without_keys', current: session.current, session }));
+  }
+
+  async #updateMarks(user: string): Promise<void> {
+    for (const chat of this.#app.chats.value.values()) await this.#app.pages.updateMarks(chat, user);
   }
 
   async #readWaits(): Promise<void> {

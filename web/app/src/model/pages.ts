@@ -3,7 +3,7 @@
 import type { Iris, Page } from '@iris/sdk';
 import type { Chat } from './chat.js';
 import { readPast } from './damage.js';
-import { isUndecrypted } from './entry.js';
+import { authorOf, isUndecrypted } from './entry.js';
 
 /** Entries that one look at the server brings. */
 export const PAGE_ENTRIES = 100;
@@ -123,6 +123,21 @@ export class Pages {
       page?.entries.forEach((entry) => chat.replace(entry));
       if (missing().length >= count) return;
       before = page?.entries[0]?.seq ?? 0;
+    }
+  }
+
+  /**
+   * Reads a user's loaded messages again, the newest first, because the loss of a device marks them afterwards. Is silent about
+   * failures, because nobody has asked.
+   */
+  async updateMarks(chat: Chat, user: string): Promise<void> {
+    const seqs = chat.timeline.entries.filter((entry) => authorOf(entry) === user).map(({ seq }) => seq);
+    if (chat.last.value?.from === user) seqs.push(chat.last.value.seq);
+    for (let newest = seqs.at(-1); newest !== undefined; ) {
+      const page = await this.#iris.page(chat.with, { before: newest + 1, limit: PAGE_ENTRIES }).catch(() => undefined);
+      for (const entry of page?.entries ?? []) chat.updateMark(entry);
+      const first = Math.min(newest, page?.entries[0]?.seq ?? 0);
+      newest = seqs.findLast((seq) => seq < first);
     }
   }
 

@@ -1,9 +1,20 @@
 /** Passkeys: the browser's WebAuthn, in the form that the HTTP API takes. */
 
 import { ApiError, post } from './api.js';
+import { decode, encode } from './base64url.js';
+import type { Proof } from './proofs.js';
 
 /** ES256, EdDSA and RS256, by their numbers in COSE. */
 const ALGORITHMS = [-7, -8, -257];
+/** The input of the PRF extension. Its output is the passkey's wrapping key, and never leaves the page. */
+const PRF = { prf: { eval: { first: new TextEncoder().encode('iris recovery wrap') } } };
+
+export interface CreatedPasskey {
+  id: string;
+  /** The fields for the server. */
+  passkey: object;
+  hasPrf: boolean;
+}
 
 /** Returns `true` if passkeys can work here. They need a server with a name, not only an address. */
 export function hasPasskeys(): boolean {
@@ -11,7 +22,7 @@ export function hasPasskeys(): boolean {
 }
 
 /** Makes a passkey. A device that has one of the ids in `existing` refuses, because it would replace that one. */
-export async function createPasskey(user: string, name: string, existing: readonly string[] = []): Promise<object> {
+export async function createPasskey(user: string, name: string, existing: readonly string[] = []): Promise<CreatedPasskey> {
   const publicKey: PublicKeyCredentialCreationOptions = {
     challenge: await challenge(),
     rp: { name: 'Iris' },
@@ -20,35 +31,49 @@ export async function createPasskey(user: string, name: string, existing: readon
     pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: 'public-key', alg })),
     excludeCredentials: existing.map(descriptor),
     authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' },
+    extensions: { prf: {} },
   };
-  const { id, response } = await ceremony<AuthenticatorAttestationResponse>(navigator.credentials.create({ publicKey }));
-  return {
+  const { id, response, prf } = await ceremony<AuthenticatorAttestationResponse>(navigator.credentials.create({ publicKey }));
+  const passkey = {
     id,
     algorithm: response.getPublicKeyAlgorithm(),
     public_key: encode(response.getPublicKey()),
     client_data: encode(response.clientDataJSON),
     authenticator_data: encode(response.getAuthenticatorData()),
   };
+  return { id, passkey, hasPrf: prf?.enabled === true };
+}
+
+/**
+ * Gets the wrapping key of a new passkey in the way in which a sign-in gets it, because some devices give another or none
+ * while they make the passkey. Returns nothing if the person declines.
+ */
+export async function proveNewPasskey({ id, hasPrf }: CreatedPasskey): Promise<Proof | undefined> {
+  if (!hasPrf) return { credential: id, wrappingKey: undefined };
+  return signWithPasskey([id]).then(({ proof }) => proof, () => undefined);
 }
 
 /** Lets the person choose one of the passkeys with these ids, or any if there are none. Returns its user and its signature. */
-export async function signWithPasskey(ids: readonly string[] = []): Promise<{ user: string; passkey: object }> {
-  const publicKey: PublicKeyCredentialRequestOptions = { challenge: await challenge(), allowCredentials: ids.map(descriptor), userVerification: 'required' };
-  const { id, response } = await ceremony<AuthenticatorAssertionResponse>(navigator.credentials.get({ publicKey }));
+export async function signWithPasskey(ids: readonly string[] = []): Promise<{ user: string; passkey: object; proof: Proof }> {
+  const publicKey: PublicKeyCredentialRequestOptions = { challenge: await challenge(), allowCredentials: ids.map(descriptor), userVerification: 'required', extensions: PRF };
+  const { id, response, prf } = await ceremony<AuthenticatorAssertionResponse>(navigator.credentials.get({ publicKey }));
   const passkey = {
     id,
     client_data: encode(response.clientDataJSON),
     authenticator_data: encode(response.authenticatorData),
     signature: encode(response.signature),
   };
-  return { user: new TextDecoder().decode(response.userHandle ?? undefined), passkey };
+  // Some password managers return an array or a view instead of a buffer.
+  const output = new Uint8Array((prf?.results?.first as ArrayBuffer | undefined) ?? new ArrayBuffer(0));
+  const proof = { credential: id, wrappingKey: output.length === 32 ? encode(output) : undefined };
+  return { user: new TextDecoder().decode(response.userHandle ?? undefined), passkey, proof };
 }
 
-async function ceremony<T>(asked: Promise<Credential | null>): Promise<{ id: string; response: T }> {
+async function ceremony<T>(asked: Promise<Credential | null>): Promise<{ id: string; response: T; prf: AuthenticationExtensionsPRFOutputs | undefined }> {
   // Browsers do not tell a refusal from a missing passkey.
   const credential = (await asked.catch(() => null)) as PublicKeyCredential | null;
   if (!credential) throw new ApiError('no_passkey', 'The browser gave no passkey. Try again, or use a password.');
-  return { id: credential.id, response: credential.response as T };
+  return { id: credential.id, response: credential.response as T, prf: credential.getClientExtensionResults().prf };
 }
 
 async function challenge(): Promise<Uint8Array<ArrayBuffer>> {
@@ -57,13 +82,4 @@ async function challenge(): Promise<Uint8Array<ArrayBuffer>> {
 
 function descriptor(id: string): PublicKeyCredentialDescriptor {
   return { type: 'public-key', id: decode(id) };
-}
-
-function decode(text: string): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
-}
-
-function encode(bytes: ArrayBuffer | null): string {
-  const text = btoa(String.fromCharCode(...new Uint8Array(bytes ?? new ArrayBuffer(0))));
-  return text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }

@@ -4,12 +4,14 @@
  */
 
 import { Iris } from '@iris/sdk';
+import { KeptLinks } from './kept-links.js';
 import { convertLayout1 } from './layout1.js';
 import { withdraw } from './notify.js';
 import type { Warning } from './warnings.js';
 
 const NAME = 'iris-app';
 const LAYOUT = 3;
+const INVITATION_KEY = 'invitation key';
 const STORES = ['chats', 'drafts', 'preferences', 'warnings'] as const;
 
 /** A user's sign-in on this browser profile. */
@@ -28,8 +30,12 @@ export interface Preferences {
   hideNames?: boolean;
   /** The person has said yes or no to notifications, and is not asked again. */
   wasAsked?: boolean;
-  /** The person has declined the offer of a recovery key. */
-  wasOfferedRecoveryKey?: boolean;
+  /** Time at which the person has put off the notice that nothing brings the messages back. */
+  recoveryPostponedAt?: number;
+  /** The recovery key was never shown. A server that knows nothing of it was restored from a backup. */
+  hasUnwrittenKey?: boolean;
+  /** The ids of passkeys that have given this browser no wrapping key. */
+  plainPasskeys?: string[];
   /** False for somebody who came from release 0.1, until they turn encryption on. Without it the SDK decides. */
   encrypts?: boolean;
   /** The person has declined the offer to turn encryption on. */
@@ -116,6 +122,7 @@ export class Profile {
   /** Deletes everything of a user in this browser: messages, drafts, what waits to be sent, notifications. */
   async signOut({ user, device }: Session): Promise<void> {
     void withdraw(user);
+    new KeptLinks(user).clear();
     await this.#write('sessions', (store) => store.delete(user));
     // Other tabs let go of the user's messages; then they can be deleted.
     this.#tell({ kind: 'signedOut', user });
@@ -180,6 +187,19 @@ export class Profile {
   async chooseEncryption(user: string, preferences: Preferences): Promise<void> {
     await this.#write('preferences', (store) => store.put(preferences, user));
     this.#tell({ kind: 'encryption', user });
+  }
+
+  /** Returns the key of the user's invitation link, which is kept here until the client has stored it. */
+  async invitationKey(user: string): Promise<string | undefined> {
+    return answer((await this.#read('preferences')).get([user, INVITATION_KEY]));
+  }
+
+  async keepInvitationKey(user: string, key: string): Promise<void> {
+    await this.#write('preferences', (store) => store.put(key, [user, INVITATION_KEY]));
+  }
+
+  async dropInvitationKey(user: string): Promise<void> {
+    await this.#write('preferences', (store) => store.delete([user, INVITATION_KEY]));
   }
 
   async warnings(user: string): Promise<Warning[]> {

@@ -2,6 +2,7 @@
 
 import { signal } from '@preact/signals';
 import { ApiError, post } from './api.js';
+import { passOn, type Proof } from './proofs.js';
 
 export type Role = 'owner' | 'administrator' | 'standard';
 
@@ -9,14 +10,37 @@ export type Role = 'owner' | 'administrator' | 'standard';
 export interface OwnAccount {
   role: Role;
   password: boolean;
+  password_is_derived: boolean;
   passkeys: string[];
+  /** Null while the server is being upgraded. */
+  recovery: RecoveryState | null;
   fresh_for_s: number;
 }
 
-export interface Question {
+export interface RecoveryState {
+  version: number;
+  /** The ids of the credentials that have a wrap. */
+  wrapped: string[];
+  /** The person has seen the recovery key. Null if no page has told. */
+  written: boolean | null;
+  refuses_password: boolean;
+  /** False if the organisation wants no new wraps under passwords. */
+  allows_password: boolean;
+}
+
+/** The details of a question. */
+export interface Wish {
+  /** The ids of the credentials that will do. By default all do. */
+  credentials?: readonly string[];
+  reason?: string;
+  /** The label of a button that goes on without a proof. */
+  skip?: string | undefined;
+}
+
+export interface Question extends Wish {
   user: string;
   account: OwnAccount;
-  answer: (isProved: boolean) => void;
+  answer: (answer: Proof | 'skipped' | 'closed') => void;
 }
 
 const REQUIRED = 'reauthentication_required';
@@ -48,10 +72,23 @@ export function makeFresh(user: string): Promise<void> {
   return asking;
 }
 
+/** Asks for a proof even if the session is fresh. Returns nothing if the person skips it, and fails if the dialog is closed. */
+export async function askForProof(user: string, wish: Wish, known?: OwnAccount): Promise<Proof | undefined> {
+  const account = known ?? (await readAccount(user));
+  question.value?.answer('closed');
+  const given = await new Promise<Proof | 'skipped' | 'closed'>((resolve) => {
+    const answer: Question['answer'] = (value) => {
+      if (question.value?.answer === answer) question.value = undefined;
+      resolve(value);
+    };
+    question.value = { ...wish, user, account, answer };
+  });
+  if (given === 'closed') throw new ApiError(REQUIRED, 'This needs your password or passkey.');
+  return given === 'skipped' ? undefined : given;
+}
+
 async function ask(user: string): Promise<void> {
   const account = await readAccount(user);
-  if (account.fresh_for_s > 0) return;
-  const isProved = await new Promise<boolean>((answer) => (question.value = { user, account, answer }));
-  question.value = undefined;
-  if (!isProved) throw new ApiError(REQUIRED, 'This needs your password or passkey.');
+  const proof = account.fresh_for_s > 0 ? undefined : await askForProof(user, {}, account);
+  if (proof) passOn(proof);
 }

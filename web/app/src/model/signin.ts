@@ -1,10 +1,10 @@
 /** Who is signed in in this tab: from the link's fragment, else as before. */
 
+import { hasAccountLink } from './link.js';
 import { isName } from './names.js';
 import type { Profile, Session } from './profile.js';
 
 const TAB_USER = 'iris.user';
-const ACCOUNT_LINK = '#link=';
 
 /** The recovery key in a link of `iris dev`. */
 export interface LinkKey {
@@ -48,16 +48,7 @@ export function forgetUser(): void {
 
 export function hasLink(): boolean {
   const parameters = new URLSearchParams(location.hash.slice(1));
-  return location.hash.startsWith(ACCOUNT_LINK) || (parameters.has('user') && parameters.has('token'));
-}
-
-/** Reads the `#link=…` of an invitation or recovery, and drops it from the address. */
-export function takeAccountLink(): string | undefined {
-  if (!location.hash.startsWith(ACCOUNT_LINK)) return undefined;
-  // A user name may contain a plus sign, which is no space here.
-  const link = new URLSearchParams(location.hash.slice(1).replaceAll('+', '%2B')).get('link') ?? '';
-  history.replaceState(null, '', location.pathname + location.search);
-  return link;
+  return hasAccountLink() || (parameters.has('user') && parameters.has('token'));
 }
 
 function fragment(): { user: string; token: string; key: string | null } | undefined {

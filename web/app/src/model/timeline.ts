@@ -1,7 +1,7 @@
 /** The loaded part of a conversation: nothing that can be read is missing in it, and both ends know what lies beyond. */
 
 import type { Entry, Page } from '@iris/sdk';
-import { isUndecrypted, lacksKey } from './entry.js';
+import { isDoubtful, isUndecrypted, lacksKey, textOf } from './entry.js';
 
 /** Entries that may wait for the ones before them. */
 const AHEAD_MAX = 512;
@@ -107,6 +107,15 @@ export class Timeline {
     if (former?.seq !== entry.seq || !lacksKey(former)) return false;
     if (this.#ahead.has(entry.seq)) this.#ahead.set(entry.seq, entry);
     else this.entries = this.entries.with(at, entry);
+    return true;
+  }
+
+  /** Puts a text in the place of its loaded copy if only one of them is doubtful. Returns `false` otherwise. */
+  updateMark(entry: Entry): boolean {
+    const at = this.indexOf(entry.seq);
+    const former = this.entries[at];
+    if (former?.seq !== entry.seq || textOf(entry) === '' || isDoubtful(former) === isDoubtful(entry)) return false;
+    this.entries = this.entries.with(at, entry);
     return true;
   }
 

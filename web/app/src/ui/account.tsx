@@ -1,24 +1,18 @@
 /** The pages on which people sign in: with a link for the first time, and later with a passkey or a password. */
 
 import { useEffect, useState } from 'preact/hooks';
-import { signInWith } from '../model/account.js';
-import { ApiError, post } from '../model/api.js';
-import { createPasskey, hasPasskeys, signWithPasskey } from '../model/passkeys.js';
+import { ApiError, post, sentenceOf } from '../model/api.js';
+import { joinWithPasskey, joinWithPassword, signInWithPasskey, signInWithPassword } from '../model/credentials.js';
+import { dropAccountLink, isKeyDamaged, readLink, type LinkOwner } from '../model/link.js';
+import { hasPasskeys } from '../model/passkeys.js';
 import type { Profile, Session } from '../model/profile.js';
-import { postFresh } from '../model/reauthentication.js';
-import { Form, useAttempts } from './forms.js';
+import { Form, Problem, useAttempts } from './forms.js';
 import { Logo } from './icons.js';
 
 interface Props {
   profile: Profile;
   /** The form stays busy until this has ended. */
   signedIn: (session: Session) => void | Promise<void>;
-}
-
-interface LinkOwner {
-  user: string;
-  name: string;
-  recovery: boolean;
 }
 
 /** Returns the name of the organisation. It is `null` if there is none, and until the server has answered. */
@@ -32,15 +26,12 @@ export function useOrganisation(): string | null {
 /** `user` is filled in if it is known who was here. */
 export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: string }) {
   const attempts = useAttempts();
-  const withPasskey = async () => {
-    const { user: owner, passkey } = await signWithPasskey();
-    return signInWith(profile, owner, 'passkey', { passkey }).then(signedIn);
-  };
+  const withPasskey = () => signInWithPasskey(profile).then(signedIn);
   return (
     <Form
       class="screen-form"
       attempts={attempts}
-      submit={(value) => signInWith(profile, value('user').trim(), 'password', { password: value('password') }).then(signedIn)}
+      submit={(value) => signInWithPassword(profile, value('user').trim(), value('password')).then(signedIn)}
     >
       {hasPasskeys() && (
         <button type="button" class="button" onClick={() => attempts.attempt(withPasskey)}>
@@ -63,15 +54,41 @@ export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: st
 }
 
 /** The page of an invitation or recovery link. The link is used up only when a passkey or password is saved. */
-export function Welcome({ link, ...props }: Props & { link: string }) {
+export function Welcome({ link, profile, signedIn }: Props & { link: string }) {
   const [owner, setOwner] = useState<LinkOwner | ApiError>();
-  const read = () => void post<LinkOwner>('link', { link }).then(setOwner, setOwner);
+  const [isCut, setCut] = useState(isKeyDamaged);
+  const failed = (error: unknown) => {
+    const problem = error instanceof ApiError ? error : new ApiError('database_failed', sentenceOf(error));
+    if (problem.code === 'invalid_link') dropAccountLink();
+    setOwner(problem);
+  };
+  const read = () => void readLink(profile, link).then(setOwner, failed);
   useEffect(read, [link]);
+  const used: Props['signedIn'] = (...results) => {
+    dropAccountLink();
+    return signedIn(...results);
+  };
   return (
     <main class="screen" aria-label="Welcome" aria-busy={!owner}>
       <Logo size={64} />
-      {owner instanceof ApiError ? <Unopened error={owner} again={read} /> : owner && <Choice link={link} owner={owner} {...props} />}
+      {owner instanceof ApiError ? (
+        <Unopened error={owner} again={read} />
+      ) : (
+        owner && (isCut ? <Incomplete goOn={() => setCut(false)} /> : <Choice link={link} owner={owner} profile={profile} signedIn={used} />)
+      )}
     </main>
+  );
+}
+
+function Incomplete({ goOn }: { goOn: () => void }) {
+  return (
+    <>
+      <h1>The end of this link is missing</h1>
+      <p>Copy the whole link from your invitation, and open it again. Without its end, messages that were written to you so far show only once their authors are online.</p>
+      <button type="button" class="button button-quiet" onClick={goOn}>
+        Go on without it
+      </button>
+    </>
   );
 }
 
@@ -88,11 +105,33 @@ function Unopened({ error, again }: { error: ApiError; again: () => void }) {
   );
 }
 
+/** Says what a recovery link does to the history, before it ends the credentials that could still open it. */
+function EarlierMessages({ owner, profile, signedIn }: Props & { owner: LinkOwner }) {
+  const { attempt, problem } = useAttempts();
+  const ways = owner.ways_back ?? [];
+  return (
+    <>
+      <p>
+        <strong>This link does not bring back your earlier messages.</strong> If you still have a device on which you have read them, open the link
+        there, or sign in there next. {ways.includes('written_key') && 'Your recovery key brings them back too. '}
+        Otherwise they are gone for good.
+      </p>
+      {ways.includes('passkey') && hasPasskeys() && (
+        <>
+          <button type="button" class="button button-quiet" onClick={() => attempt(() => signInWithPasskey(profile).then(signedIn))}>
+            I still have my passkey: keep my messages
+          </button>
+          <Problem text={problem} />
+        </>
+      )}
+    </>
+  );
+}
+
 function Choice({ link, owner, profile, signedIn }: Props & { link: string; owner: LinkOwner }) {
   const { user, name, recovery } = owner;
   const attempts = useAttempts();
   const organisation = useOrganisation();
-  const use = (proof: object) => signInWith(profile, user, 'link', { link, ...proof }).then(signedIn);
   return (
     <>
       <h1>{recovery ? `Welcome back, ${name}` : `Welcome, ${name}`}</h1>
@@ -101,13 +140,14 @@ function Choice({ link, owner, profile, signedIn }: Props & { link: string; owne
           ? 'Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.'
           : `Choose how you sign in${organisation === null ? '' : ` to ${organisation}`}. You then stay signed in on this device.`}
       </p>
-      <Form class="screen-form" attempts={attempts} submit={(value) => use({ password: value('password') })}>
+      {recovery && <EarlierMessages owner={owner} profile={profile} signedIn={signedIn} />}
+      <Form class="screen-form" attempts={attempts} submit={(value) => joinWithPassword(profile, user, link, value('password')).then(signedIn)}>
         {hasPasskeys() && (
           <>
-            <button type="button" class="button" onClick={() => attempts.attempt(async () => use({ passkey: await createPasskey(user, name) }))}>
+            <button type="button" class="button" onClick={() => attempts.attempt(() => joinWithPasskey(profile, user, name, link).then(signedIn))}>
               Use a passkey
             </button>
-            <p class="hint">Your fingerprint, face or screen lock, with nothing to remember. Or choose a password:</p>
+            <p class="hint">Your fingerprint, face or screen lock, with nothing to remember. Your device may ask twice. Or choose a password:</p>
           </>
         )}
         <label>
@@ -122,27 +162,6 @@ function Choice({ link, owner, profile, signedIn }: Props & { link: string; owne
           Use this password
         </button>
       </Form>
-    </>
-  );
-}
-
-/** Shows a code with which `iris sign-in` signs a terminal in. */
-export function AddDevice({ user }: { user: string }) {
-  const [result, setResult] = useState<{ code: string } | ApiError>();
-  return (
-    <>
-      <button type="button" class="row-button" onClick={() => void postFresh<{ code: string }>(user, 'device-code').then(setResult, setResult)}>
-        Add a device
-      </button>
-      <p class="hint" role="status">
-        {result instanceof ApiError
-          ? result.message
-          : result && (
-              <>
-                Type <code>{result.code}</code> into <code>iris sign-in</code> within 10 minutes. Give it to nobody: it signs in as you. Then approve the terminal here with the code that it shows.
-              </>
-            )}
-      </p>
     </>
   );
 }

@@ -1,25 +1,25 @@
 /** Approval of a new device: its own screen, and the question on the user's other devices. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { EncryptionStatus } from '@iris/sdk';
+import type { Device, EncryptionStatus } from '@iris/sdk';
 import type { App } from '../model/app.js';
-import { displayName } from '../model/directory.js';
 import { deviceName } from '../model/keys.js';
 import { say } from '../model/voice.js';
 import { ConsoleLink } from './administration.js';
 import { Form, FormDialog, Problem, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
-import { CodeField, ResetIdentity } from './recovery.js';
+import { FormerAddress } from './moved.js';
+import { CodeField, OtherWaysIn, ResetIdentity } from './recovery.js';
 import { SignOut } from './signout.js';
 import { Voice } from './voice.js';
 
 type Outside = Extract<EncryptionStatus, { status: 'waiting_for_approval' | 'removed' }>;
 
+export const APPROVED = 'The new device can read your messages now';
+
 /** Takes the place of the chats on a device that cannot decrypt. */
 export function NotApproved({ app, status }: { app: App; status: Outside }) {
-  const attempts = useAttempts();
   const close = () => (app.dialog.value = 'none');
-  const hasRecoveryKey = status.status === 'removed' || status.has_recovery_key;
   return (
     <main class="screen approval" aria-label="Approval of this browser">
       <span class="screen-icon">
@@ -27,17 +27,8 @@ export function NotApproved({ app, status }: { app: App; status: Outside }) {
       </span>
       {status.status === 'removed' ? <Removed app={app} isReset={status.identity_reset} /> : <Code app={app} status={status} />}
       {app.state.value.status === 'connecting' && <p role="status">No connection to the server. Trying again.</p>}
-      {hasRecoveryKey && (
-        <Form class="screen-form" attempts={attempts} submit={(value) => app.iris.encryption.recover(value('key'))}>
-          <CodeField label="Your recovery key" name="key" />
-          <button type="submit" class="button">
-            Use the recovery key
-          </button>
-        </Form>
-      )}
-      <button type="button" class="link" onClick={() => (app.dialog.value = 'resetIdentity')}>
-        Start over with new keys
-      </button>
+      <OtherWaysIn app={app} />
+      <OtherWays app={app} hasRecoveryKey={status.status === 'removed' || status.has_recovery_key} />
       <button type="button" class="link" onClick={() => void app.signOut()}>
         Sign out of this browser
       </button>
@@ -48,28 +39,49 @@ export function NotApproved({ app, status }: { app: App; status: Outside }) {
 }
 
 function Code({ app, status }: { app: App; status: Extract<Outside, { code: string }> }) {
-  const { approvers, code, has_recovery_key } = status;
-  const [labels, setLabels] = useState(new Map<string, string | null>());
-  // Until then, and after a failure, the devices go by their names.
-  useEffect(() => void app.iris.devices.list().then((all) => setLabels(new Map(all.map(({ device, label }) => [device, label]))), () => undefined), []);
+  const { approvers, code } = status;
+  const [connected, setConnected] = useState<Device[]>([]);
+  // Only connected devices are named, because any other may have been signed out.
+  useEffect(() => void app.iris.devices.list().then((all) => setConnected(all.filter(({ online }) => online)), () => undefined), [approvers.join()]);
+  const names = connected.filter(({ device }) => approvers.includes(device)).map(({ device, label }) => label ?? device);
   if (approvers.length === 0) {
     return (
       <>
-        <h1>This browser does not have your keys</h1>
-        <p>
-          Your messages are encrypted, and no other device of {displayName(app.user)} can approve this one.{' '}
-          {has_recovery_key ? 'Use your recovery key.' : 'There is no recovery key either, so you have to start over.'}
-        </p>
+        <h1>Your messages are locked</h1>
+        <p>Only your own devices can read them, and you have none left that could let this browser in.</p>
+        <FormerAddress>To get your messages</FormerAddress>
       </>
     );
   }
   return (
     <>
       <h1>Approve this browser</h1>
-      <p>Your messages are encrypted. To read them here, open Iris on another of your devices, and type this code there:</p>
+      <p>Only devices that you have approved can read your messages. Type this code into Iris on a device that has them:</p>
       <p class="digits approval-code">{code}</p>
-      <p class="hint">Your other devices: {approvers.map((device) => labels.get(device) ?? device).join(', ')}</p>
+      <p class="hint">{names.length > 0 ? `Iris is open on: ${names.join(', ')}` : 'If that device was signed out, sign in there first.'}</p>
+      <FormerAddress>To type the code</FormerAddress>
     </>
+  );
+}
+
+function OtherWays({ app, hasRecoveryKey }: { app: App; hasRecoveryKey: boolean }) {
+  const attempts = useAttempts();
+  return (
+    <section class="other-ways" aria-label="Without another device">
+      <h2>Lost your other devices?</h2>
+      {hasRecoveryKey && (
+        <Form class="screen-form" attempts={attempts} submit={(value) => app.recovery.useWrittenKey(value('key'))}>
+          <CodeField label="Your recovery key, if you have written it down" name="key" />
+          <button type="submit" class="button button-quiet">
+            Use the recovery key
+          </button>
+        </Form>
+      )}
+      <p class="hint">{hasRecoveryKey ? 'Otherwise you' : 'You'} can go on without your earlier messages. Your chats and groups stay.</p>
+      <button type="button" class="link" onClick={() => (app.dialog.value = 'resetIdentity')}>
+        Start over with new keys
+      </button>
+    </section>
   );
 }
 
@@ -80,8 +92,8 @@ function Removed({ app, isReset }: { app: App; isReset: boolean }) {
       <h1>This browser is not approved any more</h1>
       <p>
         {isReset
-          ? 'Somebody has started over with new keys for your account. If that was not you, somebody else can sign in as you: tell whoever runs this server, and start over yourself.'
-          : 'It was removed from your devices.'}
+          ? 'Somebody has chosen “Start over” on another device that is signed in as you. If that was not you, tell whoever runs this server, change your password, and start over here.'
+          : 'It was removed from your devices, so it cannot read new messages. Another of your devices can approve it again.'}
       </p>
       <button type="button" class="button" onClick={() => attempt(() => app.iris.encryption.requestApproval())}>
         {isReset ? 'That was me: ask for approval' : 'Ask for approval'}
@@ -95,13 +107,13 @@ function Removed({ app, isReset }: { app: App; isReset: boolean }) {
 export function ApprovalNotice({ app }: { app: App }) {
   const { asking, postponed } = app.keys;
   const device = asking.value.find((one) => !postponed.value.includes(one.device));
-  if (!device || !app.keys.isReady.value || app.panel.value === 'devices') return null;
-  const refuse = () => app.run(() => app.iris.encryption.refuse(device.device), 'Refused').then(() => app.keys.readDevices());
+  if (!device || !app.keys.isReady.value || app.panel.value === 'devices' || app.dialog.value === 'addDevice') return null;
+  const refuse = () => app.run(() => app.iris.encryption.refuse(device.device), 'The device is signed out. If it was not yours, change your password.').then(() => app.keys.readDevices());
   return (
     <div class="notice notice-approval" role="alert">
       <div>
         <strong>“{deviceName(device)}” has signed in as you</strong>
-        <p>It cannot read your messages until you approve it. If that was not you, refuse it.</p>
+        <p>If that was you, type the code that it shows, and it gets your messages. If not, refuse it.</p>
       </div>
       <button type="button" class="button" onClick={() => (app.dialog.value = 'approve')}>
         Type its code
@@ -123,14 +135,14 @@ export function Approve({ app, close }: { app: App; close: () => void }) {
     await app.iris.encryption.approve(code);
     await app.keys.readDevices();
     close();
-    say('Approved');
+    say(APPROVED);
   };
   return (
     <FormDialog title="Approve a device" close={close}>
       <Form attempts={attempts} submit={(value) => approve(value('code'))}>
         <p class="form-note">
-          The device will be able to read all your messages, also the old ones. Type only a code that you see on a device of your own, never one that
-          somebody has sent or told you.
+          Your new device shows a code. Type it here, and that device can read all your messages, also the old ones. Never type a code that somebody
+          has sent or told you.
         </p>
         <CodeField label="Code on the new device" name="code" autofocus />
         <div class="dialog-buttons">

@@ -1,12 +1,11 @@
 /** The user's devices, and their keys. */
 
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useId, useState } from 'preact/hooks';
 import type { DeviceKeys } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { fullTime, shortTime } from '../model/format.js';
 import { deviceName } from '../model/keys.js';
 import { warningText } from '../model/warnings.js';
-import { AddDevice } from './account.js';
 import { Icon } from './icons.js';
 import { IconButton, SidePanel } from './parts.js';
 import { RecoverySettings } from './recovery.js';
@@ -19,7 +18,7 @@ interface LineProps {
 const STATES: Record<DeviceKeys['state'], string> = {
   approved: '',
   asks_for_approval: 'Waits for your approval. ',
-  without_keys: 'Cannot read encrypted messages. ',
+  without_keys: 'Cannot read your messages. ',
 };
 
 export function Devices({ app, close }: { app: App; close: () => void }) {
@@ -28,7 +27,7 @@ export function Devices({ app, close }: { app: App; close: () => void }) {
   useEffect(() => void app.keys.readDevices(), []);
   return (
     <SidePanel title="Devices" close={close}>
-      <p class="hint">Everything that is signed in as {app.user}. Revoke what you no longer use; that is for ever.</p>
+      <p class="hint">You use Iris on these devices. Remove any that you have lost, no longer use or do not know.</p>
       {warning && (
         <p class="hint is-wrong">
           {fullTime(warning.at)}: {warningText(warning, app.user)}
@@ -40,7 +39,11 @@ export function Devices({ app, close }: { app: App; close: () => void }) {
           <DeviceLine key={device.device} app={app} device={device} />
         ))}
       </ul>
-      {app.session.isAccount && <AddDevice user={app.user} />}
+      {app.session.isAccount && (
+        <button type="button" class="row-button" onClick={() => (app.dialog.value = 'addDevice')}>
+          <Icon name="devices" /> Add a device
+        </button>
+      )}
       {app.keys.isReady.value && <RecoverySettings app={app} />}
     </SidePanel>
   );
@@ -49,12 +52,6 @@ export function Devices({ app, close }: { app: App; close: () => void }) {
 function DeviceLine({ app, device }: LineProps) {
   const [isSure, setSure] = useState(false);
   const { session, current, state } = device;
-  const revoke = async (lost: boolean) => {
-    if (current) return app.signOut();
-    const { encryption } = app.iris;
-    await app.run(() => (state === 'asks_for_approval' ? encryption.refuse(device.device) : app.keys.revoke(device.device, lost)), 'Revoked');
-    await app.keys.readDevices();
-  };
   return (
     <li class="device">
       <Icon name="devices" />
@@ -63,7 +60,7 @@ function DeviceLine({ app, device }: LineProps) {
         <small title={session ? `First seen ${fullTime(session.registered_at)}` : undefined}>
           {current && <em>This browser. </em>}
           {app.keys.isOn && STATES[state]}
-          {!session ? 'Signed out, but still has keys' : session.online ? <span class="is-online">Connected</span> : `Last here ${shortTime(session.last_login)}`}
+          {!session ? 'It will leave this list by itself.' : session.online ? <span class="is-online">Connected</span> : `Last here ${shortTime(session.last_login)}`}
         </small>
       </div>
       {state === 'asks_for_approval' && !current && (
@@ -72,19 +69,49 @@ function DeviceLine({ app, device }: LineProps) {
         </button>
       )}
       <IconButton icon="trash" label={`Revoke ${deviceName(device)}`} pressed={isSure} onClick={() => setSure(!isSure)} />
-      {isSure && (
-        <div class="device-choice">
-          {state === 'approved' && !current && (
-            <button type="button" class="button button-quiet is-danger" onClick={() => void revoke(true)}>
-              Revoke as lost or stolen
-            </button>
-          )}
-          <button type="button" class="button button-danger" onClick={() => void revoke(false)}>
-            Revoke for ever
-          </button>
-        </div>
-      )}
+      {isSure && <Removal app={app} device={device} />}
     </li>
+  );
+}
+
+/** The ways to remove a device, each with its consequences. */
+function Removal({ app, device }: LineProps) {
+  const { current, state } = device;
+  const revoke = async (lost: boolean) => {
+    const { encryption } = app.iris;
+    await app.run(() => (state === 'asks_for_approval' ? encryption.refuse(device.device) : app.keys.revoke(device.device, lost)), 'The device is removed');
+    await app.keys.readDevices();
+  };
+  if (current) {
+    return <Way label="Sign out" text="This deletes the copy of your messages in this browser." act={() => app.signOut()} />;
+  }
+  if (state !== 'approved') return <Way label="Revoke for ever" text="The device is signed out." act={() => revoke(false)} />;
+  return (
+    <>
+      <Way
+        label="Revoke for ever"
+        text="If you no longer use it: the device is signed out and gets no new messages. Nobody else notices."
+        act={() => revoke(false)}
+      />
+      <Way
+        label="Revoke as lost or stolen"
+        text="If somebody else may have it: the same, and everybody sees a warning on all messages written on it, also your own. You cannot choose this later."
+        isDanger
+        act={() => revoke(true)}
+      />
+    </>
+  );
+}
+
+function Way({ label, text, isDanger = false, act }: { label: string; text: string; isDanger?: boolean; act: () => Promise<void> }) {
+  const id = useId();
+  return (
+    <div class="device-choice">
+      <p id={id}>{text}</p>
+      <button type="button" class={`button ${isDanger ? 'button-danger' : 'button-quiet is-danger'}`} aria-describedby={id} onClick={() => void act()}>
+        {label}
+      </button>
+    </div>
   );
 }
 
@@ -97,7 +124,7 @@ function DeviceName({ app, device }: LineProps) {
     await app.run(() => app.iris.devices.rename(device.device, wanted), 'Renamed');
     await app.keys.readDevices();
   };
-  if (!device.session) return <span class="device-name">{device.device}</span>;
+  if (!device.session) return <span class="device-name">A device that was signed out</span>;
   if (label === undefined) {
     return (
       <button type="button" class="device-name" title="Rename" onClick={() => setLabel(device.session?.label ?? '')}>

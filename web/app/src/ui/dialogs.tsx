@@ -5,12 +5,14 @@ import type { Policy } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
+import { AddDevice } from './adding.js';
 import { Approve } from './approval.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar, Dialog, IconButton, Switch } from './parts.js';
 import { TurnOnEncryption } from './plain.js';
-import { RecoveryKey, ResetIdentity } from './recovery.js';
+import { ResetIdentity } from './recovery.js';
+import { RecoveryKey } from './recovery-key.js';
 import { SignOut } from './signout.js';
 
 export function Dialogs({ app }: { app: App }) {
@@ -22,10 +24,14 @@ export function Dialogs({ app }: { app: App }) {
       return <NewGroup app={app} close={close} />;
     case 'signOut':
       return <SignOut app={app} close={close} />;
+    case 'addDevice':
+      return <AddDevice app={app} close={close} />;
     case 'approve':
       return <Approve app={app} close={close} />;
     case 'recoveryKey':
       return <RecoveryKey app={app} close={close} />;
+    case 'replaceRecoveryKey':
+      return <RecoveryKey app={app} close={close} isReplacing />;
     case 'resetIdentity':
       return <ResetIdentity app={app} close={close} />;
     case 'turnOnEncryption':

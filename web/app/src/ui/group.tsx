@@ -30,6 +30,8 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
       const group = await app.iris.groups.get(name);
       setGroup(group);
       chat.size.value = group.members;
+      // The client compares the roster with the readers, and names those whom it lacks.
+      await app.keys.readConversation(chat);
     });
   useEffect(() => void load(), [name, chat.lastSeq.value]);
   const mine = members?.find(({ user }) => user === app.user)?.role;
@@ -38,6 +40,8 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   const mayAdd = (leads && allows('admins_add')) || allows('members_add');
   const mayInvite = leads || allows('members_invite') || mayAdd;
   const bring = (user: string) => (mayAdd ? app.iris.groups.add(name, user) : app.iris.groups.invite(name, user));
+  const isListed = (user: string) => members?.some((member) => member.user === user);
+  const unlisted = members && next === null ? (chat.encryption.value?.unconfirmed.filter((user) => !isListed(user)) ?? []) : [];
   if (chat.standing.value === 'gone') return null;
   const act = (work: () => Promise<unknown>, done: string) => void app.run(work, done).then(() => load());
   return (
@@ -85,10 +89,19 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
       )}
       {mayInvite && typed.is !== 'nothing' && <NameHint typed={typed} />}
       <section aria-label="Members">
-        <h3>{members ? `${members.length}${next === null ? '' : '+'} members` : 'Members'}</h3>
+        <h3>{members ? `${members.length + unlisted.length}${next === null ? '' : '+'} members` : 'Members'}</h3>
         <ul class="member-list">
           {members?.map((member) => (
-            <MemberLine key={member.user} app={app} group={name} member={member} mine={mine} act={act} />
+            <MemberLine key={member.user} app={app} group={name} member={member} note={noteOf(chat, member.user)} mine={mine} act={act} />
+          ))}
+          {unlisted.map((user) => (
+            <li key={user} class="member">
+              <Avatar name={displayName(user)} size="s" />
+              <span class="member-name">
+                <PersonName user={user} />
+                <small class="member-note is-wrong">Can read along, but the server does not list them</small>
+              </span>
+            </li>
           ))}
         </ul>
         {next !== null && (
@@ -104,15 +117,25 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   );
 }
 
+/** Returns the words that say why a member does not read along like the others. */
+function noteOf(chat: Chat, user: string): string | undefined {
+  const state = chat.encryption.value;
+  if (state?.allows_plain) return undefined;
+  if (state?.not_admitted.includes(user)) return 'Not admitted, so cannot read';
+  if (chat.awaited.includes(user)) return 'Invited, not here yet';
+  return state?.without_keys.includes(user) ? 'Cannot read yet' : undefined;
+}
+
 interface LineProps {
   app: App;
   group: string;
   member: RosterItem;
+  note: string | undefined;
   mine: RosterItem['role'] | undefined;
   act: (work: () => Promise<unknown>, done: string) => void;
 }
 
-function MemberLine({ app, group, member, mine, act }: LineProps) {
+function MemberLine({ app, group, member, note, mine, act }: LineProps) {
   const { user, role } = member;
   const mayRemove = user !== app.user && (mine === 'owner' || (mine === 'admin' && (role === 'member' || role === 'invited')));
   const choose = (wanted: string) => {
@@ -126,6 +149,7 @@ function MemberLine({ app, group, member, mine, act }: LineProps) {
         <PersonName user={user} />
         {user === app.user && <small> (you)</small>}
         {role === 'invited' && <small> invited</small>}
+        {note && <small class="member-note">{note}</small>}
       </span>
       {mayRemove && role === 'invited' ? (
         <button type="button" class="link" onClick={() => choose('remove')}>

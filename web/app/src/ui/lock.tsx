@@ -6,8 +6,9 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { explain } from '../model/errors.js';
-import { cannotReadText, confirmationText, isText } from '../model/warnings.js';
+import { cannotReadText, firstKeysText, withoutKeysText } from '../model/warnings.js';
 import { Icon } from './icons.js';
+import { Limits } from './limits.js';
 import { PersonName } from './names.js';
 import { IconButton, SidePanel, Switch } from './parts.js';
 import { TurnOnButton } from './plain.js';
@@ -31,24 +32,29 @@ function protectionOf(app: App, chat: Chat): Protection {
   const state = chat.encryption.value;
   const open = (text: string): Protection => ({ icon: 'unlocked', title: 'Not encrypted', text });
   if (!app.keys.isOn) return open('Encryption is off in this browser. Whoever runs the server can read what you write.');
-  if (!state) return { icon: 'shield', title: 'Encryption', text: 'The state of this chat is not known at the moment.' };
-  if (state.encrypted_from !== null) {
-    return { icon: 'lock', title: 'Encrypted end to end', text: 'Only the devices of the people in this chat can read its messages. The server cannot.' };
+  if (!state) return { icon: 'shield', title: 'Encryption', text: 'Iris cannot look up the encryption of this chat at the moment.' };
+  if (chat.isEncrypted) {
+    return { icon: 'lock', title: 'Encrypted end to end', text: 'Messages are locked on the sender’s device, and opened only on the devices of the people in this chat.' };
   }
   if (state.allows_plain) return open('You chose to write without encryption here. Whoever runs the server can read these messages.');
-  if (app.keys.isServerOld) return open('The server is too old to encrypt. Your messages wait until it is updated.');
-  if (chat.shutOut.length > 0) return open(`${cannotReadText(chat.shutOut)} Your messages wait until then.`);
-  if (!chat.isGroup && state.without_keys.length > 0) {
-    return open(`${chat.name.value} has no device that can decrypt yet. Your messages wait until there is one.`);
+  const obstacle = obstacleOf(app, chat);
+  if (chat.timeline.entries.some((entry) => chat.isPlain(entry))) {
+    return open(`Whoever runs the server can read the messages so far. ${obstacle ?? 'Your next one turns encryption on, for good.'}`);
   }
-  if (chat.timeline.entries.some(isText)) return open('The messages so far were sent without encryption. Your next one turns it on, for good.');
-  return { icon: 'lock', title: 'Encrypted from the first message', text: 'Only the devices of the people in this chat will be able to read it.' };
+  if (obstacle) return { icon: 'shield', title: 'Waiting to encrypt', text: obstacle };
+  return { icon: 'lock', title: 'Encrypted from the first message', text: 'What you write is locked on your device, and opened only on the devices of the people in this chat.' };
+}
+
+/** Returns the reason why the encryption of a chat cannot begin, if one is known. */
+function obstacleOf(app: App, chat: Chat): string | undefined {
+  if (app.keys.isServerOld) return 'The server is too old to encrypt. Your messages wait until it is updated.';
+  return chat.shutOut.length > 0 ? `${cannotReadText(chat.shutOut)} Your messages wait until then.` : undefined;
 }
 
 export function Lock({ app, chat }: Props) {
   const state = chat.encryption.value;
   // In an encrypted chat in which everybody has keys, a further message changes nothing.
-  const isSettled = state !== undefined && state.encrypted_from !== null && state.without_keys.length === 0;
+  const isSettled = state !== undefined && state.encrypted_from !== null && state.without_keys.length === 0 && chat.awaited.length === 0;
   const causes = [chat, app.keys.changed.value, app.state.value.status === 'live', isSettled ? 0 : chat.lastSeq.value];
   useEffect(() => void app.keys.readConversation(chat), causes);
   const { icon, title } = protectionOf(app, chat);
@@ -85,9 +91,15 @@ function Details({ app, chat }: Props) {
   return (
     <>
       {state && <Exceptions app={app} chat={chat} state={state} />}
+      {state?.confirmed_by && (
+        <section aria-label="Members">
+          <h3>Members first seen from {displayName(state.confirmed_by)}</h3>
+          <p class="hint">This browser learned from them who is in this group, and has checked every change since. Everybody who can read along is in the member list.</p>
+        </section>
+      )}
       <section aria-label="Safety numbers">
         <h3>Safety numbers</h3>
-        <p class="hint">Compare the number in person or on a call. If you both see the same, nobody is in between.</p>
+        <p class="hint">You do not have to do this. To be sure that nobody poses as somebody here, compare this number with them in person or on a call: you should both see the same.</p>
         {chat.user === undefined ? <Members app={app} chat={chat} /> : chat.user !== app.user && <SafetyNumber app={app} user={chat.user} />}
       </section>
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
@@ -102,9 +114,10 @@ function Details({ app, chat }: Props) {
 function Exceptions({ app, chat, state }: Props & { state: ConversationEncryption }) {
   const { undecrypted, without_keys, not_admitted, unconfirmed } = state;
   const { encryption } = app.iris;
+  const unreached = without_keys.filter((user) => !chat.awaited.includes(user));
   return (
     <>
-      {state.encrypted_from === null && (state.allows_plain || app.keys.isServerOld || without_keys.length > 0) && (
+      {app.keys.offersPlainText(chat) && (
         <Switch
           label="Write without encryption"
           hint="Whoever runs the server can read such messages."
@@ -112,32 +125,72 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
           set={(on) => void app.keys.change(() => encryption.allowPlain(chat.with, on))}
         />
       )}
-      {state.confirmed_by && <p class="hint">{confirmationText(state.confirmed_by)}</p>}
-      {undecrypted > 0 && <p class="hint">Messages that wait for their keys: {undecrypted}</p>}
-      {chat.isGroup && without_keys.length > 0 && (
-        <section aria-label="Without keys">
-          <h3>Without keys</h3>
-          <p class="hint">They can read along once they have a device that can decrypt: {without_keys.map(displayName).join(', ')}.</p>
+      <Unconfirmed app={app} chat={chat} users={unconfirmed} />
+      {chat.isGroup && changedUsers(app, chat).map((user) => (
+        <section key={user} aria-label={`Is this still ${displayName(user)}?`}>
+          <h3>Is this still {displayName(user)}?</h3>
+          <SafetyNumber app={app} user={user} />
+        </section>
+      ))}
+      {undecrypted > 0 && (
+        <p class="hint">
+          {undecrypted === 1 ? 'One message is' : `${undecrypted} messages are`} not shown yet. That changes by itself when the sender is next online.
+        </p>
+      )}
+      {chat.awaited.length > 0 && (
+        <section aria-label="Invited, not here yet">
+          <h3>Invited, not here yet</h3>
+          <p class="hint">{firstKeysText(chat.awaited)}</p>
         </section>
       )}
-      <Admissions app={app} chat={chat} title="Not admitted" users={not_admitted}>
-        The server lists them as members, but no member has let them in. Admit only people who belong here.
-      </Admissions>
-      <Admissions app={app} chat={chat} title="Unconfirmed" users={unconfirmed}>
-        This browser cannot verify that they belong to the group, so your messages wait. Admit only people who belong here: they and all whom they
-        have let in will read what you write.
-      </Admissions>
+      {unreached.length > 0 && (
+        <section aria-label="Cannot read yet">
+          <h3>Cannot read yet</h3>
+          <p class="hint">{withoutKeysText(unreached)}</p>
+        </section>
+      )}
+      <NotAdmitted app={app} chat={chat} users={not_admitted} />
     </>
   );
 }
 
-/** Users who need this user's admission, with the reason. */
-function Admissions({ app, chat, title, users, children }: Props & { title: string; users: string[]; children: string }) {
+/** Returns the members whose new keys hold up a message of this chat. */
+function changedUsers(app: App, chat: Chat): string[] {
+  const waits = chat.waiting.value.map(({ number }) => app.keys.waits.value.get(number));
+  return [...new Set(waits.flatMap((wait) => (wait?.name === 'identity_changed' && wait.user ? [wait.user] : [])))];
+}
+
+/** The one question that holds a group's messages: all readers, and one button for them. */
+function Unconfirmed({ app, chat, users }: Props & { users: string[] }) {
+  const [first] = users;
+  if (first === undefined) return null;
+  return (
+    <section aria-label="Who will read your messages">
+      <h3>Who will read your messages</h3>
+      <p class="hint">Your messages here wait until you admit these people. If somebody does not belong here, do not write, and ask whoever leads the group.</p>
+      <ul>
+        {users.map((user) => (
+          <li key={user} class="member">
+            <span class="member-name">
+              <PersonName user={user} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      <button type="button" class="button" onClick={() => void app.keys.change(() => app.iris.encryption.admit(chat.group ?? '', first), 'Admitted')}>
+        {users.length === 1 ? `Admit ${displayName(first)}` : `Admit all ${users.length}`}
+      </button>
+    </section>
+  );
+}
+
+/** Users whom only the server lists as members. */
+function NotAdmitted({ app, chat, users }: Props & { users: string[] }) {
   if (users.length === 0) return null;
   return (
-    <section aria-label={title}>
-      <h3>{title}</h3>
-      <p class="hint">{children}</p>
+    <section aria-label="Not admitted">
+      <h3>Not admitted</h3>
+      <p class="hint">The server lists these people as members, but no member has let them in, so they cannot read this chat. Admit only those who belong here.</p>
       <ul>
         {users.map((user) => (
           <li key={user} class="member">
@@ -206,68 +259,25 @@ function SafetyNumber({ app, user }: { app: App; user: string }) {
     <div>
       <p class="digits safety-number">{contact.safety_number}</p>
       {contact.trust === 'changed' && (
-        <p class="hint is-wrong">
-          This number has changed. {contact.blocks_sending && 'Your messages wait until you accept it. '}
-          <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.accept(user), 'Accepted')}>
-            Accept
-          </button>
+        <p class="hint">
+          This number is new, because {displayName(user)}’s keys have changed.{' '}
+          {contact.blocks_sending && 'Ask them in person or on a call whether they have started over. Your messages wait until you accept the change.'}
         </p>
       )}
-      <Switch label="Mark as compared" on={contact.trust === 'compared'} set={(on) => void app.keys.change(() => encryption.setCompared(contact, on))} />
+      {contact.blocks_sending && (
+        <button type="button" class="button" onClick={() => void app.keys.accept(user)}>
+          Accept
+        </button>
+      )}
+      <Switch
+        label="Mark as compared"
+        hint="If the number ever changes, Iris asks you before it sends more."
+        on={contact.trust === 'compared'}
+        set={(on) => void app.keys.change(() => encryption.setCompared(contact, on))}
+      />
       <p class="hint devices-of">
         Devices of {displayName(user)}: {contact.devices.join(', ') || 'none'}
       </p>
     </div>
-  );
-}
-
-/** The limits of `docs/security.md` in plain words. */
-function Limits() {
-  return (
-    <>
-      <section aria-label="What the server still sees">
-        <h3>What the server still sees</h3>
-        <ul class="facts">
-          <li>Who talks to whom, and when</li>
-          <li>Roughly how long each message is</li>
-          <li>Names and descriptions of groups, their members and roles</li>
-          <li>Your name, and the names of your devices</li>
-          <li>What you have received and read</li>
-          <li>When you are online or typing</li>
-          <li>Your network addresses</li>
-        </ul>
-        <p class="hint">
-          It does not see what you write, or with whom you compared safety numbers. So it cannot search for you: the search looks only at loaded
-          messages. Notifications show no text while Iris is closed.
-        </p>
-      </section>
-      <section aria-label="This page comes from the server">
-        <h3>This page comes from the server</h3>
-        <p class="hint">
-          Whoever runs the server could deliver a changed page that gives your messages away. If you have to fear that, use the terminal client, from a
-          source that you trust.
-        </p>
-      </section>
-      <section aria-label="The price of your history">
-        <h3>The price of your history</h3>
-        <p class="hint">
-          The keys of earlier messages are kept at the server, encrypted, so that your new devices can read them. So anybody who gets one of your
-          approved devices, or your recovery key, can read your whole history too. They also read new messages, until
-          you revoke the device as lost or replace the key.
-        </p>
-      </section>
-      <section aria-label="What is not promised">
-        <h3>What is not promised</h3>
-        <ul class="facts">
-          <li>That the server gave this browser the right keys of other people. Only comparing safety numbers shows that.</li>
-          <li>That everything arrives. The server can hold back messages, or leave some out of the history.</li>
-          <li>That you learn of a removal. If the server hides that a member or a device was removed, they can still read what you write.</li>
-          <li>Protection on a device that somebody else controls. This browser keeps your messages readable.</li>
-          <li>That you can deny a message: it is signed, so a reader can prove that you wrote it.</li>
-          <li>Full protection from future quantum computers.</li>
-          <li>A review by independent experts: there has been none yet.</li>
-        </ul>
-      </section>
-    </>
   );
 }

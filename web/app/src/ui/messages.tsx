@@ -1,6 +1,6 @@
 /** Messages, lines between them, and those that wait to be sent. */
 
-import type { Entry, Outgoing, SendWaits } from '@iris/sdk';
+import type { Entry, Outgoing } from '@iris/sdk';
 import { memo } from './memo.js';
 import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
@@ -9,10 +9,11 @@ import { displayName } from '../model/directory.js';
 import { authorOf, placeholderOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { colourOf, dayName, dayOf, fullTime, timeOfDay } from '../model/format.js';
+import type { Line } from '../model/lines.js';
 import { partsOf } from '../model/links.js';
-import { cannotReadText, type Line } from '../model/warnings.js';
 import { Icon, Ticks } from './icons.js';
 import { tickOf } from './sidebar.js';
+import { Wait } from './wait.js';
 
 /** Messages of one person within this time stand together. */
 const GROUP_MS = 5 * 60_000;
@@ -60,12 +61,19 @@ export function Lost() {
   return <div class="change">Messages are missing here: the server cannot read them any more</div>;
 }
 
-/** Lines about the keys of a chat. */
-export function Lines({ lines = [] }: { lines: readonly Line[] | undefined }) {
+/** Lines about the encryption of a chat. */
+export function Lines({ app, lines = [] }: { app: App; lines: readonly Line[] | undefined }) {
   return (
     <>
-      {lines.map(({ text, isAlarm }) => (
-        <div class={`change about-keys${isAlarm ? ' is-alarm' : ''}`}>{text}</div>
+      {lines.map(({ text, isAlarm, button }) => (
+        <div class={`change about-keys${isAlarm ? ' is-alarm' : ''}`}>
+          {text}{' '}
+          {button && (
+            <button type="button" class="link" onClick={() => (app.panel.value = 'encryption')}>
+              {button}
+            </button>
+          )}
+        </div>
       ))}
     </>
   );
@@ -96,7 +104,7 @@ export const Row = memo(function Row({ entry, place, own, tick, showsName, found
         >
           <div class="bubble">
             {showsName && place.opens && <span class={`bubble-name ink-${colourOf(entry.from)}`}>{displayName(entry.from)}</span>}
-            {entry.doubtful && <span class="bubble-doubt">From a removed device, with keys that you had not accepted, or from an unverified member. Do not rely on it.</span>}
+            {entry.doubtful && <span class="bubble-doubt">{doubtText(own ? 'you' : displayName(entry.from))}</span>}
             <Content text={entry.text} kind={entry.kind} />
             <span class="bubble-meta">
               <time title={fullTime(entry.sent_at)}>{timeOfDay(entry.sent_at)}</time>
@@ -108,6 +116,10 @@ export const Row = memo(function Row({ entry, place, own, tick, showsName, found
     </>
   );
 }, ['entry', 'own', 'tick', 'showsName', 'found', 'isAfterLoss', 'place.opens', 'place.closes', 'place.day', 'place.unread']);
+
+function doubtText(author: string): string {
+  return `This may not be from ${author}: its device was reported lost, or could not be verified. Do not rely on it.`;
+}
 
 const EMOJI_ONLY = /^(?:\p{Extended_Pictographic}(?:\p{Emoji_Modifier}|\uFE0F|\u200D\p{Extended_Pictographic})*){1,3}$/u;
 
@@ -156,58 +168,6 @@ export function Waiting({ app, chat, outgoing, opens }: { app: App; chat: Chat; 
             <Icon name="trash" size={14} /> Delete
           </button>
         </div>
-      )}
-    </div>
-  );
-}
-
-/** The reason why a message cannot be encrypted yet, and the way out. */
-function Wait({ app, chat, wait }: { app: App; chat: Chat; wait: SendWaits }) {
-  const { name, user = '' } = wait;
-  const { encryption } = app.iris;
-  const isOpen = chat.encryption.value?.encrypted_from === null && !chat.encryption.value.allows_plain;
-  // A group waits only for members who are known to have a client that does not encrypt.
-  const waitsForOld = name === 'no_keys' && !wait.old_server && (chat.isGroup || chat.cannotRead.value.includes(user));
-  const reasons: Record<SendWaits['name'], string> = {
-    no_keys: `${displayName(user)} has no device that can decrypt yet. This is sent when there is one.`,
-    identity_changed: `Your safety number with ${displayName(user)} has changed. This is sent when you accept that.`,
-    not_approved: 'This is sent when this browser has its keys.',
-    not_admitted: 'No member has given you the keys of this group yet. This is sent when one does.',
-    unconfirmed: `This browser cannot verify that ${displayName(user)} belongs to the group. This is sent when you admit them.`,
-  };
-  return (
-    <div class="failure is-wait" role="status">
-      <span>
-        {wait.old_server
-          ? 'The server is too old to encrypt. This is sent when it is updated.'
-          : waitsForOld
-            ? `${cannotReadText(chat.cannotRead.value.includes(user) ? chat.cannotRead.value : [user])} This is sent then.`
-            : reasons[name]}
-      </span>
-      {name === 'identity_changed' && (
-        <>
-          <button type="button" class="link" onClick={() => (app.panel.value = 'encryption')}>
-            Compare
-          </button>
-          <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.accept(user))}>
-            Accept
-          </button>
-        </>
-      )}
-      {name === 'unconfirmed' && (
-        <button type="button" class="link" onClick={() => (app.panel.value = 'encryption')}>
-          Review
-        </button>
-      )}
-      {name === 'no_keys' && isOpen && (
-        <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.allowPlain(chat.with, true))}>
-          Send without encryption
-        </button>
-      )}
-      {waitsForOld && chat.isGroup && isOpen && (
-        <button type="button" class="link" onClick={() => void app.keys.change(() => encryption.allowPlain(chat.with, false))}>
-          Encrypt without them
-        </button>
       )}
     </div>
   );

@@ -5,6 +5,7 @@ import type { Settings as UserSettings } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { displayName } from '../model/directory.js';
 import { Credentials } from './credentials.js';
+import { recoveryKeyLabel } from './recovery-key.js';
 import { Devices } from './devices.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
@@ -109,7 +110,8 @@ function Settings({ app, close }: { app: App; close: () => void }) {
           </label>
         </section>
       )}
-      {app.session.isAccount && <Credentials user={app.user} />}
+      {app.keys.isReady.value && <StrictChecks app={app} />}
+      {app.session.isAccount && <Credentials app={app} />}
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
         <Icon name="devices" /> Devices
       </button>
@@ -120,7 +122,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       )}
       {app.keys.isReady.value && (
         <button type="button" class="row-button" onClick={() => (app.dialog.value = 'recoveryKey')}>
-          <Icon name="key" /> {app.keys.hasRecoveryKey.value ? 'Replace the recovery key' : 'Make a recovery key'}
+          <Icon name="key" /> {recoveryKeyLabel(app)}
         </button>
       )}
       <button
@@ -131,6 +133,25 @@ function Settings({ app, close }: { app: App; close: () => void }) {
         <Icon name="leave" /> Sign out of this browser
       </button>
     </SidePanel>
+  );
+}
+
+function StrictChecks({ app }: { app: App }) {
+  const [isOn, setOn] = useState<boolean>();
+  const { encryption } = app.iris;
+  const read = async () => setOn(await encryption.isStrict());
+  useEffect(() => void app.run(read), []);
+  return (
+    <section aria-label="Encryption">
+      <h3>Encryption</h3>
+      <Switch
+        label="Strict checks"
+        hint="For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in."
+        on={isOn ?? false}
+        disabled={isOn === undefined}
+        set={(on) => void app.keys.change(() => encryption.setStrict(on).then(read))}
+      />
+    </section>
   );
 }
 

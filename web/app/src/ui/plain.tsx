@@ -27,7 +27,7 @@ export function EncryptionOffer({ app }: { app: App }): JSX.Element | null {
   };
   return (
     <section class="banner offer" aria-label="Offer of encryption">
-      <p>Iris can now encrypt messages end to end. This browser writes without that, as before, until you turn it on.</p>
+      <p>Iris can now encrypt your messages, so that only the people in a chat can read them. Until you turn that on, whoever runs the server can, too.</p>
       <TurnOnButton app={app} />
       <button type="button" class="link" onClick={decline}>
         Not now
@@ -44,7 +44,7 @@ export function EncryptedByOthers({ app, chat }: { app: App; chat: Chat }): JSX.
   if (!wasRefused && !(last && isUndecrypted(last))) return null;
   return (
     <div class="composer-note" role="status">
-      <p>This chat needs encryption, which is off in this browser.</p>
+      <p>This chat is encrypted. To read and write here, turn encryption on in this browser.</p>
       <TurnOnButton app={app} />
     </div>
   );
@@ -56,7 +56,7 @@ export function TurnOnEncryption({ app, close }: { app: App; close: () => void }
       <div class="form">
         <p>Only the people in a chat can then read what you write, and the server cannot. Your earlier messages stay as they are.</p>
         <p>Colleagues who have not turned it on cannot read encrypted messages. A message to them waits, and you can send it without encryption.</p>
-        <p>Do the same on your other devices, which the first one then approves. Encryption cannot be turned off again.</p>
+        <p>Then do the same on your other devices. Encryption cannot be turned off again.</p>
       </div>
       <div class="dialog-buttons">
         <button type="button" class="button button-quiet" onClick={close}>

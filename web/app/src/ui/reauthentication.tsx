@@ -2,29 +2,40 @@
 
 import { post } from '../model/api.js';
 import { hasPasskeys, signWithPasskey } from '../model/passkeys.js';
+import { provePassword } from '../model/password.js';
+import { PASSWORD, type Proved } from '../model/proofs.js';
 import { question, type Question } from '../model/reauthentication.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
 
+const REASON = 'Somebody else may be at this browser. After this, you are not asked for 30 minutes.';
+
 export function Reauthentication() {
-  return question.value ? <Proof {...question.value} /> : null;
+  return question.value ? <Proof key={question.value.credentials?.join()} {...question.value} /> : null;
 }
 
-function Proof({ user, account, answer }: Question) {
+function Proof({ user, account, credentials, reason = REASON, skip, answer }: Question) {
   const attempts = useAttempts();
-  const prove = (proof: object) => post('reauthenticate', { user, ...proof }).then(() => answer(true));
-  const withPasskey = async () => prove({ passkey: (await signWithPasskey(account.passkeys)).passkey });
-  const canUsePasskey = hasPasskeys() && account.passkeys.length > 0;
+  const isWanted = (credential: string) => credentials?.includes(credential) ?? true;
+  const passkeys = account.passkeys.filter(isWanted);
+  const send = (fields: object) => post<Proved>('reauthenticate', { user, ...fields });
+  const withPassword = async (typed: string) => answer(await provePassword(user, typed, !account.password_is_derived, send));
+  const withPasskey = async () => {
+    const { passkey, proof } = await signWithPasskey(passkeys);
+    answer({ ...proof, wrap: (await send({ passkey })).wrap });
+  };
+  const canUsePasskey = hasPasskeys() && passkeys.length > 0;
+  const canUsePassword = account.password && isWanted(PASSWORD);
   return (
-    <FormDialog title="Confirm that it is you" close={() => answer(false)}>
-      <Form attempts={attempts} submit={(value) => prove({ password: value('password') })}>
-        <p class="form-note">Somebody else may be at this browser. After this, you are not asked for 30 minutes.</p>
+    <FormDialog title="Confirm that it is you" close={() => answer('closed')}>
+      <Form attempts={attempts} submit={(value) => withPassword(value('password'))}>
+        <p class="form-note">{reason}</p>
         {canUsePasskey && (
           <button type="button" class="button" autofocus onClick={() => attempts.attempt(withPasskey)}>
             <Icon name="key" size={18} /> Confirm with a passkey
           </button>
         )}
-        {account.password && (
+        {canUsePassword && (
           <>
             <input hidden readOnly autocomplete="username" value={user} />
             <label>
@@ -36,7 +47,12 @@ function Proof({ user, account, answer }: Question) {
             </button>
           </>
         )}
-        {!account.password && !canUsePasskey && <p>You have no password, and no passkey that works here. Ask for a recovery link.</p>}
+        {!canUsePassword && !canUsePasskey && <p>This needs a passkey that does not work here.{skip === undefined && ' Use another browser, or ask for a recovery link.'}</p>}
+        {skip !== undefined && (
+          <button type="button" class="link" onClick={() => answer('skipped')}>
+            {skip}
+          </button>
+        )}
       </Form>
     </FormDialog>
   );

@@ -4,9 +4,12 @@ import { useEffect } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { explainCode } from '../model/errors.js';
 import type { Profile, Session } from '../model/profile.js';
+import { reloadSignedIn } from '../model/proofs.js';
 import { forgetUser } from '../model/signin.js';
 import { SignInForm, useOrganisation } from './account.js';
+import { OrWithCode } from './code.js';
 import { Icon, Logo } from './icons.js';
+import { OtherAddress } from './moved.js';
 import { Avatar } from './parts.js';
 
 interface SignInProps {
@@ -36,7 +39,10 @@ export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
           </div>
         </>
       )}
-      <SignInForm profile={profile} signedIn={signedIn} />
+      <OrWithCode profile={profile} signedIn={signedIn}>
+        <SignInForm profile={profile} signedIn={signedIn} />
+      </OrWithCode>
+      <OtherAddress />
       <p class="hint">New here, or lost your password or passkey? Whoever runs this server makes you a link.</p>
     </main>
   );
@@ -50,7 +56,9 @@ export function SignedOut({ session, profile }: { session: Session; profile: Pro
       <Logo size={64} />
       <h1>You were signed out</h1>
       <p>Sign in again to go on. Your messages are kept.</p>
-      <SignInForm profile={profile} user={session.user} signedIn={() => location.reload()} />
+      <OrWithCode profile={profile} user={session.user} signedIn={() => location.reload()}>
+        <SignInForm profile={profile} user={session.user} signedIn={reloadSignedIn} />
+      </OrWithCode>
       <button type="button" class="link" onClick={() => void forget()}>
         Delete the messages of {session.user} from this browser
       </button>
@@ -91,7 +99,7 @@ interface Explanation {
 
 function explanation(code: string, { user, isAccount }: Session): Explanation {
   if (isAccount && code === 'device_revoked') {
-    return { title: 'This browser was signed out', text: 'It was revoked, and what it kept was deleted.', again: 'Sign in again' };
+    return { title: 'This browser was signed out', text: 'You or an administrator removed it from your devices, so its copy of your messages was deleted.', again: 'Sign in again' };
   }
   // The server's secret was replaced. The session gets a new token.
   if (isAccount && code === 'bad_token') return { title: 'Iris had to stop', text: 'You are still signed in.', again: 'Load again' };
@@ -110,7 +118,7 @@ function explanation(code: string, { user, isAccount }: Session): Explanation {
     case 'device_revoked':
       return {
         title: 'This browser was signed out',
-        text: `${user} revoked it from another device, and what it kept was deleted. To use it again, ask whoever runs this server for a new sign-in link.`,
+        text: `It was removed from the devices of ${user}, so its copy of the messages was deleted. To use it again, ask whoever runs this server for a new sign-in link.`,
       };
     case 'too_many_devices':
       return {

@@ -5,15 +5,16 @@ import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { isLost, placeholderOf } from '../model/entry.js';
+import { isLost, previewOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
 import { ConsoleLink, InviteLink } from './administration.js';
 import { Icon, Logo, Ticks } from './icons.js';
+import { MoveOffer } from './moved.js';
 import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
 import { EncryptionOffer } from './plain.js';
-import { RecoveryOffer } from './recovery.js';
+import { RecoveryNotice } from './recovery.js';
 
 export function Sidebar({ app }: { app: App }) {
   const list = useRef<HTMLDivElement>(null);
@@ -48,9 +49,10 @@ export function Sidebar({ app }: { app: App }) {
         />
       </label>
       <Banner app={app} />
+      <MoveOffer app={app} />
       <NotificationOffer app={app} />
       <EncryptionOffer app={app} />
-      <RecoveryOffer app={app} />
+      <RecoveryNotice app={app} />
       <div class="chat-list" role={chats.length > 0 ? 'list' : undefined} ref={list}>
         {chats.map((chat) => (
           <Row key={chat.key} app={app} chat={chat} />
@@ -151,7 +153,7 @@ function Preview({ app, chat }: { app: App; chat: Chat }) {
     <span class="chat-row-preview">
       {own && <Ticks state={tickOf(chat, last.seq)} />}
       {chat.isGroup && !own && <span class="chat-row-from">{displayName(last.from)}: </span>}
-      {last.text === null ? placeholderOf(last.kind) : last.text.trimStart()}
+      {previewOf(last)}
     </span>
   );
 }

@@ -5,17 +5,20 @@ import { Dialog } from './parts.js';
 
 export function SignOut({ app, close }: { app: App; close: () => void }) {
   const { unsent, keys } = app;
-  const lacksKey = keys.isLastDevice && !keys.hasRecoveryKey.value;
+  const way = app.recovery.way.value;
+  const lacksKey = keys.isLastDevice && way === 'none';
   return (
     <Dialog title="Sign out?" close={close}>
       <div class="form">
         {keys.isLastDevice && (
           <p>
-            This is your only device with keys.{' '}
+            This is the only device that has your messages, and signing out deletes them here.{' '}
             {lacksKey ? (
               <strong>Without a recovery key you will never be able to read your messages again.</strong>
+            ) : way === 'sign_in' ? (
+              'They come back when you sign in again with your password or passkey.'
             ) : (
-              'You will need your recovery key to read your messages again.'
+              'To get them back, you will need the recovery key that you have written down.'
             )}
           </p>
         )}

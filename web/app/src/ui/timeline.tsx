@@ -7,11 +7,11 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { isLookedAt } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
-import { displayName } from '../model/directory.js';
+import { displayName, isUnlisted } from '../model/directory.js';
 import { authorOf, isUndecrypted, textOf } from '../model/entry.js';
+import { linesOf } from '../model/lines.js';
 import { isAnswered } from '../model/list.js';
 import { aboutName, fold } from '../model/names.js';
-import { linesOf } from '../model/warnings.js';
 import { IconButton } from './parts.js';
 import { Lines, Lost, Row, Waiting, placeOf, tick } from './messages.js';
 
@@ -170,7 +170,7 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
     const own = authorOf(entry) === app.user;
     const found = query !== '' && fold(textOf(entry)).includes(query);
     const place = placeOf(entries, at, line);
-    if (lines.has(at)) rows.push(<Lines key={`before-${entry.seq}`} lines={lines.get(at)} />);
+    if (lines.has(at)) rows.push(<Lines key={`before-${entry.seq}`} app={app} lines={lines.get(at)} />);
     rows.push(
       <Row
         key={entry.seq}
@@ -195,7 +195,7 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
           {timeline.isLoaded && !timeline.atStart && from === 0 && <span class="spinner spinner-line" aria-hidden="true" />}
           {rows}
           {showsEnd && timeline.endsWithLoss && <Lost />}
-          {showsEnd && <Lines lines={lines.get(entries.length)} />}
+          {showsEnd && <Lines app={app} lines={lines.get(entries.length)} />}
           {showsEnd &&
             chat.waiting.value.map((outgoing, at) => (
               <Waiting key={`waiting-${outgoing.number}`} app={app} chat={chat} outgoing={outgoing} opens={at === 0} />
@@ -263,7 +263,7 @@ function markRead(app: App, chat: Chat, box: HTMLElement): void {
 }
 
 function Beginning({ app, chat }: { app: App; chat: Chat }) {
-  const isStranger = chat.user !== undefined && chat.user !== app.user && !isAnswered(chat);
+  const isStranger = chat.user !== undefined && chat.user !== app.user && isUnlisted(chat.user) && !isAnswered(chat);
   return (
     <div class="beginning">
       <p>

@@ -38,12 +38,19 @@ export class Machine {
  */
 export function commands(): string[];
 
+/**
+ * Makes an invitation key from 32 new random bytes. Returns JSON with the secret `key` for the link, and the bytes of the
+ * public `invitation` for the server.
+ */
+export function createInvitation(entropy: Uint8Array | number[]): string;
+
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
 
 export interface InitOutput {
     readonly memory: WebAssembly.Memory;
     readonly __wbg_machine_free: (a: number, b: number) => void;
     readonly commands: () => [number, number];
+    readonly createInvitation: (a: number, b: number) => [number, number, number, number];
     readonly machine_addEntropy: (a: number, b: number, c: number) => [number, number];
     readonly machine_command: (a: number, b: number, c: number, d: number, e: number) => [number, number];
     readonly machine_connected: (a: number, b: number, c: number, d: number, e: number) => void;

@@ -32,8 +32,7 @@ pub enum EncryptionEvent {
     SendWaits { number: MessageNumber, to: Target, reason: WaitReason },
     /// The messages of a conversation are encrypted from the `seq` `from` on, for good.
     Encrypted { conversation: ConversationId, with: Target, from: Seq },
-    /// This device now trusts the members of a group on the signature of `by`, and writes to them. The user has to be told,
-    /// because the server can leave the change that names `by` out of the history.
+    /// This device has first seen the members of a group in a list that `by` has signed, and takes that list on trust.
     MembersConfirmed { group: ConversationId, by: UserId },
     /// A message that was delivered with the kind `ENCRYPTED` or `NO_KEY` now has its final body, which has replaced the other in the
     /// local database. The application gets the event until it reports it as processed.
@@ -73,26 +72,34 @@ impl EncryptionEvent {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Alarm {
     /// The stored device list stays in use.
-    #[error("the server shows a list of {user}'s devices that contradicts the known one")]
+    #[error(
+        "the server has given two different lists of {user}'s devices, and Iris keeps the first: tell your administrator"
+    )]
     DeviceListForked { user: UserId },
     /// The stored device list stays in use.
     #[error(
-        "the server shows an outdated list of {user}'s devices: it was restored from a backup, or hides a change"
+        "the server has an outdated list of {user}'s devices: nothing needs doing if it was just restored, otherwise tell your administrator"
     )]
     DeviceListCut { user: UserId },
     /// The key event has no effect.
-    #[error("the server or {author} has tried an invalid change of the conversation's keys")]
+    #[error(
+        "a change in the name of {author} to who can read this chat was not valid, and Iris has ignored it: nothing needs doing"
+    )]
     InvalidKeyEvent { conversation: ConversationId, number: KeyEventNumber, author: UserId },
     /// The message has the kind `REJECTED`.
-    #[error("a message in the name of {from} is forged")]
+    #[error("a message in the name of {from} is forged, and Iris has hidden it: tell your administrator")]
     ForgedMessage { conversation: ConversationId, seq: Seq, from: UserId },
     /// The message has the kind `REJECTED`.
-    #[error("a message in the name of {from} is not encrypted, although the conversation is")]
+    #[error(
+        "a message in the name of {from} came without encryption, so anybody may have written it, and Iris has hidden it: tell your administrator"
+    )]
     PlainText { conversation: ConversationId, seq: Seq, from: UserId },
-    #[error("the server has shown you and {from} different conversations")]
+    #[error(
+        "the server has shown you and {from} different messages in this chat: check important ones with them, and tell your administrator"
+    )]
     TranscriptMismatch { conversation: ConversationId, seq: Seq, from: UserId },
     /// The user gets no keys without [`super::EncryptionQuery::Admit`].
-    #[error("the server lists {user} as a member, but no member has admitted them")]
+    #[error("the server lists {user} in this group, but no member has let them in, so they cannot read it")]
     NotAdmitted { conversation: ConversationId, user: UserId },
 }
 
@@ -100,50 +107,60 @@ pub enum Alarm {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WaitReason {
     /// If `user` is this device's own, the server cannot encrypt: see [`Self::is_old_server`].
-    #[error("{user} has no device that can decrypt yet: the message is sent when there is one")]
+    #[error(
+        "{user} has no device that can read encrypted messages yet: yours is sent by itself once there is one"
+    )]
     NoKeys { user: UserId },
-    #[error("the safety number with {user} has changed: the message is sent when you accept that")]
+    #[error(
+        "{user} has started over on a new device, or somebody poses as them: ask them, and your message is sent when you accept that"
+    )]
     IdentityChanged { user: UserId },
-    #[error("this device is not approved: the message is sent when it is")]
+    #[error("this device is not approved yet: your message is sent once you have approved it")]
     NotApproved,
-    #[error("no member has admitted you to the group's keys: the message is sent when one does")]
+    #[error("no member has let you into this group yet: ask one to admit you, and your message is then sent")]
     NotAdmitted,
     /// [`super::ConversationEncryption::unconfirmed`] has all such users.
-    #[error(
-        "this device cannot verify that {user} belongs to the group: the message is sent when you admit them"
-    )]
+    #[error("your message waits until you confirm that {user} and the other members belong in this group")]
     Unconfirmed { user: UserId },
 }
 
 /// Reason why a query about encryption has failed. `Display` gives a sentence for the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum EncryptionFailure {
-    #[error("no device that asks for approval has this code: compare it with the one on the new device")]
+    #[error("no new device shows this code: compare it with the one on that device's screen")]
     WrongCode,
-    #[error("this is not the account's recovery key: check what was typed")]
+    #[error("this is not your recovery key: check what you have typed")]
     WrongRecoveryKey,
-    #[error("the account has no recovery key: approve this device on another one, or reset the identity")]
+    #[error("you have no recovery key: approve this device on one that you already use, or start over")]
     NoRecoveryKey,
-    #[error("the account has a recovery key, and only that key can replace it")]
+    #[error("you have a recovery key already: give that key to replace it")]
     HasRecoveryKey,
-    #[error("this device is not approved: approve it on another one, or use the recovery key")]
+    #[error(
+        "this device is not approved yet: approve it on one that you already use, or with your recovery key"
+    )]
     NotApproved,
-    #[error("no such device asks for approval")]
+    #[error("no device of that name is waiting for approval")]
     NoSuchDevice,
-    #[error("the account has too many devices: remove one first")]
+    #[error("you have too many devices: remove one that you no longer use")]
     TooManyDevices,
-    #[error("the account's device list is full, or the server shows another one: reset the identity")]
+    #[error(
+        "your list of devices is full or does not match the server's, so it cannot be changed: start over on this device"
+    )]
     DeviceListUnusable,
-    #[error("the user has no keys yet: they have to sign in with a client that encrypts")]
+    #[error(
+        "this person has no device that can read encrypted messages yet: try again when they have signed in"
+    )]
     NoKeys,
-    #[error("the safety number has changed: compare the new one")]
+    #[error(
+        "this person has started over on a new device, or somebody poses as them: compare or accept their new safety number first"
+    )]
     SafetyNumberChanged,
-    #[error("the conversation is encrypted, and stays so")]
+    #[error("this chat is encrypted, and that cannot be turned off")]
     AlreadyEncrypted,
-    #[error("the user is not a member of the group")]
+    #[error("this person is not in the group: add them first")]
     NotMember,
-    #[error("this device does not have the conversation's keys: try again when a member has been online")]
+    #[error("this device cannot write in this chat yet: try again when another member has been online")]
     KeysUnavailable,
-    #[error("this device cannot verify the group's members: admit the unconfirmed ones first")]
+    #[error("you have yet to confirm who belongs in this group: look at its members and admit them first")]
     Unconfirmed,
 }

@@ -44,8 +44,8 @@ pub enum EncryptionQuery {
     /// Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. Withdrawing
     /// also lets a group's encryption begin although some members cannot read it: see [`crate::Notice::CannotRead`].
     AllowPlainText { with: Target, is_allowed: bool },
-    /// Lets a user into the MLS group who is in the server's roster, but whom no member has admitted. Also confirms an
-    /// unconfirmed user.
+    /// Lets a user into the MLS group who is in the server's roster, but whom no member has admitted. For an unconfirmed
+    /// user, it confirms all whom the last answer to [`Self::Conversation`] has listed as such.
     Admit { group: ConversationId, user: UserId },
 }
 

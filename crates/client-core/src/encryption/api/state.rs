@@ -98,11 +98,10 @@ pub struct ConversationEncryption {
     pub without_keys: Vec<UserId>,
     /// Users in the server's roster whom no member has admitted. They get no keys.
     pub not_admitted: Vec<UserId>,
-    /// Users of whom this device cannot verify that they belong to the group. It writes nothing until the user has admitted
-    /// them. That also trusts the members whom they have admitted.
+    /// Readers for whom messages wait until [`super::EncryptionQuery::Admit`]: all others before a strict device first writes,
+    /// and those whom the chat or the last roster has shown as not being members. Applications show them among the members.
     pub unconfirmed: Vec<UserId>,
-    /// The other user on whose word this device trusts the group's members, usually the one who has added this user.
-    /// Applications show it, because the server chooses the changes that the chat shows.
+    /// The other user in whose signed list this device has first seen the group's members.
     pub confirmed_by: Option<UserId>,
     /// Number of received messages that wait for their keys.
     pub undecrypted: u64,

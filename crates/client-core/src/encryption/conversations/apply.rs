@@ -66,6 +66,7 @@ impl Conversation {
     pub(super) fn apply(&mut self, w: &mut Work<'_>, event: &KeyEvent) -> Step {
         let applied = match event.kind {
             KeyEventKind::MEMBERSHIP_CHANGED => {
+                self.entry_logged(event);
                 self.membership_changed(event);
                 Ok(())
             }
@@ -83,8 +84,7 @@ impl Conversation {
         Ok(())
     }
 
-    fn report_invalid(&mut self, w: &mut Work<'_>, event: &KeyEvent) {
-        self.suspect();
+    fn report_invalid(&self, w: &mut Work<'_>, event: &KeyEvent) {
         w.alarm(Alarm::InvalidKeyEvent {
             conversation: self.id,
             number: event.number,
@@ -99,10 +99,12 @@ impl Conversation {
     }
 
     fn apply_epoch(&mut self, w: &mut Work<'_>, event: &KeyEvent) -> Result<(), Failure> {
-        let is_proven = self.reading.anchor.as_ref().is_some_and(|anchor| {
-            EpochHeader::decode(slot(self.id, event), &event.head).is_ok_and(|it| it.is_proven_by(anchor))
-        });
-        let signed = self.check_admissions(w, event, self.admissions.as_ref().filter(|_| !is_proven))?;
+        let signed = self.check_admissions(w, event, self.admissions.as_ref())?;
+        let encrypted_after = match self.record.encrypted_after {
+            Some(after) => after.min(event.seq),
+            None if signed.header.is_first() => event.seq,
+            None => self.first_creation(w, event)?,
+        };
         let mut listed = Ok(());
         for user in self.users_with_short_lists(w, &signed.admissions) {
             listed = listed.and(self.read_list(w, &user));
@@ -124,8 +126,17 @@ impl Conversation {
         if next.is_none() {
             self.known_roots.add_header(event, signed.header.admissions_range().start);
         }
+        if self.change().encrypted_after.replace(encrypted_after).is_none() {
+            let from = Seq(encrypted_after.0.saturating_add(1));
+            w.cx.event(EncryptionEvent::Encrypted { conversation: self.id, with: self.target.clone(), from });
+        }
         self.adopt(w, signed);
         self.begin_epoch(w, event, next);
+        self.boxes.begin_epoch(index.as_ref().ok());
+        if !self.waiting.is_empty() {
+            // A first box may have their root keys.
+            self.waiting.retry(Moment::START);
+        }
         for request in self.change().requests.values_mut() {
             request.wishes.wants_welcome &=
                 !index.as_ref().is_ok_and(|index| index.welcome(&request.device.key).is_some());
@@ -262,36 +273,19 @@ impl Conversation {
 
     /// Makes the admissions of a valid key event the current ones.
     fn adopt(&mut self, w: &mut Work<'_>, Signed { event, header, admissions }: Signed<'_>) {
-        if let Some(anchor) = self.reading.anchor.as_ref().filter(|anchor| anchor.key_event() <= event.number)
-        {
-            if header.is_proven_by(anchor) {
-                self.known_roots.trusted_up_to = anchor.key_event();
-                (self.reading.anchor, self.change().is_anchored) = (None, true);
-                self.confirm();
-            } else {
-                self.report_invalid(w, event);
-                self.distrust(w);
-            }
-        }
         // The missing entries may remove a lost device.
         for user in self.users_with_short_lists(w, &admissions) {
             w.alarm(Alarm::DeviceListCut { user });
         }
-        self.admissions_signed(w, header.signer(), &admissions);
+        self.carry_identities(w, &admissions);
         self.carry_departures(w, header.signer(), &admissions);
         self.carry_signed(event, &admissions);
         let before = self.admissions.take();
-        // The device did not begin at this key event, so the server has withheld the admissions before it.
-        if before.is_none()
-            && !header.is_first()
-            && self.record.followed.is_some_and(|(_, hash)| hash != [0; 32])
-        {
-            self.suspect();
-        }
         let mark = before.as_ref().and_then(|before| before.users.get(&event.author)?.list);
         w.users.expect_identity(&event.author, mark, &mut w.cx);
         if before.is_none() && self.trusted.is_none() {
             self.known_roots.trusted_up_to = self.known_roots.trusted_up_to.max(event.number);
+            self.first_admissions_trusted(w, event);
         }
         if before.is_none() && matches!(self.target, Target::Group(_)) {
             self.reading.first_users = Some(admissions.users.keys().cloned().collect());
@@ -300,12 +294,6 @@ impl Conversation {
         let record = self.change();
         record.doubted.insert(event.author.clone());
         record.doubted.retain(|user| w.users.blocks_sending(user));
-        if record.encrypted_after.is_none() {
-            let (with, from) = (self.target.clone(), Seq(event.seq.0.saturating_add(1)));
-            w.cx.event(EncryptionEvent::Encrypted { conversation: self.id, with, from });
-        }
-        self.record.encrypted_after =
-            Some(self.record.encrypted_after.map_or(event.seq, |seq| seq.min(event.seq)));
         (self.admissions, self.unsaved.admissions) = (Some(admissions), true);
     }
 

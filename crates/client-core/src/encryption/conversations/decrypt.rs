@@ -1,14 +1,13 @@
 //! Decrypts one message: with the sender keys if the device has them, otherwise with a root key.
 
 use bytes::Bytes;
-use iris_e2ee::{
-    ContentKind, DecryptError, Decrypted, Header, Incoming, RootKey, TranscriptMark, Withdrawal,
-};
+use iris_e2ee::{ContentKind, DecryptError, Decrypted, Header, Incoming, RootKey, TranscriptMark};
 use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, MessageId, Seq, Target, UserId};
 
 use super::apply::lists_of;
+use super::marks::{Keys, Verified};
 use super::state::{Conversation, Halt, Step, Work};
 use crate::Alarm;
 use crate::encryption::users::{Lookup, Moment};
@@ -59,7 +58,7 @@ pub(crate) fn placeholder(kind: BodyKind) -> Body {
     Body::new(kind, Bytes::from_static(&[0])).expect("the body is valid")
 }
 
-type Attempt = Result<Decrypted, DecryptError>;
+type Attempt = Result<Verified, DecryptError>;
 
 impl Conversation {
     /// Decrypts a message. The key log has been followed, and other keys count as missing if they were read after `since`.
@@ -84,7 +83,8 @@ impl Conversation {
         }
         let number = self.epoch_number(named).filter(|_| source != Source::History);
         if let Some(epoch) = number.and_then(|number| self.epochs.get_mut(&number)) {
-            let (steps, is_vouched) = (epoch.keys.steps_to(header), epoch.is_vouched);
+            let steps = epoch.keys.steps_to(header);
+            let keys = Keys::Sender { has_withdrawn_leaf: epoch.withdrawn.contains(message.from) };
             let attempt = with_lists(w, message, (since, steps), |incoming| epoch.keys.decrypt(incoming))?;
             // A message that waits is tried in every turn. It must store nothing, because each store causes a turn.
             self.unsaved.epochs.extend(number.filter(|_| attempt.is_ok()));
@@ -98,7 +98,7 @@ impl Conversation {
                 Err(DecryptError::WrongKey) if source == (Source::Inbox { has_read_log: false }) => {
                     return Ok(Decryption::Withheld);
                 }
-                attempt => return Ok(self.conclude(w, message, attempt, is_vouched)),
+                attempt => return self.conclude(w, message, attempt, keys, source),
             }
         }
         let mut tried = None;
@@ -123,32 +123,32 @@ impl Conversation {
                     // After the server has lost key events, the device knows only a part of the root keys.
                     let is_whole = self.admissions.is_some()
                         && self.trusted.as_ref().is_none_or(|it| it.last == KeyEventNumber::ZERO);
-                    if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root) {
+                    if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root, named) {
                         self.report_fork(w, message.seq, message.from);
                     }
-                    return Ok(self.conclude(w, message, attempt, root.is_vouched()));
+                    return self.conclude(w, message, attempt, Keys::Root(&root), source);
                 }
             }
         }
-        Ok(Decryption::NoKey)
+        if self.open_box(w, named)? { self.decrypt(w, message, since, source) } else { Ok(Decryption::NoKey) }
     }
 
-    /// Returns the result for the application. `is_vouched` is `true` if a device has vouched for the message's key epoch.
+    /// Returns the result for the application.
     fn conclude(
         &mut self,
         w: &mut Work<'_>,
         message: &Encrypted<'_>,
         attempt: Attempt,
-        is_vouched: bool,
-    ) -> Decryption {
-        match attempt {
-            Ok(mut decrypted) => {
-                // The server can invent an identity, and the user wants to confirm this author's new one first.
-                if w.users.blocks_sending(message.from) || !is_vouched && self.doubts_member(w, message.from)
-                {
-                    decrypted.withdrawn = Some(Withdrawal::Lost);
+        keys: Keys<'_>,
+        source: Source,
+    ) -> Step<Decryption> {
+        Ok(match attempt {
+            Ok(verified) => {
+                let is_doubtful = self.is_doubtful(w, message, &verified, keys, source)?;
+                if w.users.is_former(message.from, verified.identity) {
+                    self.former_text_read(message.from, verified.identity, message.seq);
                 }
-                Decryption::Final(body_of(&decrypted), Some(decrypted.seen))
+                Decryption::Final(body_of(&verified.message, is_doubtful), Some(verified.message.seen))
             }
             Err(DecryptError::DeviceListBehind { .. }) => Decryption::Withheld,
             Err(DecryptError::DeviceListForked) => {
@@ -156,7 +156,7 @@ impl Conversation {
                 Decryption::Final(placeholder(BodyKind::REJECTED), None)
             }
             Err(_) => self.reject(w, message),
-        }
+        })
     }
 
     pub(super) fn reject(&self, w: &mut Work<'_>, message: &Encrypted<'_>) -> Decryption {
@@ -190,7 +190,7 @@ fn with_lists(
     w: &mut Work<'_>,
     message: &Encrypted<'_>,
     (since, steps): (Moment, u32),
-    mut decrypt: impl FnMut(Incoming<'_>) -> Attempt,
+    mut decrypt: impl FnMut(Incoming<'_>) -> Result<Decrypted, DecryptError>,
 ) -> Step<Attempt> {
     if w.derived >= DERIVATIONS_PER_TURN_MAX {
         return Err(w.next_turn());
@@ -199,11 +199,7 @@ fn with_lists(
     for author in lists_of(w.users, message.from).into_iter().rev() {
         w.derived += steps.min(DERIVATIONS_PER_TURN_MAX / 4);
         match decrypt(Incoming { id: message.id, author, body: message.body.bytes() }) {
-            Ok(mut decrypted) => {
-                // An identity reset withdraws all keys of the identity before.
-                decrypted.withdrawn = decrypted.withdrawn.or(failure.map(|_| Withdrawal::Lost));
-                return Ok(Ok(decrypted));
-            }
+            Ok(message) => return Ok(Ok(Verified { message, identity: author.identity() })),
             Err(
                 error @ (DecryptError::DeviceListBehind { .. }
                 | DecryptError::DeviceListForked
@@ -220,12 +216,12 @@ fn with_lists(
         .ok_or(Halt::Server)
 }
 
-fn body_of(Decrypted { content, withdrawn, .. }: &Decrypted) -> Body {
+fn body_of(Decrypted { content, .. }: &Decrypted, is_doubtful: bool) -> Body {
     let kind = match (content.kind(), BodyKind(content.kind().0)) {
-        (ContentKind::TEXT, _) if withdrawn.is_some() => BodyKind::DOUBTFUL_TEXT,
+        (ContentKind::TEXT, _) if is_doubtful => BodyKind::DOUBTFUL_TEXT,
         (ContentKind::TEXT, _) => BodyKind::DECRYPTED_TEXT,
         // No kind marks other content as doubtful.
-        _ if *withdrawn == Some(Withdrawal::Lost) => return placeholder(BodyKind::REJECTED),
+        _ if is_doubtful => return placeholder(BodyKind::REJECTED),
         (_, kind) if kind.is_local() || matches!(kind, BodyKind::CHANGE | BodyKind::ENCRYPTED) => {
             return placeholder(BodyKind::UNSUPPORTED);
         }

@@ -27,7 +27,7 @@ impl Conversation {
         }
         self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
         self.change().removed.remove(&user);
-        self.removal(&user).logged = event.seq;
+        self.removal_logged(&user, event.seq);
         self.depart(user);
     }
 

@@ -1,6 +1,6 @@
 //! The key epochs whose sender keys a device keeps for its inbox, with their transcripts.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use iris_e2ee::{KeyEpoch, NewEpoch, SecretBytes, Transcript, TranscriptMark};
 use iris_types::keys::KeyEvent;
@@ -24,13 +24,19 @@ pub(super) struct Epoch {
     transcript: Option<Transcript>,
     /// `true` once the device has raised an alarm. It still sends its marks, so that the others notice, too.
     pub(super) is_contradicted: bool,
-    /// `true` if the device has vouched for its root key.
-    pub(super) is_vouched: bool,
+    /// The users who have a leaf that the admissions show as withdrawn. An honest writer leaves none.
+    pub(super) withdrawn: BTreeSet<UserId>,
     /// The newest messages, with the beginning of the transcript hash after each, and its [`id_with_author`].
     marks: VecDeque<(Seq, ([u8; 8], MessageId))>,
     /// The greatest time in the ids of the messages before those.
     forgotten_up_to: Timestamp,
 }
+
+/// The stored fields of an [`Epoch`] that every version has.
+type StoredEpoch = (
+    (((u32, Timestamp), Option<(KeyEventNumber, (Seq, Timestamp))>), Option<Transcript>),
+    ((VecDeque<(Seq, ([u8; 8], MessageId))>, Timestamp), bool),
+);
 
 impl Epoch {
     /// Returns the transcript, unless inbox entries have expired since the key epoch began. `gap_at` is the time at which
@@ -102,17 +108,19 @@ impl Epoch {
         let fields = encode(|writer| {
             put(put(put(put(writer, &self.parts), &self.began_at), &self.end), &self.transcript);
             put(put(put(writer, &self.marks), &self.forgotten_up_to), &self.is_contradicted);
-            put(writer, &self.is_vouched);
+            // Version 0.2 has ended with a flag.
+            put(put(writer, &false), &self.withdrawn);
         });
         cx.put(name.to_owned(), fields);
     }
 
     /// Reads a key epoch, and removes its values unless one is damaged.
     pub(super) fn restore(name: &str, values: &mut BTreeMap<String, SecretBytes>) -> Option<Self> {
-        let (
-            (((parts, began_at), end), transcript),
-            ((marks, forgotten_up_to), (is_contradicted, is_vouched)),
-        ): ((((u32, _), _), _), _) = decode(values.get(name)?)?;
+        let bytes = values.get(name)?;
+        let with_withdrawn: Option<(StoredEpoch, (bool, _))> = decode(bytes);
+        let withdrawn = with_withdrawn.map(|(_, (_, users))| users).unwrap_or_default();
+        let ((((parts, began_at), end), transcript), ((marks, forgotten_up_to), is_contradicted)): StoredEpoch =
+            decode(bytes)?;
         let names = || (0..parts).map(|part| format!("{name}/{part}"));
         let keys =
             KeyEpoch::from_stored(names().map_while(|name| values.get(&name)).map(|part| &**part)).ok()?;
@@ -124,7 +132,7 @@ impl Epoch {
             end,
             transcript,
             is_contradicted,
-            is_vouched,
+            withdrawn,
             marks,
             forgotten_up_to,
         })
@@ -163,7 +171,7 @@ impl Conversation {
                 end: None,
                 transcript,
                 is_contradicted,
-                is_vouched: root.is_vouched(),
+                withdrawn: self.users_with_withdrawn_leaves(w, &group),
                 marks,
                 forgotten_up_to,
             };

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_e2ee::{EpochHeader, RootKey, Slot};
+use iris_e2ee::{EpochHeader, Slot};
 use iris_types::keys::{
     KeyEvent, KeyEventKind, KeyLogFrom, KeyLogPage, KeyRequest, ReadKeyEvent, ReadKeyLog,
 };
@@ -13,9 +13,10 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{ConversationId, KeyEventNumber, Seq, Target, UserId};
 
 use super::Asked;
+use super::earlier::EarlierEvents;
 use super::grants::GrantCheck;
 use super::state::{Conversation, Halt, Record, Step, Trusted, Work};
-use crate::encryption::users::{Lookup, Moment};
+use crate::encryption::users::Moment;
 use crate::{Alarm, WaitReason};
 
 const END: KeyEventNumber = KeyEventNumber(u64::MAX);
@@ -38,15 +39,11 @@ pub(super) struct Reading {
     /// The users of the admissions at which the device has begun. The answer to a group's creation can come after them.
     pub(super) first_users: Option<Vec<UserId>>,
     pub(super) grants: Option<GrantCheck>,
+    pub(super) earlier: EarlierEvents,
     /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.
     pub(super) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,
     /// The key event at which the search for the beginning goes on.
     search: Option<KeyEventNumber>,
-    /// The newest root key in the key backup that a device has vouched for, until the key log has reached it.
-    pub(super) anchor: Option<RootKey>,
-    /// The key event up to which the search for the anchor goes on.
-    anchor_search: Option<KeyEventNumber>,
-    has_read_for_anchor: bool,
     /// The key event for which the key log was read once more, because a message has named it.
     awaited: KeyEventNumber,
     /// `true` once an alarm has said that a message belongs to another key log.
@@ -85,11 +82,8 @@ impl Conversation {
         if is_unread && self.reading.since.is_none() && !self.reading.is_asked {
             self.read_key_log();
         }
-        let anchored = self.find_anchor(w);
         loop {
-            if anchored.is_ok()
-                && let Some(page) = self.reading.page.take()
-            {
+            if let Some(page) = self.reading.page.take() {
                 (self.reading.is_asked, self.reading.since) = (false, Some(w.users.moment()));
                 self.take_page(w, page);
             }
@@ -108,41 +102,9 @@ impl Conversation {
             if std::mem::take(&mut self.reading.is_wanted) {
                 return Err(self.request_page(w));
             }
-            anchored.clone()?;
             if self.finish_reading(w) {
                 return Ok(());
             }
-        }
-    }
-
-    fn find_anchor(&mut self, w: &mut Work<'_>) -> Step {
-        if self.record.is_anchored || self.reading.anchor.is_some() {
-            return Ok(());
-        }
-        let since = self.reading.since.unwrap_or(Moment::START);
-        let anchor = loop {
-            match w.users.root_key(self.id, self.reading.anchor_search.unwrap_or(END), since, &mut w.cx) {
-                Lookup::Pending => return Err(Halt::Server),
-                Lookup::Found(root) if root.is_vouched() => break Some(root),
-                Lookup::Found(root) if root.key_event() > KeyEventNumber::ZERO => {
-                    self.reading.anchor_search = Some(KeyEventNumber(root.key_event().0 - 1));
-                }
-                Lookup::Found(_) | Lookup::Missing => break None,
-            }
-        };
-        (self.reading.anchor_search, self.reading.has_read_for_anchor) = (None, false);
-        if anchor.as_ref().is_some_and(|root| self.known_roots.is_in_key_log(root)) {
-            self.confirm();
-        }
-        self.reading.anchor = anchor.filter(|root| root.key_event() > self.last());
-        self.change().is_anchored = self.reading.anchor.is_none();
-        Ok(())
-    }
-
-    /// Lets an unconfirmed device read the key backup again, because another one may have vouched for a root key since.
-    pub(super) fn search_anchor_again(&mut self) {
-        if !self.readers.is_confirmed && matches!(self.target, Target::Group(_)) {
-            self.change().is_anchored = false;
         }
     }
 
@@ -184,16 +146,11 @@ impl Conversation {
         self.reading.is_wanted |= goes_on;
     }
 
-    /// Looks backwards for the newest key epoch that began before this device can have had a Welcome, and that can confirm
-    /// the admissions: it is not after the anchor, or has a trusted author. Returns `false` if an earlier page is needed.
+    /// Looks backwards for the newest key epoch that began before this device can have had a Welcome. Returns `false` if an
+    /// earlier page is needed.
     fn find_beginning(&mut self, w: &Work<'_>, page: &KeyLogPage) -> bool {
         let listed_at =
             w.users.own().and_then(|own| own.list.listed_at(own.key.member())).unwrap_or_default();
-        let is_confirmed = self.is_confirmed(w);
-        let can_confirm = |event: &KeyEvent| match &self.reading.anchor {
-            Some(anchor) => event.number <= anchor.key_event(),
-            None => is_confirmed || self.trusts_signer(w, &event.author),
-        };
         // A group's creator begins at the first admissions, because later ones have more users than the founders.
         let is_creator = self.trusted.as_ref().is_some_and(Trusted::awaits_first_admissions);
         let is_beginning = |event: &&KeyEvent| {
@@ -201,7 +158,6 @@ impl Conversation {
                 || self.record.entered.is_some_and(|entered| event.seq < entered);
             is_early
                 && !is_creator
-                && can_confirm(event)
                 && begins_epoch(event)
                 && EpochHeader::decode(slot(self.id, event), &event.head).is_ok()
         };
@@ -212,7 +168,10 @@ impl Conversation {
                 // Otherwise a removal by this user would count as hidden, and would cancel a later admission.
                 let changes =
                     page.events.iter().filter(|event| event.kind == KeyEventKind::MEMBERSHIP_CHANGED);
-                changes.for_each(|event| self.membership_changed(event));
+                for event in changes {
+                    self.entry_logged(event);
+                    self.membership_changed(event);
+                }
                 (last.number, last.hash)
             }
             (Some(beginning), _) => (before(beginning), [0; 32]),
@@ -228,16 +187,6 @@ impl Conversation {
 
     /// Returns `true` if the device has come to the end of the key log, and `false` if it has to read once more.
     fn finish_reading(&mut self, w: &mut Work<'_>) -> bool {
-        if let Some(anchor) = &self.reading.anchor {
-            // Another device of the user may have added the root key after the page was read.
-            if !std::mem::replace(&mut self.reading.has_read_for_anchor, true) {
-                self.reading.is_wanted = true;
-                return false;
-            }
-            let (number, author) = (anchor.key_event(), w.me.clone());
-            w.alarm(Alarm::InvalidKeyEvent { conversation: self.id, number, author });
-            self.distrust(w);
-        }
         if let Some(((named, seq), from)) = self.record.ahead.clone() {
             if named <= self.last() || is_planted(Bug::WithheldKeyEventIgnored) {
                 self.change().ahead = None;
@@ -270,33 +219,17 @@ impl Conversation {
 
     /// Raises one alarm for the messages whose authors have another key log than this device. It may lack a removal.
     pub(super) fn report_fork(&mut self, w: &mut Work<'_>, seq: Seq, from: &UserId) {
-        self.suspect();
         if !std::mem::replace(&mut self.reading.is_fork_reported, true) {
             w.alarm(Alarm::TranscriptMismatch { conversation: self.id, seq, from: from.clone() });
         }
     }
 
-    /// Trusts no admission of a key log that contradicts the key backup.
-    pub(super) fn distrust(&mut self, w: &Work<'_>) {
-        let last = self.reading.anchor.take().map(|anchor| anchor.key_event()).unwrap_or_default();
-        let mut trusted = Trusted { last, ..Trusted::default() };
-        trusted.admissions.users.entry(w.me.clone()).or_default();
-        (self.trusted, self.unsaved.admissions) = (Some(trusted), true);
-        self.change().is_anchored = true;
-        self.suspect();
-        self.confirm();
-    }
-
-    /// Begins again after the server has lost key events. The device keeps only what it knows of confirmed admissions.
+    /// Begins again after the server has lost key events. The device keeps only what it knows of the admissions.
     fn begin_again(&mut self, w: &mut Work<'_>) {
         self.drop_secrets(w);
-        self.suspect();
         self.check.has_lost = true;
+        self.forget_box_search(w);
         self.unproven_roots.extend(w.users.doubt_root_keys_of(self.id, &mut w.cx));
-        if !self.is_confirmed(w) {
-            (self.admissions, self.known_roots, self.readers.signers) = Default::default();
-            self.search_anchor_again();
-        }
         let last = self.last().max(self.trusted.as_ref().map(|trusted| trusted.last).unwrap_or_default());
         let is_checked = self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied);
         if let Some(mut admissions) = self.admissions.take().filter(|_| is_checked) {
@@ -306,7 +239,6 @@ impl Conversation {
         }
         let old = std::mem::take(self.change());
         self.record = Record {
-            is_anchored: old.is_anchored,
             entered: old.entered,
             encrypted_after: old.encrypted_after,
             allows_plain_text: old.allows_plain_text,

@@ -137,7 +137,6 @@ impl Conversation {
     fn drop_unproven_users(&mut self, w: &mut Work<'_>, check: &GrantCheck, number: KeyEventNumber) {
         let (asker, _) = &check.asker;
         w.alarm(Alarm::InvalidKeyEvent { conversation: self.id, number, author: asker.clone() });
-        self.suspect();
         let proven = check.admissions.as_ref().filter(|_| check.proven.contains(&number));
         let is_unknown = |user: &&UserId| {
             *user != w.me && (*user == asker || proven.is_none_or(|it| !it.users.contains_key(*user)))

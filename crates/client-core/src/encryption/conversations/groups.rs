@@ -217,6 +217,9 @@ impl Conversation {
     }
 
     pub(super) fn answer_state(&mut self, w: &mut Work<'_>, roster: &Roster) {
+        if self.queries.values().all(|query| *query != GroupQuery::State) {
+            return;
+        }
         let admitted = self.admissions.as_ref().map(|admissions| &admissions.users);
         let is_reader = |user: &&UserId| {
             admitted.is_none_or(|users| users.contains_key(*user)) && !self.record.departed.contains(*user)
@@ -229,6 +232,7 @@ impl Conversation {
         let readers: BTreeSet<UserId> =
             users.filter(is_reader).filter(|_| !self.writes_plain_text()).cloned().collect_tree();
         let unconfirmed = self.unconfirmed(w, readers.iter(), roster);
+        self.readers.unstored.presented.clone_from(&unconfirmed);
         let members = || roster.users.keys().filter(|user| roster.is_member(user)).cloned();
         let is_left_out = |user: &UserId| {
             let is_unknown =
@@ -237,19 +241,26 @@ impl Conversation {
         };
         let has_keys =
             |user: &UserId| w.users.lists().get(user).is_some_and(|list| list.devices().next().is_some());
+        let first_keys = self.first_keys(w, roster);
+        let has_first_key = |user: &UserId| first_keys.iter().any(|key| key.user == *user);
         let state = ConversationEncryption {
             with: self.target.clone(),
             encrypted_from: self.record.encrypted_after.and_then(Seq::next),
             allows_plain_text: self.writes_plain_text(),
-            without_keys: members().filter(|user| !has_keys(user)).collect(),
+            without_keys: members().filter(|user| !has_keys(user) && !has_first_key(user)).collect(),
             not_admitted: members().filter(is_left_out).collect(),
             unconfirmed,
-            confirmed_by: self.readers.confirmed_by.clone(),
+            confirmed_by: self.readers.first_seen_from.clone(),
             undecrypted: self.waiting.expected(),
         };
         for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
+            if !first_keys.is_empty() {
+                let notice = crate::Notice::first_keys(query, self.target.clone(), first_keys.clone());
+                w.cx.outputs.push(crate::Output::Notice(notice));
+            }
             w.cx.event(EncryptionEvent::Conversation { query, state: state.clone() });
         }
+        self.repeat_resets(w);
     }
 
     fn begin_query(&mut self, number: QueryNumber, query: GroupQuery) {
@@ -298,7 +309,6 @@ impl Conversation {
     fn read_again(&mut self) {
         self.roster.forget();
         self.read_key_log();
-        self.search_anchor_again();
         self.is_refused = false;
     }
 }
@@ -356,7 +366,7 @@ impl ClientCore {
             (Some(Trusted { admissions, ..Trusted::default() }), true);
         conversation.compare_founders();
         conversation.confirm();
-        // The creator admits itself. That creates the MLS group at once, so that nobody takes the roster on trust.
+        // The creator admits itself. That creates the MLS group at once, so that nobody has to take the roster on trust.
         conversation.change().admitting.insert(me.clone(), None);
         conversation.record.opens_history = Some(policy.allows(Policy::OPEN_HISTORY));
         conversation.planning.ready = None;

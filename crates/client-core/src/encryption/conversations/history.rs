@@ -1,7 +1,10 @@
 //! Decrypts pages of history with root keys, before their queries get them.
 
+use iris_types::limits::KEY_WAIT_MS_MAX;
 use iris_types::request::{Answer, HistoryPage};
-use iris_types::{Body, BodyKind, ConversationTitle, HistoryEntry, InboxMessage, Monotonic, Target};
+use iris_types::{
+    Body, BodyKind, ConversationTitle, HistoryEntry, InboxMessage, Monotonic, Seq, Target, UserId,
+};
 
 use super::decrypt::{Decryption, Encrypted, placeholder};
 use super::receive::Patience;
@@ -20,6 +23,8 @@ pub(super) struct HeldPage {
     page: HistoryPage,
     /// Number of entries that are done.
     done: usize,
+    /// `true` once a read of the key log has begun for this page.
+    has_read_log: bool,
     patience: Patience,
     pub(super) deadline: Monotonic,
 }
@@ -35,11 +40,17 @@ impl Conversation {
         for message in held.page.entries.iter().skip(held.done).filter_map(encrypted) {
             self.prefetch(w, &message, &mut held.patience);
         }
+        self.learn_of_losses(w, held)?;
         while let Some(entry) = held.page.entries.get_mut(held.done) {
+            self.history_read(entry.sent_at);
             match encrypted(entry)
                 .map(|message| self.decrypt_patiently(w, &message, &mut held.patience, true))
             {
-                Some(Ok(Some(Decryption::Final(body, _)))) => {
+                Some(Ok(Some(Decryption::Final(body, mark)))) => {
+                    // Version 0.2 has stored the place at which the device began.
+                    if mark.is_some() && self.record.encrypted_after >= Some(entry.seq) {
+                        self.change().encrypted_after = Some(Seq(entry.seq.0.saturating_sub(1)));
+                    }
                     if self.waiting.has(entry.seq) {
                         self.waiting.retry(held.patience.since);
                     }
@@ -51,6 +62,30 @@ impl Conversation {
             held.done += 1;
         }
         Ok(())
+    }
+
+    /// Halts until the key log was read after a page has arrived, because members announce lost devices there. If the
+    /// author or this user has left, the author's device list is read instead.
+    fn learn_of_losses(&mut self, w: &mut Work<'_>, held: &mut HeldPage) -> Step {
+        let mut messages = held.page.entries.iter().filter_map(encrypted).peekable();
+        if held.done > 0 || messages.peek().is_none() || w.users.own().is_none() {
+            return Ok(());
+        }
+        if !std::mem::replace(&mut held.has_read_log, true) {
+            self.read_key_log();
+        }
+        let mut is_read = !self.is_following();
+        let is_member = |user: &UserId| {
+            self.admissions.as_ref().is_none_or(|it| it.users.contains_key(user))
+                && !self.record.departed.contains(user)
+        };
+        let has_left = !is_member(w.me);
+        for message in messages.filter(|message| has_left || !is_member(message.from)) {
+            is_read &= w.users.read_since(message.from, held.patience.since, &mut w.cx);
+        }
+        // Half of the time is left for the keys.
+        let until = Monotonic(held.patience.until.0.saturating_sub(KEY_WAIT_MS_MAX / 2));
+        if is_read || w.cx.now >= until { Ok(()) } else { Err(Halt::Until(until)) }
     }
 
     /// Lets a message of the history wait for its keys like one of the inbox, if this device can still get them.
@@ -126,7 +161,16 @@ impl ClientCore {
         // Otherwise a server could show the messages in another conversation.
         page.conversation = with.conversation(&self.config.user);
         let patience = Patience::new(encryption.users.moment(), now.monotonic);
-        let held = HeldPage { query, with, sought, page, done: 0, patience, deadline: patience.until };
+        let held = HeldPage {
+            query,
+            with,
+            sought,
+            page,
+            done: 0,
+            has_read_log: false,
+            patience,
+            deadline: patience.until,
+        };
         encryption.conversations.pages.push(held);
     }
 

@@ -13,7 +13,7 @@ use iris_types::{KeyEventNumber, UserId};
 
 #[derive(Debug, Default)]
 pub(super) struct KnownRoots {
-    /// The key epoch at which the device has begun, or which its key backup has proved. Those up to it count as known.
+    /// The key epoch at which the device has begun. Those up to it count as known.
     pub(super) trusted_up_to: KeyEventNumber,
     /// The beginning of the hash of each of the newest root keys that the device has had from MLS.
     pub(super) hashes: BTreeMap<KeyEventNumber, [u8; 8]>,
@@ -48,13 +48,18 @@ impl KnownRoots {
         self.is_from_mls(root) || self.has_proof(root)
     }
 
-    /// Returns `true` if the device has applied another key event with the number of the root key's.
-    pub(super) fn contradicts(&self, root: &RootKey) -> bool {
+    /// Returns `true` if the key log that the device has applied rules the root key out for a message that names the key event
+    /// `named`. A root key from before the device began is taken on trust only for messages of that time.
+    pub(super) fn contradicts(&self, root: &RootKey, named: KeyEventNumber) -> bool {
         let forgotten = [
             self.hashes.keys().next().filter(|_| self.hashes.len() >= KNOWN_ROOT_KEYS_MAX),
             self.headers.keys().next().filter(|_| self.headers.len() >= ASKED_ROOT_KEYS_MAX),
         ];
-        forgotten.iter().all(|up_to| *up_to <= Some(&root.key_event())) && !self.has(root)
+        if root.key_event() < self.trusted_up_to && self.trusted_up_to <= named {
+            return true;
+        }
+        let is_known = named < self.trusted_up_to || self.is_in_key_log(root);
+        forgotten.iter().all(|up_to| *up_to <= Some(&root.key_event())) && !is_known
     }
 
     fn has_proof(&self, root: &RootKey) -> bool {

@@ -4,17 +4,20 @@
 //! halted. Answers only record facts and make the conversation due. This file schedules the steps.
 //!
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
-//! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`: the key log is read, and its key events are checked.
-//! - `readers.rs`: the reasons to trust the admitted users.
+//! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`, `earlier.rs`: the key log is read, and its key events are checked.
+//! - `readers.rs`: the admitted users, compared with those whom the application shows.
+//! - `marks.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
 //! - `old_clients.rs`: members whose clients do not encrypt.
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
-//! - `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices ask for keys, and get them.
+//! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`, `kept.rs`: messages.
 
 mod announce;
 mod apply;
+mod boxes;
 mod decrypt;
 mod departures;
+mod earlier;
 mod epoch;
 mod follow;
 mod grants;
@@ -23,11 +26,14 @@ mod history;
 mod kept;
 mod known_roots;
 mod log_check;
+mod marks;
 mod old_clients;
+mod own_box;
 mod put;
 mod re_key;
 mod readers;
 mod receive;
+mod resets;
 mod send;
 mod share;
 mod state;
@@ -82,10 +88,14 @@ pub(crate) enum Asked {
     Head(KeyEventNumber),
     /// The page after an earlier key event, for a check of grants.
     Earlier(KeyEventNumber),
+    /// The page that begins with an earlier key event, and the bytes of one from a position on: see `earlier.rs`.
+    EarlierPage(KeyEventNumber),
+    EarlierBytes(KeyEventNumber, u32),
     /// A part of the own key event, or with `None` the key event.
     Put(Option<u16>),
     /// Prekeys of devices of one user, with or without one-time prekeys.
     Prekeys(Vec<Member>, bool),
+    Box(own_box::BoxRead),
     Roster(u32),
     Group(u32),
 }
@@ -224,7 +234,9 @@ impl ClientCore {
         let (users, keys, cx) = self.encryption.as_mut()?.split(&mut self.outputs, &self.clock, now);
         let mut w =
             Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: keys.derived };
-        let result = work(keys.conversation(target.conversation(w.me), target), &mut w);
+        let conversation = keys.conversation(target.conversation(w.me), target);
+        let result = work(conversation, &mut w);
+        conversation.report_resets(&mut w);
         keys.derived = w.derived;
         Some(result)
     }
@@ -328,6 +340,12 @@ impl ClientCore {
             keys.due.extend(conversation.users_changed(&mut w, change).then_some(conversation.id));
         }
         match change {
+            Change::DeviceList(user) if w.users.has_changed_keys(user) => {
+                for conversation in keys.all.values_mut() {
+                    conversation.changed_user_read(&mut w, user);
+                    keys.touched.extend(conversation.unsaved.resets.then_some(conversation.id));
+                }
+            }
             Change::OwnDevices { must_announce: true } => keys.begin_announcement(&mut w.cx),
             Change::ServerRestored => {
                 keys.begin_announcement(&mut w.cx);
@@ -400,6 +418,9 @@ impl Conversation {
 
     /// Processes a change that concerns all conversations. Returns `true` if this one has to take a step.
     fn users_changed(&mut self, w: &mut Work<'_>, change: &Change) -> bool {
+        if *change != Change::DeviceKeyDropped {
+            self.forget_box_search(w);
+        }
         match change {
             Change::DeviceKeyDropped => self.drop_secrets(w),
             Change::ServerRestored => {
@@ -431,6 +452,7 @@ impl Conversation {
         self.check.has_answer |= asked == Asked::Page;
         match (asked, answer) {
             (Asked::Put(part), answer) => self.put_answered(w, part, answer.map(drop)),
+            (Asked::Box(read), answer) => self.box_read(read, answer.ok()),
             (Asked::Page, Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => self.reading.page = Some(page),
             (Asked::Range(number, from, length), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
                 if self.is_applying(number) || self.reading.grants.as_ref().is_some_and(|it| it.is_at(number))
@@ -448,6 +470,14 @@ impl Conversation {
                     .heads
                     .insert(number, page.events.into_iter().find(|event| event.number == number));
             }
+            (Asked::EarlierPage(first), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
+                self.reading.earlier.take_page(first, page.events);
+            }
+            (Asked::EarlierPage(first), _) => self.reading.earlier.take_page(first, Vec::new()),
+            (Asked::EarlierBytes(number, from), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
+                self.reading.earlier.take_bytes(number, from, &bytes);
+            }
+            (Asked::EarlierBytes(number, from), _) => self.reading.earlier.take_bytes(number, from, &[]),
             (Asked::Prekeys(devices, wants_one_time), answer) => {
                 let prekeys = if let Ok(Answer::Keys(KeyAnswer::Prekeys(prekeys))) = answer {
                     prekeys

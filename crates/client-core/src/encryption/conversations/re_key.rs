@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{
-    Admission, Admissions, CollectTree, DeviceList, ListMark, Member, MlsGroup, Prekey, ReKeyError,
+    Addressee, Admission, Admissions, CollectTree, DeviceList, ListMark, Member, MlsGroup, Prekey,
+    ReKeyError, RootKey,
 };
 use iris_types::keys::{ClaimPrekeys, ClaimedPrekey, KeyEventKind, KeyRequest};
 use iris_types::limits::{
@@ -11,7 +12,7 @@ use iris_types::limits::{
     WELCOME_WAIT_MS,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Target, UserId};
+use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Target, Timestamp, UserId};
 
 use super::Asked;
 use super::apply::{knows, lists_of};
@@ -26,6 +27,10 @@ use crate::encryption::users::Moment;
 pub(super) struct Planning {
     /// The version of the device lists with which nothing had to change. `None` if that is to be checked.
     pub(super) ready: Option<u64>,
+    /// Time until which every member's key is known to have a box in the current key epoch.
+    pub(super) boxes_fit_until: Timestamp,
+    /// Root keys for the first boxes of the next key event. `None` for one that the key backup lacks.
+    pub(super) earlier_roots: BTreeMap<KeyEventNumber, Option<RootKey>>,
     /// Time at which the device began to prepare. The lists of users who enter the MLS group are read after it.
     pub(super) since: Option<Moment>,
     /// `true` if a regular re-key is due.
@@ -84,7 +89,6 @@ impl Conversation {
         if self.admissions.is_some() || matches!(self.target, Target::Group(_)) {
             self.read_key_log();
         }
-        self.search_anchor_again();
     }
 
     fn re_key_if_needed(&mut self, w: &mut Work<'_>) -> Step {
@@ -123,9 +127,16 @@ impl Conversation {
             true => !is_planted(Bug::FormerDeviceKept),
             false => !is_planted(Bug::FormerMemberKept),
         });
-        let is_due =
-            self.planning.is_regular || self.record.must_re_key || self.needs_own_signature(&next, &roster);
+        let lacks_boxes = self.lacks_boxes(w, &next);
+        let is_due = lacks_boxes && self.has_sends
+            || self.planning.is_regular
+            || self.record.must_re_key
+            || self.needs_own_signature(&next, &roster);
         if self.group.is_some() && !has_changed && add.is_empty() && surplus.is_empty() && !is_due {
+            self.planning.boxes_fit_until = Timestamp::default();
+            if !lacks_boxes {
+                self.note_reach(w, &next, &roster);
+            }
             return Ok(());
         }
         self.make_key_event(w, &next, &add, &surplus)
@@ -169,17 +180,26 @@ impl Conversation {
     /// Has the device lists read that the next admissions need, and checks that nothing waits for a person.
     fn read_lists(&self, w: &mut Work<'_>, next: &Admissions, roster: &Roster, since: Moment) -> Step {
         let mut is_read = true;
+        if let Target::User(user) = &self.target
+            && self.has_sends
+            && !w.users.is_strict()
+            && !w.users.lists().contains_key(user)
+        {
+            w.users.want_first_key(user);
+        }
         let awaited = match &self.target {
             Target::User(user) if self.planning.polls > 0 => Some(user),
             _ => None,
         };
-        let awaited = awaited.filter(|user| !w.users.lists().contains_key(*user));
+        let awaited = awaited
+            .filter(|user| !w.users.lists().contains_key(*user) && w.users.invitation_id(user).is_none());
         for (user, admission) in next.users.iter().filter(|(user, _)| awaited.is_none_or(|it| it == *user)) {
             let is_new = self.admissions.as_ref().is_none_or(|old| !old.users.contains_key(user));
             let enters = admission.since.is_none() && roster.is_member(user);
             let is_known =
                 admission.list.map_or(w.users.lists().contains_key(user), |it| knows(w.users, user, it));
-            if is_new || enters || self.group.is_none() || self.planning.is_regular {
+            let is_outdated = admission.since.is_some() && self.is_key_outdated(w, user, *admission);
+            if is_new || enters || is_outdated || self.group.is_none() || self.planning.is_regular {
                 is_read &= w.users.read_since(user, since, &mut w.cx);
             } else if admission.since.is_some() && !is_known {
                 let since = if admission.list.is_some() { self.reading.since } else { None };
@@ -191,6 +211,7 @@ impl Conversation {
         }
         if let Target::User(user) = &self.target
             && !w.users.lists().contains_key(user)
+            && self.box_key(w, user, next.users.get(user).copied().unwrap_or_default()).is_none()
         {
             let waits = Halt::Waits(WaitReason::NoKeys { user: user.clone() });
             return Err(if w.users.is_known(user) {
@@ -329,6 +350,9 @@ impl Conversation {
         add: &[Prekey],
         remove: &BTreeSet<Member>,
     ) -> Step {
+        let boxes = self.plan_boxes(w, next)?;
+        let boxes: Vec<Addressee<'_>> =
+            boxes.iter().map(|it| Addressee { key: &it.key, earlier: &it.earlier }).collect();
         let own = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?;
         let (signer, lists) = (own.key.member(), lists_of(w.users, w.me));
         let checked = match &self.admissions {
@@ -344,6 +368,7 @@ impl Conversation {
             }
         };
         let renews = self.group.is_none() || add.is_empty() || !remove.is_empty();
+        let prepared = prepared.and_then(|it| it.with_boxes(&boxes, next, w.cx.random));
         match prepared.and_then(|it| it.signed_after(self.admissions.as_ref(), kind, own.key, next)) {
             Ok(prepared) => {
                 let mut event = OwnKeyEvent::new(kind, prepared.key_event.into(), Vec::new());

@@ -283,7 +283,6 @@ impl ClientCore {
         }
         let change = Change::from_body(&message.body).ok().filter(|_| matches!(target, Target::Group(_)));
         let is_entry = matches!(&change, Some(Change::Added(user) | Change::Invited(user)) if user == me);
-        let has_unsent = !self.outbox.is_empty_for(&target);
         let is_encrypted = message.body.kind() == BodyKind::ENCRYPTED;
         if !is_known && change.is_none() && !is_encrypted {
             return Ok(());
@@ -292,7 +291,7 @@ impl ClientCore {
             if !is_known && is_entry {
                 conversation.change().entered = Some(message.seq);
             }
-            change.iter().for_each(|change| conversation.change_shown(w, message, change, has_unsent));
+            change.iter().for_each(|change| conversation.change_shown(w, message, change));
             let is_polling = conversation.has_sends && conversation.planning.poll_at.is_some();
             if is_polling {
                 conversation.poll();

@@ -13,7 +13,9 @@ use super::state::{Conversation, Halt, Step, Work};
 use super::stored::{encode, put};
 use crate::core::new_message_id;
 use crate::outbox::Turn;
-use crate::{ClientCore, EncryptionEvent, MessageNumber, Now, Outcome, StoreOperation, UnsentMessage};
+use crate::{
+    ClientCore, EncryptionEvent, MessageNumber, Now, Outcome, Output, StoreOperation, UnsentMessage,
+};
 
 pub(super) const CIPHERTEXTS: &str = "c/outbox/";
 
@@ -105,7 +107,9 @@ impl ClientCore {
         if named_by_former == Some(conversation.last()) {
             (conversation.change().must_re_key, conversation.planning.ready) = (true, None);
         }
-        let is_ready = conversation.planning.ready == Some(version) && encryption.users.own().is_some();
+        let is_ready = conversation.planning.ready == Some(version)
+            && self.clock.read(now) < conversation.planning.boxes_fit_until
+            && encryption.users.own().is_some();
         // Readers delete the keys of skipped generations. So a message waits while the one before it may be encrypted again.
         if is_ready && named_before.is_none_or(|named| named == Some(conversation.last())) {
             let message_id = unsent.id.unwrap_or_else(|| new_message_id(&self.clock, &mut self.random, now));
@@ -242,9 +246,21 @@ impl ClientCore {
         }
     }
 
+    /// Tells the application which members a sent message has not reached by a user key.
+    fn report_reach(&mut self, unsent: &UnsentMessage, named: Option<KeyEventNumber>) {
+        let id = unsent.to.conversation(&self.config.user);
+        let conversation = self.conversation_keys().and_then(|keys| keys.all.get(&id));
+        if let Some(notice) = conversation.and_then(|it| it.boxes.notice(unsent.number, &unsent.to, named)) {
+            self.outputs.push(Output::Notice(notice));
+        }
+    }
+
     /// Deletes the ciphertext of a message that has left the outbox. Returns the body for the local database.
     pub(crate) fn encrypted_settled(&mut self, unsent: &UnsentMessage, outcome: Outcome) -> Option<Body> {
         let mut ciphertext = self.set_ciphertext(unsent.number, None);
+        if matches!(outcome, Outcome::Sent { .. }) {
+            self.report_reach(unsent, ciphertext.as_ref().and_then(|it| it.body.key_event()));
+        }
         ciphertext.take_if(|it| matches!(outcome, Outcome::Sent { seq, .. } if seq <= it.after));
         if let Some(keys) = self.conversation_keys() {
             ciphertext.take_if(|_| keys.has_several_refusals(unsent.number));

@@ -246,7 +246,9 @@ impl Conversation {
             admission.list.into_iter().chain(self.record.announced).filter(|mark| mark.names(own.list));
         let announces = admission.since.is_some()
             && stated.map(|mark| mark.entry).max().is_none_or(|entry| {
-                own.list.has_withdrawn_after(entry) || self.must_announce && own.list.has_added_after(entry)
+                own.list.has_withdrawn_after(entry)
+                    || own.list.user_key_entry() > Some(entry)
+                    || self.must_announce && own.list.has_added_after(entry)
             });
         let (wanted, authors) = self.wanted_roots(w);
         let Record { epoch, welcome_needed_in, welcome_asked_in, .. } = self.record;

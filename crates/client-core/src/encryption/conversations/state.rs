@@ -10,15 +10,18 @@ use iris_types::{
     ConversationId, GroupTitle, KeyEventNumber, MessageId, Monotonic, Refusal, Seq, Target, Timestamp, UserId,
 };
 
+use super::boxes::Boxes;
 use super::epoch::Epoch;
 use super::follow::Reading;
 use super::groups::{GroupQuery, RosterState};
 use super::known_roots::KnownRoots;
 use super::log_check::LogCheck;
 use super::old_clients::OldClients;
+use super::own_box::BoxSearch;
 use super::put::OwnKeyEvent;
 use super::re_key::Planning;
 use super::readers::Readers;
+use super::resets::Resets;
 use super::stored::Unsaved;
 use super::waiting::WaitingMessages;
 use super::{Asked, Tag};
@@ -87,8 +90,8 @@ pub(super) struct Record {
     pub(super) followed_after: Seq,
     /// `true` if the key log may have more.
     pub(super) is_behind: bool,
-    /// `true` once the device has compared the key log with its key backup.
-    pub(super) is_anchored: bool,
+    /// A flag that only version 0.2 has used. It keeps its place in the stored layout.
+    pub(super) reserved: bool,
     /// The key event that began the current key epoch, 0 if there is none.
     pub(super) epoch: KeyEventNumber,
     /// The `seq` after which plain text is not shown.
@@ -206,6 +209,9 @@ pub(super) struct Conversation {
     pub(super) known_roots: KnownRoots,
     /// Likewise.
     pub(super) readers: Readers,
+    /// Likewise.
+    pub(super) boxes: Boxes,
+    pub(super) resets: Resets,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
     pub(super) epochs: BTreeMap<KeyEventNumber, Epoch>,
@@ -218,12 +224,13 @@ pub(super) struct Conversation {
     pub(super) stored_record: Option<[u8; 32]>,
     pub(super) reading: Reading,
     pub(super) check: LogCheck,
+    pub(super) box_search: BoxSearch,
     pub(super) roster: RosterState,
     pub(super) planning: Planning,
     pub(super) old_clients: OldClients,
     pub(super) title: Option<GroupTitle>,
     pub(super) queries: BTreeMap<QueryNumber, GroupQuery>,
-    /// Root keys that another device has shared, until the waiting messages are tried with them.
+    /// Root keys that another device has shared or a box has given, until the waiting messages are tried with them.
     pub(super) shared_roots: BTreeMap<KeyEventNumber, RootKey>,
     /// Root keys that had not reached the key backup when the server was restored, until the key log has proved them.
     pub(super) unproven_roots: Vec<RootKey>,
@@ -260,6 +267,8 @@ impl Conversation {
             trusted: None,
             known_roots: KnownRoots::default(),
             readers: Readers::default(),
+            boxes: Boxes::default(),
+            resets: Resets::default(),
             group: None,
             epochs: BTreeMap::new(),
             own_event: None,
@@ -268,6 +277,7 @@ impl Conversation {
             stored_record: None,
             reading: Reading::default(),
             check: LogCheck::default(),
+            box_search: BoxSearch::default(),
             roster: RosterState::default(),
             planning: Planning::default(),
             old_clients: OldClients::default(),

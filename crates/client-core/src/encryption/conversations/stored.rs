@@ -4,6 +4,8 @@
 //! |---|---|
 //! | `/record` | the target and the [`Record`] |
 //! | `/admissions`, `/trusted`, `/known`, `/readers` | the current admissions, [`Trusted`], [`KnownRoots`] and [`Readers`] |
+//! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
+//! | `/resets` | [`Resets`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet |
@@ -26,9 +28,9 @@ use super::epoch::Epoch;
 use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
 use super::readers::{Readers, Removal};
+use super::resets::Resets;
 use super::send::Ciphertext;
 use super::state::{Conversation, OpenRequest, Record, Trusted};
-use crate::EncryptionEvent;
 use crate::encryption::Context;
 
 const KIND: Stored = Stored::new(192, "stored state of a conversation");
@@ -38,6 +40,7 @@ const KIND: Stored = Stored::new(192, "stored state of a conversation");
 pub(super) struct Unsaved {
     pub(super) record: bool,
     pub(super) admissions: bool,
+    pub(super) resets: bool,
     pub(super) group: bool,
     pub(super) epochs: BTreeSet<KeyEventNumber>,
     /// Names of values that are to be deleted.
@@ -72,13 +75,19 @@ impl Conversation {
             .flat_map(|(number, epoch)| epoch.names(self.name(format_args!("epoch/{number}"))));
         let waiting = self.waiting.seqs().map(|seq| self.name(format_args!("waiting/{seq}")));
         let obsolete = epochs.chain(waiting).chain([self.name("own")]).collect();
-        let unsaved =
-            Unsaved { record: true, admissions: true, group: true, epochs: BTreeSet::new(), obsolete };
+        let unsaved = Unsaved {
+            record: true,
+            admissions: true,
+            resets: true,
+            group: true,
+            epochs: BTreeSet::new(),
+            obsolete,
+        };
         let record = Record { unplaced: self.record.unplaced, ..Record::default() };
         Self { unsaved, record, ..Self::new(self.id, target) }
     }
 
-    /// Stores the values that have changed, and reports a confirmation of the admissions.
+    /// Stores the values that have changed.
     pub(super) fn save(&mut self, cx: &mut Context<'_>) {
         let unsaved = std::mem::take(&mut self.unsaved);
         let mut store = |name, bytes: Option<SecretBytes>| match bytes {
@@ -87,7 +96,7 @@ impl Conversation {
         };
         unsaved.obsolete.into_iter().for_each(|name| store(name, None));
         // Without a record, the other values belong to nothing.
-        if unsaved.record || unsaved.admissions {
+        if unsaved.record || unsaved.admissions || unsaved.resets {
             let record = encode(|writer| {
                 self.target.put(writer);
                 self.record.put(writer);
@@ -101,8 +110,12 @@ impl Conversation {
         if unsaved.admissions {
             store(self.name("admissions"), self.admissions.as_ref().map(|value| encode(|w| value.put(w))));
             store(self.name("trusted"), self.trusted.as_ref().map(|value| encode(|w| value.put(w))));
+            store(self.name("boxes"), Some(encode(|w| self.boxes.put(w))));
             store(self.name("known"), Some(encode(|w| self.known_roots.put(w))));
             store(self.name("readers"), Some(encode(|w| self.readers.put(w))));
+        }
+        if unsaved.resets {
+            store(self.name("resets"), Some(encode(|w| self.resets.put(w))));
         }
         if unsaved.group {
             store(self.name("group"), self.group.as_ref().map(MlsGroup::to_stored));
@@ -113,9 +126,6 @@ impl Conversation {
                 epoch.save(&name, cx);
             }
         }
-        if let Some(by) = self.readers.unstored.unreported.take() {
-            cx.event(EncryptionEvent::MembersConfirmed { group: self.id, by });
-        }
     }
 
     /// Reads a conversation from its values, by the ends of their names. Removes the values that it uses.
@@ -124,13 +134,14 @@ impl Conversation {
         let mut this = Self { record, ..Self::new(id, target) };
         this.admissions = take(values, "admissions", decode);
         this.trusted = take(values, "trusted", decode);
+        this.resets = take(values, "resets", decode).unwrap_or_default();
         if this.admissions.is_none() && this.record.epoch != KeyEventNumber::ZERO {
             (this.record.followed, this.record.epoch) = (None, KeyEventNumber::ZERO);
-            this.record.is_anchored = false;
             return Some(this);
         }
         this.known_roots = take(values, "known", decode).unwrap_or_default();
         this.readers = take(values, "readers", decode).unwrap_or_default();
+        this.boxes = take(values, "boxes", decode).unwrap_or_default();
         this.own_event = take(values, "own", OwnKeyEvent::from_stored);
         let numbers = |values: &BTreeMap<String, SecretBytes>, prefix| -> Vec<u64> {
             values.keys().filter_map(|name| name.strip_prefix(prefix)?.parse().ok()).collect()
@@ -222,7 +233,7 @@ macro_rules! structs {
 
 structs! {
     Record {
-        followed, is_behind, is_anchored, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
+        followed, is_behind, reserved, epoch, encrypted_after, allows_plain_text, entered, seen, unplaced, named,
         re_keyed_at, sent_since_re_key, must_re_key, departed, admitting, opens_history, doubted, announced, requests,
         asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed, outside, signed,
         followed_after, removed, removed_founders
@@ -231,9 +242,46 @@ structs! {
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }
-    Readers { is_confirmed, signers, admitted, introduction, confirmed_by, removals, is_suspicious; unstored: Default::default() }
-    Removal { shown, logged, is_out }
+    Resets { ended, oldest; unstored: Default::default() }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
+}
+
+/// The layout of version 0.2, with empty values in place of its signers, introduction and suspicion, and one more field.
+impl Field for Readers {
+    fn put(&self, writer: &mut Writer) {
+        self.is_confirmed.put(writer);
+        BTreeSet::<UserId>::new().put(writer);
+        self.admitted.put(writer);
+        None::<(UserId, Timestamp)>.put(writer);
+        self.first_seen_from.put(writer);
+        self.removals.put(writer);
+        false.put(writer);
+        self.began_after.put(writer);
+    }
+
+    fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        let is_confirmed = Field::get(reader)?;
+        let _signers: BTreeSet<UserId> = Field::get(reader)?;
+        let admitted = Field::get(reader)?;
+        let _introduction: Option<(UserId, Timestamp)> = Field::get(reader)?;
+        let first_seen_from = Field::get(reader)?;
+        let removals = Field::get(reader)?;
+        let _is_suspicious: bool = Field::get(reader)?;
+        let began_after = Field::get(reader).unwrap_or_default();
+        Ok(Self { is_confirmed, admitted, first_seen_from, began_after, removals, ..Self::default() })
+    }
+}
+
+/// The layout of version 0.2, whose last flag is no longer used.
+impl Field for Removal {
+    fn put(&self, writer: &mut Writer) {
+        put(put(put(writer, &self.shown), &self.logged), &false);
+    }
+
+    fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        let removal = Self { shown: Field::get(reader)?, logged: Field::get(reader)? };
+        bool::get(reader).map(|_| removal)
+    }
 }
 
 impl<const N: usize> Field for [u8; N] {

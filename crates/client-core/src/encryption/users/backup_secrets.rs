@@ -79,7 +79,11 @@ impl Users {
                     view.facts.exposure == Exposure::Possible && count < KEY_BACKUP_SECRETS_MAX / 2;
                 is_exposed || view.facts.exposure == Exposure::Likely || merged.is_some()
             }
-            None => !view.facts.names_backup || !self.waits_for_secrets(view, cx),
+            None => {
+                !view.facts.names_backup
+                    || self.ends_with_invitation(view)
+                    || !self.waits_for_secrets(view, cx)
+            }
         };
         if !is_needed {
             return None;

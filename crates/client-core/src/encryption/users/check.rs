@@ -202,18 +202,25 @@ impl Users {
         self.update_key(view, cx);
         self.take_secrets(view, cx);
         self.update_membership(view, cx);
+        self.take_invitations(view, cx);
         self.take_values(view, cx);
         self.report_status(cx);
         self.answer_devices(view, cx);
         let entry = (self.enter_list(view, cx))
             .or_else(|| self.remove_device(view, cx))
             .or_else(|| self.name_recovery_key(view, cx))
+            .or_else(|| self.name_invitation(view, cx))
             .or_else(|| self.add_secret(view, cx));
         let values = entry.map_or_else(|| self.missing_values(view, cx), |entry| vec![entry]);
         if !values.is_empty() {
             return values;
         }
-        self.sign_with_recovery_key(view, cx).or_else(|| self.run_queries(view, cx)).into_iter().collect()
+        self.sign_with_recovery_key(view, cx)
+            .or_else(|| self.publish_user_key(view, cx))
+            .or_else(|| self.run_queries(view, cx))
+            .or_else(|| self.release_held_secret(view))
+            .into_iter()
+            .collect()
     }
 
     /// Returns the next entry of the stored list that the server has lost, as it does when it is restored from a backup.

@@ -57,6 +57,7 @@ struct Reading {
     overlaps: bool,
     /// `true` if somebody needs a read that begins later than this one.
     is_outdated: bool,
+    wants_first_key: bool,
 }
 
 impl Lists {
@@ -164,9 +165,12 @@ impl Users {
         }
         record.read_at = Some(reading.began);
         record.refusal = page.as_ref().err().copied();
+        let (user_key, invitation) =
+            page.as_ref().map(|page| (page.user_key.clone(), page.invitation.clone())).unwrap_or_default();
         if let Ok(page) = page {
             self.adopt(user, reading.chain, page, cx);
         }
+        self.take_user_keys(user, user_key.as_deref(), invitation.as_deref(), cx);
         self.changes.push_back(Change::DeviceList(user.clone()));
         if reading.is_outdated {
             self.begin_read(user, cx);
@@ -177,8 +181,13 @@ impl Users {
         let record = self.lists.records.entry(user.clone()).or_default();
         let lists = record.former.iter().chain(self.lists.current.get(user)).cloned().collect();
         let chain = Chain { lists, position: record.position, last: record.last.clone() };
-        let reading =
-            Reading { began: self.moment.next(), overlaps: chain.position > 0, chain, is_outdated: false };
+        let reading = Reading {
+            began: self.moment.next(),
+            overlaps: chain.position > 0,
+            chain,
+            is_outdated: false,
+            wants_first_key: self.user_keys.first_keys_wanted.remove(user),
+        };
         reading.ask(user, cx);
         record.reading = Some(reading);
     }
@@ -224,6 +233,9 @@ impl Users {
             .chain(chain.lists)
             .for_each(|list| add_former(&mut record.former, list, trusted));
         if let Some(before) = before {
+            if relation == Relation::NewIdentity {
+                self.identity_replaced(user, before.identity(), cx);
+            }
             self.report_list_change(user, &before, cx);
         }
         self.lists.store(user, cx);
@@ -258,7 +270,11 @@ impl Reading {
     }
 
     fn ask(&self, user: &UserId, cx: &mut Context<'_>) {
-        let read = ReadDeviceList { user: user.clone(), after: Some(self.after()) };
+        let read = ReadDeviceList {
+            user: user.clone(),
+            after: Some(self.after()),
+            wants_first_key: self.wants_first_key,
+        };
         cx.requests.ask(Tag::DeviceList(user.clone()), KeyRequest::ReadDeviceList(read));
     }
 

@@ -143,7 +143,8 @@ impl Users {
         if self.has_entry() {
             return None;
         }
-        let recovery_key = self.config.recovery_key.clone();
+        // With the key of a query, too, so that the user's other devices get no request for approval.
+        let recovery_key = self.config.recovery_key.clone().or_else(|| self.offered_recovery_key());
         if let Some(Ok(entry)) = recovery_key.map(|key| self.recover(&key, view, cx)) {
             return entry;
         }
@@ -247,6 +248,7 @@ impl Users {
         // Only a device that signs out drops its secrets. After a removal by a thief they can be the user's last ones.
         if self.keys.state.removals.contains_key(&self.device) {
             self.revoke_self(cx);
+            self.keys.invitation.take(cx);
             self.keys.drop_backups(cx);
             self.forget_root_keys(cx);
         }
@@ -256,19 +258,24 @@ impl Users {
         self.changes.push_back(Change::DeviceKeyDropped);
     }
 
-    /// Tells the conversations of new entries. A new device announces itself, and a removal is announced by its signer.
+    /// Tells the conversations of new entries. A new device announces itself, and a removal or a user key is announced by
+    /// its signer.
     fn announce_entries(&mut self, cx: &mut Context<'_>) {
         let Some(list) = self.lists.current.get(&self.user) else { return }; // The device is in this list.
         let seen = std::mem::replace(&mut self.keys.state.entries_seen, list.newest());
         if seen == list.newest() {
             return;
         }
-        let duties = list.changes().skip(seen as usize).filter_map(|(change, signer)| match change {
+        let entries = (1..).zip(list.changes()).skip(seen as usize);
+        let duties = entries.filter_map(|(number, (change, signer))| match change {
             // A device that signs out has no time for it, so all others do it.
             ListChange::Remove { device, .. } => {
                 Some(signer.is_some_and(|by| by == self.device || by == device))
             }
             ListChange::Create(_) | ListChange::Add(_) | ListChange::Renew(_) => Some(false),
+            ListChange::KeyBackup { .. } if list.user_key_entry() == Some(number) => {
+                Some(signer.as_ref() == Some(&self.device))
+            }
             ListChange::RecoveryKey { .. } | ListChange::KeyBackup { .. } => None,
         });
         self.changes.extend(duties.max().map(|must_announce| Change::OwnDevices { must_announce }));

@@ -6,15 +6,18 @@
 //!
 //! | file | subject |
 //! |---|---|
-//! | `chain.rs`, `lists.rs`, `trust.rs` | device lists of all users, and compared safety numbers |
+//! | `chain.rs`, `lists.rs`, `trust.rs`, `strict.rs` | device lists of all users, compared safety numbers, and the strict behaviour |
 //! | `own_keys.rs`, `membership.rs`, `removal.rs` | this device's keys, and the ways into and out of the device list |
 //! | `backup_secrets.rs`, `recovery.rs`, `shared_values.rs` | the key backup's secrets, and their ways to other devices |
+//! | `invitation.rs` | the secrets of invitation keys, on their way into the key backup |
 //! | `prekeys.rs`, `root_keys.rs` | prekeys at the server, and records of the key backup |
+//! | `user_keys.rs` | user keys and invitation keys, for boxes |
 //! | `queries.rs` | queries of the application |
 
 mod backup_secrets;
 mod chain;
 mod check;
+mod invitation;
 mod list_facts;
 mod lists;
 mod membership;
@@ -25,9 +28,11 @@ mod recovery;
 mod removal;
 mod root_keys;
 mod shared_values;
+mod strict;
 mod trust;
+mod user_keys;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use iris_e2ee::{DeviceKey, DeviceList, PrekeySecrets};
 use iris_types::limits::ONE_TIME_PREKEYS_MAX;
@@ -43,11 +48,14 @@ use self::queries::Waiting;
 use self::removal::Removals;
 pub(crate) use self::root_keys::Lookup;
 use self::root_keys::RootKeys;
+use self::strict::Strict;
 use self::trust::Comparisons;
+pub(crate) use self::user_keys::BoxKey;
+use self::user_keys::UserKeys;
 use super::api::{EncryptionConfig, EncryptionStatus};
 use super::stored::StoredKeys;
 use super::{Context, requests};
-use crate::Config;
+use crate::{Config, QueryNumber, RecoveryKey};
 
 /// Purpose of a request about a user's keys.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -115,8 +123,11 @@ pub(crate) struct Users {
     config: EncryptionConfig,
     status: EncryptionStatus,
     keys: OwnKeys,
+    /// The secret from the invitation link, until the first login stores it.
+    given_invitation: Option<iris_e2ee::InvitationSecret>,
     lists: Lists,
     comparisons: Comparisons,
+    strict: Strict,
     check: Check,
     membership: Membership,
     removals: Removals,
@@ -126,7 +137,10 @@ pub(crate) struct Users {
     /// `true` if a group's encryption does not begin past users whose clients do not encrypt, unless the writer says so.
     pub(super) waits_for_old_clients: bool,
     root_keys: RootKeys,
+    user_keys: UserKeys,
     queries: Vec<Waiting>,
+    /// Recovery keys that the application has chosen, until their queries begin.
+    pub(super) chosen_recovery_keys: BTreeMap<QueryNumber, RecoveryKey>,
     changes: VecDeque<Change>,
     moment: Moment,
     is_online: bool,
@@ -142,8 +156,10 @@ impl Users {
             config,
             status: EncryptionStatus::SettingUp,
             keys: OwnKeys::restore(client, stored),
+            given_invitation: None,
             lists: Lists::restore(stored),
             comparisons: Comparisons::restore(stored),
+            strict: Strict::restore(stored),
             check: Check::default(),
             membership: Membership::default(),
             removals: Removals::default(),
@@ -151,7 +167,9 @@ impl Users {
             prekey_pool: ONE_TIME_PREKEYS_MAX,
             waits_for_old_clients: false,
             root_keys: RootKeys::restore(stored),
+            user_keys: UserKeys::restore(stored),
             queries: Vec::new(),
+            chosen_recovery_keys: BTreeMap::new(),
             changes: VecDeque::new(),
             moment: Moment::START,
             is_online: false,
@@ -203,6 +221,7 @@ impl Users {
         self.is_online = true;
         self.check = Check::default();
         self.prekeys = Prekeys::default();
+        self.store_invitation(cx);
         self.membership_logged_in(cursor, is_behind, cx);
         self.removals_logged_in(cx);
         self.check_again();

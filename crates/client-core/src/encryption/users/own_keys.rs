@@ -8,8 +8,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{
-    CollectTree, DeviceKey, IdentityHash, KeyBackup, Malformed, PrekeySecrets, Reader, RecoveryKey,
-    SecretBytes, Stored, Writer,
+    CollectTree, DeviceKey, IdentityHash, InvitationSecret, KeyBackup, Malformed, PrekeySecrets, Reader,
+    RecoveryKey, SecretBytes, Stored, Writer,
 };
 use iris_types::{DeviceId, Offset};
 
@@ -100,6 +100,8 @@ pub(super) struct OwnKeys {
     pub(super) next_backup: Kept<KeyBackup>,
     /// Secrets that `backup` lacks. They only decrypt.
     pub(super) other_backup: Kept<KeyBackup>,
+    /// The secret from the invitation link, until `backup` has it.
+    pub(super) invitation: Kept<InvitationSecret>,
     /// A recovery key that the user has not seen yet.
     pub(super) new_recovery_key: Kept<RecoveryKey>,
     pub(super) state: State,
@@ -123,6 +125,12 @@ impl OwnKeys {
             next_backup: backup("u/next backup"),
             other_backup: backup("u/other backup"),
             backup: backup("u/backup"),
+            invitation: Kept::restore(
+                stored,
+                "u/invitation",
+                InvitationSecret::from_stored,
+                InvitationSecret::to_stored,
+            ),
             new_recovery_key: Kept::restore(
                 stored,
                 "u/recovery key",

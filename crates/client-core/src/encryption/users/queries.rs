@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_e2ee::{CollectTree, DeviceList, PublicKey, Signer};
+use iris_e2ee::{CollectTree, DeviceList, PublicKey, RecoveryKey, Signer};
 use iris_types::keys::KeyRequest;
 use iris_types::{DeviceId, ErrorCode, Refusal};
 
@@ -25,6 +25,8 @@ pub(super) struct Waiting {
     since: Moment,
     /// The key with which an identity reset has begun the new device list.
     new_key: Option<PublicKey>,
+    /// The recovery key to install, if the application has chosen it.
+    chosen: Option<RecoveryKey>,
 }
 
 /// Result of a step of a query.
@@ -61,7 +63,16 @@ impl Users {
             self.check.end_pause();
             self.check_again();
         }
-        self.record(Waiting { number, query, since: self.moment, new_key: None }, progress, cx);
+        let chosen = self.chosen_recovery_keys.remove(&number);
+        self.record(Waiting { number, query, since: self.moment, new_key: None, chosen }, progress, cx);
+    }
+
+    /// Returns the key of a query that is to approve this device.
+    pub(super) fn offered_recovery_key(&self) -> Option<RecoveryKey> {
+        self.queries.iter().find_map(|waiting| match &waiting.query {
+            EncryptionQuery::Recover { key } => Some(key.clone()),
+            _ => None,
+        })
     }
 
     pub(super) fn answer_contacts(&mut self, cx: &mut Context<'_>) {
@@ -181,7 +192,7 @@ impl Users {
             }
             EncryptionQuery::RemoveDevice { device, .. } => self.removal_progress(device, cx),
             EncryptionQuery::CreateRecoveryKey { current } => {
-                self.create_recovery_key(waiting.number, current.as_ref(), view, cx)
+                self.create_recovery_key(waiting.number, current.as_ref(), waiting.chosen.as_ref(), view, cx)
             }
             EncryptionQuery::Recover { key } => {
                 Ok(self.recover(key, view, cx)?.map_or(Progress::Done, Progress::Writes))

@@ -11,9 +11,29 @@ use super::check::View;
 use super::list_facts::has_begun;
 use super::queries::Progress;
 use super::shared_values::recovery_copies;
-use crate::QueryNumber;
 use crate::encryption::Context;
-use crate::encryption::api::{EncryptionEvent, EncryptionFailure};
+use crate::encryption::api::{EncryptionEvent, EncryptionFailure, EncryptionQuery};
+use crate::{ClientCore, QueryError, QueryNumber};
+
+impl ClientCore {
+    /// Does the same as [`EncryptionQuery::CreateRecoveryKey`], but with a `key` of the application, which can so store it
+    /// before the device list names it. The key has to be random. The answer has another key only if an earlier query has
+    /// installed that one, and was interrupted.
+    ///
+    /// # Errors
+    /// [`QueryError`] if the client does not encrypt, or too many queries are open.
+    pub fn install_recovery_key(
+        &mut self,
+        key: RecoveryKey,
+        current: Option<RecoveryKey>,
+    ) -> Result<QueryNumber, QueryError> {
+        let number = self.ask(EncryptionQuery::CreateRecoveryKey { current })?;
+        if let Some(encryption) = &mut self.encryption {
+            encryption.users.chosen_recovery_keys.insert(number, key);
+        }
+        Ok(number)
+    }
+}
 
 impl Users {
     /// Takes the key backup's secrets from the copy for `key`. Returns the entry that approves this device, `None` if the
@@ -61,6 +81,7 @@ impl Users {
         &mut self,
         query: QueryNumber,
         current: Option<&RecoveryKey>,
+        chosen: Option<&RecoveryKey>,
         view: &View,
         cx: &mut Context<'_>,
     ) -> Result<Progress, EncryptionFailure> {
@@ -70,7 +91,11 @@ impl Users {
         }
         let own = self.own().ok_or(EncryptionFailure::NotApproved)?;
         // After a crash, the list can have a key that the user has not seen. Nobody else could ever replace it.
-        if let Some(key) = self.keys.new_recovery_key.get().filter(|key| view.facts.names(key)).cloned() {
+        let is_replaced =
+            |key: &RecoveryKey| current == Some(key) && chosen.is_some_and(|chosen| chosen != key);
+        let unseen =
+            self.keys.new_recovery_key.get().filter(|key| view.facts.names(key) && !is_replaced(key));
+        if let Some(key) = unseen.cloned() {
             if !view.facts.is_signed_by_recovery_key {
                 return Err(EncryptionFailure::DeviceListUnusable);
             }
@@ -85,8 +110,8 @@ impl Users {
             Some(_) => return Err(EncryptionFailure::WrongRecoveryKey),
             None => return Err(EncryptionFailure::HasRecoveryKey),
         };
-        let key =
-            self.keys.new_recovery_key.get().cloned().unwrap_or_else(|| RecoveryKey::generate(cx.random));
+        let key = chosen.or(self.keys.new_recovery_key.get()).cloned();
+        let key = key.unwrap_or_else(|| RecoveryKey::generate(cx.random));
         let entry = self
             .append(key.list_change(), signer, cx.time)
             .map_err(|_| EncryptionFailure::DeviceListUnusable)?;

@@ -6,6 +6,7 @@
 //! copy/NAME      copy of the key backup's secrets for that device 4+n · tag
 //! recovery/key   X-Wing key of the recovery key
 //! recovery/copy  copy of the secrets for the recovery key 4+n · tag. A replaced one can stay as recovery/copy/NUMBER
+//! user/key       the signed user key, which the server gives to everybody with the device list
 //! compared       compared contacts, encrypted
 //! ```
 //!
@@ -18,7 +19,7 @@ use iris_e2ee::{
     Prekey, Random, Reader, Writer,
 };
 use iris_types::DeviceId;
-use iris_types::keys::{KeyRequest, SharedValue};
+use iris_types::keys::{KeyRequest, SharedValue, USER_KEY_VALUE};
 use iris_types::limits::SHARED_VALUES_MAX;
 
 use super::check::View;
@@ -184,7 +185,7 @@ impl Users {
                 }
                 _ => {
                     is_full
-                        && ![RECOVERY_KEY, RECOVERY_COPY, COMPARED]
+                        && ![RECOVERY_KEY, RECOVERY_COPY, COMPARED, USER_KEY_VALUE]
                             .iter()
                             .any(|known| known.as_bytes() == *name)
                 }
@@ -219,9 +220,8 @@ fn device_copy(
     cx: &mut Context<'_>,
 ) -> Option<KeyRequest> {
     let (_, signed) = proof_and_prekey(device, view)?;
-    let time = cx.time;
     let copy = |random: &mut Random| {
-        let prekey = Prekey::verify(own.list, device, signed, None, time).ok()?;
+        let prekey = Prekey::verify_for_copy(own.list, device, signed).ok()?;
         backup.copy_for_device(own.list, &prekey, random).ok()
     };
     missing_copy(backup, &copy_name(device), signed, view, copy, cx.random)
@@ -255,7 +255,7 @@ fn split(value: &[u8]) -> Option<(&[u8], &[u8])> {
     reader.sized().ok().map(|first| (first, reader.rest()))
 }
 
-fn put(name: &str, bytes: Vec<u8>) -> KeyRequest {
+pub(super) fn put(name: &str, bytes: Vec<u8>) -> KeyRequest {
     KeyRequest::PutSharedValue(SharedValue {
         name: Bytes::copy_from_slice(name.as_bytes()),
         bytes: bytes.into(),

@@ -42,6 +42,10 @@ impl Comparisons {
         self.0.get(user).map(|comparison| IdentityHash(comparison.identity))
     }
 
+    pub(super) fn is_compared(&self, user: &UserId) -> bool {
+        self.0.get(user).is_some_and(|comparison| comparison.is_compared)
+    }
+
     /// Returns the content of the shared value.
     pub(super) fn shared(&self) -> Vec<u8> {
         let mut writer = Writer::default();
@@ -73,13 +77,18 @@ impl Comparisons {
 
 impl Users {
     pub(crate) fn trust(&self, user: &UserId) -> Trust {
-        let identity = self.lists().get(user).map(|list| list.identity().0);
+        self.trust_in(user, self.lists().get(user).map(|list| list.identity().0))
+    }
+
+    /// Returns the trust in the identity that is the user's current one, or has just been replaced.
+    fn trust_in(&self, user: &UserId, identity: Option<[u8; 32]>) -> Trust {
         let compared = self.comparisons.0.get(user).filter(|comparison| comparison.is_compared);
         match compared.zip(identity) {
             Some((compared, identity)) if compared.identity == identity => Trust::Compared,
             Some(_) => Trust::Changed { blocks_sending: true },
             None if self.lists.records.get(user).is_some_and(|record| record.is_changed) => {
-                Trust::Changed { blocks_sending: self.config.identity_changes == IdentityChanges::Confirm }
+                let confirms = self.config.identity_changes == IdentityChanges::Confirm;
+                Trust::Changed { blocks_sending: confirms || self.is_strict() }
             }
             None => Trust::NotCompared,
         }
@@ -88,6 +97,31 @@ impl Users {
     /// Returns `true` if messages to the user have to wait until their new identity is accepted.
     pub(crate) fn blocks_sending(&self, user: &UserId) -> bool {
         self.trust(user) == Trust::Changed { blocks_sending: true }
+    }
+
+    /// Returns `true` if an identity of the user is not the current one.
+    pub(crate) fn is_former(&self, user: &UserId, identity: IdentityHash) -> bool {
+        self.lists().get(user).is_some_and(|list| list.identity() != identity)
+    }
+
+    /// Returns `true` if the user is known to have had other keys than those of the current identity.
+    pub(crate) fn has_changed_keys(&self, user: &UserId) -> bool {
+        !self.former_lists(user).is_empty() || self.lists.records.get(user).is_some_and(|it| it.is_changed)
+    }
+
+    /// Remembers an identity that has just been replaced, unless it was still waiting for acceptance.
+    pub(super) fn identity_replaced(&mut self, user: &UserId, former: IdentityHash, cx: &mut Context<'_>) {
+        if self.trust_in(user, Some(former.0)) != (Trust::Changed { blocks_sending: true }) {
+            self.keep_accepted(user, former, cx);
+        }
+    }
+
+    /// Makes `comparison` the user's last decision about a contact.
+    fn set_comparison(&mut self, user: &UserId, comparison: Comparison, cx: &mut Context<'_>) {
+        if let Some(former) = self.comparisons.identity(user).filter(|it| it.0 != comparison.identity) {
+            self.keep_accepted(user, former, cx);
+        }
+        self.comparisons.0.insert(user.clone(), comparison);
     }
 
     pub(super) fn identity_changed(&mut self, user: &UserId, cx: &mut Context<'_>) {
@@ -155,7 +189,7 @@ impl Users {
         let is_later = |(user, theirs): &(UserId, Comparison)| self.comparisons.0.get(user) < Some(theirs);
         let later: Vec<_> = shared.0.into_iter().filter(is_later).collect();
         for (user, comparison) in &later {
-            self.comparisons.0.insert(user.clone(), *comparison);
+            self.set_comparison(user, *comparison, cx);
             if self.is_decided(user) {
                 self.mark_accepted(user, cx);
             } else if self.lists().contains_key(user) {
@@ -188,9 +222,7 @@ impl Users {
         let identity = self.lists().get(user).ok_or(EncryptionFailure::NoKeys)?.identity().0;
         // The decision has to win over the one before, even if that was made with a clock that is ahead.
         let earliest = self.comparisons.0.get(user).map_or(cx.time, |before| before.at.plus_millis(1));
-        self.comparisons
-            .0
-            .insert(user.clone(), Comparison { at: cx.time.max(earliest), identity, is_compared });
+        self.set_comparison(user, Comparison { at: cx.time.max(earliest), identity, is_compared }, cx);
         self.comparisons.store(cx);
         self.mark_accepted(user, cx);
         self.check_again();

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use super::guard::Admin;
 use crate::api::problem::Problem;
+use crate::api::recovery;
 use crate::api::request::{self, ok};
 use crate::api::sign_in::check_link_maker;
 use crate::management;
@@ -31,9 +32,9 @@ pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let has_more = names.len() > CONSOLE_USERS_MAX;
     names.truncate(CONSOLE_USERS_MAX);
     let mut users = Vec::new();
-    for (user, summary) in names.iter().zip(join_all(names.iter().map(|user| summary(admin, user))).await) {
-        match summary {
-            Ok(summary) => users.push(user_json(user, &summary)),
+    for described in join_all(names.iter().map(|user| describe(admin, user))).await {
+        match described {
+            Ok((body, _)) => users.push(body),
             Err(Problem::NoAccount | Problem::Erased) => {}
             // One user with damaged rows must not hide the others.
             Err(Problem::Refused(refusal)) if !refusal.code.is_retryable() => {}
@@ -45,10 +46,19 @@ pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
 
 pub(super) async fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let target = admin.target()?;
-    let summary = summary(admin, &target).await?;
-    let mut body = user_json(&target, &summary);
+    let (mut body, summary) = describe(admin, &target).await?;
     body["devices"] = summary.devices.iter().map(device_json).collect();
     Ok(ok(&body))
+}
+
+/// Reads a user, and returns the fields that the list has, too.
+async fn describe(admin: &Admin<'_>, user: &UserId) -> Result<(Value, Summary), Problem> {
+    let summary = summary(admin, user).await?;
+    let mut body = user_json(user, &summary);
+    // Nothing is known of a user who has only tokens.
+    body["ways_back"] =
+        json!(recovery::ways_back(admin.service, user).await?.filter(|_| summary.has_account));
+    Ok((body, summary))
 }
 
 /// Reads a user, without a link that has ended with the rights of its maker.

@@ -3,12 +3,13 @@
 use iris_client::{Contact, DeviceId, EncryptionQuery, RecoveryKey, Target, UserId};
 
 /// Name, arguments and description of each command.
-pub(crate) const COMMANDS: [(&str, &str, &str); 13] = [
+pub(crate) const COMMANDS: [(&str, &str, &str); 14] = [
     ("encryption", "", "how this conversation is protected"),
     ("safety", "[USER]", "the safety number, to compare with this person"),
     ("compared", "yes|no", "the number shown last is the same as theirs"),
-    ("accept", "USER", "accept somebody's new safety number"),
-    ("admit", "USER", "give this group's keys to a member, or confirm one"),
+    ("accept", "USER", "go on writing to somebody who has started over"),
+    ("admit", "USER", "let a member read this group, or confirm the members"),
+    ("strict", "on|off", "ask before writing to new groups and changed keys"),
     ("plain", "on|off", "write here without encryption, if it has not begun"),
     ("approve", "CODE", "let in your new device that shows this code"),
     ("refuse", "DEVICE", "end a device that asks for approval"),
@@ -16,11 +17,11 @@ pub(crate) const COMMANDS: [(&str, &str, &str); 13] = [
     ("recovery", "[KEY]", "make a recovery key; give the old one to replace it"),
     ("recover", "KEY", "let in this device with the recovery key"),
     ("approval", "", "ask for approval again after this device was removed"),
-    ("reset", "identity", "begin anew with only this device"),
+    ("reset", "identity", "start over with only this device"),
 ];
 
 const RESET_WARNING: &str =
-    "Your other devices stop, contacts are warned, history may be lost. If so: /reset identity";
+    "Your other devices stop, contacts are told, history may be lost. If so: /reset identity";
 
 /// A typed command about encryption.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,6 +33,13 @@ pub(crate) enum Command {
     Compared(bool),
     Admit(UserId),
     Plain(bool),
+    Strict(bool),
+}
+
+/// The call of the client that carries out a command.
+pub(crate) enum Action {
+    Ask(EncryptionQuery),
+    SetStrict(bool),
 }
 
 /// Parses a line without its `/`. Returns `None` if it is no command about encryption. Errors are sentences.
@@ -50,6 +58,7 @@ pub(crate) fn parse(text: &str) -> Option<Result<Command, String>> {
         ("safety", "") => return Some(Ok(Command::Safety)),
         ("compared", "yes" | "no") => return Some(Ok(Command::Compared(rest == "yes"))),
         ("plain", "on" | "off") => return Some(Ok(Command::Plain(rest == "on"))),
+        ("strict", "on" | "off") => return Some(Ok(Command::Strict(rest == "on"))),
         ("admit", _) => return Some(user().map(Command::Admit)),
         ("safety", _) => user().map(|user| EncryptionQuery::Contact { user }),
         ("accept", _) => user().map(|user| EncryptionQuery::AcceptIdentity { user }),
@@ -68,20 +77,21 @@ pub(crate) fn parse(text: &str) -> Option<Result<Command, String>> {
 }
 
 impl Command {
-    /// Returns the query that carries out the command, or a sentence that says why there is none. `open` is the open
+    /// Returns the action that carries out the command, or a sentence that says why there is none. `open` is the open
     /// conversation, and `shown` the contact whose safety number the user has seen last.
-    pub(crate) fn query(
+    pub(crate) fn action(
         self,
         encrypts: bool,
         open: Option<Target>,
         shown: Option<&Contact>,
-    ) -> Result<EncryptionQuery, String> {
-        Ok(match (self, open) {
+    ) -> Result<Action, String> {
+        Ok(Action::Ask(match (self, open) {
             _ if !encrypts => {
                 return Err(
                     "This device does not encrypt. Start it with --encrypt to change that.".to_owned()
                 );
             }
+            (Self::Strict(is_on), _) => return Ok(Action::SetStrict(is_on)),
             (Self::Ask(query), _) => query,
             (Self::Compared(is_compared), _) => {
                 let Contact { user, safety_number, .. } =
@@ -99,7 +109,7 @@ impl Command {
                 return Err("With which member? /safety USER".to_owned());
             }
             (Self::Admit(user), Some(Target::Group(group))) => EncryptionQuery::Admit { group, user },
-        })
+        }))
     }
 }
 

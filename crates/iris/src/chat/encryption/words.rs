@@ -37,8 +37,8 @@ fn describe_obstacle(status: &EncryptionStatus, shows_code: bool) -> Option<Stri
             Some("This device was removed from your devices, and neither sends nor receives".to_owned())
         }
         EncryptionStatus::Removed { is_identity_reset: true } => Some(
-            "Your identity was reset on another device. If you have not done that, somebody else has your account, \
-             and only another reset is safe"
+            "Somebody has started over with your account on another device. If that was not you, a stranger has your \
+             account, and only /reset takes it back"
                 .to_owned(),
         ),
     }
@@ -104,6 +104,7 @@ pub(crate) fn notice(notice: &Notice) -> Option<(&Target, String)> {
             };
             Some((with, format!("{notice}. {ways}")))
         }
+        Notice::Reach { with, .. } => Some((with, format!("Sent, but {notice}."))),
         _ => None,
     }
 }
@@ -113,7 +114,9 @@ pub(crate) fn waits(reason: &WaitReason, me: &UserId) -> String {
     match reason {
         _ if reason.is_old_server(me) => OLD_SERVER.to_owned(),
         WaitReason::IdentityChanged { user } => format!("{reason} with /accept {user}"),
-        WaitReason::Unconfirmed { user } => format!("{reason} with /admit {user}"),
+        WaitReason::Unconfirmed { user } => {
+            format!("{reason}: /encryption lists them, /admit {user} confirms them")
+        }
         WaitReason::NoKeys { .. } | WaitReason::NotApproved | WaitReason::NotAdmitted => reason.to_string(),
     }
 }
@@ -122,15 +125,17 @@ pub(crate) fn waits(reason: &WaitReason, me: &UserId) -> String {
 pub(crate) fn warning(event: &EncryptionEvent, this: &DeviceId) -> Option<String> {
     Some(match event {
         EncryptionEvent::Alarm(alarm @ Alarm::NotAdmitted { user, .. }) => {
-            format!("Warning: {alarm}. If they belong there, open the group and type /admit {user}")
+            format!("Warning: {alarm}. If they belong in it, open the group and type /admit {user}")
         }
         EncryptionEvent::Alarm(alarm) => format!("Warning: {alarm}."),
-        EncryptionEvent::IdentityChanged { user, .. } => {
-            format!("Your safety number with {user} has changed. /safety {user} shows the new one.")
+        EncryptionEvent::IdentityChanged { user, blocks_sending: true } => {
+            format!(
+                "{user} has started over on a new device, or somebody poses as them. Ask them, then: /accept {user}"
+            )
         }
         EncryptionEvent::ContactDevicesChanged { user, added, removed, trust: ContactTrust::Compared } => {
             let new = added.iter().find(|device| !removed.contains(device))?;
-            format!("{user} has approved a new device, {new}.")
+            format!("{user} has added a device, {new}. You need do nothing.")
         }
         EncryptionEvent::OwnDevicesChanged { added, removed } if !added.contains(this) => {
             let new: Vec<_> = added.iter().filter(|device| !removed.contains(device)).collect();
@@ -168,7 +173,7 @@ fn device(item: &OwnDevice, this: &DeviceId) -> String {
     let state = match item.state {
         DeviceState::Approved => "approved",
         DeviceState::AsksForApproval => "asks for approval",
-        DeviceState::WithoutKeys => "has no keys",
+        DeviceState::WithoutKeys => "does not encrypt",
     };
     let session = match &item.session {
         _ if item.device == *this => "this one",
@@ -201,36 +206,47 @@ fn conversation(state: &ConversationEncryption) -> Vec<String> {
         None => "Messages are encrypted end to end from your next one on.".to_owned(),
     }];
     if !state.without_keys.is_empty() {
-        lines.push(format!("Without a device that can decrypt: {}", names(&state.without_keys, ", ")));
+        lines.push(format!("No device of theirs can read it yet: {}", names(&state.without_keys, ", ")));
     }
     if !state.not_admitted.is_empty() {
-        lines.push(format!("Admitted by no member, so without keys: {}", names(&state.not_admitted, ", ")));
-    }
-    if let Some(user) = &state.confirmed_by {
-        lines.push(confirmation(user));
-    }
-    if !state.unconfirmed.is_empty() {
         lines.push(format!(
-            "Unconfirmed, so your messages wait for /admit: {}",
-            names(&state.unconfirmed, ", ")
+            "Cannot read it until a member types /admit and their name: {}",
+            names(&state.not_admitted, ", ")
         ));
     }
+    if let Some(user) = &state.confirmed_by {
+        lines.push(format!("Members first seen from {user}."));
+    }
+    if let Some(first) = state.unconfirmed.first() {
+        lines.push(format!(
+            "Your messages wait until you confirm these members: {}",
+            names(&state.unconfirmed, ", ")
+        ));
+        lines.push(format!("If all of them belong here: /admit {first}"));
+    }
     if state.undecrypted > 0 {
-        lines.push(format!("{} messages wait for their keys.", state.undecrypted));
+        lines.push(format!(
+            "{} messages appear by themselves when their authors have been online.",
+            state.undecrypted
+        ));
     }
     lines
 }
 
-/// Returns the sentence that names the user whose signature has confirmed the members of a group.
-pub(crate) fn confirmation(by: &UserId) -> String {
-    format!("This device trusts the list of members on the word of {by}. If you do not, do not write here.")
+/// Returns the line for a user who has started over. It is no warning, and asks for nothing.
+pub(crate) fn keys_changed(user: &UserId, me: &UserId) -> String {
+    if user == me {
+        "Your keys have changed, because you have started over on a device.".to_owned()
+    } else {
+        format!("{user}'s keys have changed, as they do when somebody starts over on a new device.")
+    }
 }
 
 /// Returns the remark beside a text that deserves less trust than the user expects, or an empty text.
 pub(crate) const fn remark(kind: BodyKind, encrypts: bool) -> &'static str {
     match kind {
         BodyKind::TEXT if encrypts => " (not encrypted)",
-        BodyKind::DOUBTFUL_TEXT => " (from a removed or unverified device)",
+        BodyKind::DOUBTFUL_TEXT => " (from a lost or unknown device, so perhaps by somebody else)",
         _ => "",
     }
 }
@@ -242,9 +258,11 @@ pub(crate) fn without_text(author: &str, kind: BodyKind, encrypts: bool) -> Stri
         BodyKind::ENCRYPTED => {
             format!("{author} sent an encrypted message, which this device cannot read without --encrypt")
         }
-        BodyKind::NO_KEY => format!("This device has no key for this message from {author}"),
+        BodyKind::NO_KEY => {
+            format!("This message from {author} was not written for this device, which cannot open it")
+        }
         BodyKind::REJECTED => {
-            format!("A message in the name of {author} is forged or not encrypted, and is hidden")
+            format!("A message in the name of {author} is forged or came without encryption, and is hidden")
         }
         BodyKind::UNSUPPORTED => format!("{author} sent something that needs a later version of Iris"),
         _ => format!("{author} sent something that is not text"),

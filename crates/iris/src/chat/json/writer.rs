@@ -46,6 +46,7 @@ impl Writer {
     pub(super) fn update(&mut self, update: Update) -> Result<()> {
         match update {
             Update::Event(event) => self.event(event),
+            Update::Notice(notice) if self.codec.remember(&notice) => Ok(()),
             Update::Notice(notice) => {
                 // A script that does not know the event would wait without a word.
                 print_error!("iris: {notice}");

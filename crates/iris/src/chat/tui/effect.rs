@@ -22,6 +22,8 @@ pub(super) enum Effect {
         on: bool,
     },
     Bell,
+    /// Turns the strict behaviour on or off.
+    SetStrict(bool),
     Quit,
 }
 

@@ -26,8 +26,8 @@ pub(super) struct Thread {
     pub(super) needs_preview: bool,
     /// `None` until the client has told it.
     pub(super) protection: Option<Protection>,
-    /// The user whose signature has confirmed the members of the group to this device.
-    pub(super) confirmed_by: Option<UserId>,
+    /// The places of the lines about changed keys.
+    pub(super) key_changes: Vec<iris_client::KeyChange>,
     /// The loaded messages by `seq`. They are contiguous, except where damaged data on the server cannot be read.
     pub(super) messages: BTreeMap<Seq, ShownMessage>,
     /// The last `seq` of each range of messages that the server cannot read because its data is damaged. A notice is
@@ -162,7 +162,7 @@ impl Thread {
             preview: String::new(),
             needs_preview: false,
             protection: None,
-            confirmed_by: None,
+            key_changes: Vec::new(),
             messages: BTreeMap::new(),
             lost: BTreeSet::new(),
             newest: Seq::default(),
@@ -240,11 +240,14 @@ impl Thread {
             .any(|shown| matches!(shown.content, ShownContent::Other(BodyKind::ENCRYPTED | BodyKind::NO_KEY)))
     }
 
-    /// Returns `true` if a loaded message is an encrypted text of `user`.
-    pub(super) fn has_encrypted_text_of(&self, user: &UserId) -> bool {
-        self.messages.values().any(|shown| {
-            shown.from == *user && matches!(shown.content, ShownContent::Text(_, BodyKind::DECRYPTED_TEXT))
-        })
+    /// Returns the users whose keys have changed just before the message `next`, or with `None` after the last one.
+    pub(super) fn key_changes_before(&self, next: Option<Seq>) -> impl Iterator<Item = &UserId> {
+        let changes = self.key_changes.iter().filter(move |change| {
+            let mut later = self.messages.range(change.after..);
+            later.find(|(seq, shown)| **seq > change.after && shown.at > change.at).map(|(seq, _)| *seq)
+                == next
+        });
+        changes.map(|change| &change.user)
     }
 
     /// Returns the kind of a text that this device has sent as `seq`.

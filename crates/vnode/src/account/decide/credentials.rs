@@ -1,10 +1,12 @@
 //! Decides re-authentication, and a user's changes of the own password and passkeys.
 
+use bytes::Bytes;
 use iris_types::Timestamp;
 use iris_types::limits::PASSKEYS_MAX;
 
+use super::recovery::check_wrap;
 use super::{Decided, Deciding};
-use crate::account::{AccountAnswer, AccountRefusal, Credential, CredentialChange, SecretHash};
+use crate::account::{AccountAnswer, AccountRefusal, Credential, CredentialChange, SecretHash, Wrap};
 use crate::revocation::Revoked;
 
 impl Deciding<'_> {
@@ -33,10 +35,12 @@ impl Deciding<'_> {
         let is_passkey = |one: &Credential| matches!(one, Credential::Passkey(_));
         match change {
             CredentialChange::SetPassword(hash) if !list.contains(&Credential::Password(hash)) => {
-                list.retain(is_passkey);
-                list.push(Credential::Password(hash));
-                self.end_sessions(|other| other.secret != secret);
-                self.replace_credentials(list)
+                self.set_password(secret, Credential::Password(hash), Bytes::new())
+            }
+            CredentialChange::SetDerivedPassword { hash, wrap }
+                if !list.contains(&Credential::DerivedPassword(hash)) =>
+            {
+                self.set_password(secret, Credential::DerivedPassword(hash), wrap)
             }
             CredentialChange::AddPasskey(passkey) if !list.iter().any(|one| has_id(one, &passkey.id)) => {
                 if list.iter().filter(|one| is_passkey(one)).count() >= PASSKEYS_MAX {
@@ -51,7 +55,9 @@ impl Deciding<'_> {
                 if list.is_empty() {
                     Err(AccountRefusal::LastCredential)
                 } else {
-                    self.replace_credentials(list)
+                    self.replace_credentials(list)?;
+                    self.store_account();
+                    Ok(())
                 }
             }
             _ => Ok(()), // The call is repeated.
@@ -68,14 +74,29 @@ impl Deciding<'_> {
         }
     }
 
-    /// Stores credentials that lack one of the present ones.
+    /// Replaces the password and its wrap in one commit, and ends all sessions but that with this secret.
+    fn set_password(&mut self, secret: SecretHash, password: Credential, wrap: Bytes) -> Decided<()> {
+        let account = self.active_account()?;
+        let mut list = account.credentials.clone();
+        list.retain(|one| matches!(one, Credential::Passkey(_)));
+        list.push(password);
+        let wrap = Wrap { credential: Bytes::new(), bytes: wrap };
+        check_wrap(&wrap, &list, account.recovery.refuses_password)?;
+        self.end_sessions(|other| other.secret != secret);
+        self.replace_credentials(list)?;
+        self.active_account()?.recovery.put(wrap);
+        self.store_account();
+        Ok(())
+    }
+
+    /// Sets credentials that lack one of the present ones. The caller has to store the account.
     fn replace_credentials(&mut self, list: Vec<Credential>) -> Decided<()> {
         let now = self.now;
         let account = self.active_account()?;
         let at = account.next_change(now);
-        (account.credentials, account.credentials_at) = (list, at);
+        account.credentials_at = at;
+        account.set_credentials(list);
         self.report(at, Revoked::Credentials);
-        self.store_account();
         Ok(())
     }
 }

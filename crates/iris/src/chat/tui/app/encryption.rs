@@ -12,7 +12,7 @@ use super::super::effect::{Effect, Purpose};
 use super::super::panel::Panel;
 use super::super::thread::{Protection, ShownContent, ShownMessage, Thread};
 use super::App;
-use crate::chat::encryption::{self, Command};
+use crate::chat::encryption::{self, Action, Command};
 
 /// The screen's knowledge about the encryption of this device.
 #[derive(Debug, Default)]
@@ -96,6 +96,12 @@ impl App {
     }
 
     pub(crate) fn client_notice(&mut self, notice: &Notice) {
+        if let Notice::KeysChanged { with, changes, .. } = notice {
+            let thread = self.threads.entry(with.conversation(&self.me));
+            thread.or_insert_with(|| Thread::new(with.clone())).key_changes.clone_from(changes);
+        } else if let Notice::Strict { .. } = notice {
+            self.show_notice(notice.to_string());
+        }
         if let Some((with, words)) = encryption::notice(notice) {
             self.encryption.old_clients.insert(with.clone(), words);
         }
@@ -103,8 +109,9 @@ impl App {
 
     pub(super) fn encryption_command(&mut self, command: Command) {
         let open = self.thread().map(|thread| thread.target.clone());
-        match command.query(!self.encryption.is_off, open, self.encryption.contact.as_ref()) {
-            Ok(query) => {
+        match command.action(!self.encryption.is_off, open, self.encryption.contact.as_ref()) {
+            Ok(Action::SetStrict(is_on)) => self.effects.push(Effect::SetStrict(is_on)),
+            Ok(Action::Ask(query)) => {
                 let changes_protection = matches!(query, EncryptionQuery::AllowPlainText { .. });
                 self.ask(query, Purpose::Change("Done."));
                 if let Some(id) = self.open.filter(|_| changes_protection) {
@@ -158,16 +165,17 @@ impl App {
                 self.encryption.asking.retain(|device| !added.contains(device) && !removed.contains(device));
             }
             EncryptionEvent::SendWaits { number, to, reason } => {
+                let is_open = self.thread().is_some_and(|thread| thread.target == to);
+                if is_open && matches!(reason, WaitReason::Unconfirmed { .. }) {
+                    // The answer shows the members whom the user has to confirm.
+                    self.encryption_command(Command::Conversation);
+                }
                 self.encryption.waits.insert(number, (to, reason));
             }
             EncryptionEvent::Encrypted { conversation, with, from } => {
                 self.encryption.old_clients.remove(&with);
                 let thread = self.threads.entry(conversation).or_insert_with(|| Thread::new(with));
                 thread.protection = Some(Protection::EncryptedFrom(from));
-            }
-            EncryptionEvent::MembersConfirmed { group, by } => {
-                let thread = self.threads.entry(group).or_insert_with(|| Thread::new(Target::Group(group)));
-                thread.confirmed_by = Some(by);
             }
             EncryptionEvent::Decrypted { message, .. } => self.decrypted(message),
             _ => {}
@@ -199,7 +207,6 @@ impl App {
                         None if state.allows_plain_text => Protection::Plain,
                         None => Protection::NotYet,
                     });
-                    thread.confirmed_by = state.confirmed_by;
                 }
             }
             EncryptionEvent::Devices { items, .. } => self.encryption.asking.retain(|device| {

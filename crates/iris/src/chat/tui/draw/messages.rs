@@ -8,7 +8,7 @@ use ratatui::style::{Color, Stylize};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::Paragraph;
 
-use crate::chat::encryption::{confirmation, remark, without_text};
+use crate::chat::encryption::{keys_changed, remark, without_text};
 use crate::chat::tui::app::{App, RenderResult};
 use crate::chat::tui::thread::{Pending, ShownContent, ShownMessage, Thread, Tick};
 use crate::chat::tui::wrap::{cut, one_line, printable, width, wrap};
@@ -47,9 +47,8 @@ fn backward<'a>(app: &App, thread: &Thread, columns: usize, wanted: usize) -> (V
         put(pending_lines(app, pending, columns), &mut lines);
         day = day.or(Some(app.calendar.day(pending.at)));
     }
-    // The line stays at the end until the user has written, so that the server cannot bury it under messages.
-    if let Some(by) = thread.confirmed_by.as_ref().filter(|_| !thread.has_encrypted_text_of(&app.me)) {
-        put(notice_lines(&confirmation(by), columns), &mut lines);
+    for user in thread.key_changes_before(None) {
+        put(notice_lines(&keys_changed(user, &app.me), columns), &mut lines);
     }
     if thread.ends_with_loss() {
         put(notice_lines(LOST, columns), &mut lines);
@@ -66,6 +65,9 @@ fn backward<'a>(app: &App, thread: &Thread, columns: usize, wanted: usize) -> (V
         put(message_lines(app, thread, *seq, shown, columns), &mut lines);
         if thread.unread_from == Some(*seq) {
             lines.push(separator("unread", columns).fg(Color::Green));
+        }
+        for user in thread.key_changes_before(Some(*seq)) {
+            put(notice_lines(&keys_changed(user, &app.me), columns), &mut lines);
         }
         if thread.is_after_loss(*seq) {
             put(notice_lines(LOST, columns), &mut lines);

@@ -49,10 +49,7 @@ fn device_that_asks_is_shown_until_it_is_approved() {
     let approval = Query::from(EncryptionQuery::Approve { code: "AB12 CD34".to_owned() });
     let query = screen.asked(|query| *query == approval);
     screen.tell_keys(EncryptionEvent::Failed { query, failure: EncryptionFailure::WrongCode });
-    assert!(
-        screen.shows("no device that asks for approval has this code")
-            && screen.shows("tablet has signed in")
-    );
+    assert!(screen.shows("no new device shows this code") && screen.shows("tablet has signed in"));
     screen.tell_keys(EncryptionEvent::OwnDevicesChanged { added: vec![device], removed: Vec::new() });
     assert!(!screen.shows("tablet has signed in"));
 }
@@ -91,13 +88,14 @@ fn title_has_a_lock_or_says_that_there_is_none() {
 }
 
 #[test]
-fn chat_names_the_user_whose_word_the_device_trusts_until_its_user_has_written() {
-    for (author, is_shown) in [("bob", true), ("alice", false)] {
-        let mut screen =
-            TestScreen::with_bob(vec![entry(1, author, 0, body(BodyKind::DECRYPTED_TEXT, "hi"))]);
-        screen.tell_keys(EncryptionEvent::MembersConfirmed { group: direct("bob"), by: user("mallory") });
-        assert_eq!(screen.shows("mallory"), is_shown);
-    }
+fn reset_is_one_line_in_the_chat_and_no_warning() {
+    let mut screen = TestScreen::with_bob(vec![entry(1, "bob", 0, body(BodyKind::DECRYPTED_TEXT, "hi"))]);
+    screen.tell_keys(EncryptionEvent::MembersConfirmed { group: direct("bob"), by: user("mallory") });
+    screen.tell_keys(EncryptionEvent::IdentityChanged { user: user("bob"), blocks_sending: false });
+    let change = iris_client::KeyChange::new(user("bob"), Timestamp(0), Seq(1));
+    screen.app.client_notice(&iris_client::Notice::keys_changed(user("bob").into(), vec![change]));
+    assert!(screen.shows("bob's keys have changed"));
+    assert!(!screen.shows("mallory") && !screen.shows("/dismiss"));
 }
 
 #[test]
@@ -105,7 +103,7 @@ fn messages_say_how_far_they_can_be_trusted() {
     let kinds = [BodyKind::TEXT, BodyKind::DOUBTFUL_TEXT, BodyKind::REJECTED, BodyKind::ENCRYPTED];
     let entries = kinds.into_iter().zip(1..).map(|(kind, seq)| entry(seq, "bob", 0, body(kind, "hi")));
     let mut screen = TestScreen::with_bob(entries.collect());
-    for shown in ["hi (not encrypted)", "hi (from a removed or", "is forged", "Waiting for this message"] {
+    for shown in ["hi (not encrypted)", "hi (from a lost or", "is forged", "Waiting for this message"] {
         assert!(screen.shows(shown), "{shown}");
     }
     let late =
@@ -123,9 +121,9 @@ fn alarm_stays_until_it_is_dismissed_and_a_wait_until_the_message_is_sent() {
     let (number, to, _) = screen.sends.remove(0);
     let reason = WaitReason::IdentityChanged { user: user("bob") };
     screen.tell_keys(EncryptionEvent::SendWaits { number, to: to.clone(), reason });
-    assert!(screen.shows("contradicts the known one"));
+    assert!(screen.shows("two different lists"));
     screen.line("/dismiss");
-    assert!(!screen.shows("contradicts") && screen.shows("/accept bob"));
+    assert!(!screen.shows("two different") && screen.shows("/accept bob"));
     let (conversation, durability) = (direct("bob"), iris_client::Durability::Quorum);
     screen.tell(settled(
         number,

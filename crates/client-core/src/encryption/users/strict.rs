@@ -1,0 +1,134 @@
+//! The strict behaviour: the setting for all contacts, and the former identities that the user has accepted.
+//!
+//! ```text
+//! u/strict         an empty value, while the setting is on
+//! u/accepted/USER  user 1+n · was compared 1 · identity hashes, 32 each
+//! ```
+
+use std::collections::BTreeMap;
+
+use iris_e2ee::{CollectTree, IdentityHash, Malformed, Reader, Stored, Writer};
+use iris_types::UserId;
+use iris_types::limits::FORMER_IDENTITIES_MAX;
+
+use super::{Change, Users};
+use crate::encryption::Context;
+use crate::encryption::stored::StoredKeys;
+use crate::turn_outputs::{AfterStored, TurnOutputs};
+use crate::{ClientCore, ClientEvent, Notice, Output, QueryError, QueryNumber, StoreOperation};
+
+const SETTING: &str = "u/strict";
+const PREFIX: &str = "u/accepted/";
+const STORED: Stored = Stored::new(159, "stored value of the strict behaviour");
+
+#[derive(Debug, Default)]
+pub(super) struct Strict {
+    is_on: bool,
+    accepted: BTreeMap<UserId, Accepted>,
+}
+
+/// The former identities of a user to which this device has written without a question, or after its user's answer.
+#[derive(Debug, Default)]
+struct Accepted {
+    /// `true` if the user had compared the safety number of one of them.
+    was_compared: bool,
+    /// The oldest first.
+    identities: Vec<IdentityHash>,
+}
+
+impl Strict {
+    pub(super) fn restore(stored: &mut StoredKeys) -> Self {
+        let rows = stored.take_all(PREFIX);
+        let accepted = rows.iter().filter_map(|(_, bytes)| decode(bytes).ok()).collect_tree();
+        Self { is_on: stored.take(SETTING).is_some(), accepted }
+    }
+}
+
+fn decode(bytes: &[u8]) -> Result<(UserId, Accepted), Malformed> {
+    let mut reader = Reader::stored(bytes, STORED)?;
+    let user = reader.user()?;
+    let mut accepted = Accepted { was_compared: reader.flag()?, identities: Vec::new() };
+    while !reader.rest().is_empty() {
+        accepted.identities.push(IdentityHash(*reader.array()?));
+    }
+    Ok((user, accepted))
+}
+
+impl Users {
+    /// Returns `true` if the user has asked for the strict behaviour on this device.
+    pub(crate) const fn is_strict(&self) -> bool {
+        self.strict.is_on
+    }
+
+    fn set_strict(&mut self, is_on: bool, outputs: &mut TurnOutputs) {
+        if std::mem::replace(&mut self.strict.is_on, is_on) != is_on {
+            let bytes = is_on.then(|| Writer::stored(STORED, |_| {}));
+            outputs.store(StoreOperation::PutKeys { name: SETTING.to_owned(), bytes });
+            self.changes.push_back(Change::DeviceList(self.user.clone()));
+        }
+    }
+
+    /// Returns `true` if the texts of a former identity are marked, because the server may have invented it.
+    pub(crate) fn doubts_former(&self, user: &UserId, identity: IdentityHash) -> bool {
+        let accepted = self.strict.accepted.get(user);
+        let is_careful = self.is_strict()
+            || self.comparisons.is_compared(user)
+            || accepted.is_some_and(|it| it.was_compared);
+        is_careful
+            && self.comparisons.identity(user) != Some(identity)
+            && accepted.is_none_or(|it| !it.identities.contains(&identity))
+    }
+
+    /// Remembers that an identity was accepted, because another takes its place.
+    pub(super) fn keep_accepted(&mut self, user: &UserId, identity: IdentityHash, cx: &mut Context<'_>) {
+        let accepted = self.strict.accepted.entry(user.clone()).or_default();
+        accepted.was_compared |= self.comparisons.is_compared(user);
+        if !accepted.identities.contains(&identity) {
+            if accepted.identities.len() > FORMER_IDENTITIES_MAX {
+                accepted.identities.remove(0);
+            }
+            accepted.identities.push(identity);
+        }
+        let bytes = Writer::stored(STORED, |writer| {
+            writer.name(user.as_bytes()).u8(accepted.was_compared.into());
+            for identity in &accepted.identities {
+                writer.bytes(&identity.0);
+            }
+        });
+        cx.put(format!("{PREFIX}{user}"), bytes);
+    }
+}
+
+impl ClientCore {
+    /// Turns the strict behaviour on or off before the first turn, as [`Self::set_strict`] does, but without an answer.
+    #[must_use]
+    pub fn with_strict(mut self, is_on: bool) -> Self {
+        if let Some(encryption) = &mut self.encryption {
+            encryption.users.set_strict(is_on, &mut self.outputs);
+        }
+        self
+    }
+
+    /// Turns the strict behaviour on or off for this device, and stores that. It treats every contact like one whose safety
+    /// number was compared, writes to nobody by an invitation key, and holds the first message in a group until the user
+    /// has confirmed the members. Ends like [`Self::ask_strict`].
+    ///
+    /// # Errors
+    /// [`QueryError::NoEncryption`] if the client does not encrypt.
+    pub fn set_strict(&mut self, is_on: bool) -> Result<QueryNumber, QueryError> {
+        self.encryption.as_mut().ok_or(QueryError::NoEncryption)?.users.set_strict(is_on, &mut self.outputs);
+        self.ask_strict()
+    }
+
+    /// Requests [`Notice::Strict`]. Ends with [`ClientEvent::Done`] after that, also without a connection.
+    ///
+    /// # Errors
+    /// [`QueryError::NoEncryption`] if the client does not encrypt.
+    pub fn ask_strict(&mut self) -> Result<QueryNumber, QueryError> {
+        let is_on = self.encryption.as_ref().ok_or(QueryError::NoEncryption)?.users.is_strict();
+        let query = self.queries.number();
+        self.outputs.push(Output::Notice(Notice::strict(query, is_on)));
+        self.outputs.then(AfterStored::Event(ClientEvent::Done { query }));
+        Ok(query)
+    }
+}

@@ -1,0 +1,154 @@
+//! Boxes: a message is readable without its author, by the user key or by an invitation key.
+
+use iris_client_core::{EncryptionConfig, EncryptionEvent, EncryptionQuery, Notice};
+use iris_e2ee::InvitationSecret;
+use iris_types::limits::{INVITATION_KEY_USED_MS, USER_KEY_REREAD_MS};
+use iris_types::{GroupChange, Policy};
+
+use super::account::{add, create_recovery_key};
+use super::chat::{change, create_group, history, say, to, waits, world_of};
+use super::contacts::contact;
+use crate::world::{World, user};
+
+const ALICE: usize = 0;
+const BOB: usize = 1;
+
+/// Returns the users without keys and those with first keys, for each sent message that has any.
+fn reaches(world: &World, at: usize) -> Vec<(Vec<String>, Vec<String>)> {
+    let reach = |notice: &Notice| match notice {
+        Notice::Reach { without_keys, first_keys, .. } => Some((
+            without_keys.iter().map(ToString::to_string).collect(),
+            first_keys.iter().map(|key| key.user.to_string()).collect(),
+        )),
+        _ => None,
+    };
+    world.devices[at].notices.iter().filter_map(reach).collect()
+}
+
+fn invite_bob(world: &mut World, byte: u8) -> InvitationSecret {
+    let secret = InvitationSecret::from_bytes(&[byte; 32]);
+    world.server.keys_of(&user("bob")).invitation = Some(secret.invitation(false).encode().into());
+    secret
+}
+
+fn bob_follows_link(world: &mut World, secret: InvitationSecret) {
+    add(world, "bob", "phone");
+    world.devices[BOB].invitation = Some(secret);
+    world.restart(BOB);
+    world.calm();
+}
+
+fn changed_keys(world: &World) -> usize {
+    let events = world.devices[ALICE].encryption_events();
+    events.filter(|event| matches!(event, EncryptionEvent::IdentityChanged { .. })).count()
+}
+
+#[test]
+fn new_device_with_only_the_recovery_key_reads_what_was_written_during_an_absence() {
+    let mut world = world_of(&["alice", "bob"]);
+    let key = create_recovery_key(&mut world, BOB, None);
+    world.turn_off(BOB);
+    world.pass_ms(50 * 24 * 3_600_000);
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "I am leaving");
+    assert_eq!(reaches(&world, ALICE), []);
+    world.turn_off(ALICE);
+    let config = EncryptionConfig { recovery_key: Some(key), ..EncryptionConfig::default() };
+    let new = world.add_encrypted("bob", "laptop", config);
+    world.calm();
+    assert_eq!(history(&mut world, new, &to("alice")), ["I am leaving"]);
+    assert_eq!(world.devices[new].alarms(), []);
+}
+
+#[test]
+fn member_without_a_key_backup_is_named() {
+    let mut world = world_of(&["alice"]);
+    world.add_encrypted(
+        "bob",
+        "phone",
+        EncryptionConfig { key_backup: false, ..EncryptionConfig::default() },
+    );
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "hello");
+    assert_eq!(reaches(&world, ALICE), [(vec!["bob".to_owned()], vec![])]);
+}
+
+#[test]
+fn invited_user_reads_the_welcome_of_an_author_who_is_gone() {
+    let mut world = world_of(&["alice"]);
+    let secret = invite_bob(&mut world, 1);
+    say(&mut world, ALICE, &to("bob"), "welcome");
+    assert_eq!(reaches(&world, ALICE), [(vec![], vec!["bob".to_owned()])]);
+    world.turn_off(ALICE);
+    bob_follows_link(&mut world, secret);
+    assert_eq!(history(&mut world, BOB, &to("alice")), ["welcome"]);
+
+    world.restart(ALICE);
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "good morning");
+    assert_eq!((reaches(&world, ALICE).len(), changed_keys(&world)), (1, 0));
+}
+
+#[test]
+fn replaced_invitation_is_noticed_gets_the_earlier_root_keys_and_causes_the_line() {
+    let mut world = world_of(&["alice"]);
+    invite_bob(&mut world, 1);
+    say(&mut world, ALICE, &to("bob"), "one");
+    let secret = invite_bob(&mut world, 2);
+    world.run_for_ms(USER_KEY_REREAD_MS + 1);
+    say(&mut world, ALICE, &to("bob"), "two");
+    world.turn_off(ALICE);
+    bob_follows_link(&mut world, secret);
+    assert_eq!(history(&mut world, BOB, &to("alice")), ["one", "two"]);
+    world.restart(ALICE);
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "three");
+    assert_eq!(changed_keys(&world), 1);
+}
+
+#[test]
+fn writer_stops_using_an_invitation_key_after_thirty_days() {
+    let mut world = world_of(&["alice"]);
+    invite_bob(&mut world, 1);
+    say(&mut world, ALICE, &to("bob"), "one");
+    world.pass_ms(INVITATION_KEY_USED_MS);
+    world.restart(ALICE);
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "two");
+    assert_eq!((world.devices[ALICE].seqs_sent().len(), waits(&world, ALICE).len()), (1, 1));
+}
+
+#[test]
+fn newcomer_reads_open_history_with_nobody_online() {
+    for (policy, expected) in [(Policy::OPEN_HISTORY, "before"), (Policy::default(), "after")] {
+        let mut world = world_of(&["alice", "bob"]);
+        let (group, with) = create_group(&mut world, ALICE, Policy::MEMBERS_ADD.with(policy), &[]);
+        say(&mut world, ALICE, &with, "before");
+        world.turn_off(BOB);
+        change(&mut world, ALICE, group, GroupChange::Add(user("bob")));
+        say(&mut world, ALICE, &with, "after");
+        world.turn_off(ALICE);
+        world.restart(BOB);
+        world.calm();
+        let read = history(&mut world, BOB, &with);
+        assert_eq!(read.iter().find(|line| *line != "(waiting)").unwrap(), expected);
+    }
+}
+
+#[test]
+fn invitation_key_does_not_stand_in_for_a_compared_identity() {
+    let mut world = world_of(&["alice", "bob"]);
+    let safety_number = contact(&mut world, ALICE, "bob").safety_number;
+    world.ask(ALICE, EncryptionQuery::SetCompared { user: user("bob"), safety_number, is_compared: true });
+    world.calm();
+    world.turn_off(BOB);
+    world.server.keys_of(&user("bob")).entries.clear();
+    invite_bob(&mut world, 7);
+
+    let laptop = add(&mut world, "alice", "laptop");
+    world.approve(ALICE, laptop);
+    world.calm();
+    say(&mut world, laptop, &to("bob"), "only for Bob");
+    assert_eq!(reaches(&world, laptop), []);
+    assert_eq!(waits(&world, laptop).len(), 1);
+}

@@ -1,0 +1,68 @@
+//! Notices that JSON has as fields of the event behind them: of `sent`, and of `conversation_encryption`.
+
+use std::collections::BTreeMap;
+
+use iris_client_core::{MessageNumber, Notice, QueryNumber};
+use iris_types::limits::{OUTBOX_SENDS_MAX, QUERIES_MAX};
+use serde::{Deserialize, Serialize};
+
+use crate::EventCodec;
+
+/// A member who has not signed in yet, and is reached by an invitation key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FirstKey {
+    pub user: String,
+    pub held_by_server: bool,
+}
+
+/// The members whom a message has not reached by a user key.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reach {
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub without_keys: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub first_keys: Vec<FirstKey>,
+}
+
+/// The newest of these notices, by the message or query that each is about.
+#[derive(Clone, Debug)]
+pub(crate) struct Remembered {
+    pub(crate) sends: BTreeMap<MessageNumber, Reach>,
+    pub(crate) queries: BTreeMap<QueryNumber, Vec<FirstKey>>,
+}
+
+impl Remembered {
+    pub(crate) const fn new() -> Self {
+        Self { sends: BTreeMap::new(), queries: BTreeMap::new() }
+    }
+}
+
+impl EventCodec {
+    /// Keeps a notice whose content belongs into a later event. Returns `false` for all other notices.
+    pub fn remember(&mut self, notice: &Notice) -> bool {
+        let Remembered { sends, queries } = &mut self.remembered;
+        match notice {
+            Notice::Reach { number, without_keys, first_keys, .. } => {
+                if sends.len() >= OUTBOX_SENDS_MAX {
+                    sends.pop_first();
+                }
+                let without_keys = without_keys.iter().map(ToString::to_string).collect();
+                sends.insert(*number, Reach { without_keys, first_keys: convert(first_keys) });
+            }
+            Notice::FirstKeys { query, first_keys, .. } => {
+                if queries.len() >= QUERIES_MAX {
+                    queries.pop_first();
+                }
+                queries.insert(*query, convert(first_keys));
+            }
+            _ => return false,
+        }
+        true
+    }
+}
+
+fn convert(keys: &[iris_client_core::FirstKey]) -> Vec<FirstKey> {
+    keys.iter()
+        .map(|key| FirstKey { user: key.user.to_string(), held_by_server: key.is_held_by_server })
+        .collect()
+}

@@ -1,0 +1,43 @@
+//! Decides calls about an invitation link that has not been used yet.
+
+use bytes::Bytes;
+use iris_types::limits::{INVITATION_LINK_MS, USER_KEY_BYTES_MAX};
+use iris_types::{ErrorCode, Refusal};
+
+use super::{Decided, Deciding};
+use crate::account::{Account, AccountRefusal, LinkMaker, SecretHash};
+
+impl Deciding<'_> {
+    pub(super) fn set_invitation_key(&mut self, link: SecretHash, invitation: Bytes) -> Decided<()> {
+        if !(1..=USER_KEY_BYTES_MAX).contains(&invitation.len()) {
+            return Err(Refusal::new(ErrorCode::BadFrame).into());
+        }
+        let has_device_list = self.state.keys.as_ref().is_some_and(|keys| keys.has_device_list());
+        let account = self.invited_account(link)?;
+        if !has_device_list {
+            account.invitation = Some(invitation);
+            self.store_account();
+        }
+        Ok(())
+    }
+
+    pub(super) fn extend_link(&mut self, link: SecretHash, maker: Option<LinkMaker>) -> Decided<()> {
+        let expires_at = self.now.plus_millis(INVITATION_LINK_MS);
+        if let Some(link) = &mut self.invited_account(link)?.link {
+            link.expires_at = expires_at;
+            link.maker = maker;
+        }
+        self.store_account();
+        Ok(())
+    }
+
+    /// Returns the account if it has no credentials, and if `secret` is that of its link, expired or not.
+    fn invited_account(&mut self, secret: SecretHash) -> Decided<&mut Account> {
+        let account = self.active_account()?;
+        if !account.credentials.is_empty() {
+            return Err(AccountRefusal::Exists);
+        }
+        let is_its_link = account.link.as_ref().is_some_and(|link| link.secret == secret);
+        if is_its_link { Ok(account) } else { Err(AccountRefusal::InvalidLink) }
+    }
+}

@@ -1,0 +1,171 @@
+//! Checks G3. With an honest server and default settings, nothing that users do with their devices causes a question or a
+//! mark, each reset causes one line in a chat, and every text of a lost device is marked. `events.rs` reports the alarms.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_client_core::{
+    ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, KeyChange, Notice,
+    WaitReason,
+};
+use iris_e2ee::{DeviceKey, ListMark};
+use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Target, UserId};
+
+use super::holdings::Kind;
+use super::messages::Committed;
+use super::secrecy::Lists;
+use super::{Check, Scenario};
+use crate::device::user_name;
+use crate::world::World;
+
+#[derive(Default)]
+pub(super) struct Calm {
+    /// The devices that their users have reported as lost.
+    pub(super) lost: BTreeSet<DeviceId>,
+    /// The lines about changed keys that each device shows in each conversation.
+    lines: BTreeMap<(usize, ConversationId), Vec<KeyChange>>,
+}
+
+impl World {
+    pub(crate) fn note_key_changes(&mut self, index: usize, notice: &Notice) {
+        if let Notice::KeysChanged { with, changes, .. } = notice {
+            let conversation = with.conversation(&self.devices[index].user);
+            self.encryption.calm.lines.insert((index, conversation), changes.clone());
+        }
+    }
+
+    /// Lets the user of a strict device look at the members when it asks. Any other question is a failure, unless the server
+    /// attacks.
+    pub(super) fn check_question(&mut self, index: usize, event: &EncryptionEvent) {
+        let is_strict = self.encryption.choices.is_strict();
+        match event {
+            EncryptionEvent::SendWaits { to, reason: WaitReason::Unconfirmed { .. }, .. } if is_strict => {
+                self.ask_at_once(index, EncryptionQuery::Conversation { with: to.clone() });
+            }
+            EncryptionEvent::Conversation { state, .. } if is_strict => self.confirm_members(index, state),
+            EncryptionEvent::SendWaits {
+                reason: WaitReason::Unconfirmed { .. } | WaitReason::IdentityChanged { .. },
+                ..
+            }
+            | EncryptionEvent::Failed {
+                failure: EncryptionFailure::Unconfirmed | EncryptionFailure::SafetyNumberChanged,
+                ..
+            } if !is_strict && !self.encryption.attacker.is_active => {
+                self.encryption.problems.add(Check::G3, format!("d{index} asks its user: {event:?}"));
+            }
+            _ => {}
+        }
+    }
+
+    /// Confirms the members of a group, unless the server's accomplice is among them.
+    fn confirm_members(&mut self, index: usize, state: &ConversationEncryption) {
+        if let (Target::Group(group), Some(user)) = (&state.with, state.unconfirmed.first())
+            && !state.unconfirmed.iter().any(|user| self.encryption.is_accomplice(user))
+        {
+            self.encryption.totals.confirmations += 1;
+            self.ask_at_once(index, EncryptionQuery::Admit { group: *group, user: user.clone() });
+        }
+    }
+
+    fn ask_at_once(&mut self, index: usize, query: EncryptionQuery) {
+        if let Some(core) = &mut self.devices[index].core {
+            let _ = core.ask(query);
+        }
+    }
+
+    /// Checks a text that a device has marked although the server is honest.
+    pub(super) fn check_mark(&mut self, index: usize, id: MessageId) {
+        let scenario = &mut self.encryption;
+        if let Some(written) = scenario.messages.text(id)
+            && !scenario.calm.lost.contains(&self.devices[written.device].name)
+        {
+            let text = format!("d{index} marks {id} of d{}, which was not lost", written.device);
+            scenario.problems.add(Check::G3, text);
+        }
+    }
+
+    /// Lets every device open all its chats, in which it then shows the lines about changed keys.
+    pub(super) fn open_chats(&mut self) -> bool {
+        for index in self.encryption.live_devices() {
+            for with in self.encryption.messages.targets_of(&self.devices[index].user, false) {
+                self.ask_noted(index, EncryptionQuery::Conversation { with });
+            }
+        }
+        self.settle()
+    }
+}
+
+impl Scenario {
+    /// Checks the marks and the lines in the histories that the devices have read at the end.
+    pub(super) fn check_marks_and_lines(&mut self) {
+        let lists = self.lists();
+        let mut problems = Vec::new();
+        for message in self.messages.encrypted() {
+            let is_lost = self.is_from_lost_device(message, &lists);
+            let resets = self.resets_since(message, &lists);
+            for index in self.live_devices() {
+                let kind = self.devices[index].read.get(&message.id).copied();
+                if is_lost && kind == Some(BodyKind::DECRYPTED_TEXT) {
+                    problems
+                        .push(format!("d{index} does not mark {message}, which a lost device has written"));
+                }
+                let lines = self.lines_about(index, message.conversation, &message.author);
+                let below = lines.filter(|line| line.after >= message.seq).count();
+                if kind.is_some_and(BodyKind::is_text) && below < resets {
+                    problems.push(format!("d{index} has {below} lines for {resets} resets below {message}"));
+                }
+            }
+        }
+        for (index, conversation) in self.calm.lines.keys() {
+            for user in (0..self.people.len()).map(user_name) {
+                let lines = self.lines_about(*index, *conversation, &user).count();
+                let swaps = usize::from(self.newcomer.swapped.as_ref() == Some(&user));
+                if lines > identities(&lists, &user).len().saturating_sub(1) + swaps {
+                    problems
+                        .push(format!("d{index} has more lines about {user} than resets in {conversation}"));
+                }
+            }
+        }
+        for problem in problems {
+            self.problems.add(Check::G3, problem);
+        }
+    }
+
+    fn lines_about(
+        &self,
+        index: usize,
+        conversation: ConversationId,
+        user: &UserId,
+    ) -> impl Iterator<Item = &KeyChange> {
+        self.calm
+            .lines
+            .get(&(index, conversation))
+            .into_iter()
+            .flatten()
+            .filter(move |line| line.user == *user)
+    }
+
+    /// Returns `true` if each key with which the writing device can have signed has left its device list as lost.
+    fn is_from_lost_device(&self, message: &Committed, lists: &Lists) -> bool {
+        let written = self.messages.text(message.id).filter(|written| !written.is_copied);
+        written.zip(lists.states.get(&message.author)).is_some_and(|(written, states)| {
+            let keys = self.devices[written.device].holdings.parsed(Kind::DeviceKey, DeviceKey::from_stored);
+            keys.iter().all(|key| states.0.iter().any(|list| list.has_lost(key.member())))
+        })
+    }
+
+    /// Returns the number of times that the author has reset the identity since the key epoch of a message.
+    fn resets_since(&self, message: &Committed, lists: &Lists) -> usize {
+        let marks = self.wire.epoch_of(message.conversation, &message.body).map(|event| event.marks());
+        let mark = marks.into_iter().flatten().find(|(user, _)| *user == message.author);
+        let identities = identities(lists, &message.author);
+        mark.and_then(|(_, mark)| identities.iter().rev().position(|it| *it == mark.identity)).unwrap_or(0)
+    }
+}
+
+/// Returns a user's identities, the oldest first.
+fn identities(lists: &Lists, user: &UserId) -> Vec<[u8; 16]> {
+    let states = lists.states.get(user).into_iter().flat_map(|states| &states.0);
+    let mut identities: Vec<[u8; 16]> = states.map(|list| ListMark::of(list).identity).collect();
+    identities.dedup();
+    identities
+}

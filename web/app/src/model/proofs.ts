@@ -1,0 +1,47 @@
+/** The result of giving a password or passkey, on its way from the form to the part of the page that opens the history. */
+
+/** Id of the password among the credentials. A passkey has its own. */
+export const PASSWORD = '';
+const OVER_RELOAD = 'iris.proof';
+
+/** The part of the server's answer to a password or passkey that only its prover gets. */
+export interface Proved {
+  wrap?: string | null | undefined;
+}
+
+/** A credential that the person has just given. Bytes are in base64url. */
+export interface Proof extends Proved {
+  credential: string;
+  /** Missing for a passkey without the PRF extension. */
+  wrappingKey: string | undefined;
+  /** Lets the page fetch the password's wrap again. */
+  signInSecret?: string;
+}
+
+let ofSignIn: { user: string; proof: Proof } | undefined;
+let listener: ((proof: Proof) => void) | undefined;
+
+/** Keeps the proof of a sign-in in memory until the client of `user` starts. */
+export function keepSignIn(user: string, proof: Proof): void {
+  ofSignIn = { user, proof };
+}
+
+/** Loads the page again after a sign-in. The proof is in the tab's storage only until the page starts. */
+export function reloadSignedIn(): void {
+  if (ofSignIn) sessionStorage.setItem(OVER_RELOAD, JSON.stringify(ofSignIn));
+  location.reload();
+}
+
+/** Returns the proof with which `user` has just signed in, and calls `later` with each further one. */
+export function takeProofs(user: string, later: (proof: Proof) => void): Proof | undefined {
+  const kept = ofSignIn ?? (JSON.parse(sessionStorage.getItem(OVER_RELOAD) ?? 'null') as typeof ofSignIn | null);
+  sessionStorage.removeItem(OVER_RELOAD);
+  ofSignIn = undefined;
+  listener = later;
+  return kept?.user === user ? kept.proof : undefined;
+}
+
+/** Passes on the proof of a re-authentication. The console has no use for it. */
+export function passOn(proof: Proof): void {
+  listener?.(proof);
+}
