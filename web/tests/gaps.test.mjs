@@ -158,6 +158,7 @@ async function appOf(server) {
       return [{ with: 'bob', conversation: 'c', seq, read: seq, unread: 0, last: { from, sent_at, text }, ...flags }];
     },
     outbox: nothing,
+    losses: async () => ({ lost: [], brought_back: [] }),
     replaceFormerDevices: nothing,
     presence: { watch: nothing },
   };

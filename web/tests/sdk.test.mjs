@@ -169,6 +169,7 @@ test('a client goes on, and says so once, when the server is put back to an earl
   listen();
   await say('new 4');
   assert.deepEqual(told, [...wanted, 'new 4']);
-  assert.deepEqual((await bob.page({ with: 'a8' })).entries.map(({ text }) => text), ['kept', 'new 1', 'new 2', 'new 3', 'new 4']);
+  assert.deepEqual((await bob.page({ with: 'a8' })).entries.map(({ text }) => text), ['kept', 'lost 1', 'lost 2', 'new 1', 'new 2', 'new 3', 'new 4']);
+  assert.deepEqual(await alice.losses(), { lost: [], brought_back: [] });
   await Promise.all([alice.close(), bob.close()]);
 });

@@ -150,7 +150,7 @@ impl Generator {
         let (window, versions, seed) = (self.access.window, self.access.versions, self.random.u64(..));
         let device = &mut self.devices[index];
         let config = Config { window, versions, ..Config::new(device.user.clone(), device.name.clone()) };
-        device.core = Some(ClientCore::new(config, restored, seed));
+        device.core = Some(ClientCore::new(config, restored, seed).without_journal());
         device.attempts = 0;
         self.touch(index);
     }

@@ -126,6 +126,7 @@ impl ClientCore {
         self.link.logged_in(now.monotonic);
         self.inbox.connected(Cursor { offset: attached.cursor, fingerprint: attached.fingerprint });
         self.outbox.resume();
+        self.journal_logged_in();
         self.outputs.event(ClientEvent::Ready);
         self.encryption_logged_in(attached, now);
     }
@@ -202,6 +203,7 @@ impl ClientCore {
         entries: Vec<Entry>,
         now: Now,
     ) -> Result<(), MissingEntries> {
+        self.record_entries(&entries);
         let own = self.inbox.take(gap, entries, &mut self.conversations, &mut self.outputs)?;
         if gap.is_some() {
             // The results of queued messages may have been among the expired entries. So `expired` behind the gap may be the
@@ -241,6 +243,7 @@ impl ClientCore {
             }
             (Some(RequestPurpose::Watch(number)), Answer::Done) => self.watch.done(number, &mut self.outputs),
             (Some(RequestPurpose::Keys(ticket)), answer) => self.key_answered(ticket, Ok(answer), now),
+            (Some(RequestPurpose::Repair(to)), answer) => self.repair_answered(&to, request, Ok(answer), now),
             _ => {}
         }
     }
@@ -266,10 +269,14 @@ impl ClientCore {
                 self.queries.refused(query, ErrorCode::BadFrame.into(), &mut self.outputs);
             }
             Some(RequestPurpose::Query(query)) => {
+                self.record_own_change(query, &sent);
                 self.group_query_ended(query, true, Some(&sent));
                 self.queries.answered(query, Answer::Sent(sent), &self.config.user, &mut self.outputs);
             }
             Some(RequestPurpose::Keys(ticket)) => self.key_answered(ticket, Ok(Answer::Sent(sent)), now),
+            Some(RequestPurpose::Repair(to)) => {
+                self.repair_answered(&to, request, Ok(Answer::Sent(sent)), now)
+            }
             _ => {}
         }
         match offset {
@@ -348,6 +355,7 @@ impl ClientCore {
             }
             Some(RequestPurpose::Watch(number)) => self.watch.refused(number, refusal, &mut self.outputs),
             Some(RequestPurpose::Keys(ticket)) => self.key_answered(ticket, Err(refusal), now),
+            Some(RequestPurpose::Repair(to)) => self.repair_answered(&to, request, Err(refusal), now),
             None if self.inbox.is_sync(request) => self.refused_sync(refusal, now),
             // The server does not know the acknowledged entry. The sync on the next connection finds out if the server
             // was restored.
@@ -389,7 +397,9 @@ impl ClientCore {
     }
 
     pub(crate) fn fail(&mut self, number: MessageNumber, refusal: Refusal) {
-        if let Some(unsent) = self.outbox.settle(number, Outcome::Failed(refusal), &mut self.outputs) {
+        if self.outbox.is_repeat(number) {
+            self.repeat_refused(number, refusal.code);
+        } else if let Some(unsent) = self.outbox.settle(number, Outcome::Failed(refusal), &mut self.outputs) {
             self.encrypted_settled(&unsent, Outcome::Failed(refusal));
         }
     }
@@ -426,16 +436,26 @@ impl ClientCore {
 
     fn refused_sync(&mut self, refusal: Refusal, now: Now) {
         let is_restored = matches!(refusal.code, ErrorCode::CursorInvalid | ErrorCode::CursorAhead);
-        if is_restored && self.inbox.start_over(&mut self.outputs) {
-            self.outbox.repeat_queued(&mut self.outputs);
-            self.encryption_server_restored(now);
-            return self.read_marks.clear(refusal, &mut self.outputs);
+        let cursor = self.inbox.cursor();
+        if is_restored && self.start_over(refusal, now) {
+            return self.repair_all(cursor, now);
         }
         if !refusal.code.is_retryable() {
             self.outputs.event(ClientEvent::Refused(refusal));
         }
         let retry = self.retry(refusal, now);
         self.inbox.sync_refused(retry);
+    }
+
+    /// Forgets what a restore of the server has made invalid. Returns `false`, and changes nothing, if the inbox has had no entry.
+    pub(crate) fn start_over(&mut self, refusal: Refusal, now: Now) -> bool {
+        let has_entries = self.inbox.start_over(&mut self.outputs);
+        if has_entries {
+            self.outbox.repeat_queued(&mut self.outputs);
+            self.encryption_server_restored(now);
+            self.read_marks.clear(refusal, &mut self.outputs);
+        }
+        has_entries
     }
 
     pub(crate) fn retry(&mut self, refusal: Refusal, now: Now) -> RetryDelay {

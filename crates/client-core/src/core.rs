@@ -11,6 +11,7 @@ use crate::clock::ServerClock;
 use crate::conversations::Conversations;
 use crate::encryption::Encryption;
 use crate::inbox::Inbox;
+use crate::journal::Journal;
 use crate::link::Link;
 use crate::outbox::Outbox;
 use crate::pending_query::PendingQueries;
@@ -39,6 +40,7 @@ pub struct ClientCore {
     pub(crate) link: Link,
     pub(crate) requests: Requests,
     pub(crate) outbox: Outbox,
+    pub(crate) journal: Journal,
     pub(crate) inbox: Inbox,
     pub(crate) conversations: Conversations,
     pub(crate) queries: PendingQueries,
@@ -71,6 +73,7 @@ impl ClientCore {
             link: Link::default(),
             requests: Requests::default(),
             outbox,
+            journal: Journal::restore(restored.keys),
             inbox,
             conversations: Conversations::restore(restored.targets),
             queries: PendingQueries::default(),
@@ -132,18 +135,23 @@ impl ClientCore {
     pub fn stored(&mut self, token: StoreToken, recognised: &[Recognised]) {
         let mut repeated = Vec::new();
         for message in recognised {
-            match (message, &mut self.encryption) {
-                (Recognised::Repeated(offset), _) => repeated.push(*offset),
-                (Recognised::Kept(name, body), Some(encryption)) => encryption.kept.found(name, body),
-                (Recognised::Kept(..), None) => {}
+            match message {
+                Recognised::Repeated(offset) => repeated.push(*offset),
+                Recognised::Kept(name, body) => {
+                    self.lost_body_found(name, body);
+                    if let Some(encryption) = &mut self.encryption {
+                        encryption.kept.found(name, body);
+                    }
+                }
             }
         }
         for after in self.outputs.stored(token) {
             match after {
-                AfterStored::Event(ClientEvent::Message { offset, .. })
+                AfterStored::Event(ClientEvent::Message { offset, message })
                     if repeated.binary_search(&offset).is_ok() =>
                 {
                     self.inbox.skip(offset);
+                    self.report_repeated(message);
                 }
                 after => self.run_after_stored(after),
             }
@@ -280,6 +288,7 @@ impl ClientCore {
             self.queries.deadline(),
             self.read_marks.deadline().filter(|_| self.inbox.is_accepted()),
             self.watch.deadline(),
+            self.journal.deadline().filter(|_| self.inbox.is_accepted()),
             self.inbox.deadline().filter(|_| self.may_sync()),
         ];
         let retry = retries.into_iter().flatten().min().filter(|_| asks);
@@ -303,6 +312,7 @@ impl ClientCore {
             && self.queries.is_empty()
             && self.read_marks.is_empty()
             && self.watch.is_idle()
+            && (self.journal.is_idle() || !self.may_sync())
             && self.outputs.is_empty()
             && self.encryption.as_ref().is_none_or(|encryption| encryption.is_idle())
     }
@@ -323,13 +333,18 @@ impl ClientCore {
     pub(crate) fn settle_sent(&mut self, number: MessageNumber, sent: &Sent) {
         let Sent { conversation, seq, id, sent_at, durability, .. } = *sent;
         let outcome = Outcome::Sent { conversation, seq, sent_at, durability };
+        let is_repeat = self.outbox.is_repeat(number);
         let Some(unsent) = self.outbox.settle(number, outcome, &mut self.outputs) else {
             return; // The answer and the inbox entry both show the message. The first one has settled it.
         };
+        self.record_sent(&unsent, sent);
         let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
         let (to, body) = (unsent.to, decrypted.unwrap_or(unsent.body));
         self.conversations.learn(conversation, to.clone());
         let message = OwnMessage { conversation, seq, id, from: self.config.user.clone(), to, sent_at, body };
+        if is_repeat {
+            self.repeat_sent(&message);
+        }
         self.outputs.store(StoreOperation::PutSent(message));
     }
 
@@ -354,6 +369,8 @@ impl ClientCore {
     fn run_after_stored(&mut self, after: AfterStored) {
         match after {
             AfterStored::Event(event) => self.outputs.event(event),
+            AfterStored::Notice(notice) => self.outputs.push(Output::Notice(notice)),
+            AfterStored::Lost(number) => self.report_lost(number),
             AfterStored::MessageStored(number) => {
                 self.outbox.row_stored(number);
                 self.outputs.event(ClientEvent::Stored { number });

@@ -145,6 +145,21 @@ impl Inbox {
         self.is_accepted
     }
 
+    /// Returns `true` once the device has received all entries that the inbox had at the login.
+    pub(crate) const fn is_synced(&self) -> bool {
+        self.synced
+    }
+
+    /// Returns the local offset of the last entry that the device has received.
+    pub(crate) const fn cursor(&self) -> Offset {
+        self.received
+    }
+
+    /// Returns `true` if the login has shown that the server still has the device's last entry.
+    pub(crate) fn is_cursor_known(&self) -> bool {
+        self.server_cursor == Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint }
+    }
+
     /// Returns `true` if the first sync of this connection is on its way, or leaves in this turn.
     pub(crate) fn is_being_checked(&self) -> bool {
         !self.is_accepted

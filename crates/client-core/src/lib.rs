@@ -21,12 +21,14 @@
 //! - The application gets the messages of a conversation ascending by `seq`.
 //! - Queries are repeated after a reconnect until they are answered. Changes that must not happen twice (groups are
 //!   created or changed) have the same id in all attempts.
+//! - If a restore of the server loses an acknowledged message, the client sends it again under its id, or reports it as
+//!   [`Notice::Lost`]. The application gets no second result for it.
 //! - A read marker is stored until the server has confirmed it. If a conversation has several, only the last one is
 //!   sent.
 //!
 //! Start reading at `core.rs`. The other parts are `pump.rs` (requests), `answer.rs` (answers), `link.rs` (login and
 //! reconnect), `outbox.rs` (messages to be sent), `inbox.rs` (received entries), `query.rs`, `pending_query.rs` and
-//! `history.rs` (queries), `read_mark.rs`, `watch.rs`, `typing.rs` and `encryption/`.
+//! `history.rs` (queries), `read_mark.rs`, `watch.rs`, `typing.rs`, `journal/` (restores of the server) and `encryption/`.
 
 mod answer;
 mod backoff;
@@ -39,6 +41,7 @@ mod encryption;
 mod event;
 mod history;
 mod inbox;
+mod journal;
 mod link;
 mod memory;
 mod notice;
@@ -64,6 +67,7 @@ pub use encryption::api::{
 pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
 pub use iris_e2ee::{InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
+pub use journal::{LossCause, LostMessage};
 pub use memory::MemoryDatabase;
 pub use notice::{KeyChange, Notice};
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};

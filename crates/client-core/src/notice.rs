@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use iris_types::{Seq, Target, Timestamp, UserId};
+use iris_types::{ConversationId, HistoryEntry, Seq, Target, Timestamp, UserId};
 
-use crate::QueryNumber;
+use crate::{LostMessage, QueryNumber};
 
 /// News that an application can show or ignore. `Display` gives a sentence for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +39,20 @@ pub enum Notice {
     /// The setting of [`crate::ClientCore::set_strict`], as the answer to that method or to [`crate::ClientCore::ask_strict`].
     #[non_exhaustive]
     Strict { query: QueryNumber, is_on: bool },
+    /// A restore of the server has lost a message that it had acknowledged, and this device does not repeat it. Occurs once.
+    /// The message stays among the losses that the client lists, until it is sent again or discarded.
+    Lost(LostMessage),
+    /// A restore of the server has undone the removal or departure of a user at the time `at`. If `is_encrypted` is set, this
+    /// device gives the user no keys. Occurs once. The user stays among the losses until they are out again or admitted anew.
+    #[non_exhaustive]
+    BroughtBack { group: ConversationId, user: UserId, at: Timestamp, is_encrypted: bool },
+    /// A [`Self::Lost`] or [`Self::BroughtBack`] of this conversation no longer applies.
+    #[non_exhaustive]
+    LossEnded { with: Target },
+    /// A message that this device has sent or received before a restore of the server is back in the history, with a new `seq`
+    /// and time. No event announces it again, so an application that shows the history adds it there.
+    #[non_exhaustive]
+    Repeated { with: Target, entry: HistoryEntry },
 }
 
 /// The place of the line that says that a user's keys have changed. It stands before the first message that is later than both
@@ -77,6 +91,29 @@ impl Notice {
     pub const fn cannot_read(with: Target, users: Vec<UserId>, is_encrypted: bool) -> Self {
         Self::CannotRead { with, users, is_encrypted }
     }
+
+    /// Returns a [`Self::BroughtBack`].
+    #[must_use]
+    pub const fn brought_back(
+        group: ConversationId,
+        user: UserId,
+        at: Timestamp,
+        is_encrypted: bool,
+    ) -> Self {
+        Self::BroughtBack { group, user, at, is_encrypted }
+    }
+
+    /// Returns a [`Self::LossEnded`].
+    #[must_use]
+    pub const fn loss_ended(with: Target) -> Self {
+        Self::LossEnded { with }
+    }
+
+    /// Returns a [`Self::Repeated`].
+    #[must_use]
+    pub const fn repeated(with: Target, entry: HistoryEntry) -> Self {
+        Self::Repeated { with, entry }
+    }
 }
 
 impl fmt::Display for Notice {
@@ -104,6 +141,18 @@ impl fmt::Display for Notice {
                 let clients = if users.len() == 1 { "client does" } else { "clients do" };
                 write!(f, "{} cannot read encrypted messages: their {clients} not encrypt", names.join(", "))
             }
+            Self::Lost(lost) => {
+                write!(f, "the server has lost this message in a restore, and {}", lost.cause)
+            }
+            Self::BroughtBack { user, is_encrypted, .. } => {
+                let reads = if *is_encrypted { "cannot" } else { "can" };
+                write!(
+                    f,
+                    "{user} was out of the group, and is listed again since the server was restored: they {reads} read what you write"
+                )
+            }
+            Self::LossEnded { .. } => f.write_str("a loss in a restore of the server is settled"),
+            Self::Repeated { entry, .. } => write!(f, "a message of {} is back in the history", entry.from),
         }
     }
 }

@@ -8,6 +8,7 @@
 mod encrypted;
 mod lane;
 mod refusals;
+mod repeats;
 mod taken;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -36,6 +37,8 @@ pub(crate) struct Outbox {
     /// here.
     by_id: HashMap<MessageId, MessageNumber, FixedState>,
     lanes: HashMap<Target, Lane, FixedState>,
+    /// Recipients to whom nothing is sent, because the journal may have earlier messages for them.
+    held: BTreeSet<Target>,
     /// Messages that can be sent now, in the order in which the application has sent them.
     queue: BTreeSet<MessageNumber>,
     /// Lanes that may not send for some time after a refusal, with the time at which they open again.
@@ -65,6 +68,16 @@ struct Pending {
     /// `true` if the inbox has had a result for this id while the message was in flight. The answer Queued takes another
     /// way than the result, and may come after it.
     is_overtaken: bool,
+    /// `true` if the message has been settled before: see `repeats.rs`.
+    is_repeat: bool,
+}
+
+impl Pending {
+    fn store(&self, outputs: &mut TurnOutputs) {
+        if !self.is_repeat {
+            outputs.store(StoreOperation::PutUnsent(self.unsent.clone()));
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -212,7 +225,7 @@ impl Outbox {
             defect("the queue has a settled send");
             return MessageAttempt::Held;
         };
-        if lane.state != LaneState::Open {
+        if lane.state != LaneState::Open || self.held.contains(&pending.unsent.to) {
             return MessageAttempt::Held;
         }
         let predecessor = lane.before(number).and_then(|before| self.sends.get(&before));
@@ -237,6 +250,9 @@ impl Outbox {
         outputs: &mut TurnOutputs,
     ) -> Option<UnsentMessage> {
         let failed = matches!(outcome, Outcome::Failed(_));
+        if self.is_repeat(number) {
+            return self.remove(number, failed);
+        }
         let unsent = self.remove(number, failed)?;
         let UnsentMessage { to, id, reference, .. } = unsent.clone();
         self.unprocessed.insert(number);
@@ -266,9 +282,9 @@ impl Outbox {
         user: &UserId,
     ) -> Option<MessageNumber> {
         let number = self.by_id.get(&id)?;
-        let unsent = &self.sends.get(number)?.unsent;
+        let Pending { unsent, is_repeat, .. } = self.sends.get(number)?;
         // An application may use an id for two messages. The inbox entry does not tell which of them it is.
-        let is_this = !unsent.id_given && unsent.to.conversation(user) == conversation;
+        let is_this = (!unsent.id_given || *is_repeat) && unsent.to.conversation(user) == conversation;
         (is_this && unsent.durability != Durability::Guaranteed).then_some(*number)
     }
 
@@ -294,9 +310,11 @@ impl Outbox {
         if let Some(id) = unsent.id {
             self.by_id.entry(id).or_insert(number);
         }
-        self.lanes.entry(unsent.to.clone()).or_default().sends.push_back(number);
-        self.sends
-            .insert(number, Pending { unsent, state, was_sent: false, previous: None, is_overtaken: false });
+        let lane = &mut self.lanes.entry(unsent.to.clone()).or_default().sends;
+        lane.insert(lane.partition_point(|other| *other < number), number);
+        let pending =
+            Pending { unsent, state, was_sent: false, previous: None, is_overtaken: false, is_repeat: false };
+        self.sends.insert(number, pending);
     }
 
     /// Removes a settled message. `failed` means that the server has refused it for good.
@@ -370,7 +388,7 @@ impl Outbox {
     fn store_again(&mut self, number: MessageNumber, outputs: &mut TurnOutputs) {
         self.set_state(number, State::StoringId);
         let Some(pending) = self.sends.get(&number) else { return defect("a stored send is settled") };
-        outputs.store(StoreOperation::PutUnsent(pending.unsent.clone()));
+        pending.store(outputs);
         outputs.then(AfterStored::IdStored(number));
     }
 

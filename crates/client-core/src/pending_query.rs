@@ -178,6 +178,16 @@ impl PendingQueries {
         }
     }
 
+    /// Returns the group that a query changes, and the change.
+    pub(crate) fn change_of(&self, number: QueryNumber) -> Option<(ConversationId, GroupChange)> {
+        match &self.queries.get(&number)?.kind {
+            QueryKind::IdempotentChange { change: IdempotentChange::Change(group, change), .. } => {
+                Some((*group, change.clone()))
+            }
+            _ => None,
+        }
+    }
+
     /// Returns the conversation whose history a query reads, and the message of the outbox if it searches for one.
     pub(crate) fn history_of(&self, number: QueryNumber) -> Option<(Target, Option<InDoubt>)> {
         match &self.queries.get(&number)?.kind {

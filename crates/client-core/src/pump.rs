@@ -15,6 +15,7 @@ impl ClientCore {
         if self.encryption.is_some() {
             self.pump_encryption(now);
         }
+        self.pump_journal(now);
         if !self.link.is_draining() {
             self.pump_queries(now);
             self.pump_subscriptions(now);
@@ -78,6 +79,7 @@ impl ClientCore {
             {
                 let ciphertext = match self.outbound(number, now) {
                     Outbound::Held => continue,
+                    Outbound::Plain if self.refuse_plain_repeat(number) => continue,
                     Outbound::Plain => None,
                     Outbound::Encrypted(body) => Some(body),
                 };
@@ -101,8 +103,12 @@ impl ClientCore {
     }
 
     fn pump_sends(&mut self, now: Now) {
+        // The sync may show a restore, and the messages that it has lost come before newer ones.
+        let may_be_restored = self.inbox.is_being_checked() && !self.inbox.is_cursor_known();
+        let may_be_lost = self.journal.newest_message().filter(|_| may_be_restored);
         let Some(connection) = self.link.ready() else { return }; // The messages wait for the next login.
         while self.outbox.in_window() < self.window
+            && may_be_lost.is_none_or(|number| self.outbox.has_queued_before(number))
             && let Some(number) = self.outbox.pop(self.window)
         {
             let id = || new_message_id(&self.clock, &mut self.random, now);

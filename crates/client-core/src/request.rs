@@ -18,6 +18,8 @@ pub(crate) enum RequestPurpose {
     ReadMark(Target),
     Watch(ListNumber),
     Keys(Ticket),
+    /// A request of the journal's repair of this conversation.
+    Repair(Target),
 }
 
 /// Requests that wait for their answers on the current connection.

@@ -169,7 +169,10 @@ fn send_succeeds_after_the_restore_lost_its_predecessor() {
     world.is_down = false;
     world.settle();
     let history = world.server.history_of(&user("alice"), &user("bob"));
-    assert_eq!(history.iter().filter_map(|entry| entry.body.as_text()).collect::<Vec<_>>(), ["waits"]);
+    assert_eq!(
+        history.iter().filter_map(|entry| entry.body.as_text()).collect::<Vec<_>>(),
+        ["lost", "waits"]
+    );
     assert_eq!(world.devices[alice].outcomes().len(), 2);
     assert_eq!(restores_reported(&world, alice), 1);
 }

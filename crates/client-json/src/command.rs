@@ -1,6 +1,6 @@
 //! Commands of an application: one JSON object for each.
 
-use iris_client_core::{EncryptionQuery, Query, RecoveryKey, replace_lone_surrogates};
+use iris_client_core::{EncryptionQuery, MessageNumber, Query, RecoveryKey, replace_lone_surrogates};
 use iris_types::message::{Body, InvalidBody, MessageId};
 use iris_types::request::{MarkRead, Request, SetFlags};
 use iris_types::{ConversationId, Durability, Flags, Seq, Target, UserId};
@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/chat-json.md` describes them.
-pub const NAMES: [&str; 44] = [
+pub const NAMES: [&str; 47] = [
     "send",
     "history",
     "conversations",
@@ -36,6 +36,9 @@ pub const NAMES: [&str; 44] = [
     "devices",
     "device_rename",
     "device_revoke",
+    "losses",
+    "send_again",
+    "discard_lost",
     "encryption",
     "device_keys",
     "device_approve",
@@ -89,6 +92,11 @@ pub enum Command {
         group: Option<ConversationId>,
         watch: bool,
     },
+    /// Lists what restores of the server have lost.
+    Losses,
+    /// Sends the lost message with this number as a new one.
+    SendAgain(MessageNumber),
+    DiscardLost(MessageNumber),
     /// Confirms that the application has processed all events up to the one with this number (`iris chat --json` only).
     Handled(u64),
     /// Ends the program. Exists only in `iris chat --json`.
@@ -135,6 +143,8 @@ pub enum BadCommand {
     NotOnePlace,
     #[error("either text, or kind and bytes, which are hexadecimal")]
     NotOneBody,
+    #[error("outbox_number: no lost message with a content has it; losses lists them")]
+    NotLost,
     #[error("ref: at most {0} bytes as JSON, for it is kept with the message")]
     Reference(usize),
 }

@@ -10,6 +10,7 @@ use crate::encryption::{
     Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeysChanged, SendWaits, Status,
     TrustFields,
 };
+use crate::losses::{BroughtBack, Chat, Losses, Lost, Repeated};
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
 /// deserialised.
@@ -158,6 +159,16 @@ pub enum Event {
     Strict {
         on: bool,
     },
+    #[serde(skip_deserializing)]
+    Lost(Lost),
+    #[serde(skip_deserializing)]
+    BroughtBack(BroughtBack),
+    #[serde(skip_deserializing)]
+    LossEnded(Chat),
+    #[serde(skip_deserializing)]
+    Repeated(Repeated),
+    #[serde(skip_deserializing)]
+    Losses(Losses),
     #[serde(skip_deserializing)]
     Decrypted(Message),
     #[serde(skip_deserializing)]

@@ -201,6 +201,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             let User { user: name_of } = read(fields)?;
             Ok(ask(Request::BlockUser(BlockUser { user: user("user", &name_of)?, on: name == "block" })))
         }
+        "losses" | "send_again" | "discard_lost" => crate::losses::command(name, fields),
         "presence" => read::<Presence>(fields)?.command(),
         "settings" => read::<Settings>(fields)?.command(),
         "devices" => read(fields).map(|Nothing {}| ask(Request::ListDevices)),

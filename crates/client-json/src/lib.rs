@@ -12,6 +12,7 @@ mod error;
 mod event;
 mod event_names;
 mod fields;
+mod losses;
 mod stored;
 mod values;
 
@@ -25,6 +26,7 @@ pub use event::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,
     Marks, Member, Message, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken,
 };
+pub use losses::{BroughtBack, Chat, Losses, Lost, Repeated};
 pub use stored::{InvalidRow, UnsentRow, With, known_target, settled_send, undelivered_entry};
 pub use values::{from_hexadecimal, hexadecimal, reference_bytes, reference_value};
 

@@ -169,6 +169,12 @@ fn every_command_is_read() {
         ),
         (json!({"strict": {}}), Command::Strict(None)),
         (json!({"strict": {"on": true}}), Command::Strict(Some(true))),
+        (json!({"losses": {}}), Command::Losses),
+        (json!({"send_again": {"outbox_number": 3}}), Command::SendAgain(iris_client_core::MessageNumber(3))),
+        (
+            json!({"discard_lost": {"outbox_number": 3}}),
+            Command::DiscardLost(iris_client_core::MessageNumber(3)),
+        ),
         (json!({"handled": {"number": 7}}), Command::Handled(7)),
         (json!({"quit": {}}), Command::Quit),
     ];

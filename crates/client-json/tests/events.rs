@@ -72,6 +72,22 @@ fn list_with_doubtful_preview() -> ClientEvent {
     list
 }
 
+fn events_about_losses() -> Vec<Event> {
+    use iris_client_core::{LossCause, LostMessage, MessageNumber};
+    use iris_types::{Body, HistoryEntry, MessageId, Seq, Timestamp};
+    let at = Timestamp(5);
+    let id = MessageId::from_parts(at, [1; 10]);
+    let mut notices = vec![Notice::brought_back(GROUP, user("bob"), at, true)];
+    for (with, kind) in [(Target::Group(GROUP), BodyKind::TEXT), (user("bob").into(), BodyKind(9))] {
+        let body = Body::new(kind, "hi".into()).unwrap();
+        let lost =
+            LostMessage::new(MessageNumber(1), with.clone(), id, at, Some(body.clone()), LossCause::TooOld);
+        let entry = HistoryEntry { seq: Seq(2), id, from: user("bob"), sent_at: at, body };
+        notices.extend([Notice::Lost(lost), Notice::loss_ended(with.clone()), Notice::repeated(with, entry)]);
+    }
+    notices.iter().filter_map(|notice| codec().notice(notice)).chain([codec().losses(&[])]).collect()
+}
+
 #[test]
 fn every_event_has_the_documented_fields() {
     let mut sampled = Fields::default();
@@ -85,6 +101,7 @@ fn every_event_has_the_documented_fields() {
         events.extend(codec().notice(&Notice::keys_changed(with.clone(), vec![change])));
         events.extend(codec().notice(&Notice::cannot_read(with, vec![user("bob")], false)));
     }
+    events.extend(events_about_losses());
     for event in &events {
         let line = serde_json::to_value(event).unwrap();
         let (name, fields) = line.as_object().unwrap().iter().next().unwrap();

@@ -106,6 +106,10 @@ impl Machine {
         self.0.deadline().map(|at| at as f64)
     }
 
+    pub fn losses(&self) -> String {
+        self.0.losses()
+    }
+
     pub fn unsettled(&self) -> usize {
         self.0.unsettled()
     }

@@ -5,8 +5,9 @@ use iris_client_json::{About, BadCommand, Command, ErrorEvent, Line, NAMES, Plac
 use iris_types::request::Request;
 use iris_types::{ErrorCode, PresenceTarget};
 
-/// Names of the commands that only `iris chat --json` has, and that a web application cannot use.
-const OF_LINES: [&str; 2] = ["handled", "quit"];
+/// Names of the commands that only `iris chat --json` has, and that a web application cannot use. It gets the losses
+/// from [`crate::Machine::losses`].
+const OF_LINES: [&str; 3] = ["losses", "handled", "quit"];
 
 /// Reason why a command was refused. Such a command has changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -40,7 +41,7 @@ pub fn commands() -> impl Iterator<Item = &'static str> {
 }
 
 /// Parses the JSON command `text` and passes it to the client core. Returns the number that identifies the message or
-/// query in later events, or 0 for a typing notice, which has no answer.
+/// query in later events, or 0 if no event answers the command.
 pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, CommandError> {
     let Line { command, reference } = Line::parse(text);
     match command? {
@@ -70,7 +71,15 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
             let request = if watch { Request::Watch(items) } else { Request::ReadPresence(items) };
             Ok(core.ask(Query::Request(request))?.0)
         }
-        Command::Handled(_) | Command::Quit => Err(BadCommand::NotOneCommand.into()),
+        Command::SendAgain(lost) => {
+            let number = core.send_again(lost, reference.as_ref().map(reference_bytes), now)?;
+            Ok(number.map_or(0, |number| number.0))
+        }
+        Command::DiscardLost(lost) => {
+            core.discard_lost(lost);
+            Ok(0)
+        }
+        Command::Losses | Command::Handled(_) | Command::Quit => Err(BadCommand::NotOneCommand.into()),
     }
 }
 

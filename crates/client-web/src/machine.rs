@@ -157,6 +157,13 @@ impl Machine {
         self.core.deadline().map(|at| at.0)
     }
 
+    /// Returns the event `losses` as JSON: what restores of the server have lost.
+    #[must_use]
+    pub fn losses(&self) -> String {
+        // Writing the JSON cannot fail, because the event contains only strings, numbers and flags.
+        serde_json::to_string(&self.codec.losses(&self.core.losses())).unwrap_or_default()
+    }
+
     /// Returns the number of messages in the outbox: the server has neither committed them nor refused them for good.
     #[must_use]
     pub fn unsettled(&self) -> usize {

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use iris_client_core::{
-    ClientCore, ClientEvent, EncryptionEvent, MessageNumber, NewMessage, Output, Query, QueryError,
+    ClientCore, ClientEvent, EncryptionEvent, MessageNumber, NewMessage, Notice, Output, Query, QueryError,
     QueryNumber, Recognised, RecoveryKey, SendError, StoreOperation, StoreToken, WaitReason,
 };
 use iris_types::limits::{ENTROPY_INTERVAL_MS, SLEEP_CHECK_INTERVAL_MS};
@@ -29,16 +29,53 @@ use crate::{Closed, ConnectError, DatabaseError, Event, Update};
 /// Channel on which the driver replies to `Client::ask` with the query's number, or the reason for rejecting it.
 type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;
 
+/// Channel on which the driver tells that a new message is stored.
+type Accepted = oneshot::Receiver<Result<MessageNumber, SendError>>;
+
 /// A call of a method of [`crate::Client`], which the [`Driver`] carries out on its task.
 #[derive(Debug)]
 pub(crate) enum Command {
-    Send { message: NewMessage, reply: oneshot::Sender<Result<MessageNumber, SendError>> },
-    Ask { query: Box<Query>, reply: QueryReply },
-    Strict { is_on: Option<bool>, reply: QueryReply },
-    InstallRecoveryKey { key: RecoveryKey, current: Option<RecoveryKey>, reply: QueryReply },
-    Typing { target: Target, on: bool },
-    Target { conversation: ConversationId, reply: oneshot::Sender<Option<Target>> },
-    Close { deadline: Duration, reply: oneshot::Sender<Closed> },
+    Send {
+        message: NewMessage,
+        reply: oneshot::Sender<Result<MessageNumber, SendError>>,
+    },
+    Ask {
+        query: Box<Query>,
+        reply: QueryReply,
+    },
+    Strict {
+        is_on: Option<bool>,
+        reply: QueryReply,
+    },
+    InstallRecoveryKey {
+        key: RecoveryKey,
+        current: Option<RecoveryKey>,
+        reply: QueryReply,
+    },
+    Typing {
+        target: Target,
+        on: bool,
+    },
+    Target {
+        conversation: ConversationId,
+        reply: oneshot::Sender<Option<Target>>,
+    },
+    Losses {
+        reply: oneshot::Sender<Vec<Notice>>,
+    },
+    SendAgain {
+        lost: MessageNumber,
+        reference: Option<Bytes>,
+        reply: oneshot::Sender<Result<Option<Accepted>, SendError>>,
+    },
+    DiscardLost {
+        lost: MessageNumber,
+        reply: oneshot::Sender<bool>,
+    },
+    Close {
+        deadline: Duration,
+        reply: oneshot::Sender<Closed>,
+    },
 }
 
 /// An event that wakes the [`Driver`], for example a call of the application or bytes from the server.
@@ -245,10 +282,24 @@ impl Driver {
             Some(Command::Target { conversation, reply }) => {
                 let _ = reply.send(self.core.target(conversation));
             }
+            Some(Command::Losses { reply }) => drop(reply.send(self.core.losses())),
+            Some(Command::SendAgain { lost, reference, reply }) => {
+                let number = self.core.send_again(lost, reference, self.clock.now());
+                drop(reply.send(number.map(|number| number.map(|number| self.await_store(number)))));
+            }
+            Some(Command::DiscardLost { lost, reply }) => {
+                let _ = reply.send(self.core.discard_lost(lost));
+            }
             Some(Command::Close { deadline, reply }) => self.close(deadline, Some(reply)),
             // The application has dropped all handles of the client, so no further call can follow.
             None => self.close(Duration::ZERO, None),
         }
+    }
+
+    fn await_store(&mut self, number: MessageNumber) -> Accepted {
+        let (sender, receiver) = oneshot::channel();
+        self.accepting.insert(number, sender);
+        receiver
     }
 
     fn close(&mut self, deadline: Duration, reply: Option<oneshot::Sender<Closed>>) {

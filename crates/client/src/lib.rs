@@ -122,6 +122,7 @@ mod driver;
 mod error;
 mod events;
 mod first_layout;
+mod losses;
 mod options;
 mod previews;
 mod race;
@@ -142,9 +143,10 @@ pub use events::{Event, Events, Update};
 pub use iris_client_core::{
     Alarm, ClientEvent, Contact, ConversationEncryption, ConversationsQuery, DecryptedNumber, DeviceState,
     EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, FirstKey,
-    HandledUpTo, HistoryQuery, IdentityChanges, InvalidRecoveryKey, InvitationSecret, KeyChange,
-    MessageNumber, NewGroup, NewMessage, Notice, OLD_SERVER, Outcome, OwnDevice, Query, QueryError,
-    QueryNumber, RecoveryKey, RosterQuery, SendError, SettledMessage, Trust as ContactTrust, WaitReason,
+    HandledUpTo, HistoryQuery, IdentityChanges, InvalidRecoveryKey, InvitationSecret, KeyChange, LossCause,
+    LostMessage, MessageNumber, NewGroup, NewMessage, Notice, OLD_SERVER, Outcome, OwnDevice, Query,
+    QueryError, QueryNumber, RecoveryKey, RosterQuery, SendError, SettledMessage, Trust as ContactTrust,
+    WaitReason,
 };
 pub use iris_protocol::Versions;
 pub use iris_types::request::{self, HistoryFrom, Request};

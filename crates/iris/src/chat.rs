@@ -4,6 +4,7 @@ mod encryption;
 mod input;
 mod json;
 mod local_time;
+mod losses;
 mod names;
 mod sign_out;
 mod terminal;

@@ -17,7 +17,7 @@ fn command(server: &DevServer, arguments: &[&str]) -> (Option<i32>, String, Stri
 }
 
 /// Runs a command that has to succeed. Returns its output.
-fn done(server: &DevServer, arguments: &[&str]) -> String {
+pub(crate) fn done(server: &DevServer, arguments: &[&str]) -> String {
     let (code, text, error) = command(server, arguments);
     assert_eq!(code, Some(0), "{arguments:?}: {text}{error}");
     text
@@ -89,11 +89,12 @@ fn restored_server_has_everything_that_was_acknowledged_before_the_backup() {
     let mut bob = server.chat("bob", "b");
     let mut expected = numbered("before", 40);
     expected.extend(numbered("between", 20));
-    bob.wait_for_text("between 19");
-    assert_eq!(bob.texts(), expected);
-    // Alice's device has received messages that the restored server has lost. It still continues.
+    // Alice's device repeats the messages that the restored server has lost, and continues.
+    expected.extend(numbered("after", 3));
+    expected.push("again".to_owned());
     send(&mut alice, "bob", ["again".to_owned()]);
     bob.wait_for_text("again");
+    assert_eq!(bob.texts(), expected);
     assert_eq!(alice.seen.iter().filter(|event| event.get("restored").is_some()).count(), 1);
 }
 
@@ -448,12 +449,12 @@ fn device_that_was_away_during_a_restore_is_told_and_misses_nothing() {
     done(&server, &["backup", "--to", to.to_str().unwrap()]);
     send(&mut alice, "bob", numbered("lost", 3));
     bob.wait_for_text("lost 2");
-    assert_eq!(bob.quit().1, Some(0));
+    assert_eq!([alice.quit().1, bob.quit().1], [Some(0); 2]);
     server.kill();
     std::fs::remove_dir_all(server.data()).unwrap();
     done(&server, &["restore", to.to_str().unwrap()]);
     server.restart();
-    send(&mut alice, "bob", numbered("new", 8));
+    send(&mut server.chat("carol", "c"), "bob", numbered("new", 8));
     let mut bob = server.chat("bob", "b");
     if !bob.texts().contains(&"new 7".to_owned()) {
         bob.wait_for_text("new 7");

@@ -135,12 +135,14 @@ fn standby_core_takes_a_silent_region_over_and_its_last_messages_are_counted_and
     anna.ask("send", json!({"group": group, "text": "g1"}), "sent");
     anna.ask("group_remove", json!({"group": group, "user": third}), "done");
     anna.ask("send", json!({"group": group, "text": "not for zoe"}), "sent");
+    // Their devices would repeat the lost messages.
+    anna.kill();
+    dora.kill();
     us.kill();
     us_data.freeze();
     let began = Instant::now();
     spare.wait_until_ready();
-    send(&mut anna, second, "a3", "sent");
-    receive(&mut bert, "a3");
+    send(&mut bert, first, "b1", "sent");
     zoe.wait_for("sent");
     println!("the chat has gone on after {:?}", began.elapsed());
 
@@ -170,16 +172,19 @@ fn standby_core_takes_a_silent_region_over_and_its_last_messages_are_counted_and
         );
     }
     ["a2", "g1"].into_iter().for_each(|text| receive(&mut zoe, text));
-    assert_eq!(history(&mut bert, first), ["copied", "a3", "a1"].map(|text| json!(text).to_string()));
+    assert_eq!(history(&mut bert, first), ["copied", "b1", "a1"].map(|text| json!(text).to_string()));
     assert_eq!(history(&mut zoe, first), ["z1", "a2"].map(|text| json!(text).to_string()));
     assert!(run(&mut us.command()).2.contains("are never served again"));
 
     assert_eq!(spare.stop(), Some(0));
     spare.start();
+    let mut anna = deployment.secrets.plain_chat_at(eu.addresses[0], first);
+    // Her device repeats the removal and the message behind it, but nothing that was salvaged.
+    assert_eq!(anna.wait_for("repeated")["group"], group);
     send(&mut anna, second, "a4", "sent");
     receive(&mut bert, "a4");
     assert!(!spare.log().contains("generation 2"), "{}", spare.log());
-    // Anna's device has dropped the lost messages, and gets them as if another of her devices had sent them.
-    assert_eq!(BTreeSet::from_iter(anna.texts()), ["a1", "a2", "g1", "z1"].map(str::to_owned).into());
-    assert_eq!(bert.texts(), ["copied", "a1", "g1", "not for zoe", "a3", "a4"]);
+    assert_eq!(history(&mut bert, first), ["copied", "b1", "a1", "a4"].map(|text| json!(text).to_string()));
+    assert!(!zoe.texts().contains(&"not for zoe".to_owned()));
+    assert_eq!(bert.texts(), ["copied", "a1", "g1", "not for zoe", "a4"]);
 }

@@ -31,6 +31,7 @@ mod proxies;
 mod receipts;
 mod regions;
 mod released_terminals;
+mod repeats;
 mod scheduled_backups;
 mod screen;
 mod scripts;

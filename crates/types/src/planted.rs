@@ -148,6 +148,12 @@ pub enum Bug {
     PlainTextSent,
     /// Planted bug: the client does not compare the transcript hashes of messages.
     TranscriptIgnored,
+    /// Planted bug: the client neither repeats nor reports the messages that a restore of the server has lost.
+    LostMessageForgotten,
+    /// Planted bug: the client repeats a lost message although it has a reader who was none before.
+    RepeatedForNewReader,
+    /// Planted bug: the client does not repeat the removals that a restore of the server has lost.
+    LostRemovalForgotten,
     /// Planted bug: a strict device writes to the first admitted users that the server shows it, without a question.
     FirstAdmissionsTrusted,
     /// Planted bug: the client marks the texts of a device that has signed out, and those of a former identity.

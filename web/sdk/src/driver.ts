@@ -11,6 +11,7 @@ import {
   SOCKET_BUFFER_LOOK_MS,
   TIMER_MS_MAX,
 } from './limits.js';
+import type { Losses } from './losses.js';
 import type { Command, Machine, Mark, Now, Output, Report, StoreOperation } from './machine.js';
 import { makeTicker, type Ticker } from './ticker.js';
 import { Transport, type OpenSocket } from './transport.js';
@@ -98,6 +99,11 @@ export class Driver {
     this.#transport?.close();
     this.#transport = undefined;
     this.#connectAt(at);
+  }
+
+  losses(): Losses {
+    if (this.#isStopped) throw new IrisError('closed', 'the client was closed');
+    return this.#machine.losses();
   }
 
   unsettled(): number {

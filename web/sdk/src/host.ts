@@ -6,6 +6,7 @@ import type { EncryptionOptions, SendWaits } from './encryption.js';
 import { IrisError } from './error.js';
 import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
 import { entryEvent } from './events.js';
+import type { Losses } from './losses.js';
 import {
   Machine,
   type EventsOutput,
@@ -53,6 +54,8 @@ export interface Calls {
   say: { arguments: { command: string; fields: Record<string, unknown> }; result: null };
   resend: { arguments: { number: number }; result: number | null };
   discard: { arguments: { number: number }; result: null };
+  losses: { arguments: Record<string, never>; result: Losses };
+  sendAgain: { arguments: { number: number }; result: number | null };
   waits: { arguments: Record<string, never>; result: SendWaits[] };
   nudge: { arguments: Record<string, never>; result: null };
 }
@@ -143,6 +146,10 @@ export class Host {
       case 'discard':
         await this.#takeFailed((given as Calls['discard']['arguments']).number);
         return null;
+      case 'losses':
+        return this.#driver.losses();
+      case 'sendAgain':
+        return this.#sendAgain((given as Calls['sendAgain']['arguments']).number);
       case 'waits':
         return [...this.#waits.values()];
       case 'nudge':
@@ -193,6 +200,20 @@ export class Host {
     const again = await this.#send({ key, message: messageOf(failed.unsent) });
     await this.#takeFailed(number);
     return again;
+  }
+
+  async #sendAgain(lost: number): Promise<number | null> {
+    // With this key a repeated call gets the same answer.
+    const key = `again:${lost}`;
+    const message = this.#driver.losses().lost.find(({ outbox_number }) => outbox_number === lost);
+    const number = this.#driver.command({ send_again: { outbox_number: lost }, ref: { key } });
+    if (!message || number === 0) return (await this.#options.database.sendOf(key))?.number ?? null;
+    await new Promise<number>((resolve, reject) => this.#accepting.set(number, { resolve, reject }));
+    const to = 'with' in message ? { to: message.with } : { group: message.group };
+    const { text, kind = 0, bytes = '' } = message;
+    const content = text === undefined ? { kind, bytes } : { text };
+    this.#queueEvent({ name: 'stored', value: { ...to, ...content, number, queued: false, failed: null } }, undefined, null);
+    return number;
   }
 
   async #takeFailed(number: number): Promise<FailedSend | undefined> {

@@ -10,6 +10,7 @@ import { takeOver } from './former.js';
 import type { Calls } from './host.js';
 import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX } from './limits.js';
 import type { Entry, JsonEvents, PresenceState } from './events.js';
+import type { Losses } from './losses.js';
 import { loadMachine, type MachineEvent } from './machine.js';
 import { Notices, type NoticeTypes } from './notices.js';
 import { withPreview } from './previews.js';
@@ -253,6 +254,21 @@ export class Iris {
   /** Removes a message that has failed. */
   async discard(number: number): Promise<void> {
     await this.#tab.call('discard', { number });
+  }
+
+  /** Returns what restores of the server have lost and this device has not repeated. The list survives a reload. */
+  losses(): Promise<Losses> {
+    return this.#tab.call('losses', {});
+  }
+
+  /** Sends a lost message as a new one, to the present members. Returns its new number, or null if there is none to send. */
+  sendAgain(outboxNumber: number): Promise<number | null> {
+    return this.#tab.call('sendAgain', { number: outboxNumber });
+  }
+
+  /** Forgets a lost message. */
+  async discardLost(outboxNumber: number): Promise<void> {
+    await this.#tab.call('say', { command: 'discard_lost', fields: { outbox_number: outboxNumber } });
   }
 
   /** Reads one page of history, ascending: at most 256 entries, the newest or the nearest before or after a `seq`. */

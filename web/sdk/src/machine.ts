@@ -7,6 +7,7 @@
 
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
+import type { Losses } from './losses.js';
 import type { CannotRead } from './notices.js';
 import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
 
@@ -250,6 +251,10 @@ export class Machine {
 
   deadline(): number | undefined {
     return this.#bound.deadline();
+  }
+
+  losses(): Losses {
+    return (JSON.parse(this.#bound.losses()) as { losses: Losses }).losses;
   }
 
   unsettled(): number {

@@ -4,6 +4,7 @@
  */
 
 import type { With } from './events.js';
+import type { BroughtBack, LossEnded, Lost, Repeated } from './losses.js';
 
 /** Users of a conversation whose clients do not encrypt. `reason` is a sentence for the user. */
 export type CannotRead = With & {
@@ -31,13 +32,28 @@ export interface NoticeTypes {
   keys_changed: KeysChanged;
   /** This device is about to encrypt for users who cannot read that. Comes once for each start and set of users. */
   cannot_read: CannotRead;
+  /** A restore of the server has lost a message, and this device does not repeat it. It stays in `Iris.losses`. */
+  lost: Lost;
+  /** A restore has undone a removal or a departure. It stays in `Iris.losses`. */
+  brought_back: BroughtBack;
+  /** Something has left `Iris.losses`. */
+  loss_ended: LossEnded;
+  /** No event announces this message again. `Iris.stored` has it. */
+  repeated: Repeated;
 }
 
 type NoticeHandlers = { [Name in keyof NoticeTypes]: Set<(notice: NoticeTypes[Name]) => void> };
 
 /** The handlers of notices. */
 export class Notices {
-  readonly #handlers: NoticeHandlers = { keys_changed: new Set(), cannot_read: new Set() };
+  readonly #handlers: NoticeHandlers = {
+    keys_changed: new Set(),
+    cannot_read: new Set(),
+    lost: new Set(),
+    brought_back: new Set(),
+    loss_ended: new Set(),
+    repeated: new Set(),
+  };
 
   /** Calls the handler for each notice of that name, until the returned function is called. */
   on<Name extends keyof NoticeTypes>(name: Name, handler: (notice: NoticeTypes[Name]) => void): () => void {

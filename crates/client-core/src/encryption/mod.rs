@@ -30,7 +30,7 @@ use self::conversations::{ConversationKeys, KeptMessages};
 use self::decrypted::DecryptedEvents;
 pub(crate) use self::requests::Ticket;
 use self::requests::{KeyRequests, Tag};
-use self::stored::StoredKeys;
+pub(crate) use self::stored::StoredKeys;
 use self::users::Users;
 use crate::clock::ServerClock;
 use crate::request::RequestPurpose;
@@ -151,7 +151,8 @@ impl ClientCore {
         encryption: EncryptionConfig,
         keys_seed: &[u8; 32],
     ) -> Self {
-        let mut stored = StoredKeys::new(std::mem::take(&mut restored.keys));
+        let is_about_keys = |(name, _): &mut (String, SecretBytes)| !name.starts_with(crate::journal::PREFIX);
+        let mut stored = StoredKeys::new(restored.keys.extract_if(.., is_about_keys).collect());
         let mut kept = KeptMessages::default();
         kept.has_any = restored.base != Offset::ZERO;
         let mut core = Self::new(config, restored, seed);

@@ -15,9 +15,10 @@ pub(crate) struct Turn<'a> {
 }
 
 impl Outbox {
-    /// Returns a message that was taken from the queue, `None` if its lane is closed.
+    /// Returns a message that was taken from the queue, `None` if its lane is closed or held.
     pub(crate) fn turn_of(&self, number: MessageNumber) -> Option<Turn<'_>> {
-        let unsent = &self.sends.get(&number)?.unsent;
+        let unsent =
+            &self.sends.get(&number).filter(|pending| !self.held.contains(&pending.unsent.to))?.unsent;
         let lane = self.lanes.get(&unsent.to).filter(|lane| lane.state == LaneState::Open)?;
         let before = lane.before(number).and_then(|before| self.sends.get(&before));
         let before = before.filter(|before| before.state != State::Committed);

@@ -6,7 +6,7 @@ use iris_types::{Durability, ErrorCode, MessageId, Monotonic, Target};
 use super::{InDoubt, Outbox, State};
 use crate::backoff::RetryDelay;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{ClientEvent, MessageNumber, Outcome, StoreOperation, UnsentMessage};
+use crate::{ClientEvent, MessageNumber, Outcome, UnsentMessage};
 
 impl Outbox {
     /// Returns `true` if the outbox has a message that the client has to send or repeat.
@@ -81,7 +81,9 @@ impl Outbox {
         self.queued.insert((id, number));
         self.store_state(number, State::Queued, outputs);
         self.keys_ready(&to);
-        outputs.then(AfterStored::Event(ClientEvent::Queued { number, to, id, reference }));
+        if !self.is_repeat(number) {
+            outputs.then(AfterStored::Event(ClientEvent::Queued { number, to, id, reference }));
+        }
     }
 
     /// Processes the result of a queued message for which no message waits.
@@ -161,7 +163,7 @@ impl Outbox {
         self.set_state(number, state);
         if let Some(pending) = self.sends.get_mut(&number) {
             pending.unsent.is_queued = state == State::Queued;
-            outputs.store(StoreOperation::PutUnsent(pending.unsent.clone()));
+            pending.store(outputs);
         }
     }
 }

@@ -138,10 +138,11 @@ fn conversations_go_on_after_a_restore_and_a_removed_member_stays_out() {
         say(&mut world, at, &target, "new");
     }
     world.calm();
-    assert_eq!(history(&mut world, 0, &target), ["kept", "new", "new"]);
-    assert_eq!(history(&mut world, 1, &to("alice")), ["new", "new"]);
-    assert_eq!(read(&world, 0, direct()), ["new", "new"]);
-    assert_eq!(read(&world, 2, group), ["(waiting)", "(waiting)"]);
+    assert_eq!(history(&mut world, 0, &target), ["kept", "lost", "new", "new"]);
+    assert_eq!(history(&mut world, 1, &to("alice")), ["lost", "new", "new"]);
+    assert_eq!(read(&world, 0, direct()), ["lost", "new", "new"]);
+    assert!(!world.server.is_member(group, &user("carol")));
+    assert_eq!(read(&world, 2, group), [""; 0]);
 }
 
 #[test]

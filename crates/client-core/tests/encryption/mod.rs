@@ -19,6 +19,7 @@ mod groups;
 mod hidden_removals;
 mod hostile;
 mod invitations;
+mod journal;
 mod missing_keys;
 mod old_releases;
 mod prekeys;

@@ -79,11 +79,11 @@ fn decrypted_messages_are_kept_with_and_without_a_key_backup() {
         world.restart(ALICE);
         say(&mut world, ALICE, &to("bob"), "new");
         world.calm();
-        assert_eq!(read(&world, BOB, direct()), ["kept", "new"]);
+        assert_eq!(read(&world, BOB, direct()), ["kept", "lost", "new"]);
         world.restore_server(backup);
         world.calm();
-        assert_eq!(history(&mut world, ALICE, &to("bob")), ["kept"]);
-        assert_eq!(history(&mut world, BOB, &to("alice")), ["kept"]);
+        assert_eq!(history(&mut world, ALICE, &to("bob")), ["kept", "lost", "new"]);
+        assert_eq!(history(&mut world, BOB, &to("alice")), ["kept", "lost", "new"]);
         assert_eq!(delivered(&world, BOB), ["kept", "lost", "new"]);
         assert_quiet(&world);
     }
@@ -128,7 +128,7 @@ fn key_backup_gets_the_root_key_of_a_kept_message_from_its_box_again() {
     world.calm();
     world.turn_off(ALICE);
     let laptop = approved(&mut world, BOB, "laptop");
-    assert_eq!(history(&mut world, laptop, &to("alice")), ["kept"]);
+    assert_eq!(history(&mut world, laptop, &to("alice")), ["kept", "lost"]);
     let kinds = world.server.key_log(direct()).kinds();
     assert_eq!(kinds.iter().filter(|kind| **kind == SHARED).count(), 0, "{kinds:?}");
 }
@@ -177,7 +177,7 @@ fn message_from_the_outage_is_not_sent_under_a_lost_key_event_whose_number_is_us
             say(&mut world, ALICE, &to("bob"), "from the outage");
         }
         world.calm();
-        assert_eq!(read(&world, BOB, direct()), ["new", "from the outage"]);
+        assert_eq!(read(&world, BOB, direct()), ["new", "lost", "from the outage"]);
         assert_quiet(&world);
     }
 }

@@ -42,7 +42,7 @@ impl EventCodec {
                     reason: notice.to_string(),
                 }))
             }
-            _ => None,
+            notice => self.loss(notice),
         }
     }
 

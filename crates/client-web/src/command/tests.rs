@@ -10,7 +10,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 41] = [
+const EACH: [&str; 43] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -37,6 +37,8 @@ const EACH: [&str; 41] = [
     r#"{"devices":{}}"#,
     r#"{"device_rename":{"device":"phone","name":"Phone"}}"#,
     r#"{"device_revoke":{"device":"phone"}}"#,
+    r#"{"send_again":{"outbox_number":3}}"#,
+    r#"{"discard_lost":{"outbox_number":3}}"#,
     r#"{"encryption":{}}"#,
     r#"{"device_keys":{}}"#,
     r#"{"device_approve":{"code":"0000-0000-0000"}}"#,

@@ -167,6 +167,18 @@ impl Script {
                     self.refused(error, reference)?;
                 }
             }
+            Ok(Command::Losses) => self.writer.losses(&self.client.losses().await?, reference.as_ref())?,
+            Ok(Command::SendAgain(lost)) => {
+                match self.client.send_again(lost, reference.as_ref().map(reference_bytes)).await {
+                    Ok(Some(_)) => {}
+                    Ok(None) => self.writer.error(BadCommand::NotLost, reference.as_ref())?,
+                    Err(error) => self.refused(error, reference)?,
+                }
+            }
+            Ok(Command::DiscardLost(lost)) => {
+                self.client.discard_lost(lost).await?;
+                self.writer.done(reference.as_ref())?;
+            }
             Ok(Command::Ask(question)) => self.ask(question, reference).await?,
             Ok(Command::InstallRecoveryKey { key, current }) => {
                 match self.client.install_recovery_key(key, current).await {

@@ -12,10 +12,9 @@ use iris_client::{
 use iris_console::print_line;
 use iris_types::Timestamp;
 
-use super::encryption;
 use super::local_time::LocalTime;
 use super::names::similar_user;
-use super::{CLIENT_PANICKED, Ended, final_refusal, input, reason};
+use super::{CLIENT_PANICKED, Ended, encryption, final_refusal, input, losses, reason};
 use crate::cli::Chat;
 
 const HELP: &str = concat!(
@@ -25,6 +24,8 @@ const HELP: &str = concat!(
     "  /devices        your devices\n",
     "  /rename DEVICE LABEL  what people see of one of them\n",
     "  /revoke DEVICE  end one of them, for ever\n",
+    "  /resend         send again what the server has lost\n",
+    "  /discard        forget it\n",
     "  /quit           leave; what is not sent yet waits for you",
 );
 
@@ -51,6 +52,7 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
     if let Some(news) = encryption::kept_plain(client.encryption_mode()) {
         print_line!("* {news}");
     }
+    client.losses().await?.iter().for_each(losses::print);
     let mut refusal = None;
     let mut lines = input::lines();
     while refusal.is_none() {
@@ -143,6 +145,9 @@ impl Screen {
             (Some("/list"), _) => {
                 client.conversations().await?;
             }
+            (Some(word @ ("/resend" | "/discard")), _) => {
+                losses::settle_all(client, word == "/discard").await?
+            }
             (Some("/history"), count) => self.history(client, count).await?,
             (Some("/devices"), _) if self.encrypts => drop(client.ask(EncryptionQuery::Devices).await?),
             (Some("/devices"), _) => {
@@ -219,6 +224,7 @@ impl Screen {
             Update::Event(event) => return self.event(event),
             Update::Notice(notice @ iris_client::Notice::Strict { .. }) => print_line!("* {notice}"),
             Update::Notice(notice) => {
+                losses::print(&notice);
                 if let Some((with, words)) = encryption::notice(&notice) {
                     print_line!("! {with}: {words}");
                 }
@@ -260,9 +266,7 @@ impl Screen {
                     "* entries {first} to {last} of your inbox have expired; /history may still have them"
                 );
             }
-            ClientEvent::ServerRestored { .. } => {
-                print_line!("* the server was restored: some of the latest messages may be missing");
-            }
+            ClientEvent::ServerRestored { .. } => print_line!("* the {}", losses::RESTORED),
             ClientEvent::HistoryPage { entries, .. } => {
                 for entry in entries {
                     let peer = if entry.from == self.user { "you" } else { entry.from.as_str() };
@@ -394,7 +398,7 @@ pub(super) fn printable(text: &str) -> String {
 }
 
 /// Marks the further lines of a message, so that none can pass as a warning or as another person's message.
-fn indented(text: &str) -> String {
+pub(super) fn indented(text: &str) -> String {
     printable(text).replace('\n', "\n      | ")
 }
 

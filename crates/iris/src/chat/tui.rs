@@ -55,6 +55,7 @@ pub(super) async fn run(arguments: &Chat, client: Client, events: Events) -> Res
     app.encryption.is_off = arguments.plain;
     app.encryption.has_recovery_file = super::has_recovery_file(arguments);
     app.encryption.news = super::encryption::kept_plain(client.encryption_mode());
+    app.set_losses(&client.losses().await?);
     let mut screen = Screen { app, client, events, rendered_at: None };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;
@@ -202,6 +203,15 @@ impl Screen {
                     let asked = self.client.set_strict(is_on).await;
                     self.taken(asked)?;
                 }
+                Effect::SendAgain { ticket, lost } => {
+                    let sent = self.client.send_again(lost, None).await;
+                    match self.taken(sent)?.flatten() {
+                        Some(number) => self.app.sent(ticket, number),
+                        None => self.app.not_sent_again(ticket, &self.client.losses().await?),
+                    }
+                }
+                Effect::DiscardLost(lost) => drop(self.client.discard_lost(lost).await?),
+                Effect::ListLosses => self.app.set_losses(&self.client.losses().await?),
                 Effect::Ask(question, purpose) => {
                     let asked = self.client.ask(question).await;
                     if let Some(number) = self.taken(asked)? {

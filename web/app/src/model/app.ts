@@ -11,6 +11,7 @@ import { explain } from './errors.js';
 import { Keys } from './keys.js';
 import { layersOf, showLayers } from './layers.js';
 import { listed } from './list.js';
+import { followLosses } from './losses.js';
 import { Memory } from './memory.js';
 import { followHistory } from './navigation.js';
 import { withdraw } from './notify.js';
@@ -134,6 +135,7 @@ export class App {
     iris.on('message', (message) => arrivals.take(message));
     iris.on('member', (change) => arrivals.take(change));
     iris.on('decrypted', (message) => arrivals.replace(message));
+    iris.onNotice('repeated', (repeated) => void arrivals.takeAgain(repeated).catch((error: unknown) => this.#failed(error)));
     iris.on('stored', (outgoing) => this.#waits(outgoing));
     iris.on('queued', ({ number }) => this.chats.value.forEach((chat) => chat.markQueued(number)));
     // This page sends no best-effort messages, but another program of the same origin may.
@@ -170,6 +172,7 @@ export class App {
       else typing.delete(user);
       chat.typing.value = typing;
     });
+    followLosses(this);
     const waiting = await iris.outbox();
     batch(() => waiting.forEach((outgoing) => this.#waits(outgoing)));
     this.#stateIs(iris.state);
@@ -207,7 +210,7 @@ export class App {
       this.unreadLine.value = 0;
       for (const chat of this.chats.value.values()) chat.startOver();
     });
-    say('The server was restored: some of the latest messages may be missing');
+    say('The server was restored from a backup. Missing messages come back as their senders connect.');
     this.#startOver();
   }
 

@@ -1,7 +1,7 @@
 /** What comes in: shown first, then told. */
 
 import { batch } from '@preact/signals';
-import type { Entry, Message } from '@iris/sdk';
+import type { Entry, Message, Repeated } from '@iris/sdk';
 import type { App } from './app.js';
 import { isLookedAt } from './attention.js';
 import { changeText } from './change.js';
@@ -49,6 +49,12 @@ export class Arrivals {
       });
       separately(() => this.#tell(news));
     }, SHOW_MS);
+  }
+
+  /** Puts back a message that a restore of the server had lost. The person has had it, so nobody is told. */
+  async takeAgain({ conversation, seq, id }: Repeated): Promise<void> {
+    const [entry] = await this.#app.iris.stored(conversation, seq + 1, 1);
+    if (entry?.id === id) batch(() => this.#show(entry));
   }
 
   /** Puts a decrypted message in the place of the one that waited, which may not be shown yet. */

@@ -1,7 +1,7 @@
 /** One chat: what the list shows of it, and its timeline. */
 
 import { signal, type Signal } from '@preact/signals';
-import type { ConversationEncryption, Entry, Flags, KeyChange, Last, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
+import type { BroughtBack, ConversationEncryption, Entry, Flags, KeyChange, Last, Lost, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
 import { nameSignal } from './directory.js';
 import { isUndecrypted, lastOf } from './entry.js';
 import { Timeline } from './timeline.js';
@@ -24,6 +24,10 @@ export class Chat {
   readonly unreadTold = signal<number | undefined>(undefined);
   readonly draft = signal('');
   readonly waiting = signal<Outgoing[]>([]);
+  /** Own messages that a restore of the server has lost, and that were not repeated. */
+  readonly lost = signal<readonly Lost[]>([]);
+  /** Former members whom the server lists again since a restore. */
+  readonly broughtBack = signal<readonly BroughtBack[]>([]);
   /** The title of a group, or the display name of the other person. */
   readonly name: Signal<string>;
   readonly muted = signal(false);

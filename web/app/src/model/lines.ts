@@ -1,6 +1,7 @@
 /** The lines about encryption that stand between the messages of a chat. */
 
 import type { Chat } from './chat.js';
+import { displayName } from './directory.js';
 import { authorOf } from './entry.js';
 import { cannotReadText, firstKeysText, isAlarm, type Warning, warningText, withoutKeysText } from './warnings.js';
 
@@ -20,7 +21,7 @@ interface Placed extends Line {
 /** Returns the lines of a chat, by the index of the loaded entry before which they stand. */
 export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): Map<number, Line[]> {
   const lines = new Map<number, Line[]>();
-  for (const { at, ...line } of [...plainTextLines(chat), ...absenceLines(chat, me), ...keyChangeLines(chat, me), ...warningLines(chat, warnings, me)]) {
+  for (const { at, ...line } of [...plainTextLines(chat), ...absenceLines(chat, me), ...keyChangeLines(chat, me), ...warningLines(chat, warnings, me), ...broughtBackLines(chat)]) {
     lines.set(at, [...(lines.get(at) ?? []), line]);
   }
   return lines;
@@ -80,6 +81,14 @@ function warningLines(chat: Chat, warnings: readonly Warning[], me: string): Pla
       const isUndecided = warning.name === 'not_admitted' && chat.encryption.value?.not_admitted.includes(warning.user);
       return [isUndecided ? { ...line, button: 'Review' } : line];
     });
+}
+
+function broughtBackLines(chat: Chat): Placed[] {
+  return chat.broughtBack.value.map(({ user, encrypted }) => {
+    const outcome = encrypted ? 'They cannot read what you write.' : 'They read along until they are removed again.';
+    const text = `${displayName(user)} was no longer in this group, but the server was restored from a backup that still lists them. ${outcome}`;
+    return { at: chat.timeline.entries.length, text, isAlarm: false };
+  });
 }
 
 function concerns({ name, conversation, user }: Warning, chat: Chat): boolean {

@@ -21,7 +21,7 @@ export function listed(chats: Iterable<Chat>, { filter, archived }: Wanted): Cha
 }
 
 function isBegun(chat: Chat): boolean {
-  const isWritten = chat.waiting.value.length > 0 || chat.draft.value !== '';
+  const isWritten = chat.waiting.value.length > 0 || chat.lost.value.length > 0 || chat.draft.value !== '';
   return chat.lastSeq.value > 0 || chat.standing.value === 'invited' || chat.openedAt > 0 || isWritten;
 }
 

@@ -1,6 +1,6 @@
 /** Messages, lines between them, and those that wait to be sent. */
 
-import type { Entry, Outgoing } from '@iris/sdk';
+import type { Entry, Lost as LostMessage, Outgoing } from '@iris/sdk';
 import { memo } from './memo.js';
 import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
@@ -8,7 +8,7 @@ import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { authorOf, placeholderOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
-import { colourOf, dayName, dayOf, fullTime, timeOfDay } from '../model/format.js';
+import { colourOf, dayName, dayOf, fullTime, shortTime, timeOfDay } from '../model/format.js';
 import type { Line } from '../model/lines.js';
 import { partsOf } from '../model/links.js';
 import { Icon, Ticks } from './icons.js';
@@ -169,6 +169,33 @@ export function Waiting({ app, chat, outgoing, opens }: { app: App; chat: Chat; 
           </button>
         </div>
       )}
+    </div>
+  );
+}
+
+/** An own message that the server has lost by a restore. */
+export function LostByServer({ app, message }: { app: App; message: LostMessage }) {
+  const { outbox_number: number, text, sent_at } = message;
+  return (
+    <div class="message is-own is-failed opens closes">
+      <div class="bubble">
+        {text === undefined ? <span class="bubble-other">Your message of {fullTime(sent_at)}</span> : <Content text={text} kind={undefined} />}
+        <span class="bubble-meta">
+          <time title={fullTime(sent_at)}>{shortTime(sent_at)}</time>
+          <Ticks state="failed" />
+        </span>
+      </div>
+      <div class="failure" role="status">
+        <span>Lost by the server, which was restored from a backup.</span>
+        {text !== undefined && (
+          <button type="button" class="link" onClick={() => void app.run(() => app.iris.sendAgain(number))}>
+            <Icon name="retry" size={14} /> Send again
+          </button>
+        )}
+        <button type="button" class="link" onClick={() => void app.run(() => app.iris.discardLost(number))}>
+          <Icon name="trash" size={14} /> Delete
+        </button>
+      </div>
     </div>
   );
 }

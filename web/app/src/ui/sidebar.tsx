@@ -144,6 +144,14 @@ function Preview({ app, chat }: { app: App; chat: Chat }) {
       </span>
     );
   }
+  if (chat.lost.value.length > 0 && chat.unread === 0) {
+    return (
+      <span class="chat-row-preview is-failed">
+        <Ticks state="failed" />
+        Lost by the server
+      </span>
+    );
+  }
   if (!last || (last.isAwaited && chat.standing.value !== 'invited')) return <span class="chat-row-preview">{chat.lastSeq.value > 0 ? <span class="skeleton" /> : 'No messages yet'}</span>;
   const own = last.from === app.user;
   if (chat.standing.value === 'invited') return <span class="chat-row-preview">You are invited</span>;

@@ -13,7 +13,7 @@ import { linesOf } from '../model/lines.js';
 import { isAnswered } from '../model/list.js';
 import { aboutName, fold } from '../model/names.js';
 import { IconButton } from './parts.js';
-import { Lines, Lost, Row, Waiting, placeOf, tick } from './messages.js';
+import { Lines, Lost, LostByServer, Row, Waiting, placeOf, tick } from './messages.js';
 
 /** Entries on the page at most, and how many come or go at once. */
 const WINDOW = 160;
@@ -196,6 +196,7 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
           {rows}
           {showsEnd && timeline.endsWithLoss && <Lost />}
           {showsEnd && <Lines app={app} lines={lines.get(entries.length)} />}
+          {showsEnd && chat.lost.value.map((message) => <LostByServer key={`lost-${message.outbox_number}`} app={app} message={message} />)}
           {showsEnd &&
             chat.waiting.value.map((outgoing, at) => (
               <Waiting key={`waiting-${outgoing.number}`} app={app} chat={chat} outgoing={outgoing} opens={at === 0} />

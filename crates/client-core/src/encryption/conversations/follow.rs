@@ -247,6 +247,7 @@ impl Conversation {
             must_re_key: true,
             admitting: old.admitting,
             signed: old.signed,
+            removed: old.removed,
             opens_history: old.opens_history,
             doubted: old.doubted,
             ..Record::default()

@@ -124,7 +124,9 @@ impl Conversation {
         for user in
             roster.users.keys().filter(|user| roster.is_member(user) && !next.users.contains_key(*user))
         {
-            if self.record.admitting.contains_key(user) && user != w.me {
+            let is_explained =
+                self.record.admitting.contains_key(user) || self.journaled.brought_back.contains(user);
+            if is_explained && user != w.me {
                 continue;
             }
             // The admission can be newer than the last read of the key log.
@@ -306,7 +308,7 @@ impl Conversation {
         self.read_again();
     }
 
-    fn read_again(&mut self) {
+    pub(super) fn read_again(&mut self) {
         self.roster.forget();
         self.read_key_log();
         self.is_refused = false;

@@ -5,7 +5,7 @@
 //! would keep the wrong root key. A key event is safe once a message of the inbox has named it, because a backup without the key
 //! event also lacks that entry.
 
-use iris_types::Target;
+use iris_types::{KeyEventNumber, Target};
 
 use super::state::{Conversation, Work};
 use crate::{ClientCore, Now};
@@ -61,10 +61,27 @@ impl ClientCore {
         conversation.check.is_reading &= !has_ended;
         if std::mem::take(&mut conversation.check.has_lost) {
             self.drop_ciphertexts_to(to);
+            self.key_events_lost(to);
         }
         if let Some(encryption) = self.encryption.as_mut().filter(|_| has_ended) {
             encryption.users.release_root_keys(id);
             self.outbox.keys_ready(to);
+        }
+    }
+
+    pub(in crate::encryption) fn conversation_notice(
+        &mut self,
+        with: Target,
+        number: KeyEventNumber,
+        _now: Now,
+    ) {
+        let id = with.conversation(&self.config.user);
+        let Some(keys) = self.conversation_keys() else { return }; // The client does not encrypt.
+        let conversation = keys.conversation(id, &with);
+        // The server may have lost key events, and may have given the same number to another.
+        if number >= conversation.last() {
+            conversation.read_key_log();
+            keys.due.insert(id);
         }
     }
 }

@@ -11,6 +11,7 @@
 //! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
 //! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`, `kept.rs`: messages.
+//! - `repeats.rs`: the part of encryption in the repair of a restore.
 
 mod announce;
 mod apply;
@@ -33,6 +34,7 @@ mod put;
 mod re_key;
 mod readers;
 mod receive;
+mod repeats;
 mod resets;
 mod send;
 mod share;
@@ -294,6 +296,7 @@ impl ClientCore {
     /// Takes the step of a conversation, and acts on its result. Returns `true` if messages no longer wait for the key log.
     fn step(&mut self, target: &Target, now: Now) -> bool {
         let Some(version) = self.conversation_keys().map(|keys| keys.version) else { return false }; // The client does not encrypt.
+        self.exchange_brought_back(target);
         let stepped = self.with_conversation(target, now, |conversation, w| {
             let was_following = conversation.is_following();
             let (progress, is_refused) = conversation.step_and_conclude(w, version);
@@ -301,6 +304,7 @@ impl ClientCore {
         });
         let Some((Progress { write, rest }, has_progressed)) = stepped else { return false }; // Likewise.
         self.end_log_check(target);
+        self.exchange_brought_back(target);
         let id = target.conversation(&self.config.user);
         let Some(keys) = self.conversation_keys() else { return false }; // Likewise.
         let halts = || write.iter().chain(&rest).filter_map(|step| step.as_ref().err());
@@ -318,6 +322,7 @@ impl ClientCore {
             keys.halted.insert(id, halts().any(is_busy));
         }
         if let Some(result @ (Ok(()) | Err(Halt::Waits(_) | Halt::Refused(_)))) = &write {
+            self.end_waiting_repeats(target, result);
             self.end_waiting_sends(target, result, now);
             self.end_waiting_queries(target, result, now);
         }
@@ -368,17 +373,6 @@ impl ClientCore {
         let Some(target) = keys.all.get(&id).map(|conversation| conversation.target.clone()) else { return }; // No conversation is ever removed.
         keys.due.insert(id);
         self.with_conversation(&target, now, |conversation, w| conversation.answered(w, asked, answer));
-    }
-
-    pub(super) fn conversation_notice(&mut self, with: Target, number: KeyEventNumber, _now: Now) {
-        let id = with.conversation(&self.config.user);
-        let Some(keys) = self.conversation_keys() else { return }; // The client does not encrypt.
-        let conversation = keys.conversation(id, &with);
-        // The server may have lost key events, and may have given the same number to another.
-        if number >= conversation.last() {
-            conversation.read_key_log();
-            keys.due.insert(id);
-        }
     }
 }
 

@@ -114,6 +114,9 @@ impl ClientCore {
         if is_ready && named_before.is_none_or(|named| named == Some(conversation.last())) {
             let message_id = unsent.id.unwrap_or_else(|| new_message_id(&self.clock, &mut self.random, now));
             let (body, after) = (unsent.body.clone(), conversation.record.followed_after);
+            if !self.record_readers(number, message_id, &to) {
+                return Outbound::Held;
+            }
             match self.with_conversation(&to, now, |it, w| it.encrypt(w, message_id, &body, gap_at)) {
                 Some(Ok(body)) => {
                     self.set_ciphertext(number, Some(Ciphertext { id: message_id, body, after }));
@@ -167,7 +170,11 @@ impl ClientCore {
     }
 
     /// Stores or deletes the ciphertext of a message, and returns the former one.
-    fn set_ciphertext(&mut self, number: MessageNumber, value: Option<Ciphertext>) -> Option<Ciphertext> {
+    pub(super) fn set_ciphertext(
+        &mut self,
+        number: MessageNumber,
+        value: Option<Ciphertext>,
+    ) -> Option<Ciphertext> {
         let keys = &mut self.encryption.as_mut()?.conversations;
         keys.reported.remove(&number);
         let bytes = value.as_ref().map(|value| encode(|writer| _ = put(writer, value)));
@@ -188,7 +195,7 @@ impl ClientCore {
             waiting.filter(|_| result.is_err()).map(|unsent| unsent.number).collect();
         match result {
             Err(Halt::Waits(reason)) => {
-                for number in numbers {
+                for number in numbers.into_iter().filter(|number| !self.outbox.is_repeat(*number)) {
                     if keys.reported.insert(number, reason.clone()).as_ref() != Some(reason) {
                         cx.event(EncryptionEvent::SendWaits {
                             number,

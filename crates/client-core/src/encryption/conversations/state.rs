@@ -21,6 +21,7 @@ use super::own_box::BoxSearch;
 use super::put::OwnKeyEvent;
 use super::re_key::Planning;
 use super::readers::Readers;
+use super::repeats::Journaled;
 use super::resets::Resets;
 use super::stored::Unsaved;
 use super::waiting::WaitingMessages;
@@ -225,6 +226,7 @@ pub(super) struct Conversation {
     pub(super) reading: Reading,
     pub(super) check: LogCheck,
     pub(super) box_search: BoxSearch,
+    pub(super) journaled: Journaled,
     pub(super) roster: RosterState,
     pub(super) planning: Planning,
     pub(super) old_clients: OldClients,
@@ -278,6 +280,7 @@ impl Conversation {
             reading: Reading::default(),
             check: LogCheck::default(),
             box_search: BoxSearch::default(),
+            journaled: Journaled::default(),
             roster: RosterState::default(),
             planning: Planning::default(),
             old_clients: OldClients::default(),

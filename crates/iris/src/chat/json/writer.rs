@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
-use iris_client::{ClientEvent, DeviceId, EncryptionEvent, Event, HandledUpTo, QueryNumber, Update, UserId};
+use iris_client::{
+    ClientEvent, DeviceId, EncryptionEvent, Event, HandledUpTo, Notice, QueryNumber, Update, UserId,
+};
 use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec};
 use iris_console::print_error;
 use serde_json::Value;
@@ -49,7 +51,9 @@ impl Writer {
             Update::Notice(notice) if self.codec.remember(&notice) => Ok(()),
             Update::Notice(notice) => {
                 // A script that does not know the event would wait without a word.
-                print_error!("iris: {notice}");
+                if !matches!(notice, Notice::Repeated { .. } | Notice::LossEnded { .. }) {
+                    print_error!("iris: {notice}");
+                }
                 self.codec.notice(&notice).map_or(Ok(()), |event| self.line(&event, None))
             }
             _ => Ok(()),
@@ -75,6 +79,10 @@ impl Writer {
             Event::DatabaseFailed(error) => Err(anyhow::anyhow!(error.to_string())),
             Event::Panicked => Err(anyhow::anyhow!(CLIENT_PANICKED)),
         }
+    }
+
+    pub(super) fn losses(&mut self, notices: &[Notice], reference: Option<&Value>) -> Result<()> {
+        self.line(&self.codec.losses(notices), reference)
     }
 
     pub(super) fn done(&mut self, reference: Option<&Value>) -> Result<()> {

@@ -5,6 +5,7 @@ mod acting;
 mod answers;
 mod encryption;
 mod keys;
+mod losses;
 mod names;
 mod presence;
 mod previews;
@@ -59,6 +60,8 @@ pub(super) struct App {
     /// Typed user names that were replaced by a known name which differs only in letter case. If the user types such a
     /// name again, it is accepted.
     insisted: BTreeSet<UserId>,
+    /// Sentences about the members whom a restore of the server has brought back, with their groups.
+    brought_back: BTreeSet<(ConversationId, String)>,
     effects: Vec<Effect>,
 }
 
@@ -120,6 +123,7 @@ impl App {
             tickets: 0,
             watched: Vec::new(),
             insisted: BTreeSet::new(),
+            brought_back: BTreeSet::new(),
             effects: Vec::new(),
         };
         if let Some(user) = to {
@@ -288,7 +292,7 @@ impl App {
             .retain(|id, thread| Some(*id) == open || !thread.pending.is_empty() || !thread.draft.is_empty());
         self.threads.values_mut().for_each(Thread::start_over);
         self.selected = self.selected.filter(|id| self.threads.contains_key(id));
-        self.show_notice("The server was restored: some of the latest messages may be missing.");
+        self.show_notice(format!("The {}.", crate::chat::losses::RESTORED));
     }
 
     fn message(&mut self, message: &InboxMessage) {

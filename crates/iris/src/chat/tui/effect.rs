@@ -1,6 +1,6 @@
 //! Outputs of the state machine of the full-screen mode.
 
-use iris_client::{Body, ConversationId, Query, Target};
+use iris_client::{Body, ConversationId, MessageNumber, Query, Target};
 
 use super::damage::DamageSearch;
 
@@ -14,6 +14,14 @@ pub(super) enum Effect {
         to: Target,
         body: Body,
     },
+    /// Send a lost message as a new one. The caller reports the result as for `Send`.
+    SendAgain {
+        ticket: u64,
+        lost: MessageNumber,
+    },
+    DiscardLost(MessageNumber),
+    /// Pass the client's losses to [`super::app::App::set_losses`].
+    ListLosses,
     /// Start a query. The caller passes the purpose, and the number that the client returns, to
     /// [`super::app::App::asked`].
     Ask(Query, Purpose),

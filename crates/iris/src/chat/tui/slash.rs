@@ -10,12 +10,13 @@ use crate::chat::encryption;
 
 /// Commands of the input line apart from those about encryption, each with its name, arguments and description. An empty description means that the
 /// command reverses the one before it.
-const COMMANDS: [(&str, &str, &str); 33] = [
+const COMMANDS: [(&str, &str, &str); 34] = [
     ("to", "USER", "write to somebody"),
     ("open", "NAME", "open a conversation of the list"),
     ("next", "", "open the next conversation with something unread"),
     ("receipts", "", "who has your last message, and who has read it"),
-    ("resend", "", "try again what was not sent"),
+    ("resend", "", "try again what was not sent, or what the server has lost"),
+    ("discard", "", "forget that instead"),
     ("mute", "", "no bell for this conversation"),
     ("unmute", "", ""),
     ("pin", "", "keep it on top"),
@@ -59,6 +60,7 @@ pub(super) enum SlashCommand {
     Next,
     Receipts,
     Resend,
+    Discard,
     Flag {
         mask: Flags,
         on: bool,
@@ -109,6 +111,7 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "next" => Ok(SlashCommand::Next),
         "receipts" => Ok(SlashCommand::Receipts),
         "resend" => Ok(SlashCommand::Resend),
+        "discard" => Ok(SlashCommand::Discard),
         "mute" | "unmute" => Ok(SlashCommand::Flag { mask: Flags::MUTED, on: name == "mute" }),
         "pin" | "unpin" => Ok(SlashCommand::Flag { mask: Flags::PINNED, on: name == "pin" }),
         "archive" | "unarchive" => Ok(SlashCommand::Flag { mask: Flags::ARCHIVED, on: name == "archive" }),

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client::{
     Body, BodyKind, Change, ConversationSummary, ConversationTitle, Flags, GroupReceipt, GroupSummary,
-    HistoryEntry, InboxMessage, MembershipStatus, ReceiptMarkers, Refusal, Seq, Target, Timestamp, UserId,
+    HistoryEntry, InboxMessage, MembershipStatus, MessageNumber, ReceiptMarkers, Refusal, Seq, Target,
+    Timestamp, UserId,
 };
 use iris_types::limits::SCREEN_MESSAGES_MAX;
 
@@ -88,6 +89,8 @@ pub(super) struct Pending {
     pub(super) failed: Option<Refusal>,
     /// `true` if the server has the message, which waits for another region.
     pub(super) is_queued: bool,
+    /// The number of a message that the server had committed, and has lost in a restore.
+    pub(super) lost: Option<MessageNumber>,
 }
 
 /// Delivery state of a message that the user has sent.

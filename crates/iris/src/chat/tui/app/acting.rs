@@ -50,7 +50,14 @@ impl App {
         }
         self.tickets += 1;
         let (ticket, to) = (self.tickets, thread.target.clone());
-        thread.pending.push(Pending { ticket, text, at: self.calendar.now, failed: None, is_queued: false });
+        thread.pending.push(Pending {
+            ticket,
+            text,
+            at: self.calendar.now,
+            failed: None,
+            is_queued: false,
+            lost: None,
+        });
         thread.unread_from = None;
         self.compose.take();
         self.scroll = 0;
@@ -93,6 +100,7 @@ impl App {
         match (slash, &target) {
             (SlashCommand::Receipts, _) => self.ask_receipts(id, true),
             (SlashCommand::Resend, _) => self.resend(id),
+            (SlashCommand::Discard, _) => self.discard(id),
             (SlashCommand::Flag { mask, on }, _) => {
                 let values = if on { mask } else { Flags::default() };
                 self.change(Request::SetFlags(SetFlags { target, mask, values }), "Done.");
@@ -155,7 +163,7 @@ impl App {
         let texts: Vec<String> =
             thread.pending.iter().filter(|one| failed(one)).map(|one| one.text.clone()).collect();
         thread.pending.retain(|pending| !failed(pending));
-        if texts.is_empty() {
+        if !self.send_lost_again(id) && texts.is_empty() {
             return self.show_notice("Nothing failed here.");
         }
         texts.into_iter().for_each(|text| self.send(text));

@@ -55,6 +55,7 @@ impl App {
         if blocked.is_none() {
             sentences.extend(self.obstacles_to_writing());
         }
+        sentences.extend(self.loss_sentences());
         if let Some(first) = state.warnings.front() {
             let next = if state.warnings.len() > 1 { "shows the next warning" } else { "hides this" };
             sentences.push(format!("{first} (/dismiss {next})"));
@@ -102,6 +103,7 @@ impl App {
         } else if let Notice::Strict { .. } = notice {
             self.show_notice(notice.to_string());
         }
+        self.loss_notice(notice);
         if let Some((with, words)) = encryption::notice(notice) {
             self.encryption.old_clients.insert(with.clone(), words);
         }

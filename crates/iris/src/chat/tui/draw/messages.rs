@@ -129,6 +129,7 @@ fn notice_lines<'a>(sentence: &str, columns: usize) -> Vec<Line<'a>> {
 fn pending_lines<'a>(app: &App, pending: &Pending, columns: usize) -> Vec<Line<'a>> {
     let sign = match pending.failed {
         Some(refusal) => Span::from(format!(" ✗ {refusal}")).fg(Color::Red),
+        None if pending.lost.is_some() => Span::from(" ✗ lost by the server").red(),
         None if pending.is_queued => Span::from(" … queued").dim(),
         None => Span::from(" …").dim(),
     };

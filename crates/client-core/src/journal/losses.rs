@@ -1,0 +1,229 @@
+//! Messages that a restore of the server has lost and that this device cannot repeat. They stay until the user sends them again
+//! or discards them.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use iris_e2ee::{Malformed, Reader};
+use iris_types::limits::JOURNAL_MESSAGES_MAX;
+use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Target, Timestamp};
+
+use super::stored;
+use crate::encryption::StoredKeys;
+use crate::turn_outputs::{AfterStored, TurnOutputs};
+use crate::{
+    ClientCore, MessageName, MessageNumber, NewMessage, Notice, Now, Outcome, Output, SendError,
+    StoreOperation,
+};
+
+const LOST: &str = "j/lost/";
+
+/// A message of this device that the server had acknowledged and has lost. Its recipients may have got it before.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LostMessage {
+    /// The number that the message had in the outbox.
+    pub number: MessageNumber,
+    pub to: Target,
+    pub id: MessageId,
+    pub sent_at: Timestamp,
+    /// `None` if the device no longer has it, which can happen only with [`LossCause::TooOld`].
+    pub body: Option<Body>,
+    pub durability: Durability,
+    pub cause: LossCause,
+}
+
+/// Reason why a device has not repeated a lost message. `Display` gives a part of a sentence for the user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum LossCause {
+    #[error("it is too old to be sent again automatically")]
+    TooOld,
+    /// A reader was none when the message was written, or has another identity now.
+    #[error("the people who would read it, or their keys, have changed")]
+    ReadersChanged,
+    /// The server has lost the group, the user's place in it or the recipient, or refuses the message for another reason.
+    #[error("the server no longer accepts it in this chat")]
+    Refused,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct LostMessages {
+    all: BTreeMap<MessageNumber, LostMessage>,
+    /// The messages whose bodies the database is looking for.
+    sought: Vec<(MessageName, MessageNumber)>,
+}
+
+impl LossCause {
+    /// The causes in the order of their stored numbers.
+    const ALL: [Self; 3] = [Self::TooOld, Self::ReadersChanged, Self::Refused];
+
+    /// Returns the name that this cause has in JSON.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::TooOld => "too_old",
+            Self::ReadersChanged => "readers_changed",
+            Self::Refused => "refused",
+        }
+    }
+}
+
+impl LostMessage {
+    /// Returns a lost message with the default durability.
+    #[must_use]
+    pub const fn new(
+        number: MessageNumber,
+        to: Target,
+        id: MessageId,
+        sent_at: Timestamp,
+        body: Option<Body>,
+        cause: LossCause,
+    ) -> Self {
+        Self { number, to, id, sent_at, body, durability: Durability::Quorum, cause }
+    }
+
+    fn store(&self, outputs: &mut TurnOutputs) {
+        stored::put(outputs, stored::numbered(LOST, self.number.0), |writer| {
+            stored::write_target(writer.u64(self.number.0), &self.to);
+            writer.bytes(&self.id.to_bytes()).u64(self.sent_at.0).name(self.durability.name().as_bytes());
+            writer.u8(self.cause as u8).u8(self.body.is_some().into());
+            if let Some(body) = &self.body {
+                stored::write_body(writer, body);
+            }
+        });
+    }
+
+    fn read(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        Ok(Self {
+            number: MessageNumber(reader.u64()?),
+            to: stored::read_target(reader)?,
+            id: stored::read_id(reader)?,
+            sent_at: Timestamp(reader.u64()?),
+            durability: stored::read_durability(reader)?,
+            cause: LossCause::ALL.get(usize::from(reader.u8()?)).copied().unwrap_or(LossCause::Refused),
+            body: reader.flag()?.then(|| stored::read_body(reader)).transpose()?,
+        })
+    }
+}
+
+impl LostMessages {
+    pub(super) fn restore(values: &mut StoredKeys) -> Self {
+        let mut lost = Self::default();
+        stored::read_all(values, LOST, &mut |reader| {
+            let message = LostMessage::read(reader)?;
+            lost.all.insert(message.number, message);
+            Ok(())
+        });
+        lost
+    }
+}
+
+impl ClientCore {
+    /// Returns the [`Notice::Lost`] and [`Notice::BroughtBack`] that still apply, the oldest of each kind first.
+    #[must_use]
+    pub fn losses(&self) -> Vec<Notice> {
+        let messages = self.journal.lost.all.values().cloned().map(Notice::Lost);
+        let members = self.journal.departures.all().filter(|it| it.is_brought_back).map(|it| {
+            Notice::brought_back(it.group, it.user.clone(), it.place.sent_at, self.is_encrypted(it.group))
+        });
+        messages.chain(members).collect()
+    }
+
+    /// Sends a lost message as a new one, to the present members, and returns its new number. Returns `None` if no lost
+    /// message has this number and a body. `reference` is that of [`NewMessage`].
+    ///
+    /// # Errors
+    /// Those of [`Self::send`]. The message then stays lost.
+    pub fn send_again(
+        &mut self,
+        lost: MessageNumber,
+        reference: Option<Bytes>,
+        now: Now,
+    ) -> Result<Option<MessageNumber>, SendError> {
+        let Some(LostMessage { to, body: Some(body), durability, .. }) =
+            self.journal.lost.all.get(&lost).cloned()
+        else {
+            return Ok(None);
+        };
+        let number = self.send(NewMessage { to, body, id: None, reference, durability }, now)?;
+        self.discard_lost(lost);
+        Ok(Some(number))
+    }
+
+    /// Forgets a lost message. Returns `false` if none has this number.
+    pub fn discard_lost(&mut self, lost: MessageNumber) -> bool {
+        let Some(message) = self.journal.lost.all.remove(&lost) else { return false }; // It is gone already.
+        stored::delete(&mut self.outputs, stored::numbered(LOST, lost.0));
+        self.outputs.then(AfterStored::Notice(Notice::loss_ended(message.to)));
+        true
+    }
+
+    /// Takes a repeated message out of the outbox because the server has refused it for good.
+    pub(crate) fn repeat_refused(&mut self, number: MessageNumber, code: ErrorCode) {
+        match code {
+            // A client that encrypts has then found its id in the history, with a ciphertext that it cannot compare.
+            ErrorCode::IdConflict if self.encryption.is_some() => {
+                self.end_repeat(number);
+                self.journal.messages.remove(number, &mut self.outputs);
+            }
+            ErrorCode::IdTooOld | ErrorCode::Expired => self.give_up_repeat(number, LossCause::TooOld),
+            _ => self.give_up_repeat(number, LossCause::Refused),
+        }
+    }
+
+    /// Reports a message of the journal as lost, and takes it out of the outbox if it is being repeated.
+    pub(crate) fn give_up_repeat(&mut self, number: MessageNumber, cause: LossCause) {
+        self.end_repeat(number);
+        let Some(entry) = self.journal.messages.remove(number, &mut self.outputs) else { return }; // The journal has overflowed.
+        let mut lost = LostMessage::new(number, entry.to, entry.place.id, entry.place.sent_at, None, cause);
+        if let Some(content) = entry.content {
+            lost.body = Some(content.body);
+            lost.durability = content.durability;
+        } else {
+            let name =
+                MessageName { conversation: entry.conversation, id: lost.id, from: self.config.user.clone() };
+            self.outputs.store(StoreOperation::FindKept(name.clone()));
+            self.journal.lost.sought.push((name, number));
+            lost.cause = LossCause::TooOld;
+        }
+        if self.journal.lost.all.len() >= JOURNAL_MESSAGES_MAX
+            && let Some((&oldest, _)) = self.journal.lost.all.first_key_value()
+        {
+            self.discard_lost(oldest);
+        }
+        lost.store(&mut self.outputs);
+        self.journal.lost.all.insert(number, lost);
+        self.outputs.then(AfterStored::Lost(number));
+    }
+
+    /// Gives a lost message the body that the database has kept of it.
+    pub(crate) fn lost_body_found(&mut self, name: &MessageName, body: &Body) {
+        let lost = &mut self.journal.lost;
+        let number = lost.sought.iter().find(|(sought, _)| sought == name).map(|(_, number)| number);
+        if let Some(message) = number.and_then(|number| lost.all.get_mut(number)) {
+            let kind = if body.kind().is_text() { BodyKind::TEXT } else { body.kind() };
+            message.body = Body::new(kind, body.bytes().clone()).ok();
+            message.store(&mut self.outputs);
+        }
+    }
+
+    /// Tells the application of a lost message, once that is stored.
+    pub(crate) fn report_lost(&mut self, number: MessageNumber) {
+        self.journal.lost.sought.retain(|(_, sought)| *sought != number);
+        if let Some(message) = self.journal.lost.all.get(&number) {
+            self.outputs.push(Output::Notice(Notice::Lost(message.clone())));
+        }
+    }
+
+    fn end_repeat(&mut self, number: MessageNumber) {
+        let outcome = Outcome::Failed(ErrorCode::NotAccepted.into());
+        match self.outbox.settle(number, outcome, &mut self.outputs) {
+            Some(unsent) => {
+                self.encrypted_settled(&unsent, outcome);
+                self.repeat_ended(&unsent.to);
+            }
+            None => self.drop_ciphertext(number),
+        }
+    }
+}

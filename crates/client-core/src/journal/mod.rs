@@ -1,0 +1,188 @@
+//! The journal: acknowledged messages and departures from groups, from which a device repairs a restore of the server.
+//!
+//! - `messages.rs`, `readers.rs`, `departures.rs`, `stored.rs`: the content of the journal, and its stored form.
+//! - `signs.rs`: the signs of a restore that the cursor does not show.
+//! - `comparison.rs`, `repair.rs`: the journal is compared with the history, and what that lacks is repeated.
+//! - `losses.rs`: what cannot be repeated is reported.
+//!
+//! This file records what the rest of the client sees.
+
+mod comparison;
+mod departures;
+mod losses;
+mod messages;
+mod readers;
+mod repair;
+mod signs;
+mod stored;
+
+use iris_e2ee::SecretBytes;
+use iris_protocol::client::Entry;
+use iris_types::request::Sent;
+use iris_types::{
+    Change, ConversationId, ConversationTitle, GroupChange, InboxEntry, InboxItem, InboxMessage, MessageId,
+    Monotonic, Offset, Seq, Timestamp, UserId,
+};
+
+use self::departures::{Departures, Movement};
+use self::losses::LostMessages;
+pub use self::losses::{LossCause, LostMessage};
+use self::messages::{Content, Messages};
+pub(crate) use self::readers::{Protection, Reader, Readers};
+use self::repair::Repairs;
+use self::signs::{OwnEntry, Signs};
+pub(crate) use self::stored::PREFIX;
+use crate::encryption::StoredKeys;
+use crate::{ClientCore, Now, QueryNumber, UnsentMessage};
+
+/// The journal of a device, and the state of its repairs.
+#[derive(Debug, Default)]
+pub(crate) struct Journal {
+    messages: Messages,
+    departures: Departures,
+    lost: LostMessages,
+    repairs: Repairs,
+    signs: Signs,
+    /// `true` if nothing is recorded: see [`ClientCore::without_journal`].
+    is_off: bool,
+}
+
+/// The place in its conversation that the server has given a message or a change of a group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Place {
+    id: MessageId,
+    seq: Seq,
+    sent_at: Timestamp,
+    /// The last inbox entry that the device had before it learnt of this place.
+    after_entry: Offset,
+}
+
+impl Place {
+    /// Returns `true` if the server has given this place before `other`. A restore gives the same `seq` again, but later.
+    fn is_before(&self, other: &Self) -> bool {
+        (self.sent_at, self.seq) < (other.sent_at, other.seq)
+    }
+}
+
+impl Journal {
+    /// Reads the stored values whose names begin with [`PREFIX`].
+    pub(crate) fn restore(values: Vec<(String, SecretBytes)>) -> Self {
+        let mut stored = StoredKeys::new(values);
+        Self {
+            messages: Messages::restore(&mut stored),
+            departures: Departures::restore(&mut stored),
+            lost: LostMessages::restore(&mut stored),
+            repairs: Repairs::restore(&mut stored),
+            signs: Signs::restore(&mut stored),
+            is_off: false,
+        }
+    }
+
+    /// Returns the time of the next step that needs a connection.
+    pub(crate) fn deadline(&self) -> Option<Monotonic> {
+        self.repairs.deadline().into_iter().chain(self.signs.deadline()).min()
+    }
+
+    pub(crate) fn is_idle(&self) -> bool {
+        self.repairs.is_empty()
+    }
+
+    pub(crate) fn newest_message(&self) -> Option<crate::MessageNumber> {
+        self.messages.newest()
+    }
+}
+
+impl ClientCore {
+    /// Turns the journal off, so that the client neither repeats nor reports what a restore of the server loses. It is meant
+    /// for load generators, whose many devices would keep too much in memory.
+    #[must_use]
+    pub const fn without_journal(mut self) -> Self {
+        self.journal.is_off = true;
+        self
+    }
+
+    /// Records a message that the server has acknowledged, in the transaction that settles it.
+    pub(crate) fn record_sent(&mut self, unsent: &UnsentMessage, sent: &Sent) {
+        let Sent { conversation, seq, id, sent_at, durability, .. } = *sent;
+        if self.journal.is_off {
+            return;
+        }
+        self.check_place(conversation, seq, id);
+        let after_entry = self.journal.signs.entry_before(sent_at, self.inbox.cursor());
+        let readers = self.journal.messages.readers.number_of(&unsent.to, self.protection(unsent));
+        let entry = messages::Entry {
+            to: unsent.to.clone(),
+            conversation,
+            place: Place { id, seq, sent_at, after_entry },
+            content: Some(Content { body: unsent.body.clone(), durability, readers }),
+            inbox_entry: OwnEntry::Unknown,
+        };
+        self.journal.messages.add(unsent.number, entry, &mut self.outputs);
+    }
+
+    /// Records the departures and returns in entries that the inbox is about to take, and looks for signs of a restore.
+    pub(crate) fn record_entries(&mut self, entries: &[Entry]) {
+        if self.journal.is_off {
+            return;
+        }
+        for entry in entries {
+            match entry {
+                Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
+                    self.check_place(message.conversation, message.seq, message.id);
+                    self.record_change(message);
+                }
+                Entry::OwnSent(own) => self.own_entry_seen(own.conversation, own.seq, own.id, own.sent_at),
+                Entry::QueuedSent(own) => self.own_entry_seen(own.conversation, own.seq, own.id, own.sent_at),
+                _ => {}
+            }
+        }
+    }
+
+    /// Records a removal or a departure that the server has just acknowledged, because its inbox entry may never come.
+    pub(crate) fn record_own_change(&mut self, query: QueryNumber, sent: &Sent) {
+        match self.queries.change_of(query) {
+            Some((group, GroupChange::Remove(user))) => self.record_own_departure(group, user, sent),
+            Some((group, GroupChange::Leave)) => {
+                self.record_own_departure(group, self.config.user.clone(), sent)
+            }
+            _ => {}
+        }
+    }
+
+    /// Takes the steps of the journal that are due.
+    pub(crate) fn pump_journal(&mut self, now: Now) {
+        if !self.link.is_ready() || !self.inbox.is_accepted() {
+            return; // The sync may still show a restore.
+        }
+        self.check_awaited_entries(now.monotonic);
+        self.pump_repairs(now);
+        if self.journal.repairs.is_empty() {
+            self.journal.messages.expire(self.clock.read(now), &self.outbox, &mut self.outputs);
+        }
+        self.journal.messages.trim(&self.outbox, &mut self.outputs);
+    }
+
+    fn record_own_departure(&mut self, group: ConversationId, user: UserId, sent: &Sent) {
+        if !self.journal.is_off {
+            let place =
+                Place { id: sent.id, seq: sent.seq, sent_at: sent.sent_at, after_entry: self.inbox.cursor() };
+            self.record_departure(group, user, self.config.user.clone(), place);
+        }
+    }
+
+    fn record_change(&mut self, message: &InboxMessage) {
+        let InboxMessage { conversation: group, seq, id, from, sent_at, .. } = message;
+        let change = Change::from_body(&message.body).ok();
+        let change = change.filter(|_| matches!(message.with, ConversationTitle::Group(_)));
+        let place = Place { id: *id, seq: *seq, sent_at: *sent_at, after_entry: self.inbox.cursor() };
+        match change.and_then(|change| Movement::of(change, from)) {
+            Some(Movement::Out(user)) => self.record_departure(*group, user, from.clone(), place),
+            Some(Movement::In(user)) => {
+                if self.journal.departures.get(*group, &user).is_some_and(|it| it.place.is_before(&place)) {
+                    self.forget_departure(*group, &user);
+                }
+            }
+            None => {}
+        }
+    }
+}

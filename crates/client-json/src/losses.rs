@@ -1,0 +1,129 @@
+//! Commands and events about what a restore of the server has lost.
+
+use iris_client_core::{LostMessage, MessageNumber, Notice};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::fields::{Nothing, read};
+use crate::values::target_fields;
+use crate::{BadCommand, Command, Content, Event, EventCodec};
+
+/// The event `lost`: an acknowledged message that the server has lost, and that the device does not repeat.
+#[derive(Clone, PartialEq, Serialize)]
+pub struct Lost {
+    pub outbox_number: u64,
+    pub id: String,
+    #[serde(flatten)]
+    pub chat: Chat,
+    pub sent_at: u64,
+    /// Empty if the device no longer has the message.
+    #[serde(flatten)]
+    pub content: Content,
+    pub name: &'static str,
+    pub reason: String,
+}
+
+/// The event `brought_back`: a user whose removal or departure at the time `at` the server has lost.
+#[derive(Clone, PartialEq, Serialize)]
+pub struct BroughtBack {
+    #[serde(flatten)]
+    pub chat: Chat,
+    pub user: String,
+    pub at: u64,
+    /// `true` if the user gets no keys from this device.
+    pub encrypted: bool,
+    pub reason: String,
+}
+
+/// The event `repeated`: a message that the device has had before a restore is back in the history. It has no content,
+/// because the application has had that.
+#[derive(Clone, PartialEq, Serialize)]
+pub struct Repeated {
+    pub id: String,
+    #[serde(flatten)]
+    pub chat: Chat,
+    pub seq: u64,
+    pub from: String,
+}
+
+/// The conversation of an event about a loss.
+#[derive(Clone, PartialEq, Serialize)]
+pub struct Chat {
+    pub conversation: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
+}
+
+/// The event `losses`: all `lost` and `brought_back` that still apply.
+#[derive(Clone, Default, PartialEq, Serialize)]
+pub struct Losses {
+    pub lost: Vec<Lost>,
+    pub brought_back: Vec<BroughtBack>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct OneLost {
+    outbox_number: u64,
+}
+
+/// Returns the command `losses`, `send_again` or `discard_lost`.
+pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
+    if name == "losses" {
+        return read(fields).map(|Nothing {}| Command::Losses);
+    }
+    let number = MessageNumber(read::<OneLost>(fields)?.outbox_number);
+    Ok(if name == "send_again" { Command::SendAgain(number) } else { Command::DiscardLost(number) })
+}
+
+impl EventCodec {
+    /// Returns the answer to the command `losses`, for the result of `ClientCore::losses`.
+    #[must_use]
+    pub fn losses(&self, notices: &[Notice]) -> Event {
+        let mut losses = Losses::default();
+        for notice in notices {
+            match self.loss(notice) {
+                Some(Event::Lost(lost)) => losses.lost.push(lost),
+                Some(Event::BroughtBack(member)) => losses.brought_back.push(member),
+                _ => {}
+            }
+        }
+        Event::Losses(losses)
+    }
+
+    /// Returns the event for a notice about a restore, `None` for any other notice.
+    pub(crate) fn loss(&self, notice: &Notice) -> Option<Event> {
+        let chat = |target: &iris_types::Target| {
+            let (with, group) = target_fields(target);
+            Chat { conversation: target.conversation(&self.user).to_string(), with, group }
+        };
+        Some(match notice {
+            Notice::Lost(LostMessage { number, to, id, sent_at, body, cause, .. }) => Event::Lost(Lost {
+                outbox_number: number.0,
+                id: id.to_string(),
+                chat: chat(to),
+                sent_at: sent_at.0,
+                content: body.as_ref().map(Content::from).unwrap_or_default(),
+                name: cause.name(),
+                reason: notice.to_string(),
+            }),
+            Notice::BroughtBack { group, user, at, is_encrypted, .. } => Event::BroughtBack(BroughtBack {
+                chat: chat(&(*group).into()),
+                user: user.to_string(),
+                at: at.0,
+                encrypted: *is_encrypted,
+                reason: notice.to_string(),
+            }),
+            Notice::LossEnded { with, .. } => Event::LossEnded(chat(with)),
+            Notice::Repeated { with, entry, .. } => Event::Repeated(Repeated {
+                id: entry.id.to_string(),
+                chat: chat(with),
+                seq: entry.seq.0,
+                from: entry.from.to_string(),
+            }),
+            _ => return None,
+        })
+    }
+}

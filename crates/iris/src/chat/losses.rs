@@ -1,0 +1,52 @@
+//! The words of both interactive modes about a restore of the server, and the commands of the line mode for its losses.
+
+use anyhow::Result;
+use iris_client::{Client, ClientError, LostMessage, Notice, Target};
+use iris_console::print_line;
+
+use super::terminal::indented;
+
+/// Sentence about a restore of the server.
+pub(super) const RESTORED: &str =
+    "server was restored from a backup: senders are sending its missing messages again";
+/// Sentence about the commands for lost messages.
+pub(super) const WAYS: &str = "/resend sends it again, /discard forgets it.";
+
+/// Returns the text of a lost message, or words in its place.
+pub(super) fn text(lost: &LostMessage) -> &str {
+    match &lost.body {
+        Some(body) => body.as_text().unwrap_or("(a message that is no text)"),
+        None => "(this device no longer has the text)",
+    }
+}
+
+/// Prints a lost message or a member who was brought back. Prints nothing for other notices.
+pub(super) fn print(notice: &Notice) {
+    match notice {
+        Notice::Lost(lost) => {
+            print_line!("! lost by the server, to {}: {}", lost.to, indented(text(lost)));
+            print_line!("  Not repeated, because {}. {WAYS}", lost.cause);
+        }
+        Notice::BroughtBack { group, .. } => print_line!("* {}: {notice}", Target::Group(*group)),
+        _ => {}
+    }
+}
+
+/// Sends all lost messages again, or with `discards` forgets them.
+pub(super) async fn settle_all(client: &Client, discards: bool) -> Result<()> {
+    let mut count = 0;
+    for notice in client.losses().await? {
+        let Notice::Lost(lost) = notice else { continue }; // Only messages can be sent.
+        if discards {
+            count += usize::from(client.discard_lost(lost.number).await?);
+            continue;
+        }
+        match client.send_again(lost.number, None).await {
+            Ok(number) => count += usize::from(number.is_some()),
+            Err(ClientError::Send(error)) => print_line!("! not sent: {error}"),
+            Err(error) => return Err(error.into()),
+        }
+    }
+    print_line!("* lost messages {}: {count}", if discards { "forgotten" } else { "sent again" });
+    Ok(())
+}

@@ -1,0 +1,126 @@
+// A server with the defaults of `iris setup`, whose clock can be moved by days.
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { BINARY } from './server.mjs';
+
+const DAY_S = 86_400;
+
+export class Organisation {
+  directory = mkdtempSync(join(tmpdir(), 'iris-organisation-'));
+  /** Seconds by which the clocks of server and pages are ahead. */
+  aheadS = 0;
+  /** All that the server has printed. */
+  log = '';
+  origin;
+  #config = join(this.directory, 'iris.toml');
+  #backups = join(this.directory, 'backups');
+  #child;
+
+  static async start() {
+    const organisation = new Organisation();
+    await organisation.#setUp();
+    await organisation.#serve();
+    return organisation;
+  }
+
+  get pid() {
+    return this.#child.pid;
+  }
+
+  /** Runs a command of `iris` for this server, and returns what it prints. */
+  async command(...words) {
+    const { stdout } = await promisify(execFile)(BINARY, [...words, '--config', this.#config], { env: this.#environment() });
+    return stdout;
+  }
+
+  /** Runs a command of `iris admin` that prints a link, and returns the link. */
+  async link(...words) {
+    return /https:\/\/\S+/.exec(await this.command('admin', ...words))[0];
+  }
+
+  /** Lets a night pass. Pages that are open keep their clocks, so close them first. */
+  async nextDay() {
+    await this.#end();
+    this.aheadS += DAY_S;
+    await this.#serve();
+  }
+
+  async backUp() {
+    await this.command('backup', '--to', this.#backups);
+  }
+
+  /** Loses the data, and goes on with the last backup. */
+  async restore() {
+    await this.#end();
+    rmSync(join(this.directory, 'state/data'), { recursive: true });
+    await this.command('restore', this.#backups);
+    await this.#serve();
+  }
+
+  async stop() {
+    await this.#end();
+    rmSync(this.directory, { recursive: true });
+  }
+
+  async #setUp() {
+    const port = await freePort();
+    this.origin = `https://localhost:${port}`;
+    const lines = [
+      'name = "localhost"',
+      `state_directory = "${this.directory}/state"`,
+      '[own_authority]',
+      `[server]\nlisten = "127.0.0.1:${port}"`,
+      `[admin]\nlisten = "127.0.0.1:${await freePort()}"`,
+    ];
+    writeFileSync(this.#config, lines.join('\n'));
+    mkdirSync(this.#backups, { mode: 0o700 });
+    await this.command('setup', 'localhost', '--own-authority');
+    process.on('exit', () => this.#child?.kill('SIGKILL'));
+  }
+
+  #serve() {
+    this.#child = spawn(BINARY, ['serve', '--config', this.#config], { stdio: ['ignore', 'pipe', 'pipe'], env: this.#environment() });
+    this.#child.stderr.on('data', (bytes) => {
+      this.log += bytes;
+    });
+    return new Promise((resolve, reject) => {
+      let printed = '';
+      this.#child.stdout.on('data', (bytes) => {
+        this.log += bytes;
+        printed += bytes;
+        if (printed.includes('ready at')) resolve();
+      });
+      this.#child.once('exit', (code) => reject(new Error(`the server ended with ${code}:\n${this.log.slice(-2_000)}`)));
+    });
+  }
+
+  async #end() {
+    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
+    this.#child.kill('SIGTERM');
+    await once(this.#child, 'exit');
+  }
+
+  #environment() {
+    if (this.aheadS === 0) return process.env;
+    const library = readdirSync('/usr/lib')
+      .map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`)
+      .find((file) => existsSync(file));
+    assert.ok(library, 'libfaketime is missing: sudo apt-get install --yes libfaketime');
+    return { ...process.env, LD_PRELOAD: library, FAKETIME: `+${this.aheadS}`, FAKETIME_DONT_FAKE_MONOTONIC: '1', NO_FAKE_STAT: '1' };
+  }
+}
+
+async function freePort() {
+  const listener = createServer().listen(0, '127.0.0.1');
+  await once(listener, 'listening');
+  const { port } = listener.address();
+  listener.close();
+  await once(listener, 'close');
+  return port;
+}

@@ -1,0 +1,312 @@
+// A week of eight people on a server with the default settings. Only one page is open at a time, so nobody ever depends on another
+// being online. Each evening, every screen is counted. With IRIS_SCREENSHOTS=DIRECTORY, pictures of all of them are saved there.
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
+import { launch } from './browser.mjs';
+import { Device, LAPTOP, PHONE } from './colleague.mjs';
+import { Leaks } from './leaks.mjs';
+import { Organisation } from './organisation.mjs';
+
+const CANARY = 'zq7c4nary';
+const EVERYBODY = 'Everybody';
+const DAY = { timeout: 900_000 };
+/** Milliseconds that a screen may take to become right, and between two looks at it. */
+const SCREEN_MS_MAX = 20_000;
+const LOOK_MS = 200;
+const SCREENSHOTS = process.env.IRIS_SCREENSHOTS;
+
+const organisation = await Organisation.start();
+const world = { organisation, browser: await launch(), leaks: new Leaks(), errors: [] };
+world.leaks.forbid('the canary', CANARY);
+after(async () => {
+  await world.browser.close();
+  await organisation.stop();
+});
+
+const [alice, bob, carol, dave, erin, frank, grace, heidi] = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi'].map((name) => {
+  const person = { name, user: name.toLowerCase(), devices: [] };
+  setPassword(person, `marmalade kite ${name} 71`);
+  return person;
+});
+
+/** What the screens have to show. A message and a reset each name the people who were members at the time. */
+const chats = [];
+const everybody = addChat([alice, bob, carol, dave, erin, frank, grace], EVERYBODY);
+const welcome = addChat([alice, bob]);
+let project;
+let payroll;
+
+function setPassword(person, password) {
+  person.password = password;
+  world.leaks.forbid(`the password "${password}"`, password);
+}
+
+function addChat(members, title) {
+  const chat = { members, title, messages: [], resets: [] };
+  chats.push(chat);
+  return chat;
+}
+
+function titleOf(chat, person) {
+  return chat.title ?? chat.members.find((member) => member !== person).name;
+}
+
+async function addDevice(person, label, kind) {
+  const device = await Device.create(world, person, label, kind);
+  person.devices.push(device);
+  return device;
+}
+
+async function dropDevice(device) {
+  device.person.devices = device.person.devices.filter((other) => other !== device);
+  await device.destroy();
+}
+
+/** Writes in the chat that is open. */
+async function write(device, chat, words) {
+  const text = `${words} ${CANARY}`;
+  await device.write(text);
+  chat.messages.push({ text, device, readers: [...chat.members] });
+}
+
+async function say(device, chat, words) {
+  await device.openChat(titleOf(chat, device.person));
+  await write(device, chat, words);
+}
+
+/** Opens a person's first device only to write. */
+function dropIn(person, chat, words) {
+  return person.devices[0].use((device) => say(device, chat, words));
+}
+
+/** Follows an invitation on a new device, and does the work there. */
+async function arrive(person, link, kind, work) {
+  world.leaks.forbidKeyOf(`${person.name}'s invitation`, link);
+  const device = await addDevice(person, kind === PHONE ? 'phone' : 'laptop', kind);
+  await device.use(async () => {
+    await device.choosePassword();
+    await work(device);
+  }, link);
+}
+
+async function picture(device, name) {
+  if (!SCREENSHOTS) return;
+  const day = organisation.aheadS / 86_400 + 1;
+  await device.page.screenshot({ path: `${SCREENSHOTS}/${day} ${device.name}, ${name}.png`, animations: 'disabled' });
+}
+
+/** Returns the items of one list that the other lacks. An item that is there twice counts twice. */
+function without(items, others) {
+  const left = [...others];
+  return items.filter((item) => !left.includes(item) || !left.splice(left.indexOf(item), 1));
+}
+
+/** Returns all that is wrong on a screen. Only a line for each reset and the marks on a lost device's messages are right. */
+function faultsOf(screen, chat, person) {
+  const messages = chat.messages.filter(({ readers }) => readers.includes(person));
+  const texts = messages.map(({ text }) => text);
+  const marked = messages.filter(({ device }) => device.isLost).map(({ text }) => text);
+  const resets = chat.resets.filter(({ readers }) => readers.includes(person)).map(({ of }) => `${of === person ? 'Your' : `${of.name}’s`} keys have changed`);
+  const lines = screen.lines.map((line) => /^\S+ keys have changed/.exec(line)?.[0] ?? line);
+  const kinds = {
+    unreadable: screen.unreadable,
+    missing: without(texts, screen.texts),
+    'shown twice or to an outsider': without(screen.texts, texts),
+    warning: [...screen.warnings, ...without(lines, resets), ...(screen.isEncrypted ? [] : ['the lock is not closed'])],
+    question: screen.questions,
+    'marked without a reason': without(screen.marked, marked),
+    'not marked': without(marked, screen.marked),
+    'no line': without(resets, lines),
+  };
+  return Object.entries(kinds).flatMap(([kind, found]) => found.map((what) => `${kind}: ${what}`));
+}
+
+/** Opens a chat, and returns what is still wrong there once it has had time to load. */
+async function inspect(device, chat) {
+  const title = titleOf(chat, device.person);
+  await device.openChat(title);
+  const end = performance.now() + SCREEN_MS_MAX;
+  let faults = faultsOf(await device.screen(), chat, device.person);
+  while (faults.length > 0 && performance.now() < end) {
+    await pause(LOOK_MS);
+    faults = faultsOf(await device.screen(), chat, device.person);
+  }
+  await picture(device, title);
+  return faults.map((fault) => `${device.name}, ${title}: ${fault}`);
+}
+
+/** Returns what is wrong in all chats of a device, and in its list of devices, where warnings about the own account stand. */
+async function inspectAll(device) {
+  const faults = [];
+  for (const chat of chats.filter(({ members }) => members.includes(device.person))) faults.push(...(await inspect(device, chat)));
+  await device.showList();
+  await device.press('Devices');
+  await device.page.waitForSelector('.device');
+  const { warnings, questions } = await device.screen();
+  return [...faults, ...[...warnings, ...questions].map((text) => `${device.name}, Devices: ${text}`)];
+}
+
+/** The last day that has run to its evening. */
+let lived = -1;
+let days = 0;
+
+/** Runs a day, and counts what is wrong on every screen in the evening. The week goes on after such faults, to show all of them. */
+function day(name, work) {
+  const number = days++;
+  test(name, DAY, async () => {
+    assert.equal(lived, number - 1, 'the day before did not come to its end');
+    if (number > 0) await organisation.nextDay();
+    const faults = (await work()) ?? [];
+    lived = number;
+    for (const device of everybody.members.flatMap(({ devices }) => devices)) faults.push(...(await device.use(inspectAll)));
+    assert.deepEqual([...faults, ...world.leaks.find(organisation, EVERYBODY), ...world.errors.splice(0)], []);
+  });
+}
+
+day('Monday: the owner invites six people, writes to them before anybody has signed in, and closes her laptop', async () => {
+  const invited = everybody.members.slice(1);
+  const names = invited.map(({ name }) => name);
+  const links = new Map();
+  await arrive(alice, await organisation.link('invite', '--user', 'alice', '--name', 'Alice', '--role', 'owner'), LAPTOP, async (device) => {
+    const { page } = device;
+    await device.press('Invite people', 'link');
+    await page.fill('[name=names]', names.join('\n'));
+    await device.press('Make the links');
+    for (const person of invited) links.set(person, await page.getByRole('textbox', { name: `Link for ${person.name}` }).inputValue());
+    await page.goto(organisation.origin);
+    await device.createGroup(EVERYBODY, names);
+    await write(device, everybody, 'Welcome to our own chat!');
+    await page.waitForSelector('.about-keys:has-text("whoever has invited them or runs the server may be able to read this")');
+    await device.press('Info');
+    await page.locator('.member', { hasText: 'Invited, not here yet' }).nth(invited.length - 1).waitFor();
+    await picture(device, 'before anybody has signed in');
+    await device.beginChat('Bob');
+    await write(device, welcome, 'Your desk is by the window.');
+    await picture(device, 'to somebody who is invited');
+  });
+  const faults = [];
+  for (const person of invited) {
+    await arrive(person, links.get(person), [carol, dave, grace].includes(person) ? PHONE : LAPTOP, async (device) => {
+      faults.push(...(await inspect(device, everybody)).map((fault) => `first screen: ${fault}`));
+      await write(device, everybody, `${person.name} is here.`);
+    });
+  }
+  return faults;
+});
+
+day('Tuesday: Bob adds a phone, and Carol begins a second group', async () => {
+  const phone = await addDevice(bob, 'phone', PHONE);
+  await phone.use(async () => {
+    await phone.signIn();
+    await say(phone, welcome, 'Thank you, from my phone.');
+  });
+  project = addChat([carol, bob, dave, erin], 'Project');
+  await carol.devices[0].use(async (device) => {
+    await device.createGroup('Project', ['Bob', 'Dave', 'Erin']);
+    await write(device, project, 'The draft is due on Friday.');
+  });
+  await dropIn(dave, project, 'I will write the summary.');
+  payroll = addChat([frank, erin]);
+  await frank.devices[0].use(async (device) => {
+    await device.beginChat('Erin');
+    await write(device, payroll, 'The payroll is in the blue folder.');
+  });
+});
+
+day('Wednesday: Carol replaces her phone', async () => {
+  const [old] = carol.devices;
+  await dropIn(carol, everybody, 'Last words of my old phone.');
+  const phone = await addDevice(carol, 'new phone', PHONE);
+  await phone.use(() => phone.signIn());
+  await old.use(async () => {
+    await old.showList();
+    await old.press('Settings');
+    await old.press('Sign out of this browser');
+    await old.page.waitForSelector('text=Welcome to Iris');
+  });
+  await dropDevice(old);
+  await dropIn(carol, project, 'This is my new phone.');
+  await dropIn(alice, everybody, 'Lunch is at noon.');
+});
+
+day('Thursday: Dave loses his only phone', async () => {
+  const [lost] = dave.devices;
+  await dropIn(dave, everybody, 'I am on the train.');
+  await dropDevice(lost);
+  await dropIn(erin, project, 'Written while Dave has no phone.');
+  const phone = await addDevice(dave, 'new phone', PHONE);
+  await phone.use(async () => {
+    await phone.signIn();
+    await phone.press('Devices');
+    const other = phone.page.locator('.device', { hasNotText: 'This browser' });
+    await other.getByLabel(/^Revoke /).click();
+    await picture(phone, 'removing the lost phone');
+    await phone.page.getByRole('button', { name: 'Revoke as lost or stolen' }).click();
+    await other.waitFor({ state: 'detached' });
+    lost.isLost = true;
+    await phone.press('Close');
+    await say(phone, everybody, 'I left my phone on the train.');
+  });
+  await dropIn(bob, project, 'Good that you are back.');
+});
+
+day('Friday: Erin clears her browser, and Frank forgets his password', async () => {
+  const [cleared] = erin.devices;
+  await cleared.clear();
+  await dropIn(frank, payroll, 'Written while Erin has nothing.');
+  await cleared.use(async () => {
+    await cleared.signIn();
+    await say(cleared, payroll, 'I have it all back.');
+  });
+  setPassword(frank, 'a password that Frank keeps 38');
+  const [device] = frank.devices;
+  await device.use(async () => {
+    await device.choosePassword();
+    await say(device, everybody, 'I have a new password.');
+  }, await organisation.link('recover', '--user', 'frank'));
+  for (const chat of [everybody, payroll]) chat.resets.push({ of: frank, readers: [...chat.members] });
+  await dropIn(erin, payroll, 'Write it down this time.');
+});
+
+day('Saturday: Heidi joins, Grace leaves, and Erin adds a phone, whose history has the reset', async () => {
+  const link = await organisation.link('invite', '--user', 'heidi', '--name', 'Heidi');
+  await dropIn(grace, everybody, 'Goodbye, all!');
+  await organisation.command('admin', 'suspend', '--user', 'grace');
+  everybody.members = everybody.members.filter((member) => member !== grace);
+  await dropDevice(grace.devices[0]);
+  await alice.devices[0].use(async (device) => {
+    await device.openChat(EVERYBODY);
+    await device.press('Info');
+    await device.page.getByLabel('Name of a person to bring in').fill('Heidi');
+    await device.press('Add');
+    await device.page.locator('.member', { hasText: 'Heidi' }).waitFor();
+    everybody.members.push(heidi);
+    await write(device, everybody, 'Welcome, Heidi!');
+  });
+  await dropIn(bob, everybody, 'Hello from the window desk.');
+  const faults = [];
+  await arrive(heidi, link, PHONE, async (device) => {
+    faults.push(...(await inspect(device, everybody)).map((fault) => `first screen: ${fault}`));
+    await write(device, everybody, 'Glad to be here.');
+  });
+  const phone = await addDevice(erin, 'phone', PHONE);
+  await phone.use(() => phone.signIn());
+  return faults;
+});
+
+day('Sunday: the server is restored from the backup of the morning', async () => {
+  await organisation.backUp();
+  await dropIn(alice, everybody, 'The office is closed tomorrow.');
+  await dropIn(heidi, everybody, 'Already?');
+  await dropIn(carol, project, 'The draft is out.');
+  await dropIn(bob, welcome, 'May I take Tuesday off?');
+  await dave.devices[0].use((device) => inspect(device, everybody));
+  await organisation.restore();
+  await dropIn(frank, everybody, 'Was the server down?');
+  // A lost message comes back when its sender next connects.
+  await dropIn(alice, everybody, 'Yes, for a moment.');
+  await dropIn(heidi, everybody, 'I did not notice.');
+  await dropIn(carol, project, 'Comments are welcome.');
+  await dropIn(bob, welcome, 'Or Wednesday.');
+});
