@@ -407,7 +407,10 @@ impl World {
                 self.schedule(at.0, Event::DeviceConnect { device: index, incarnation, attempt });
             }
             Output::Disconnect => self.close_device_end(index),
-            Output::Notice(notice) => self.note_key_changes(index, &notice),
+            Output::Notice(notice) => {
+                self.encryption.note_reach(index, &notice);
+                self.note_key_changes(index, &notice);
+            }
             Output::Store { token, operations } => {
                 process.stored_at = process.stored_at.max(self.now + delay);
                 let at = process.stored_at;

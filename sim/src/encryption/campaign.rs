@@ -20,6 +20,8 @@ pub const BUGS: &[(Bug, Server, Check)] = &[
     (Bug::KeyEventNotValidated, Server::Hostile, Check::E1),
     (Bug::DeviceListReplaced, Server::Hostile, Check::E2),
     (Bug::RootKeysNotShared, Server::Honest, Check::E3),
+    (Bug::MissingBoxIgnored, Server::Honest, Check::G1),
+    (Bug::LostUserKeyUsed, Server::Honest, Check::E2),
     (Bug::TransactionSplit, Server::Honest, Check::E3),
     (Bug::InvitationSecretDropped, Server::Honest, Check::G2),
     (Bug::InvitationSecretKeptInUse, Server::Honest, Check::G2),

@@ -9,7 +9,8 @@
 //!    admission that was signed before it, so the user is a member without keys until the next one.
 //!
 //! It does not matter when the device was added, or if the user had signed in. The device **has to** decrypt the message
-//! if its user holds the root key, or if its user and another holder are members in the end. A user **holds** a root key
+//! if its acknowledgement has promised that: see `boxes.rs`. Other messages, such as open history, depend on requests. They are due
+//! if the user holds the root key, or if the user and another holder are members in the end. A user **holds** a root key
 //! if a living device of theirs has stored it, or has a secret that decrypts its record at the server. A device that has
 //! once had the root key counts, too, unless its own key was replaced since.
 //!
@@ -38,10 +39,7 @@ enum Right {
     Due,
     None,
     NotAdmitted,
-    KeyLost,
-    HoldersLeft,
-    ReaderLeft,
-    Returned,
+    NotPromised,
 }
 
 impl World {
@@ -79,6 +77,7 @@ impl World {
         for index in self.encryption.live_devices() {
             self.check_device(index, &lists);
         }
+        self.encryption.check_boxes(&lists);
         self.encryption.check_order();
     }
 
@@ -115,10 +114,7 @@ impl World {
             match self.right(index, message, lists) {
                 Right::None => totals.without_right += 1,
                 Right::NotAdmitted => totals.not_admitted += 1,
-                Right::KeyLost => totals.key_lost += 1,
-                Right::HoldersLeft => totals.holders_left += 1,
-                Right::ReaderLeft => totals.reader_left += 1,
-                Right::Returned => totals.returned += 1,
+                Right::NotPromised => totals.not_promised += 1,
                 // Without a key backup, no key of the history is kept.
                 Right::Due
                     if !scenario.choices.key_backup && !kinds[..2].contains(&Some(BodyKind::ENCRYPTED)) =>
@@ -165,21 +161,19 @@ impl World {
         if admission.is_none() && messages.overlaps.contains(&(*conversation, user.clone())) {
             return Right::NotAdmitted;
         }
+        if scenario.is_promised(message, user) {
+            return Right::Due;
+        }
         let epoch = epoch.map(|event| event.number).unwrap_or_default();
         let holders = scenario.live_devices().into_iter().filter(|at| self.holds(*at, *conversation, epoch));
         let holders: Vec<&UserId> = holders.map(|at| &self.devices[at].user).collect();
-        if !scenario.choices.key_backup || holders.contains(&user) {
+        let can_ask = messages.is_member(*conversation, user)
+            && holders.iter().any(|holder| messages.is_member(*conversation, holder))
+            && (is_open || !scenario.has_left(index, message));
+        if !scenario.choices.key_backup || holders.contains(&user) || can_ask {
             Right::Due
-        } else if holders.is_empty() {
-            Right::KeyLost
-        } else if !messages.is_member(*conversation, user) {
-            Right::ReaderLeft
-        } else if !holders.iter().any(|holder| messages.is_member(*conversation, holder)) {
-            Right::HoldersLeft
-        } else if !is_open && scenario.has_left(index, message) {
-            Right::Returned
         } else {
-            Right::Due
+            Right::NotPromised
         }
     }
 

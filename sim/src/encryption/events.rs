@@ -202,6 +202,7 @@ impl World {
                 .add(Check::E1, format!("d{index} has lost the reference of {settled:?}"));
         };
         let conversation = scenario.messages.written[number].conversation;
+        scenario.note_acknowledgement(index, settled);
         scenario.devices[index].not_admitted.remove(&conversation);
         let is_excused = match settled.outcome {
             Outcome::Sent { .. } | Outcome::Accepted => {

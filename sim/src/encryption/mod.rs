@@ -12,12 +12,14 @@
 //! | E5 | the same key event gives all devices the same keys | `holdings.rs` |
 //! | E6 | a one-time prekey is given out once | `wire.rs` |
 //! | E7 | the server gets no text and no key | `wire.rs` |
+//! | G1 | an acknowledged message is readable without anybody else | `boxes.rs`, `delivery.rs` |
 //! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
 //! | G2 | a newcomer reads the first messages with the link alone, which opens no later one | `invitations.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
 mod actions;
+mod boxes;
 mod calm;
 pub mod campaign;
 mod choices;
@@ -60,6 +62,7 @@ pub(crate) struct Scenario {
     messages: Messages,
     wire: Wire,
     agreement: Agreement,
+    promises: boxes::Promises,
     thefts: Vec<Theft>,
     attacker: Attacker,
     calm: Calm,
@@ -78,6 +81,7 @@ pub enum Check {
     E5,
     E6,
     E7,
+    G1,
     G3,
     G2,
     Calm,
@@ -114,13 +118,8 @@ pub struct Totals {
     pub without_right: u64,
     /// Pairs in which the user was a member without an admission, because a removal and an addition have overlapped.
     pub not_admitted: u64,
-    /// Pairs in which no living device and no readable key backup has the root key.
-    pub key_lost: u64,
-    /// Pairs in which only former members have the root key.
-    pub holders_left: u64,
-    /// Pairs in which the user has left the group without the root key.
-    pub reader_left: u64,
-    pub returned: u64,
+    /// Pairs for which no acknowledgement has promised a box, and in which no member can share the root key.
+    pub not_promised: u64,
     pub alarms: u64,
     /// Times that the user of a strict device has confirmed the members of a group.
     pub confirmations: u64,
@@ -140,10 +139,7 @@ impl Totals {
         self.waiting += other.waiting;
         self.without_right += other.without_right;
         self.not_admitted += other.not_admitted;
-        self.key_lost += other.key_lost;
-        self.holders_left += other.holders_left;
-        self.reader_left += other.reader_left;
-        self.returned += other.returned;
+        self.not_promised += other.not_promised;
         self.alarms += other.alarms;
         self.confirmations += other.confirmations;
         self.key_events += other.key_events;
@@ -159,11 +155,10 @@ impl std::fmt::Display for Totals {
             f,
             "{seeds} seeds: {sent} messages sent, {decrypted} decrypted, {waiting} still waiting, {alarms} alarms"
         )?;
-        let Self { without_right, not_admitted, reader_left, holders_left, key_lost, returned, .. } = self;
+        let Self { without_right, not_admitted, not_promised, .. } = self;
         writeln!(
             f,
-            "unreadable: {without_right} without the right, {not_admitted} not admitted, {reader_left} reader left, \
-             {holders_left} holders left, {key_lost} key lost, {returned} returned"
+            "unreadable: {without_right} without the right, {not_admitted} not admitted, {not_promised} not promised"
         )?;
         let Self { key_events, attempts, attacks, .. } = self;
         write!(

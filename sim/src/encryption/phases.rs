@@ -71,6 +71,9 @@ impl World {
             self.check_delivery();
             self.encryption.check_marks_and_lines();
             self.check_silence();
+            if self.encryption.choices.key_backup && self.random.u8(..3) == 0 && self.run_absence() {
+                self.check_delivery();
+            }
         }
     }
 

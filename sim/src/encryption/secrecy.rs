@@ -162,6 +162,8 @@ impl Scenario {
         let may_have_recovered = withdrawal == 0 && states.0.iter().any(DeviceList::has_recovery_key);
         if states.begins_with_distrust(withdrawal) && !may_have_recovered {
             thief.open_key_backup(&self.wire, &user, states);
+        } else {
+            thief.user_keys.clear();
         }
         let forbidden = self.select(|message| {
             let mut named =

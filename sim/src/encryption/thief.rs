@@ -1,7 +1,7 @@
 //! Tries to decrypt messages with somebody's secrets and with all that the server has.
 //!
-//! The thief uses `iris-e2ee` without a client's checks. It opens Welcomes, follows Commits, and takes root keys from the
-//! key backup and from other devices' answers. Then it tries every key on every ciphertext.
+//! The thief uses `iris-e2ee` without a client's checks. It opens Welcomes, follows Commits, and takes root keys from
+//! boxes, from the key backup and from other devices' answers. Then it tries every key on every ciphertext.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,13 @@ use hkdf::Hkdf;
 use iris_e2ee::{
     DecryptError, DeviceKey, DeviceList, Incoming, KeyBackup, KeyEpoch, KeyEventHash, KeyEventIndex,
     KeysShared, KnownDevices, Member, MlsGroup, NewEpoch, Pending, Place, PrekeySecrets, Reader, RootKey,
-    Writer,
+    UserKeyPair, Writer,
 };
 use iris_types::keys::KeyEventKind;
 use iris_types::{Body, ConversationId, KeyEventNumber, MessageId, UserId};
 use sha2::{Digest, Sha256};
 
+use super::boxes::key_pairs;
 use super::device_lists::States;
 use super::holdings::{Holdings, Kind};
 use super::wire::{SentKeyEvent, Wire};
@@ -35,6 +36,8 @@ pub(super) struct Thief {
     holdings: Holdings,
     device_keys: Vec<DeviceKey>,
     prekeys: Vec<PrekeySecrets>,
+    /// The keys with which the thief opens boxes.
+    pub(super) user_keys: Vec<UserKeyPair>,
     /// `false` if the thief leaves out all that the signed prekey opens, because no secrecy is claimed for it.
     pub(super) uses_signed_prekeys: bool,
     /// `true` if the thief tries each secret in a stored MLS group as its exporter secret.
@@ -45,7 +48,15 @@ impl Thief {
     pub(super) fn new(holdings: Holdings) -> Self {
         let device_keys = holdings.parsed(Kind::DeviceKey, DeviceKey::from_stored);
         let prekeys = holdings.parsed(Kind::Prekeys, PrekeySecrets::from_stored);
-        Self { holdings, device_keys, prekeys, uses_signed_prekeys: true, searches_exporters: false }
+        let user_keys = key_pairs(&holdings.parsed(Kind::KeyBackup, KeyBackup::from_stored));
+        Self {
+            holdings,
+            device_keys,
+            prekeys,
+            user_keys,
+            uses_signed_prekeys: true,
+            searches_exporters: false,
+        }
     }
 
     pub(super) fn members(&self) -> Vec<Member> {
@@ -58,6 +69,7 @@ impl Thief {
         for (_, copy) in wire.shared_values.iter().filter(|(owner, _)| owner == user) {
             backups.extend(self.open_copy(copy, lists));
         }
+        self.user_keys = key_pairs(&backups);
         for (_, conversation, number, record) in wire.records.keys().filter(|(owner, ..)| owner == user) {
             if let Some(root) =
                 backups.iter().find_map(|backup| backup.decrypt(*conversation, *number, record).ok())
@@ -82,6 +94,7 @@ impl Thief {
     /// Takes all keys that the key events of a conversation give away. They have to ascend.
     pub(super) fn follow<'a>(&mut self, events: impl Iterator<Item = &'a SentKeyEvent>) {
         for event in events {
+            self.open_box(event);
             let has_root =
                 self.holdings.within(Kind::RootKey, event.conversation).any(|(at, _)| at == event.number);
             let has_state =
@@ -96,6 +109,17 @@ impl Thief {
             {
                 self.holdings.add(&epoch.root.to_stored());
                 self.holdings.add(&epoch.group.to_stored());
+            }
+        }
+    }
+
+    fn open_box(&mut self, event: &SentKeyEvent) {
+        let own = event.own_box(&self.user_keys);
+        if let Some(content) =
+            own.and_then(|(bytes, pair)| pair.open(event.conversation, event.number, bytes))
+        {
+            for root in content.earlier.iter().chain([&content.root]) {
+                self.holdings.add(&root.to_stored());
             }
         }
     }

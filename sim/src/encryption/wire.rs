@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_e2ee::{Admissions, EpochHeader, Header, KeyEventIndex, KeysRequested, ListMark, Member, Slot};
+use iris_e2ee::{
+    Admissions, EpochHeader, Header, KeyEventIndex, KeysRequested, ListMark, Member, Slot, UserKeyPair,
+};
 use iris_protocol::{ClientFrame, ServerFrame};
 use iris_types::keys::{KeyAnswer, KeyEventKind, KeyRequest, PutKeyEvent};
 use iris_types::request::{Answer, Request, RequestId, SendMessage};
@@ -54,6 +56,13 @@ impl SentKeyEvent {
             self.admissions_range().and_then(|range| self.bytes.get(range.end..)).unwrap_or_default();
         let index = KeyEventIndex::decode(content, content.len());
         index.is_ok_and(|index| devices.iter().any(|device| index.welcome(&device.key).is_some()))
+    }
+
+    /// Returns the box for one of these keys, and that key.
+    pub(super) fn own_box<'a>(&self, pairs: &'a [UserKeyPair]) -> Option<(&[u8], &'a UserKeyPair)> {
+        let content = self.bytes.get(self.admissions_range()?.end..)?;
+        let index = KeyEventIndex::decode(content, content.len()).ok()?;
+        pairs.iter().find_map(|pair| Some((&content[index.user_box(pair.public().tag())?], pair)))
     }
 
     /// Returns the states of device lists that the key event names.
