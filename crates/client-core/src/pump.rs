@@ -73,7 +73,7 @@ impl ClientCore {
 
     /// Sends the messages of a client that encrypts, and begins the reads for those that need keys.
     fn pump_encrypted_sends(&mut self, now: Now) {
-        while self.link.is_ready() && !self.may_be_restored() {
+        while self.link.is_ready() && !self.holds_sends() {
             while self.outbox.in_window() < self.window
                 && let Some(number) = self.outbox.pop(self.window)
             {

@@ -146,6 +146,8 @@ pub enum Bug {
     LostReKeyApplied,
     /// Planted bug: the client sends plain text while a conversation has no MLS group.
     PlainTextSent,
+    /// Planted bug: a first device sends messages before its recovery key has signed the device list.
+    SentBeforeRecoveryKey,
     /// Planted bug: the client does not compare the transcript hashes of messages.
     TranscriptIgnored,
     /// Planted bug: the client neither repeats nor reports the messages that a restore of the server has lost.

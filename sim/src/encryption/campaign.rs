@@ -30,6 +30,7 @@ pub const BUGS: &[(Bug, Server, Check)] = &[
     (Bug::LostReKeyApplied, Server::Honest, Check::E5),
     (Bug::PrekeyGivenTwice, Server::Honest, Check::E6),
     (Bug::PlainTextSent, Server::Honest, Check::E7),
+    (Bug::SentBeforeRecoveryKey, Server::Honest, Check::G4),
     (Bug::TranscriptIgnored, Server::Hostile, Check::Alarm),
     (Bug::FirstAdmissionsTrusted, Server::Hostile, Check::E2),
     (Bug::RetiredDeviceMarked, Server::Honest, Check::G3),

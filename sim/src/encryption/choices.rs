@@ -3,6 +3,7 @@
 use iris_types::planted::{Bug, is_planted};
 
 use super::hostile::Attack;
+use super::wipes::wipes_of;
 use crate::Options;
 
 /// The first seed of the harsh worlds, in which devices and members change so often that rare races are common.
@@ -33,6 +34,8 @@ pub(super) struct Choices {
     pub(super) prekeys: usize,
     /// Number of stores in a thousand at which the application crashes.
     pub(super) crashes_per_mille: u16,
+    /// Number of times that a user is yet to lose all storage. `None` outside the worlds of G4.
+    pub(super) wipes: Option<u8>,
     pub(super) attacks: Vec<Attack>,
 }
 
@@ -54,6 +57,7 @@ impl Choices {
             late_per_cent: if has_changes { [0, 0, 40][random.usize(..3)] } else { 0 },
             prekeys: [0, 1, 3][random.usize(..3)],
             crashes_per_mille: [0, 0, 10, 40][random.usize(..4)],
+            wipes: wipes_of(seed).filter(|_| has_changes),
             attacks: if is_hostile { Attack::draw(&mut random) } else { Vec::new() },
         };
         let mut options = Options {
@@ -77,6 +81,10 @@ impl Choices {
             choices.groups_per_cent = [10, 40, 60][random.usize(..3)];
             (options.users, options.pace_ms) = (options.users.min(3), options.pace_ms / 2);
             options.burst_max = 1;
+        }
+        if choices.wipes.is_some() {
+            // An identity reset would end the recovery key.
+            choices.device_changes = 0;
         }
         if choices.attacks == [Attack::Withhold] {
             // An alarm is not repeated after a restart.

@@ -98,7 +98,7 @@ impl Scenario {
 impl World {
     pub(super) fn add_people(&mut self) {
         for person in 0..usize::from(self.options.users) {
-            let is_bot = self.random.u8(..5) == 0;
+            let is_bot = self.random.u8(..5) == 0 || self.encryption.choices.wipes.is_some();
             let recovery_key = is_bot.then(|| RecoveryKey::from_bytes(&self.random_bytes()));
             self.encryption.people.push(Person { recovery_key, is_bot, ..Person::default() });
             let is_late = self.random.u8(..100) < self.encryption.choices.late_per_cent;

@@ -75,7 +75,10 @@ impl World {
         let asked = event.answers().and_then(|query| device.asked.1.remove(&query));
         match event {
             ClientEvent::Message { message, .. } => self.show(index, &message),
-            ClientEvent::Settled(settled) => self.settled(index, &settled),
+            ClientEvent::Settled(settled) => {
+                self.settled(index, &settled);
+                self.wipe_at_acknowledgement(index, &settled);
+            }
             ClientEvent::HistoryPage { conversation, entries, .. } => {
                 for entry in &entries {
                     let (seq, id, from, body) = (entry.seq, entry.id, &entry.from, &entry.body);
@@ -174,6 +177,8 @@ impl World {
                     }
                 }
             }
+            // A sign-in gives the key again. A second device can have tried it before the first has installed it.
+            (_, Some(EncryptionFailure::WrongRecoveryKey)) if self.encryption.choices.wipes.is_some() => {}
             (_, Some(EncryptionFailure::WrongRecoveryKey)) => person.recovery_key = None,
             _ => {}
         }

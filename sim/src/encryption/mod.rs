@@ -15,6 +15,7 @@
 //! | G1 | an acknowledged message is readable without anybody else | `boxes.rs`, `delivery.rs` |
 //! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
 //! | G2 | a newcomer reads the first messages with the link alone, which opens no later one | `invitations.rs` |
+//! | G4 | a user who loses all storage gets the history back by signing in | `wipes.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -34,6 +35,7 @@ mod messages;
 mod phases;
 mod secrecy;
 mod thief;
+mod wipes;
 mod wire;
 
 pub use choices::{HARSH_SEEDS_FROM, Server};
@@ -84,6 +86,7 @@ pub enum Check {
     G1,
     G3,
     G2,
+    G4,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.

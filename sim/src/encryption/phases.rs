@@ -56,6 +56,7 @@ impl World {
             self.run_traffic(self.options.traffic_ms);
             self.heal();
             self.run_quiet_phase();
+            self.check_wipes();
         }
         self.check_secrecy();
     }

@@ -136,9 +136,15 @@ impl ClientCore {
         Outbound::Held
     }
 
+    /// Returns `true` while no message may leave.
+    pub(crate) fn holds_sends(&self) -> bool {
+        self.may_be_restored()
+            || self.encryption.as_ref().is_some_and(|it| it.users.is_installing_recovery_key())
+    }
+
     /// Returns `true` until the server has answered the first sync of a connection. Messages wait for that, because a restored
     /// server gives the numbers of lost key events to others, and would accept a message that nobody can decrypt.
-    pub(crate) fn may_be_restored(&self) -> bool {
+    fn may_be_restored(&self) -> bool {
         self.inbox.is_being_checked()
             && self.encryption.as_ref().is_some_and(|it| it.may_sync() && it.conversations.inbox.is_empty())
     }

@@ -5,10 +5,11 @@
 
 use iris_e2ee::{DeviceList, KeyBackup, RecoveryKey, Signer};
 use iris_types::keys::KeyRequest;
+use iris_types::planted::{Bug, is_planted};
 
 use super::Users;
 use super::check::View;
-use super::list_facts::has_begun;
+use super::list_facts::{ListFacts, has_begun};
 use super::queries::Progress;
 use super::shared_values::recovery_copies;
 use crate::encryption::Context;
@@ -147,6 +148,15 @@ impl Users {
             self.keys.state.recovery_x_wing_key = key;
             self.keys.store_state(cx);
         }
+    }
+
+    /// Returns `true` while this device has yet to name or sign with the configured recovery key. Messages wait for that,
+    /// because the key opens nothing before its signature.
+    pub(crate) fn is_installing_recovery_key(&self) -> bool {
+        let Some((key, own)) = self.config.recovery_key.as_ref().zip(self.own()) else { return false }; // It has no such task.
+        let facts = ListFacts::of(own.list);
+        let is_open = !own.list.has_recovery_key() || facts.names(key) && !facts.is_signed_by_recovery_key;
+        is_open && self.is_first_device(own.list) && !is_planted(Bug::SentBeforeRecoveryKey)
     }
 
     /// Returns the recovery key that the list names, if this device has put it there.
