@@ -39,8 +39,9 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("ls", "/usr/lib/nginx/modules/ngx_stream_module.so", "libnginx-mod-stream"),
 ];
 
-/// Further programs for `--full`: libFuzzer is compiled with `g++`.
-const FULL_PROGRAMS: &[(&str, &str, &str)] = &[("g++", "--version", "g++")];
+/// Further programs for `--full`: libFuzzer is compiled with `g++`, and the web client runs in a second browser.
+const FULL_PROGRAMS: &[(&str, &str, &str)] =
+    &[("g++", "--version", "g++"), ("firefox-esr", "--version", "firefox-esr")];
 
 /// Compilation target for browsers.
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";

@@ -1,5 +1,5 @@
 //! Runs the tests in `web/tests/` against a real server: those of the SDK in Node, and those of the web client in
-//! Chromium without a window.
+//! Chromium and Firefox without a window.
 
 use std::fs;
 use std::path::Path;
@@ -17,6 +17,8 @@ const BROWSER_TEST: &str = ".browser.test.mjs";
 /// Test in Node that needs a WebAssembly module with the feature `vectors`, as one of the browser tests does. Only a full
 /// run builds that module.
 const VECTORS: &str = "vectors.test.mjs";
+/// Test of the web client in Firefox. Only a full run has it.
+const FIREFOX: &str = "firefox.test.mjs";
 /// Browser tests that run without `--full`: each file with a part of their names. `.` stands for all.
 const STANDARD: &[(&str, &str)] = &[
     ("app.browser.test.mjs", "."),
@@ -33,7 +35,7 @@ pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
         return Ok(missing);
     }
     let mut files = files_ending(root, TEST)?;
-    files.retain(|file| !file.ends_with(BROWSER_TEST) && file != VECTORS);
+    files.retain(|file| !file.ends_with(BROWSER_TEST) && file != VECTORS && file != FIREFOX);
     Ok(web::packages(root)?.and(run(root, Tier::Standard, &files, ".")?))
 }
 
@@ -52,6 +54,17 @@ pub(crate) fn browser(root: &Path, tier: Tier) -> Result<Outcome> {
         all = all.and(run(root, tier, &[(*file).to_owned()], pattern)?);
     }
     Ok(all)
+}
+
+/// Tests the web client in Debian's Firefox.
+pub(crate) fn firefox(root: &Path) -> Result<Outcome> {
+    if let Some(missing) = web::missing() {
+        return Ok(missing);
+    }
+    if !process::is_present("firefox-esr", "--version") {
+        return Ok(Outcome::Skipped("sudo apt-get install --yes firefox-esr".to_owned()));
+    }
+    Ok(web::packages(root)?.and(run(root, Tier::Full, &[FIREFOX.to_owned()], ".")?))
 }
 
 /// Returns the sorted names of the files in [`FOLDER`] that have this ending.

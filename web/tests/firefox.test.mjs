@@ -1,0 +1,131 @@
+// The first days of three people in Debian's Firefox, driven by WebDriver BiDi. Nobody meets a question about keys.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import puppeteer from 'puppeteer-core';
+import { Server } from './server.mjs';
+
+const FIREFOX = process.env.FIREFOX ?? '/usr/bin/firefox-esr';
+const PASSWORD = 'green tea at five';
+const FIELD = '.composer textarea';
+/** Warnings, questions about keys, and messages that wait. */
+const TROUBLE = '.approval, .notice, .is-alarm, .bubble-doubt, .is-wait, .failure, .lock-open';
+
+function startFirefox() {
+  // Firefox asks no service of its makers.
+  const extraPrefsFirefox = { 'network.dns.forceResolve': '127.0.0.1', 'network.proxy.type': 0 };
+  return puppeteer.launch({ browser: 'firefox', executablePath: FIREFOX, extraPrefsFirefox });
+}
+
+/** A browser profile with one page. */
+class Device {
+  static async open(firefox, url, errors) {
+    const device = new Device();
+    device.profile = await firefox.createBrowserContext();
+    device.page = await device.profile.newPage();
+    device.page.on('pageerror', (error) => errors.push(error.message));
+    await device.page.setViewport({ width: 1180, height: 760 });
+    await device.page.goto(url);
+    return device;
+  }
+
+  /** Returns the first element of `selector` that contains `text`, as soon as there is one. */
+  find(selector, text = '') {
+    const search = (wanted, part) => [...document.querySelectorAll(wanted)].find((one) => one.textContent.includes(part));
+    return this.page.waitForFunction(search, { polling: 100 }, selector, text).catch(async (cause) => {
+      throw new Error(`no ${selector} with "${text}" in: ${await this.page.$eval('body', (body) => body.innerText)}`, { cause });
+    });
+  }
+
+  async press(selector, text) {
+    await (await this.find(selector, text)).click();
+  }
+
+  async type(selector, text) {
+    await (await this.find(selector)).type(text);
+  }
+
+  async givePassword() {
+    await this.type('[name=password]', PASSWORD);
+    await this.page.keyboard.press('Enter');
+    await this.find('.sidebar:not(:has(.banner .spinner))');
+    return this;
+  }
+
+  async signIn(user) {
+    await this.type('[name=user]', user);
+    return this.givePassword();
+  }
+
+  async createGroup(title, names) {
+    await this.press('[aria-label="New chat"]');
+    await this.press('.dialog button', 'New group');
+    await this.type('[aria-label="Name of the group"]', title);
+    for (const name of names) {
+      await this.type('[aria-label="Add people"]', name);
+      await this.press('.pick', name);
+    }
+    await this.press('.dialog button', 'Create group');
+    await this.find('.bar h2', title);
+  }
+
+  async write(text) {
+    await this.type(FIELD, text);
+    await this.page.keyboard.press('Enter');
+    await this.find('.message.is-own:not(.is-waiting)', text);
+  }
+
+  /** Opens a chat, and checks that it has exactly these messages and nothing to worry about. */
+  async reads(chat, expected) {
+    await this.press('.chat-row', chat);
+    for (const text of expected) await this.find('.bubble-text', text);
+    assert.equal((await this.page.$$('.bubble')).length, expected.length);
+    assert.deepEqual(await this.page.$$eval('.bubble-text', (all) => all.map((one) => one.textContent)), expected);
+    assert.deepEqual(await this.page.$$eval(TROUBLE, (all) => all.map((one) => one.textContent)), []);
+  }
+
+  /** Deletes the site's storage as a cleaner does, and leaves its cookie. */
+  async clearStorage() {
+    const { origin } = new URL(this.page.url());
+    await this.page.goto(`${origin}/assets/icon.svg`);
+    await this.page.evaluate(async () => {
+      sessionStorage.clear();
+      localStorage.clear();
+      const remove = ({ name }) => new Promise((resolve) => indexedDB.deleteDatabase(name).addEventListener('success', resolve));
+      await Promise.all((await indexedDB.databases()).map(remove));
+    });
+    await this.page.goto(origin);
+  }
+}
+
+test('in Firefox, invited people read what was written before they came, also after losing their storage', { timeout: 300_000 }, async (t) => {
+  const server = await Server.start();
+  t.after(() => server.stop());
+  const firefox = await startFirefox();
+  t.after(() => firefox.close());
+  const errors = [];
+  const open = (url) => Device.open(firefox, url, errors);
+  const invite = (name) => server.admin('invite', '--user', name.toLowerCase(), '--name', name);
+  const links = { anna: await invite('Anna'), emil: await invite('Emil'), dora: await invite('Dora') };
+
+  const anna = await (await open(links.anna)).givePassword();
+  await anna.createGroup('Office', ['Emil', 'Dora']);
+  await anna.write('Welcome, everybody');
+  await anna.profile.close();
+
+  const emil = await (await open(links.emil)).givePassword();
+  await emil.reads('Office', ['Welcome, everybody']);
+  await emil.write('Glad to be here');
+  const history = ['Welcome, everybody', 'Glad to be here'];
+  await emil.clearStorage();
+  await (await emil.signIn('emil')).reads('Office', history);
+  await emil.profile.close();
+
+  const dora = await (await open(links.dora)).givePassword();
+  await dora.reads('Office', history);
+  await dora.write('Me, too');
+  await dora.profile.close();
+
+  const annaAgain = await (await open(new URL(links.anna).origin)).signIn('anna');
+  await annaAgain.reads('Office', [...history, 'Me, too']);
+  assert.deepEqual(errors, []);
+});
