@@ -18,6 +18,7 @@ mod edges_apart;
 mod encryption;
 mod groups;
 mod interface;
+mod invitations;
 mod isolation;
 mod lost_region;
 mod metrics;

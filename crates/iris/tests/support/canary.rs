@@ -30,6 +30,18 @@ pub fn found(pieces: impl IntoIterator<Item = Vec<u8>>) -> BTreeSet<String> {
     fs::read_to_string(matches).unwrap().split_terminator('\0').map(str::to_owned).collect()
 }
 
+/// Returns `true` if the pieces contain these bytes, or their longest part without a line break, which `grep` cannot find.
+pub fn contains(pieces: &[Vec<u8>], bytes: &[u8]) -> bool {
+    let folder = tempfile::tempdir().unwrap();
+    let pattern = folder.path().join("pattern");
+    let data = folder.path().join("data");
+    fs::write(&pattern, bytes.split(|byte| *byte == b'\n').max_by_key(|part| part.len()).unwrap()).unwrap();
+    fs::write(&data, pieces.concat()).unwrap();
+    let status = Command::new("grep").env("LC_ALL", "C").arg("-qaFf").args([pattern, data]).status().unwrap();
+    assert!(matches!(status.code(), Some(0 | 1)));
+    status.success()
+}
+
 /// Returns all writable memory of a process, also what it has freed, in pieces of one page.
 pub fn memory(pid: u32) -> impl Iterator<Item = Vec<u8>> {
     const PIECE: usize = 4_096;
