@@ -91,6 +91,7 @@ impl World {
                 device.complete_from.get_or_insert(self.now);
             }
             ClientEvent::Gap { .. } => device.complete_from = None,
+            ClientEvent::ServerRestored { .. } if self.encryption.is_restored => device.last_shown.clear(),
             ClientEvent::ServerRestored { .. } if self.encryption.attacker.is_active => {
                 device.last_shown.clear();
                 self.encryption.attacker.alarmed.insert(index);

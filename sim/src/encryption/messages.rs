@@ -56,6 +56,8 @@ struct Conversation {
     messages: BTreeMap<Seq, Committed>,
     /// The two users of a direct conversation.
     pair: Option<(UserId, UserId)>,
+    /// The last message that a restore of the server has left.
+    cut_after: Seq,
 }
 
 /// Place of a user in a group.
@@ -109,6 +111,45 @@ impl Messages {
             }
         };
         known.messages.insert(seq, Committed { conversation, seq, id, author, body });
+    }
+
+    /// Returns the last `seq` of each conversation.
+    pub(super) fn ends(&self) -> BTreeMap<ConversationId, Seq> {
+        self.conversations
+            .iter()
+            .filter_map(|(id, known)| Some((*id, *known.messages.last_key_value()?.0)))
+            .collect()
+    }
+
+    /// Removes and returns all messages behind `ends`, as a restore of the server does.
+    pub(super) fn cut(&mut self, ends: &BTreeMap<ConversationId, Seq>) -> Vec<Committed> {
+        let mut lost = Vec::new();
+        for (id, known) in &mut self.conversations {
+            known.cut_after = ends.get(id).copied().unwrap_or_default();
+            lost.extend(known.messages.split_off(&Seq(known.cut_after.0 + 1)).into_values());
+        }
+        self.conversations.retain(|_, known| !known.messages.is_empty());
+        lost
+    }
+
+    /// Returns the messages that were committed after [`Self::cut`].
+    pub(super) fn since_cut(&self, conversation: ConversationId) -> impl Iterator<Item = &Committed> {
+        let known = self.conversations.get(&conversation).into_iter();
+        known.flat_map(|known| known.messages.values().filter(|message| message.seq > known.cut_after))
+    }
+
+    /// Returns `true` if the author of a message has been no member of its conversation at some time since [`Self::cut`].
+    pub(super) fn was_out(&self, message: &Committed) -> bool {
+        let Committed { conversation, author, .. } = message;
+        let cut = self.conversations.get(conversation).map(|known| known.cut_after).unwrap_or_default();
+        let mut seqs = self.since_cut(*conversation).map(|later| later.seq).chain([cut]);
+        seqs.any(|seq| !self.was_member(*conversation, author, seq))
+    }
+
+    /// Returns `true` if the user has created the group, and has never left it.
+    pub(super) fn has_always_owned(&self, group: ConversationId, user: &UserId) -> bool {
+        self.at(group, Seq(1)).is_some_and(|first| first.author == *user)
+            && self.standings(group, user).count() == 1
     }
 
     pub(super) fn number(&self, id: MessageId) -> Option<usize> {

@@ -16,6 +16,7 @@
 //! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
 //! | G2 | a newcomer reads the first messages with the link alone, which opens no later one | `invitations.rs` |
 //! | G4 | a user who loses all storage gets the history back by signing in | `wipes.rs` |
+//! | G5 | senders repair a restore of the server | `restores.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -33,6 +34,7 @@ mod hostile;
 mod invitations;
 mod messages;
 mod phases;
+mod restores;
 mod secrecy;
 mod thief;
 mod wipes;
@@ -57,6 +59,8 @@ const PROBLEMS_MAX: usize = 20;
 #[derive(Default)]
 pub(crate) struct Scenario {
     pub(crate) is_on: bool,
+    /// `true` once the server has been restored from a backup.
+    is_restored: bool,
     choices: Choices,
     /// The devices, in the order of `World::devices`.
     devices: Vec<Device>,
@@ -87,19 +91,20 @@ pub enum Check {
     G3,
     G2,
     G4,
+    G5,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.
     Defect,
 }
 
-/// The first violations of a run.
+/// The first violations of a run, and the checks that do not apply to it.
 #[derive(Debug, Default)]
-struct Problems(Vec<(Check, String)>);
+struct Problems(Vec<(Check, String)>, &'static [Check]);
 
 impl Problems {
     fn add(&mut self, check: Check, text: String) {
-        if self.0.len() < PROBLEMS_MAX {
+        if self.0.len() < PROBLEMS_MAX && !self.1.contains(&check) {
             self.0.push((check, text));
         }
     }
@@ -131,6 +136,9 @@ pub struct Totals {
     pub attempts: u64,
     /// Frames that a hostile server has changed, and requests that it has invented.
     pub attacks: u64,
+    /// Messages that a restore has lost, and that are in the history again.
+    pub repeated: u64,
+    pub reported_lost: u64,
 }
 
 impl Totals {
@@ -148,6 +156,8 @@ impl Totals {
         self.key_events += other.key_events;
         self.attempts += other.attempts;
         self.attacks += other.attacks;
+        self.repeated += other.repeated;
+        self.reported_lost += other.reported_lost;
     }
 }
 
@@ -162,6 +172,11 @@ impl std::fmt::Display for Totals {
         writeln!(
             f,
             "unreadable: {without_right} without the right, {not_admitted} not admitted, {not_promised} not promised"
+        )?;
+        writeln!(
+            f,
+            "after restores: {} messages repeated, {} reported lost",
+            self.repeated, self.reported_lost
         )?;
         let Self { key_events, attempts, attacks, .. } = self;
         write!(

@@ -1,0 +1,209 @@
+//! Checks G5 in worlds whose server is restored from a backup.
+//!
+//! - Each acknowledged message of a living device is in the history once, or is reported as lost for a true reason.
+//! - A removal or departure that its author's device has seen holds.
+//! - A message that is sent again has no reader who was none before, also if a user has reset the identity meanwhile.
+//!
+//! The server's disk is copied and put back while the process is dead. The devices stay as they are.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_client_core::{ClientCore, EncryptionQuery, LossCause, Notice};
+use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
+use iris_types::planted::{Bug, is_planted};
+use iris_types::{Change, ConversationId, MessageId, UserId};
+
+use super::messages::Committed;
+use super::wire::SentKeyEvent;
+use super::{Check, Scenario};
+use crate::world::World;
+
+/// One of this many seeds with an honest server has a restore.
+const SEEDS_PER_RESTORE: u64 = 8;
+/// Checks that take each `seq`, key event and prekey to be used once, and allow no alarm about an outdated device list.
+const WITHOUT_RESTORES: &[Check] = &[Check::E4, Check::E5, Check::E6, Check::Calm];
+
+/// The members of a key epoch, each with the beginning of the identity hash.
+type Readers = BTreeSet<(UserId, Option<[u8; 16]>)>;
+
+/// The messages and changes that a restore has lost, each with the readers that it had.
+type Lost = Vec<(Committed, Readers)>;
+
+/// Returns `true` if the server of this seed is restored.
+pub(super) fn has_restore(seed: u64) -> bool {
+    let bugs = [Bug::LostMessageForgotten, Bug::RepeatedForNewReader, Bug::LostRemovalForgotten];
+    seed % SEEDS_PER_RESTORE == SEEDS_PER_RESTORE - 1 || bugs.into_iter().any(is_planted)
+}
+
+fn readers_of(event: Option<&SentKeyEvent>) -> Readers {
+    let users = event.and_then(SentKeyEvent::admissions).unwrap_or_default().users.into_iter();
+    let members = users.filter(|(_, admission)| admission.since.is_some());
+    members.map(|(user, admission)| (user, admission.list.map(|mark| mark.identity))).collect()
+}
+
+impl World {
+    pub(super) fn run_restored(&mut self) {
+        let traffic_ms = self.options.traffic_ms;
+        // The other worlds have the changes of devices. Days would make messages too old.
+        self.encryption.choices.device_changes = 0;
+        self.encryption.choices.late_per_cent = 0;
+        self.options.days_every_ms = 0;
+        self.add_people();
+        if !self.settle() {
+            return;
+        }
+        self.run_traffic(traffic_ms);
+        self.crash_server(false);
+        let disks =
+            Vec::from_iter([&self.storage].into_iter().chain(&self.other_storages).map(|it| it.disk.copy()));
+        let ends = self.encryption.messages.ends();
+        let key_logs = self.encryption.wire.key_logs.clone();
+        self.plan_faults();
+        self.run_traffic(traffic_ms);
+        self.heal();
+
+        self.recorder.note(|| "phase: restore".to_owned());
+        self.crash_server(false);
+        for (storage, disk) in [&mut self.storage].into_iter().chain(&mut self.other_storages).zip(disks) {
+            storage.disk = disk;
+        }
+        let scenario = &mut self.encryption;
+        let lost = scenario.messages.cut(&ends).into_iter().map(|message| {
+            let readers = readers_of(scenario.wire.epoch_of(message.conversation, &message.body));
+            (message, readers)
+        });
+        let lost: Lost = lost.collect();
+        scenario.wire.key_logs = key_logs;
+        scenario.problems.1 = WITHOUT_RESTORES;
+        let is_acknowledged = |id: &MessageId| {
+            scenario
+                .messages
+                .text(*id)
+                .is_some_and(|text| scenario.devices[text.device].shown.contains_key(id))
+        };
+        let acknowledged =
+            BTreeSet::from_iter(lost.iter().map(|(message, _)| message.id).filter(is_acknowledged));
+        scenario.is_restored = true;
+        self.surprise_senders();
+        self.plan_faults();
+        self.run_traffic(traffic_ms / 2);
+        self.heal();
+        if self.settle() {
+            self.pass(self.now + JOURNAL_ENTRY_WAIT_MS);
+            if self.settle() {
+                self.check_messages(&lost);
+                self.check_departures(&lost);
+            }
+        }
+        self.encryption.check_readers(&lost, &acknowledged);
+        self.encryption.check_received();
+    }
+
+    /// Keeps some devices away for a while. Meanwhile a user may reset the identity, as a hostile server could pretend.
+    fn surprise_senders(&mut self) {
+        let resets = self.random.u8(..3) == 0;
+        let resetting = self.random.choice(self.encryption.live_devices()).filter(|_| resets);
+        for index in self.encryption.live_devices() {
+            if Some(index) == resetting {
+                self.ask_noted(index, EncryptionQuery::ResetIdentity);
+            } else if self.random.bool() {
+                let back_in_ms = self.random.u64(..2 * self.options.traffic_ms);
+                self.crash_device(index, back_in_ms);
+            }
+        }
+    }
+
+    fn check_messages(&mut self, lost: &Lost) {
+        let scenario = &mut self.encryption;
+        let mut counts = BTreeMap::<MessageId, usize>::new();
+        scenario.messages.encrypted().for_each(|message| *counts.entry(message.id).or_default() += 1);
+        for (message, readers) in lost {
+            let Some(written) = scenario.messages.text(message.id) else { continue }; // It is a change of a group.
+            let device = &scenario.devices[written.device];
+            // A message without an acknowledgement is still in the outbox, and has a result of its own.
+            if device.is_off || !device.shown.contains_key(&message.id) {
+                continue;
+            }
+            let losses = self.devices[written.device].core.iter().flat_map(ClientCore::losses);
+            let mut reports =
+                losses.filter_map(|it| if let Notice::Lost(lost) = it { Some(lost) } else { None });
+            let report = reports.find(|lost| lost.id == message.id);
+            let has_text = report
+                .as_ref()
+                .and_then(|lost| lost.body.as_ref())
+                .is_some_and(|it| *it.bytes() == written.text);
+            let is_right = match (counts.get(&message.id), report.as_ref().map(|lost| lost.cause)) {
+                (Some(1), None) => true,
+                (None, Some(LossCause::ReadersChanged)) => {
+                    has_text && scenario.has_new_reader(message.conversation, readers)
+                }
+                (None, Some(LossCause::Refused)) => has_text && scenario.messages.was_out(message),
+                _ => false,
+            };
+            scenario.totals.repeated += u64::from(report.is_none());
+            scenario.totals.reported_lost += u64::from(report.is_some());
+            if !is_right {
+                let count = counts.get(&message.id);
+                let text = format!(
+                    "the lost {message} is {count:?} times in the history, and reported as {report:?}"
+                );
+                scenario.problems.add(Check::G5, text);
+            }
+        }
+    }
+
+    fn check_departures(&mut self, lost: &Lost) {
+        let scenario = &mut self.encryption;
+        for (at, (message, _)) in lost.iter().enumerate() {
+            let Committed { conversation: group, author, .. } = message;
+            let user = match Change::from_body(&message.body) {
+                Ok(Change::Left(_)) => author.clone(),
+                // Others may have lost the right to remove anybody.
+                Ok(Change::Removed(user)) if scenario.messages.has_always_owned(*group, author) => user,
+                _ => continue,
+            };
+            let has_seen = |index: &usize| {
+                self.devices[*index].user == *author
+                    && scenario.devices[*index].shown.contains_key(&message.id)
+            };
+            let later =
+                lost.iter().skip(at).map(|(later, _)| later).chain(scenario.messages.since_cut(*group));
+            let has_returned = later.filter(|later| later.conversation == *group).any(|later| {
+                match Change::from_body(&later.body) {
+                    Ok(Change::Added(added)) => added == user,
+                    Ok(Change::Joined) => later.author == user,
+                    _ => false,
+                }
+            });
+            if scenario.live_devices().iter().any(has_seen)
+                && !has_returned
+                && scenario.messages.is_member(*group, &user)
+            {
+                scenario
+                    .problems
+                    .add(Check::G5, format!("{user} is in {group} again, against the lost {message}"));
+            }
+        }
+    }
+}
+
+impl Scenario {
+    /// Returns `true` if a key epoch of the restored key log has a reader who is not one of `readers`, or an open history.
+    fn has_new_reader(&self, conversation: ConversationId, readers: &Readers) -> bool {
+        let is_opened = self.messages.open_histories(conversation).contains(&true);
+        is_opened || self.wire.key_log(conversation).any(|event| !readers_of(Some(event)).is_subset(readers))
+    }
+
+    /// Checks the messages that were sent again although they had been `acknowledged`.
+    fn check_readers(&mut self, lost: &Lost, acknowledged: &BTreeSet<MessageId>) {
+        for (first, readers) in lost.iter().filter(|(first, _)| acknowledged.contains(&first.id)) {
+            for again in self.messages.encrypted().filter(|again| again.id == first.id) {
+                let present = readers_of(self.wire.epoch_of(again.conversation, &again.body));
+                if let Some(reader) = present.difference(readers).next() {
+                    self.problems
+                        .add(Check::G5, format!("{again} is repeated for the new reader {reader:?}"));
+                }
+            }
+        }
+    }
+}
