@@ -87,6 +87,14 @@ impl ClientCore {
             ConnectionEvent::Refused { request, refusal, server_time } => {
                 self.refused(request, refusal, server_time, now)
             }
+            ConnectionEvent::Entries { gap, entries }
+                if !self.inbox.confirm_cursor(gap.is_some(), entries.first()) =>
+            {
+                self.restore_found(self.inbox.cursor(), now)
+            }
+            ConnectionEvent::PageEnd { .. } if !self.inbox.confirm_cursor(false, None) => {
+                self.restore_found(self.inbox.cursor(), now)
+            }
             ConnectionEvent::Entries { gap, entries } => self.take_entries(gap, entries, now)?,
             ConnectionEvent::PageEnd { live, .. } if self.encryption.is_some() => {
                 self.hold_arrival(Arrival::PageEnd { live }, now)?

@@ -9,9 +9,9 @@ use iris_types::{ConversationId, MessageId, Monotonic, Target};
 
 use crate::clock::ServerClock;
 use crate::conversations::Conversations;
-use crate::encryption::Encryption;
+use crate::encryption::{Encryption, StoredKeys};
 use crate::inbox::Inbox;
-use crate::journal::Journal;
+use crate::journal::{Journal, LastMessage};
 use crate::link::Link;
 use crate::outbox::Outbox;
 use crate::pending_query::PendingQueries;
@@ -61,7 +61,8 @@ impl ClientCore {
     #[must_use]
     pub fn new(config: Config, restored: Restored, seed: u64) -> Self {
         let mut outputs = TurnOutputs::default();
-        let mut inbox = Inbox::new(restored.cursor, restored.base);
+        let mut keys = StoredKeys::new(restored.keys);
+        let mut inbox = Inbox::new(restored.cursor, restored.base, LastMessage::restore(&mut keys));
         let outbox = Outbox::restore(restored.unsent, &restored.settled, restored.last_number);
         restored.settled.into_iter().for_each(|settled| outputs.event(ClientEvent::Settled(settled)));
         inbox.redeliver(restored.undelivered, &mut outputs);
@@ -73,7 +74,7 @@ impl ClientCore {
             link: Link::default(),
             requests: Requests::default(),
             outbox,
-            journal: Journal::restore(restored.keys),
+            journal: Journal::restore(keys),
             inbox,
             conversations: Conversations::restore(restored.targets),
             queries: PendingQueries::default(),

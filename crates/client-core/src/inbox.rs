@@ -12,6 +12,7 @@ use iris_types::{Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset};
 
 use crate::backoff::RetryDelay;
 use crate::conversations::Conversations;
+use crate::journal::LastMessage;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{ClientEvent, StoreOperation, UndeliveredEntry};
 
@@ -32,12 +33,19 @@ pub(crate) struct Inbox {
     /// Fingerprint of the entry at `received`. `None` if the entry has expired, or if this version does not know its
     /// kind.
     fingerprint: Option<Fingerprint>,
+    /// Fingerprint of the entry before that one.
+    fingerprint_before: Option<Fingerprint>,
+    last_message: Option<LastMessage>,
+    /// `false` for a load generator, which notices no repeated message.
+    pub(crate) keeps_last_message: bool,
     /// Cursor of this device as the server has stored it, received at the login. Its offset is the server's, not that
     /// of the local database.
     server_cursor: Cursor,
     /// `true` once the server has accepted the device's cursor by answering a sync on this connection. Until then the
     /// device sends no acknowledgements or read markers, because the server may have been restored from a backup.
     is_accepted: bool,
+    /// `true` once a page of this connection has arrived. [`Self::is_accepted`] follows when it has been decrypted.
+    is_cursor_confirmed: bool,
     stored: Offset,
     /// Offset up to which the device has acknowledged the inbox on this connection.
     acknowledged: Offset,
@@ -71,13 +79,17 @@ enum Sync {
 pub(crate) struct MissingEntries;
 
 impl Inbox {
-    pub(crate) fn new(cursor: Cursor, base: Offset) -> Self {
+    pub(crate) fn new(cursor: Cursor, base: Offset, last_message: Option<LastMessage>) -> Self {
         Self {
             base,
             received: cursor.offset,
             fingerprint: cursor.fingerprint,
+            fingerprint_before: None,
+            last_message,
+            keeps_last_message: true,
             server_cursor: Cursor::default(),
             is_accepted: false,
+            is_cursor_confirmed: false,
             stored: cursor.offset,
             acknowledged: cursor.offset,
             unacknowledged_bytes: 0,
@@ -109,6 +121,7 @@ impl Inbox {
     pub(crate) fn connected(&mut self, cursor: Cursor) {
         self.server_cursor = cursor;
         self.is_accepted = false;
+        self.is_cursor_confirmed = false;
         // If the local database is new, the device has fewer entries than it has acknowledged. It acknowledges them
         // again.
         self.acknowledged = self.local(cursor.offset).min(self.received);
@@ -158,6 +171,26 @@ impl Inbox {
     /// Returns `true` if the login has shown that the server still has the device's last entry.
     pub(crate) fn is_cursor_known(&self) -> bool {
         self.server_cursor == Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint }
+    }
+
+    /// Returns the device's last entry if that is a message which the first page of this connection has to confirm.
+    fn unconfirmed_message(&self) -> Option<LastMessage> {
+        let is_unacknowledged = self.server_cursor.offset < self.remote(self.received);
+        self.last_message
+            .filter(|last| last.offset == self.received && is_unacknowledged && !self.is_cursor_confirmed)
+    }
+
+    /// Takes the beginning of a page, or its end if it has no entries. Returns `false` if it shows that the server has another
+    /// entry at the device's cursor.
+    pub(crate) fn confirm_cursor(&mut self, has_gap: bool, first: Option<&Entry>) -> bool {
+        let Some(last) = self.unconfirmed_message() else {
+            self.is_cursor_confirmed = true;
+            return true;
+        };
+        let cursor = Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint };
+        // An entry that has expired is no sign of a restore.
+        self.is_cursor_confirmed = has_gap || first.is_some_and(|entry| last.is_entry(cursor, entry));
+        self.is_cursor_confirmed
     }
 
     /// Returns `true` if the first sync of this connection is on its way, or leaves in this turn.
@@ -313,7 +346,11 @@ impl Inbox {
             Sync::At(at) => at <= now,
             Sync::Requested(_) | Sync::Live => false,
         };
-        let cursor = Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint };
+        let offset = self.remote(self.received);
+        let cursor = match self.unconfirmed_message() {
+            Some(last) => Cursor { offset: Offset(offset.0 - 1), fingerprint: last.before },
+            None => Cursor { offset, fingerprint: self.fingerprint },
+        };
         (due && self.has_room()).then_some(cursor)
     }
 
@@ -363,6 +400,7 @@ impl Inbox {
             return Err(MissingEntries);
         }
         self.received = offset;
+        self.fingerprint_before = self.fingerprint;
         self.fingerprint = fingerprint;
         self.cursor_moved(outputs);
         Ok(true)
@@ -384,6 +422,11 @@ impl Inbox {
     ) {
         if let InboxItem::Message(message) = &item {
             conversations.learn_of(message);
+            if self.keeps_last_message {
+                let last = LastMessage { offset, sent_at: message.sent_at, before: self.fingerprint_before };
+                self.last_message = Some(last);
+                outputs.set_last_message(last);
+            }
         }
         self.unacknowledged_bytes += match &item {
             InboxItem::Message(message) => message.body.bytes().len(),

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Cursor, Offset};
 
+use crate::journal::LastMessage;
 use crate::{ClientEvent, MessageNumber, Notice, Output, StoreOperation, StoreToken};
 
 /// A step that has to wait until earlier changes are stored in the database.
@@ -30,6 +31,7 @@ pub(crate) struct TurnOutputs {
     after: Vec<AfterStored>,
     /// Latest cursor of this turn, which replaces earlier ones. `None` if the cursor has not changed.
     cursor: Option<Cursor>,
+    last_message: Option<LastMessage>,
     shown: Option<Offset>,
     stores: VecDeque<(StoreToken, Vec<AfterStored>)>,
     last_token: StoreToken,
@@ -54,6 +56,11 @@ impl TurnOutputs {
 
     pub(crate) fn set_cursor(&mut self, cursor: Cursor) {
         self.cursor = Some(cursor);
+    }
+
+    /// Has `message` stored with the cursor, in place of an earlier one of this turn.
+    pub(crate) fn set_last_message(&mut self, message: LastMessage) {
+        self.last_message = Some(message);
     }
 
     pub(crate) fn set_shown(&mut self, shown: Offset) {
@@ -93,6 +100,9 @@ impl TurnOutputs {
     /// stores so far are durable. Returns the steps if no store is outstanding, so that the caller runs them now.
     /// Otherwise returns an empty list.
     pub(crate) fn finish(&mut self) -> Vec<AfterStored> {
+        if let Some(message) = self.last_message.take() {
+            message.store(self);
+        }
         if let Some(cursor) = self.cursor.take() {
             self.operations.push(StoreOperation::SetCursor(cursor));
             self.after.push(AfterStored::Cursor(cursor.offset));

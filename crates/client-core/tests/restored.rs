@@ -114,6 +114,32 @@ fn message_is_not_taken_for_a_lost_one_of_another_author_with_the_same_id() {
 }
 
 #[test]
+fn repeated_message_at_the_cursor_hides_no_new_one() {
+    for restarts in [false, true] {
+        let mut world = World::new(Versions::ALL);
+        let bob = world.add("bob", "laptop");
+        world.settle();
+        let copy = world.server.clone();
+        write(&mut world, "lost");
+        write(&mut world, "repeated");
+        world.settle();
+        world.restore_server(copy);
+        world.is_down = true;
+        world.drain();
+        if restarts {
+            world.restart(bob);
+        }
+        world.pass_ms(1_000);
+        write(&mut world, "new");
+        write(&mut world, "repeated");
+        world.is_down = false;
+        world.settle();
+        assert_eq!(restores_reported(&world, bob), 1);
+        assert_eq!(world.devices[bob].shown(), ["carol: lost", "carol: repeated", "carol: new"]);
+    }
+}
+
+#[test]
 fn crash_during_a_restore_misses_no_message() {
     for death in [Death::BeforeStore, Death::AfterStore] {
         for number in 1..12 {

@@ -77,7 +77,8 @@ fn compare(
     after: Offset,
     fingerprint: Fingerprint,
 ) -> Result<Option<Fingerprint>, ErrorCode> {
-    if after > state.committed {
+    // A message that its sender has repeated after a restore has the fingerprint of the lost one.
+    if after > state.committed || state.may_be_of_lost_entry(after, device) {
         return Err(ErrorCode::CursorInvalid);
     }
     if let Some(known) = state.fingerprint(after) {

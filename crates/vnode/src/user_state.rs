@@ -74,7 +74,7 @@ impl UserState {
 
     /// Returns `true` if the entry that `device` has at `offset` may differ from the entry that the inbox has there
     /// now. This can happen after an operator has cut a log: the last entries of an inbox are lost, and new ones reuse
-    /// their offsets. Devices that send a fingerprint do not need this check.
+    /// their offsets.
     ///
     /// Returns `false` if the device has already acknowledged `offset`, if it has synced since the user was loaded, or
     /// if the entry existed when the user was loaded.

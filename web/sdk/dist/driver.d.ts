@@ -1,6 +1,7 @@
 /** Connects the machine with socket, clock and database, and carries out its outputs. */
 import type { Database } from './database.js';
 import { IrisError } from './error.js';
+import type { Losses } from './losses.js';
 import type { Command, Machine, Mark, Now, Report } from './machine.js';
 import { type OpenSocket } from './transport.js';
 export interface DriverOptions {
@@ -33,6 +34,7 @@ export declare class Driver {
      * because browsers call a connection open long after it has died.
      */
     nudge(): void;
+    losses(): Losses;
     unsettled(): number;
     isIdle(): boolean;
     /** Closes the connection, and stores what is not stored yet. */

@@ -66,6 +66,11 @@ export class Driver {
         this.#transport = undefined;
         this.#connectAt(at);
     }
+    losses() {
+        if (this.#isStopped)
+            throw new IrisError('closed', 'the client was closed');
+        return this.#machine.losses();
+    }
     unsettled() {
         return this.#isStopped ? 0 : this.#machine.unsettled();
     }

@@ -2,6 +2,7 @@
 import type { Database } from './database.js';
 import { type DriverOptions } from './driver.js';
 import type { EncryptionOptions, SendWaits } from './encryption.js';
+import type { Losses } from './losses.js';
 import { type MachineEvent } from './machine.js';
 import { type NamedEvent, type NewMessage, type State } from './types.js';
 /** Events that a tab has received already. A new leader continues from there. */
@@ -65,6 +66,16 @@ export interface Calls {
             number: number;
         };
         result: null;
+    };
+    losses: {
+        arguments: Record<string, never>;
+        result: Losses;
+    };
+    sendAgain: {
+        arguments: {
+            number: number;
+        };
+        result: number | null;
     };
     waits: {
         arguments: Record<string, never>;

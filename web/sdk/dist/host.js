@@ -74,6 +74,10 @@ export class Host {
             case 'discard':
                 await this.#takeFailed(given.number);
                 return null;
+            case 'losses':
+                return this.#driver.losses();
+            case 'sendAgain':
+                return this.#sendAgain(given.number);
             case 'waits':
                 return [...this.#waits.values()];
             case 'nudge':
@@ -122,6 +126,20 @@ export class Host {
         const again = await this.#send({ key, message: messageOf(failed.unsent) });
         await this.#takeFailed(number);
         return again;
+    }
+    async #sendAgain(lost) {
+        // With this key a repeated call gets the same answer.
+        const key = `again:${lost}`;
+        const message = this.#driver.losses().lost.find(({ outbox_number }) => outbox_number === lost);
+        const number = this.#driver.command({ send_again: { outbox_number: lost }, ref: { key } });
+        if (!message || number === 0)
+            return (await this.#options.database.sendOf(key))?.number ?? null;
+        await new Promise((resolve, reject) => this.#accepting.set(number, { resolve, reject }));
+        const to = 'with' in message ? { to: message.with } : { group: message.group };
+        const { text, kind = 0, bytes = '' } = message;
+        const content = text === undefined ? { kind, bytes } : { text };
+        this.#queueEvent({ name: 'stored', value: { ...to, ...content, number, queued: false, failed: null } }, undefined, null);
+        return number;
     }
     async #takeFailed(number) {
         const failed = await this.#options.database.takeFailed(number);

@@ -31,6 +31,7 @@ export { IrisError, type LocalCode } from './error.js';
 export type { Groups, NewGroup, Presence } from './features.js';
 export { createInvitation, type Invitation } from './invitation.js';
 export { Iris, type Options, type Sending } from './iris.js';
+export type { BroughtBack, LossEnded, Losses, Lost, Repeated } from './losses.js';
 export { loadMachine } from './machine.js';
 export type { CannotRead, KeyChange, KeysChanged, NoticeTypes } from './notices.js';
 export type { OpenSocket, SocketLike } from './transport.js';

@@ -3,6 +3,7 @@ import { type Handler } from './emitter.js';
 import { Encryption, type EncryptionOptions } from './encryption.js';
 import { Groups, Presence } from './features.js';
 import type { Entry } from './events.js';
+import type { Losses } from './losses.js';
 import { type NoticeTypes } from './notices.js';
 import type { OpenSocket } from './transport.js';
 import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outcome, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
@@ -101,6 +102,12 @@ export declare class Iris {
     resend(number: number): Promise<number | null>;
     /** Removes a message that has failed. */
     discard(number: number): Promise<void>;
+    /** Returns what restores of the server have lost and this device has not repeated. The list survives a reload. */
+    losses(): Promise<Losses>;
+    /** Sends a lost message as a new one, to the present members. Returns its new number, or null if there is none to send. */
+    sendAgain(outboxNumber: number): Promise<number | null>;
+    /** Forgets a lost message. */
+    discardLost(outboxNumber: number): Promise<void>;
     /** Reads one page of history, ascending: at most 256 entries, the newest or the nearest before or after a `seq`. */
     page(of: With, question?: HistoryQuestion): Promise<Page>;
     /**

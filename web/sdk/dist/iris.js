@@ -164,6 +164,18 @@ export class Iris {
     async discard(number) {
         await this.#tab.call('discard', { number });
     }
+    /** Returns what restores of the server have lost and this device has not repeated. The list survives a reload. */
+    losses() {
+        return this.#tab.call('losses', {});
+    }
+    /** Sends a lost message as a new one, to the present members. Returns its new number, or null if there is none to send. */
+    sendAgain(outboxNumber) {
+        return this.#tab.call('sendAgain', { number: outboxNumber });
+    }
+    /** Forgets a lost message. */
+    async discardLost(outboxNumber) {
+        await this.#tab.call('say', { command: 'discard_lost', fields: { outbox_number: outboxNumber } });
+    }
     /** Reads one page of history, ascending: at most 256 entries, the newest or the nearest before or after a `seq`. */
     async page(of, question = {}) {
         const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);

@@ -6,6 +6,7 @@
  */
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
+import type { Losses } from './losses.js';
 import type { CannotRead } from './notices.js';
 /** Kept with a send. */
 export interface SendReference {
@@ -230,6 +231,7 @@ export declare class Machine {
     /** Takes the bytes to send: whole frames, or nothing. */
     transmit(): Uint8Array;
     deadline(): number | undefined;
+    losses(): Losses;
     unsettled(): number;
     isIdle(): boolean;
     isStopped(): boolean;

@@ -83,6 +83,9 @@ export class Machine {
     deadline() {
         return this.#bound.deadline();
     }
+    losses() {
+        return JSON.parse(this.#bound.losses()).losses;
+    }
     unsettled() {
         return this.#bound.unsettled();
     }

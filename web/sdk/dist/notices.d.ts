@@ -3,6 +3,7 @@
  * a program can handle all events. Notices need no confirmation, and do not come again after a restart.
  */
 import type { With } from './events.js';
+import type { BroughtBack, LossEnded, Lost, Repeated } from './losses.js';
 /** Users of a conversation whose clients do not encrypt. `reason` is a sentence for the user. */
 export type CannotRead = With & {
     conversation: string;
@@ -29,6 +30,14 @@ export interface NoticeTypes {
     keys_changed: KeysChanged;
     /** This device is about to encrypt for users who cannot read that. Comes once for each start and set of users. */
     cannot_read: CannotRead;
+    /** A restore of the server has lost a message, and this device does not repeat it. It stays in `Iris.losses`. */
+    lost: Lost;
+    /** A restore has undone a removal or a departure. It stays in `Iris.losses`. */
+    brought_back: BroughtBack;
+    /** Something has left `Iris.losses`. */
+    loss_ended: LossEnded;
+    /** No event announces this message again. `Iris.stored` has it. */
+    repeated: Repeated;
 }
 /** The handlers of notices. */
 export declare class Notices {

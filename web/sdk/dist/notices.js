@@ -4,7 +4,14 @@
  */
 /** The handlers of notices. */
 export class Notices {
-    #handlers = { keys_changed: new Set(), cannot_read: new Set() };
+    #handlers = {
+        keys_changed: new Set(),
+        cannot_read: new Set(),
+        lost: new Set(),
+        brought_back: new Set(),
+        loss_ended: new Set(),
+        repeated: new Set(),
+    };
     /** Calls the handler for each notice of that name, until the returned function is called. */
     on(name, handler) {
         this.#handlers[name].add(handler);

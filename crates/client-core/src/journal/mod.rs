@@ -1,13 +1,14 @@
 //! The journal: acknowledged messages and departures from groups, from which a device repairs a restore of the server.
 //!
 //! - `messages.rs`, `readers.rs`, `departures.rs`, `stored.rs`: the content of the journal, and its stored form.
-//! - `signs.rs`: the signs of a restore that the cursor does not show.
+//! - `cursor.rs`, `signs.rs`: the signs of a restore that the server's check of the cursor does not show.
 //! - `comparison.rs`, `repair.rs`: the journal is compared with the history, and what that lacks is repeated.
 //! - `losses.rs`: what cannot be repeated is reported.
 //!
 //! This file records what the rest of the client sees.
 
 mod comparison;
+mod cursor;
 mod departures;
 mod losses;
 mod messages;
@@ -16,7 +17,6 @@ mod repair;
 mod signs;
 mod stored;
 
-use iris_e2ee::SecretBytes;
 use iris_protocol::client::Entry;
 use iris_types::request::Sent;
 use iris_types::{
@@ -24,6 +24,7 @@ use iris_types::{
     Monotonic, Offset, Seq, Timestamp, UserId,
 };
 
+pub(crate) use self::cursor::LastMessage;
 use self::departures::{Departures, Movement};
 use self::losses::LostMessages;
 pub use self::losses::{LossCause, LostMessage};
@@ -66,8 +67,7 @@ impl Place {
 
 impl Journal {
     /// Reads the stored values whose names begin with [`PREFIX`].
-    pub(crate) fn restore(values: Vec<(String, SecretBytes)>) -> Self {
-        let mut stored = StoredKeys::new(values);
+    pub(crate) fn restore(mut stored: StoredKeys) -> Self {
         Self {
             messages: Messages::restore(&mut stored),
             departures: Departures::restore(&mut stored),
@@ -98,6 +98,7 @@ impl ClientCore {
     #[must_use]
     pub const fn without_journal(mut self) -> Self {
         self.journal.is_off = true;
+        self.inbox.keeps_last_message = false;
         self
     }
 

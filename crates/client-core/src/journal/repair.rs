@@ -116,6 +116,14 @@ impl ClientCore {
         self.await_entries();
     }
 
+    /// Starts over on a new connection, after a restore that the server has not reported. The inbox entry `before` is from
+    /// before it.
+    pub(crate) fn restore_found(&mut self, before: Offset, now: Now) {
+        self.give_up(None, now);
+        self.start_over(ErrorCode::CursorInvalid.into(), now);
+        self.repair_all(before, now);
+    }
+
     /// Has all conversations repaired. The inbox entry `before` is from before the restore.
     pub(crate) fn repair_all(&mut self, before: Offset, now: Now) {
         self.journal.repairs.announced_at = self.clock.read(now);
@@ -210,9 +218,7 @@ impl ClientCore {
                 && !comparison.missing.is_empty();
             if has_loss && !repair.is_announced {
                 let before = repair.anchors_before;
-                self.give_up(None, now);
-                self.start_over(ErrorCode::CursorInvalid.into(), now);
-                return self.repair_all(before, now);
+                return self.restore_found(before, now);
             }
             self.with_repair(&to, |core, repair| core.step_repair(&to, repair, now));
         }

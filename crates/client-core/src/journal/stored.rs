@@ -9,6 +9,7 @@
 //! j/lost/N       number 8 · target · id 16 · sent at 8 · durability 1+n · cause 1 · has a body 1 · body
 //! j/repair/T     target · anchors before 8 · is announced 1
 //! j/awaited      offset 8
+//! j/cursor       offset 8 · sent at 8 · fingerprint of the entry before 1+n
 //!
 //! entry   number 8 · target · conversation 16 · place
 //! place   id 16 · seq 8 · sent at 8 · inbox entry before it 8

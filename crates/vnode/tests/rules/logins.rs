@@ -235,6 +235,7 @@ fn cursor_without_a_fingerprint_is_accepted_only_if_its_entry_cannot_be_lost() {
     assert_eq!(claim(&state, 5, None), Ok(None), "it was there when the user was loaded");
     (state.last, state.committed) = (Offset(9), Offset(9));
     assert_eq!(claim(&state, 8, None), Err(ErrorCode::CursorAhead), "it may stand on an entry that was lost");
+    assert_eq!(claim(&state, 8, Some(7)), Err(ErrorCode::CursorInvalid), "or on a repeated message");
     assert_eq!(acknowledge::note(&mut state, &device("d"), Offset(8)), Err(ErrorCode::CursorAhead));
     let set_synced = |state: &mut UserState, has_synced| {
         state.devices.as_mut().unwrap().list[0].has_synced = has_synced;

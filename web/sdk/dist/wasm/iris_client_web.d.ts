@@ -19,6 +19,7 @@ export class Machine {
     isIdle(): boolean;
     isReady(): boolean;
     isStopped(): boolean;
+    losses(): string;
     /**
      * Creates the client. `restored` is the content of its local database as JSON, and `seed` is a new random number.
      * `encryption` has the options of encryption as JSON; without it the client sends plain text. `entropy` is 32 new
@@ -60,6 +61,7 @@ export interface InitOutput {
     readonly machine_isIdle: (a: number) => number;
     readonly machine_isReady: (a: number) => number;
     readonly machine_isStopped: (a: number) => number;
+    readonly machine_losses: (a: number) => [number, number];
     readonly machine_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: bigint, h: number, i: number, j: number, k: number) => [number, number, number];
     readonly machine_probe: (a: number, b: number, c: number) => void;
     readonly machine_received: (a: number, b: number, c: number, d: number, e: number) => void;

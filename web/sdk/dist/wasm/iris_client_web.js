@@ -107,6 +107,21 @@ export class Machine {
         return ret !== 0;
     }
     /**
+     * @returns {string}
+     */
+    losses() {
+        let deferred1_0;
+        let deferred1_1;
+        try {
+            const ret = wasm.machine_losses(this.__wbg_ptr);
+            deferred1_0 = ret[0];
+            deferred1_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
+        } finally {
+            wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
+        }
+    }
+    /**
      * Creates the client. `restored` is the content of its local database as JSON, and `seed` is a new random number.
      * `encryption` has the options of encryption as JSON; without it the client sends plain text. `entropy` is 32 new
      * random bytes for keys. Throws a string if an argument is invalid, or if the database is damaged.
