@@ -84,7 +84,6 @@ test('the password brings the history back, and never reaches the server', LIMIT
   await enter(page, 'dialog [name=password]', typed);
   const key = await page.textContent('.recovery-key');
   for (const secret of ['Password1234', 'au lait', key]) assertUnseen(sent, secret);
-  assert.equal(await page.evaluate(() => sessionStorage.getItem('iris.proof')), null);
   const body = JSON.stringify({ user: 'anna', device: 'script', password: typed });
   const answer = await fetch(`${server.origin}/api/v1/sign-in/password`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
   assert.equal(answer.status, 200, 'the server derives the same secret for a script');
@@ -129,6 +128,15 @@ test('a passkey without PRF leads to a password, and the console tells who has n
 test('after a forgotten password, a remaining device gives the new one the history', LIMIT, async (t) => {
   const laptop = await join(t, 'dora', 'Dora');
   await writeNote(laptop, 'dora');
+  const stored = [];
+  await laptop.exposeFunction('noteStored', (text) => stored.push(text));
+  await laptop.addInitScript(() => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, value) {
+      globalThis.noteStored(value);
+      setItem.call(this, key, value);
+    };
+  });
   const phone = await visit(t, await server.admin('recover', '--user', 'dora'));
   await phone.waitForSelector('text=they are gone for good');
   await assertAccessible(phone, 'recovery link');
@@ -137,6 +145,7 @@ test('after a forgotten password, a remaining device gives the new one the histo
   await laptop.waitForSelector('text=You were signed out');
   await enter(laptop, '[name=password]', NEW_PASSWORD);
   await readNote(phone);
+  assert.deepEqual(new Set(stored), new Set(['dora', 'true']), 'no key passes through the storage');
 });
 
 test('a leaked password ends the recovery key, and the new password has the next', LIMIT, async (t) => {
@@ -161,11 +170,36 @@ test('a person can do without the wrap of the password', LIMIT, async (t) => {
   await page.getByLabel('My password brings my messages back').click();
   await press(page, 'Show the new key');
   const key = await page.textContent('.recovery-key');
+  await press(page, 'I have written it down');
   const other = await signIn(t, addressOf(page), 'finn');
   await enter(other, '[name=key]', exposed);
   await other.waitForSelector('[role=alert]:has-text("not your recovery key")');
   await enter(other, '[name=key]', key);
   await readNote(other);
+
+  // The server now denies the choice, and says that nobody has the key.
+  const change = async (body) => {
+    const post = (path, fields) => fetch(`/api/v1/${path}`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ user: 'finn', ...fields }) });
+    const { version } = (await (await post('account')).json()).recovery;
+    return (await (await post('account/recovery', { version, ...body })).json()).recovery;
+  };
+  const denied = await other.evaluate(change, { refuses_password: false, written: false });
+  assert.deepEqual([denied.refuses_password, denied.written, denied.wrapped], [false, false, []]);
+  await server.admin('revoke', '--user', 'finn');
+  await page.waitForSelector('text=You were signed out');
+  await enter(page, '[name=password]', PASSWORD);
+  await page.waitForSelector('.sidebar');
+  const third = await signIn(t, addressOf(page), 'finn');
+  await enter(third, '[name=key]', key);
+  await third.click('[aria-label="Settings"]');
+  await third.click('button:text-is("Devices")');
+  const allows = third.getByLabel('My password brings my messages back');
+  await allows.click();
+  assert.deepEqual((await third.evaluate(change, {})).wrapped, []);
+
+  await enter(third, 'dialog [name=current]', key);
+  await third.waitForSelector('text=Sign in on a new device with your password');
+  await readNote(await signIn(t, addressOf(page), 'finn'));
 });
 
 test('a password of 0.2 is sent once, and an organisation can forbid its wrap', LIMIT, async (t) => {
@@ -191,6 +225,16 @@ test('a password of 0.2 is sent once, and an organisation can forbid its wrap', 
   await enter(page, '[name=password]', password);
   await page.waitForSelector('.sidebar, main.approval');
   assert.equal(sent.filter((bytes) => bytes.includes(password)).length, 1);
+  await old.admin('revoke', '--user', 'alice');
+  await page.waitForSelector('text=You were signed out');
+  sent.length = 0;
+  // A server that has kept the hash of 0.2 could answer any proof of it, so the page makes none.
+  await page.route('**/sign-in/password', (route) => route.fulfill({ status: 409, json: { code: 'old_password' } }), { times: 1 });
+  await enter(page, '[name=password]', password);
+  await page.waitForSelector('[role=alert]:has-text("password is wrong")');
+  await enter(page, '[name=password]', password);
+  await page.waitForSelector('.sidebar, main.approval');
+  for (const text of [password, 'password-salt', 'old_hash_proof']) assertUnseen(sent, text);
 
   await old.admin('settings', '--set', 'password_recovery=off');
   const allows = () => fetch('/api/v1/account', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: '{"user":"alice"}' }).then((answer) => answer.json());

@@ -2,13 +2,14 @@
 
 import { computed, effect, signal } from '@preact/signals';
 import { render } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { readAddresses } from './model/address.js';
 import { App } from './model/app.js';
 import { hasCodeLink, takeCodeLink } from './model/code.js';
 import { labelDevice } from './model/device.js';
 import { takeAccountLink } from './model/link.js';
 import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
-import { chooseUser, hasLink, signIn, type LinkKey } from './model/signin.js';
+import { chooseUser, hasLink, reloadSignedOut, signIn, takeSignedOut, type LinkKey } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
 import { Welcome } from './ui/account.js';
 import { ApprovalNotice, NotApproved } from './ui/approval.js';
@@ -38,6 +39,11 @@ function Loading() {
   );
 }
 
+function SessionEnded({ user }: { user: string }) {
+  useEffect(() => reloadSignedOut(user), [user]);
+  return <Loading />;
+}
+
 function Page({ app }: { app: App }) {
   const { status, reason } = app.state.value;
   const open = app.open.value;
@@ -48,7 +54,7 @@ function Page({ app }: { app: App }) {
   // What is being written can still be copied, and is kept when the page is loaded again.
   const hasNoStorage = app.hasNoStorage.value;
   const { isAccount } = app.session;
-  if (isAccount && (code === 'no_session' || code === 'token_revoked')) return <SignedOut session={app.session} profile={app.profile} />;
+  if (isAccount && (code === 'no_session' || code === 'token_revoked')) return <SessionEnded user={app.user} />;
   // The session of an account replaces an expired token by itself.
   if (!hasNoStorage && (status === 'stopped' || ended !== '' || (code === 'token_expired' && !isAccount))) {
     return <Stopped session={app.session} code={code} profile={app.profile} />;
@@ -94,6 +100,15 @@ async function start(session: Session, profile: Profile, recovery?: LinkKey): Pr
   });
 }
 
+/** Shows the sign-in form of a session that has ended, until this tab or another one signs in or out. */
+function showSignedOut(session: Session, profile: Profile, signedIn: (session: Session) => void): void {
+  const screen = <SignedOut session={session} profile={profile} signedIn={signedIn} />;
+  root.value = screen;
+  profile.listen(({ kind, user }) => {
+    if (root.value === screen && user === session.user && (kind === 'signedIn' || kind === 'signedOut')) location.reload();
+  });
+}
+
 async function main(): Promise<void> {
   followTheme();
   leaveKeysToInputMethods();
@@ -105,6 +120,7 @@ async function main(): Promise<void> {
   void readAddresses();
   const profile = await Profile.open(() => (root.value = <Blocked />));
   const signedIn = (session: Session) => start(session, profile).catch(failed);
+  const signedOut = takeSignedOut();
   const link = takeAccountLink();
   if (link !== undefined) {
     root.value = <Welcome link={link} profile={profile} signedIn={signedIn} />;
@@ -116,6 +132,7 @@ async function main(): Promise<void> {
     return;
   }
   const signed = await signIn(profile);
+  if (signed?.session.user === signedOut) return showSignedOut(signed.session, profile, signedIn);
   if (signed) return start(signed.session, profile, signed.recovery);
   const choose = async (user: string) => {
     chooseUser(user);

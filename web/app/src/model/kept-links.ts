@@ -33,8 +33,8 @@ export class KeptLinks {
   }
 }
 
-/** Uses the browser's storage. If that is full or forbidden, links are shown once, and can only be replaced. */
-function withStorage<T>(use: (storage: Storage) => T): T | undefined {
+/** Uses the browser's storage. If that is full or forbidden, nothing is kept: links are then shown once, and can only be replaced. */
+export function withStorage<T>(use: (storage: Storage) => T): T | undefined {
   try {
     return use(localStorage);
   } catch {

@@ -11,7 +11,7 @@ import { post } from './api.js';
 import { codeOf } from './errors.js';
 import { PASSWORD, type Proof } from './proofs.js';
 import { type OwnAccount, type RecoveryState, readAccount } from './reauthentication.js';
-import { newRecoveryKey, unwrap, wrap } from './wraps.js';
+import { isWithoutPassword, newRecoveryKey, unwrap, wrap } from './wraps.js';
 
 /** Milliseconds for which a proof and the key stay in memory: those for which the server keeps the session fresh. */
 const KEPT_MS = 30 * 60_000;
@@ -33,7 +33,11 @@ export interface Installation {
 export class KeyRing {
   /** Undefined for a user with a token, and until the server has answered. */
   readonly account = signal<OwnAccount | undefined>(undefined);
-  readonly state = computed(() => this.account.value?.recovery ?? undefined);
+  /** The server's word, with the refusal of a wrap under the password that this browser remembers. */
+  readonly state = computed(() => {
+    const told = this.account.value?.recovery;
+    return told ? { ...told, refuses_password: told.refuses_password || this.#app.preferences.value.refusesPasswordWrap === true } : undefined;
+  });
   /** A wrap has turned out to hold another key than the device list names. */
   readonly isOutdated = signal(false);
   /** The key was never shown, and its last wrap has ended with its credential, or with a restore of the server. */
@@ -70,9 +74,10 @@ export class KeyRing {
   /** Returns `true` if the account has this credential, and neither the user nor the organisation forbids its wrap. */
   takesWrap(credential: string): boolean {
     const { value: account } = this.account;
-    if (!account?.recovery) return false;
+    const { value: state } = this.state;
+    if (!account || !state) return false;
     if (credential !== PASSWORD) return account.passkeys.includes(credential);
-    const { refuses_password, allows_password, wrapped } = account.recovery;
+    const { refuses_password, allows_password, wrapped } = state;
     return account.password && !refuses_password && (allows_password || wrapped.includes(PASSWORD));
   }
 
@@ -93,6 +98,8 @@ export class KeyRing {
     if (opened.length > 0) {
       this.#opened = opened;
       this.isOutdated.value = !(await this.tryKeys());
+      // Only a device of the person can have made this wrap of the present key, so the person has allowed it again.
+      if (proof.credential === PASSWORD && this.#key !== undefined && opened.includes(this.#key)) await this.rememberRefusal(false);
     }
     await this.refresh();
     this.#proofs.set(proof.credential, proof);
@@ -117,7 +124,13 @@ export class KeyRing {
     // A browser that writes plain text only carries the key from one password to the next.
     if (this.#app.keys.isOn) await this.#app.iris.encryption.recover(key);
     if (this.#keptUntil <= Date.now()) this.#keep();
+    if (key !== this.#key && isWithoutPassword(key)) await this.rememberRefusal(true);
     this.#key = key;
+  }
+
+  /** Stores in this browser if the person refuses a wrap under the password. */
+  async rememberRefusal(refusesPasswordWrap: boolean): Promise<void> {
+    if (refusesPasswordWrap !== (this.#app.preferences.value.refusesPasswordWrap ?? false)) await this.#app.prefer({ refusesPasswordWrap });
   }
 
   /** Wraps the key under each proved credential that has no wrap of it. */
@@ -135,8 +148,9 @@ export class KeyRing {
    */
   async install({ isShown = false, endsPassword = false }: Installation = {}): Promise<string> {
     const current = this.key;
-    const chosen = newRecoveryKey();
-    const credentials = this.proved.filter((credential) => !endsPassword || credential !== PASSWORD);
+    if (endsPassword) await this.rememberRefusal(true);
+    const chosen = newRecoveryKey(this.state.value?.refuses_password);
+    const credentials = this.proved;
     // Without a current key, the opened one may be that which another device is installing right now.
     const former = current ?? this.#opened[0];
     if (credentials.length > 0) {
@@ -180,6 +194,7 @@ export class KeyRing {
 
   async #show(account: OwnAccount): Promise<void> {
     this.account.value = account;
+    if (account.recovery?.refuses_password) await this.rememberRefusal(true);
     const written = account.recovery?.written ?? null;
     const { hasUnwrittenKey = false } = this.#app.preferences.value;
     if (written !== null && written === hasUnwrittenKey) await this.#app.prefer({ hasUnwrittenKey: !written });

@@ -1,6 +1,7 @@
 /** Passwords. The page derives a sign-in secret for the server, and a wrapping key that stays here. */
 
 import { ApiError, post } from './api.js';
+import { isConverted, rememberConversion } from './conversion.js';
 import { PASSWORD, type Proof, type Proved } from './proofs.js';
 
 export interface PasswordJob {
@@ -28,12 +29,17 @@ export function choosePassword(user: string, typed: string): Promise<Derived> {
 
 /**
  * Proves a password with the request that `send` makes. `mayBeOld` says that release 0.2 may have stored it. The password
- * itself leaves only if the server proves that it has that release's hash of this very password, and so has seen it.
+ * itself leaves only if the server proves that it has that release's hash of this very password, and so has seen it,
+ * and never once this browser has seen its conversion.
  */
 export async function provePassword(user: string, typed: string, mayBeOld: boolean, send: (fields: object) => Promise<Proved>): Promise<Proof> {
-  const oldSalt = mayBeOld ? (await post<{ salt: string }>('password-salt', { user })).salt : undefined;
+  const oldSalt = mayBeOld && !isConverted(user) ? (await post<{ salt: string }>('password-salt', { user })).salt : undefined;
   const { signInSecret, wrappingKey, oldHashProofs } = await derive({ user, typed, oldSalt });
-  const { wrap } = await send({ sign_in_secret: signInSecret, old_hash_proof: oldHashProofs?.client }).catch((error: unknown) => {
+  const accepted = (proved: Proved) => {
+    rememberConversion(user);
+    return proved;
+  };
+  const { wrap } = await send({ sign_in_secret: signInSecret, old_hash_proof: oldHashProofs?.client }).then(accepted, (error: unknown) => {
     if (!(error instanceof ApiError) || error.code !== 'old_password') throw error;
     if (!oldHashProofs || error.fields.old_hash_proof !== oldHashProofs.server) throw new ApiError('wrong_password', 'The user name or the password is wrong.');
     return send({ password: typed });

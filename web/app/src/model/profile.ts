@@ -34,6 +34,8 @@ export interface Preferences {
   recoveryPostponedAt?: number;
   /** The recovery key was never shown. A server that knows nothing of it was restored from a backup. */
   hasUnwrittenKey?: boolean;
+  /** The person wants no wrap under the password. Only the person or a proof ends this, never the server's word. */
+  refusesPasswordWrap?: boolean;
   /** The ids of passkeys that have given this browser no wrapping key. */
   plainPasskeys?: string[];
   /** False for somebody who came from release 0.1, until they turn encryption on. Without it the SDK decides. */

@@ -2,7 +2,6 @@
 
 /** Id of the password among the credentials. A passkey has its own. */
 export const PASSWORD = '';
-const OVER_RELOAD = 'iris.proof';
 
 /** The part of the server's answer to a password or passkey that only its prover gets. */
 export interface Proved {
@@ -21,21 +20,14 @@ export interface Proof extends Proved {
 let ofSignIn: { user: string; proof: Proof } | undefined;
 let listener: ((proof: Proof) => void) | undefined;
 
-/** Keeps the proof of a sign-in in memory until the client of `user` starts. */
+/** Keeps the proof of a sign-in until the client of `user` starts. It is only in memory, because browsers write all storage to disk. */
 export function keepSignIn(user: string, proof: Proof): void {
   ofSignIn = { user, proof };
 }
 
-/** Loads the page again after a sign-in. The proof is in the tab's storage only until the page starts. */
-export function reloadSignedIn(): void {
-  if (ofSignIn) sessionStorage.setItem(OVER_RELOAD, JSON.stringify(ofSignIn));
-  location.reload();
-}
-
 /** Returns the proof with which `user` has just signed in, and calls `later` with each further one. */
 export function takeProofs(user: string, later: (proof: Proof) => void): Proof | undefined {
-  const kept = ofSignIn ?? (JSON.parse(sessionStorage.getItem(OVER_RELOAD) ?? 'null') as typeof ofSignIn | null);
-  sessionStorage.removeItem(OVER_RELOAD);
+  const kept = ofSignIn;
   ofSignIn = undefined;
   listener = later;
   return kept?.user === user ? kept.proof : undefined;

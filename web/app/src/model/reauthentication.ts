@@ -2,6 +2,7 @@
 
 import { signal } from '@preact/signals';
 import { ApiError, post } from './api.js';
+import { rememberConversion } from './conversion.js';
 import { passOn, type Proof } from './proofs.js';
 
 export type Role = 'owner' | 'administrator' | 'standard';
@@ -50,8 +51,10 @@ export const question = signal<Question | undefined>(undefined);
 /** All requests that are refused meanwhile wait for the same answer. */
 let asking: Promise<void> | undefined;
 
-export function readAccount(user: string): Promise<OwnAccount> {
-  return post<OwnAccount>('account', { user });
+export async function readAccount(user: string): Promise<OwnAccount> {
+  const account = await post<OwnAccount>('account', { user });
+  if (account.password && account.password_is_derived) rememberConversion(user);
+  return account;
 }
 
 /** Makes a request as `user`. If the server wants a proof first, asks for one and repeats the request. */

@@ -131,7 +131,7 @@ export class Recovery {
     else await this.unlock();
     if (credential === PASSWORD && this.state.value?.refuses_password) {
       await makeFresh(this.#app.user);
-      await this.#step(() => this.#ring.store({ refuses_password: false }));
+      await this.#step(() => this.#ring.store({ refuses_password: false }).then(() => this.#ring.rememberRefusal(false)));
     }
     if (this.#ring.proved.includes(credential)) await this.#step(() => this.#complete());
     else await this.#prove({ credentials: [credential] });
@@ -160,7 +160,7 @@ export class Recovery {
     // The time in which the key stays in memory may have ended while the form was open.
     if (this.state.value?.wrapped.includes(PASSWORD) && !this.#isWrapGivenUp) await this.unlock();
     const { key } = this.#ring;
-    const isWrapped = key !== undefined && this.state.value?.wrapped.includes(PASSWORD);
+    const isWrapped = key !== undefined && this.state.value?.wrapped.includes(PASSWORD) && this.#ring.takesWrap(PASSWORD);
     await postFresh(user, 'account/password', { sign_in_secret: signInSecret, wrap: isWrapped ? await wrap(user, wrappingKey, [key]) : undefined });
     await this.#quietly(() => this.#ring.refresh(true).then(() => this.#take({ credential: PASSWORD, wrappingKey, signInSecret })));
   }

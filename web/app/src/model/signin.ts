@@ -5,6 +5,7 @@ import { isName } from './names.js';
 import type { Profile, Session } from './profile.js';
 
 const TAB_USER = 'iris.user';
+const SESSION_ENDED = 'iris.ended';
 
 /** The recovery key in a link of `iris dev`. */
 export interface LinkKey {
@@ -44,6 +45,19 @@ export function chooseUser(user: string): void {
 
 export function forgetUser(): void {
   sessionStorage.removeItem(TAB_USER);
+}
+
+/** Loads the page again, without a client. A sign-in can then start one, and give it the password's or passkey's proof in memory. */
+export function reloadSignedOut(user: string): void {
+  sessionStorage.setItem(SESSION_ENDED, user);
+  location.reload();
+}
+
+/** Returns the user whose session has ended just before this page was loaded. */
+export function takeSignedOut(): string | null {
+  const user = sessionStorage.getItem(SESSION_ENDED);
+  sessionStorage.removeItem(SESSION_ENDED);
+  return user;
 }
 
 export function hasLink(): boolean {

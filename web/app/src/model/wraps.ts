@@ -6,11 +6,22 @@ const NONCE_BYTES = 12;
 /** Crockford's Base32, in which recovery keys are written. */
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const KEY_CHARACTERS = 52;
+/**
+ * Beginning of a recovery key whose user wants no wrap under the password. The device list names the key, so the server cannot
+ * hide that choice from a browser that gets the key.
+ */
+const WITHOUT_PASSWORD = 'N0PW-';
 
-/** Returns a new recovery key as people write it: 256 random bits, of which the last character has one. */
-export function newRecoveryKey(): string {
+/** Returns a new recovery key as people write it: 256 bits, of which the last character has one. At least 236 are random. */
+export function newRecoveryKey(refusesPassword = false): string {
   const random = crypto.getRandomValues(new Uint8Array(KEY_CHARACTERS));
-  return tidyRecoveryKey(Array.from(random, (byte, at) => ALPHABET[byte & (at === KEY_CHARACTERS - 1 ? 16 : 31)]).join(''));
+  const key = tidyRecoveryKey(Array.from(random, (byte, at) => ALPHABET[byte & (at === KEY_CHARACTERS - 1 ? 16 : 31)]).join(''));
+  if (refusesPassword) return WITHOUT_PASSWORD + key.slice(WITHOUT_PASSWORD.length);
+  return isWithoutPassword(key) ? newRecoveryKey() : key;
+}
+
+export function isWithoutPassword(key: string): boolean {
+  return key.startsWith(WITHOUT_PASSWORD);
 }
 
 /** Returns a typed recovery key in capitals and in groups of four. */

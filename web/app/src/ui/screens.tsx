@@ -4,7 +4,6 @@ import { useEffect } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { explainCode } from '../model/errors.js';
 import type { Profile, Session } from '../model/profile.js';
-import { reloadSignedIn } from '../model/proofs.js';
 import { forgetUser } from '../model/signin.js';
 import { SignInForm, useOrganisation } from './account.js';
 import { OrWithCode } from './code.js';
@@ -49,15 +48,15 @@ export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
 }
 
 /** The session of an account has ended. Its messages are kept for the next sign-in. */
-export function SignedOut({ session, profile }: { session: Session; profile: Profile }) {
+export function SignedOut({ session, profile, signedIn }: { session: Session } & Pick<SignInProps, 'profile' | 'signedIn'>) {
   const forget = () => profile.signOut(session).then(() => location.reload(), console.error);
   return (
     <main class="screen" aria-live="assertive">
       <Logo size={64} />
       <h1>You were signed out</h1>
       <p>Sign in again to go on. Your messages are kept.</p>
-      <OrWithCode profile={profile} user={session.user} signedIn={() => location.reload()}>
-        <SignInForm profile={profile} user={session.user} signedIn={reloadSignedIn} />
+      <OrWithCode profile={profile} user={session.user} signedIn={signedIn}>
+        <SignInForm profile={profile} user={session.user} signedIn={signedIn} />
       </OrWithCode>
       <button type="button" class="link" onClick={() => void forget()}>
         Delete the messages of {session.user} from this browser
