@@ -1,5 +1,5 @@
 //! A named server that gets another name.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
 use std::fs;
 use std::process::Command;
@@ -48,6 +48,14 @@ fn former_address_is_served_until_its_people_have_moved() {
     server.start();
     let carol = join(&server, "localhost", "carol", "web-1");
     join(&server, "localhost", "dave", "terminal-1");
+    // These two get their history back at any address.
+    let wrapped = json!({"user": "finn", "wraps": [{"credential": "", "wrap": "AAAA"}]});
+    for mut change in [wrapped, json!({"user": "gus", "written": true})] {
+        let secret = join(&server, "localhost", change["user"].as_str().unwrap(), "web-3");
+        change["version"] =
+            post(&server, "localhost", "account", &secret, &change).unwrap()["recovery"]["version"].clone();
+        post(&server, "localhost", "account/recovery", &secret, &change).unwrap();
+    }
     check_ok(&server.doctor().1, "address");
 
     server.reconfigure("\"localhost\"", &format!("\"{NEW}\""));

@@ -3,7 +3,7 @@
 use futures_util::future::join_all;
 use iris_core::Core;
 use iris_types::UserId;
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DeviceDetails};
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DeviceDetails, RecoveryKeyState};
 
 use crate::address::Addresses;
 use crate::admin::Stranded;
@@ -33,7 +33,7 @@ pub(super) async fn search(
     })
 }
 
-/// Returns `true` if the user has a browser from a former address, or if the account cannot be read.
+/// Returns `true` if the user has a browser from a former address and no way back without it, or if the account cannot be read.
 async fn is_at_risk(core: &Core, addresses: &Addresses, user: &UserId) -> bool {
     let is_stranded = |device: &DeviceDetails| {
         let signed_in_at = device.session.map_or(device.last_login, |session| session.created_at);
@@ -41,9 +41,19 @@ async fn is_at_risk(core: &Core, addresses: &Addresses, user: &UserId) -> bool {
     };
     match core.ask(user, AccountCall::ReadSummary).await {
         Ok(AccountAnswer::Summary(summary)) => {
-            !summary.is_suspended && summary.devices.iter().any(is_stranded)
+            !summary.is_suspended
+                && summary.devices.iter().any(is_stranded)
+                && !(summary.has_password && recovers_anywhere(core, user).await)
         }
         Err(AccountRefusal::NoAccount | AccountRefusal::Erased) => false,
         _ => true,
     }
+}
+
+/// Returns `true` if the user has a wrap under the password, or a written key. Passkeys work only at their address.
+async fn recovers_anywhere(core: &Core, user: &UserId) -> bool {
+    let Ok(AccountAnswer::Recovery(recovery)) = core.ask(user, AccountCall::ReadRecovery).await else {
+        return false; // The user is named, because nothing is known.
+    };
+    recovery.wrap_of(&[]).is_some() || recovery.key == RecoveryKeyState::Written
 }
