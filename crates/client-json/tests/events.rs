@@ -9,12 +9,12 @@ mod samples;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_client_core::{ClientEvent, Notice, UndeliveredEntry};
+use iris_client_core::{ClientEvent, FirstKey, MessageNumber, Notice, UndeliveredEntry};
 use iris_client_json::{BadCommand, Event, EventCodec, NAMES, settled_send, undelivered_entry};
 use iris_types::{BodyKind, DeviceId, InboxItem, Offset, Target};
 use serde_json::Value;
 
-use samples::{GROUP, client_events, items, settled, user};
+use samples::{GROUP, QUERY, client_events, items, settled, user};
 
 const DOCUMENT: &str = include_str!("../../../docs/chat-json.md");
 /// Fields that an answer or a confirmation adds to any event.
@@ -88,11 +88,25 @@ fn events_about_losses() -> Vec<Event> {
     notices.iter().filter_map(|notice| codec().notice(notice)).chain([codec().losses(&[])]).collect()
 }
 
+/// Returns a codec that has got the notices which add `first_keys` to the samples.
+fn codec_with_first_keys() -> EventCodec {
+    let mut codec = codec();
+    let first_keys = vec![FirstKey::new(user("dave"), true)];
+    assert!(codec.remember(&Notice::first_keys(QUERY, Target::Group(GROUP), first_keys.clone())));
+    assert!(codec.remember(&Notice::reach(
+        MessageNumber(1),
+        Target::Group(GROUP),
+        vec![user("carol")],
+        first_keys
+    )));
+    codec
+}
+
 #[test]
 fn every_event_has_the_documented_fields() {
     let mut sampled = Fields::default();
     let samples = client_events().into_iter().chain(encryption::client_events());
-    let mut events: Vec<Event> = samples.flat_map(|event| codec().events(&event)).collect();
+    let mut events: Vec<Event> = samples.flat_map(|event| codec_with_first_keys().events(&event)).collect();
     events.push(Event::Error(BadCommand::NotOneCommand.into()));
     events.extend(codec().events(&list_with_doubtful_preview()));
     events.extend(codec().notice(&Notice::strict(iris_client_core::QueryNumber(1), true)));

@@ -37,6 +37,7 @@ struct Overrides {
     segment_bytes: Option<u64>,
     reserve_bytes: Option<u64>,
     users: Users,
+    encryption: Encryption,
     limits: Option<Limits>,
     worker: Worker,
     notifications: Notifications,
@@ -117,6 +118,7 @@ fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
     let mut config = default_configuration(files, arguments.listen, arguments.web_listen());
     config.server.event_loops = overrides.event_loops;
     config.backup = overrides.backup;
+    config.encryption = overrides.encryption;
     config.storage.reserve_bytes = overrides.reserve_bytes;
     config.notifications = overrides.notifications;
     (config.users, config.worker) = (overrides.users, overrides.worker);

@@ -105,3 +105,18 @@ fn message_waits_if_the_server_holds_no_first_keys() {
         assert!(!fs::read_to_string(log).unwrap().contains("first keys"));
     }
 }
+
+#[test]
+fn terminal_says_once_for_each_chat_who_else_may_read() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let input = folder.path().join("input");
+    fs::write(&input, "one\ntwo\n/to carol\nthree\nfour\n").unwrap();
+    let mut terminal = iris();
+    terminal.args(["chat", "--as", "alice", "--to", "bob", "--dir"]).arg(server.directory());
+    let (code, output, errors) = run(terminal.stdin(fs::File::open(input).unwrap()));
+    assert_eq!(code, Some(0), "{errors}");
+    for user in ["bob", "carol"] {
+        assert_eq!(output.matches(&format!("until the first sign-in of {user},")).count(), 1, "{output}");
+    }
+}

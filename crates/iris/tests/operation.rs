@@ -115,14 +115,15 @@ fn log_tells_start_stop_and_administration() {
     assert_eq!(server.stop(), Some(0));
     let log = server.log();
     let lines: Vec<&str> = log.lines().collect();
-    assert_eq!(lines.len(), 4, "{log}");
+    assert_eq!(lines.len(), 5, "{log}");
     assert!(
         lines[0].contains("the data are those of cluster ") && lines[0].ends_with("generation 0"),
         "{log}"
     );
-    assert!(lines[1].contains(&format!("serves clients at {}", server.addresses[0])), "{log}");
-    assert!(lines[2].contains("every token issued to alice so far is refused"), "{log}");
-    assert!(lines[3].ends_with("stopped"), "{log}");
+    assert!(lines[1].contains("this server holds first keys"), "{log}");
+    assert!(lines[2].contains(&format!("serves clients at {}", server.addresses[0])), "{log}");
+    assert!(lines[3].contains("every token issued to alice so far is refused"), "{log}");
+    assert!(lines[4].ends_with("stopped"), "{log}");
     assert!(!log.contains('\u{1b}'), "colours in a file: {log}");
 }
 

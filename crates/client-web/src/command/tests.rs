@@ -10,7 +10,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 43] = [
+const EACH: [&str; 44] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -51,6 +51,7 @@ const EACH: [&str; 43] = [
     r#"{"contact":{"user":"bob"}}"#,
     r#"{"contact_compared":{"user":"bob","safety_number":"12345","on":true}}"#,
     r#"{"contact_accept":{"user":"bob"}}"#,
+    r#"{"strict":{"on":true}}"#,
     r#"{"conversation_encryption":{"with":"bob"}}"#,
     r#"{"allow_plain":{"with":"bob","on":true}}"#,
     r#"{"group_admit":{"group":"G","user":"bob"}}"#,

@@ -1,6 +1,6 @@
 //! The line mode of `iris chat`: sends typed lines, and prints messages when they arrive.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU64;
 
 use anyhow::Result;
@@ -23,7 +23,7 @@ const HELP: &str = concat!(
     "  /list           your conversations\n",
     "  /devices        your devices\n",
     "  /rename DEVICE LABEL  what people see of one of them\n",
-    "  /revoke DEVICE  end one of them, for ever\n",
+    "  /revoke DEVICE  end one that you no longer use; else /lost\n",
     "  /resend         send again what the server has lost\n",
     "  /discard        forget it\n",
     "  /quit           leave; what is not sent yet waits for you",
@@ -41,6 +41,7 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
         connected: false,
         local: LocalTime::of_machine(),
         known: BTreeSet::new(),
+        told: BTreeMap::new(),
         asked: None,
         corrected: None,
         encrypts: !arguments.plain,
@@ -91,6 +92,8 @@ struct Screen {
     local: LocalTime,
     /// Users with whom this user has a direct conversation.
     known: BTreeSet<UserId>,
+    /// The last notice about encryption in each conversation. It is not repeated for every message.
+    told: BTreeMap<Target, String>,
     /// Number of the automatic query for the conversation list after a sync. Its answer updates `known` and is not
     /// printed.
     asked: Option<QueryNumber>,
@@ -225,7 +228,9 @@ impl Screen {
             Update::Notice(notice @ iris_client::Notice::Strict { .. }) => print_line!("* {notice}"),
             Update::Notice(notice) => {
                 losses::print(&notice);
-                if let Some((with, words)) = encryption::notice(&notice) {
+                if let Some((with, words)) = encryption::notice(&notice)
+                    && self.told.insert(with.clone(), words.clone()).as_ref() != Some(&words)
+                {
                     print_line!("! {with}: {words}");
                 }
             }

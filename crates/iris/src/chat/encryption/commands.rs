@@ -13,7 +13,7 @@ pub(crate) const COMMANDS: [(&str, &str, &str); 14] = [
     ("plain", "on|off", "write here without encryption, if it has not begun"),
     ("approve", "CODE", "let in your new device that shows this code"),
     ("refuse", "DEVICE", "end a device that asks for approval"),
-    ("lost", "DEVICE", "end a device that somebody else may have"),
+    ("lost", "DEVICE", "end a lost or stolen device, and mark its messages"),
     ("recovery", "[KEY]", "make a recovery key; give the old one to replace it"),
     ("recover", "KEY", "let in this device with the recovery key"),
     ("approval", "", "ask for approval again after this device was removed"),

@@ -51,7 +51,10 @@ impl Writer {
             Update::Notice(notice) if self.codec.remember(&notice) => Ok(()),
             Update::Notice(notice) => {
                 // A script that does not know the event would wait without a word.
-                if !matches!(notice, Notice::Repeated { .. } | Notice::LossEnded { .. }) {
+                if !matches!(
+                    notice,
+                    Notice::Repeated { .. } | Notice::LossEnded { .. } | Notice::Strict { .. }
+                ) {
                     print_error!("iris: {notice}");
                 }
                 self.codec.notice(&notice).map_or(Ok(()), |event| self.line(&event, None))

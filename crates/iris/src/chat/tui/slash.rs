@@ -41,7 +41,7 @@ const COMMANDS: [(&str, &str, &str); 34] = [
     ("set", "receipts|typing on|off, lastseen everybody|contacts|nobody", "change that"),
     ("devices", "", "your devices"),
     ("rename", "DEVICE LABEL", "what people see of one of them"),
-    ("revoke", "DEVICE", "end one of them, for ever"),
+    ("revoke", "DEVICE", "end one that you no longer use; else /lost"),
     ("dismiss", "", "hide the warning or news at the top"),
     ("help", "", "this"),
     ("quit", "", "leave; what is not sent yet waits for you"),

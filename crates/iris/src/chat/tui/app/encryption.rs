@@ -26,6 +26,8 @@ pub(crate) struct EncryptionState {
     pub(crate) is_server_old: bool,
     /// For each conversation, the sentences about its members who cannot read encrypted messages.
     old_clients: BTreeMap<Target, String>,
+    /// The last such sentences of each conversation. Further messages do not bring dismissed ones back.
+    told: BTreeMap<Target, String>,
     status: Option<EncryptionStatus>,
     /// Devices that ask for approval.
     asking: BTreeSet<DeviceId>,
@@ -104,7 +106,9 @@ impl App {
             self.show_notice(notice.to_string());
         }
         self.loss_notice(notice);
-        if let Some((with, words)) = encryption::notice(notice) {
+        if let Some((with, words)) = encryption::notice(notice)
+            && self.encryption.told.insert(with.clone(), words.clone()).as_ref() != Some(&words)
+        {
             self.encryption.old_clients.insert(with.clone(), words);
         }
     }
